@@ -22,11 +22,11 @@ import { jq } from '../programs/languages/jq/jq.ts'
 import { ssh } from './ssh/ssh.ts'
 import { scp } from './ssh/scp.ts'
 import { su, sudo } from './system/sudo.ts'
-import { aptMark, dpkg, installedVersion } from './packages/package-commands.ts'
+import { aptMark, dpkg } from './packages/package-commands.ts'
 import { powerCommand, shutdown } from './system/power-commands.ts'
 import { apt } from './packages/apt.ts'
 import { apparmorParser, apparmorStatus } from './system/apparmor-commands.ts'
-import { containerd, runc } from './containerd/containerd.ts'
+import { runc } from './containerd/containerd.ts'
 import { mkswap, swapoff, swapon } from './system/swap-commands.ts'
 import { arp, ifconfig, route } from './network/net-tools.ts'
 
@@ -39,7 +39,6 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['apt-mark', aptMark],
     ['arp', arp],
     ['cni', networkPlugin],
-    ['containerd', containerd(host)],
     ['column', column],
     ['crictl', crictl(host)],
     ['df', df(host)],
@@ -55,7 +54,6 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['journalctl', journalctl(host)],
     ['jq', jq()],
     ['k9s', hostOnly('k9s')],
-    ['kubelet', kubeletVersion],
     ['lscpu', lscpu(host)],
     ['lsmod', lsmod],
     ['lsns', lsns(host)],
@@ -102,16 +100,4 @@ const networkPlugin: Program = async (context) => {
     `CNI ${context.argv[0]!.split('/').at(-1)} plugin v1.8.0\nCNI protocol versions supported: 0.1.0, 0.2.0, 0.3.0, 0.3.1, 0.4.0, 1.0.0, 1.1.0\n`,
   )
   return 0
-}
-
-/** Only systemd starts the kubelet. Run by hand, it supports only --version. */
-const kubeletVersion: Program = async (context) => {
-  if (context.argv[1] === '--version') {
-    await context.stdout.write(`Kubernetes ${installedVersion(context.files, 'kubelet')}\n`)
-    return 0
-  }
-  context.notSimulated('running the kubelet by hand', 'only --version works; use systemctl start kubelet', {
-    manual: 'differences.md#node-tools',
-  })
-  return 1
 }

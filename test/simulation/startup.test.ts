@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { daemonSetKind } from '../../main/api/kinds/apps/daemon-set.ts'
 import { nodeKind } from '../../main/api/kinds/core/cluster/node.ts'
 import { certificatesOf } from '../../main/api/machinery/x509/certificate.ts'
-import { presentCertificate } from '../../main/cluster/nodes/components/presented-certificate.ts'
+import { identityOf } from '../../main/api/machinery/x509/components.ts'
 import { parseSpec } from '../../main/cluster/spec/spec.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../../main/cluster/startup/renew-certificates.ts'
 import { startupStatus } from '../../main/cluster/startup/status.ts'
@@ -102,7 +102,7 @@ test('after 400 days, nodes stay Ready and credentials are valid', async () => {
   const files = filesOf(lab, 'controlplane')
   const login = atob(/client-certificate-data: (\S+)/.exec(files.readText('/root/.kube/config'))![1]!)
   for (const pem of [login, renewed.admin.certificate]) {
-    expect(presentCertificate(certificatesOf(pem)[0]!, pki.ca.certificate, later).problem).toBeUndefined()
+    expect(identityOf(certificatesOf(pem), pki.ca.certificate, later).problem).toBeUndefined()
   }
   expect(certificatesOf(files.readText('/etc/kubernetes/pki/etcd/server.crt'))[0]!.notAfter).toBeGreaterThan(later)
   await lab.cluster.stop()

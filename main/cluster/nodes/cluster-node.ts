@@ -36,6 +36,9 @@ import { ensureSelfSignedCertificate } from './serving-certificate.ts'
 import { controlPlaneManifests } from '../../node-commands/kubeadm/static-pods.ts'
 import { runtimeUnits } from './runtime-units.ts'
 import type { MachineSpec } from '../spec/spec.ts'
+import { configuredRuntime } from './components/configured-runtime.ts'
+import { unitInvocation } from './components/invocation.ts'
+import { daemonPrograms, type NodeDaemons } from './components/node-daemons.ts'
 import { startKubelet } from './components/kubelet.ts'
 import type { NodeDependencies } from './components/node-context.ts'
 import { hostComponents, programTable } from './components/program-table.ts'
@@ -61,6 +64,7 @@ export class ClusterNode {
   readonly #dependencies: NodeDependencies
   readonly #containerTools: ProgramTable
   readonly #programs: ProgramLookup
+  readonly #daemons: NodeDaemons
   #host: Host | undefined
   /** Whether the machine is new: it has yet to join the cluster. */
   #joins: boolean
@@ -129,6 +133,24 @@ export class ClusterNode {
       machineMemoryBytes: spec.memoryBytes,
     }
     this.#containerTools = lazyContainerTools({ machine, runtime, images: options.images, host: () => this.host })
+    this.#daemons = {
+      containerd: configuredRuntime(runtime),
+      kubelet: (process, invocation) => {
+        const preJoinedPod = this.#preJoinedPod
+        this.#preJoinedPod = undefined
+        dependencies.history.recordKubeletStart(machine)
+        return startKubelet(process, invocation, {
+          preJoinedPod,
+          machine,
+          spec,
+          options,
+          network,
+          manifests: this.manifests,
+          hasHost: () => this.#host !== undefined,
+          signServingCertificate: (folder, name) => this.#signServingCertificate(folder, name),
+        })
+      },
+    }
     const units: UnitDeclaration[] = [
       ...runtimeUnits(spec.containerRuntime, runtime),
       {
@@ -141,21 +163,7 @@ export class ClusterNode {
         },
         enabled: true,
         restartMs: 10_000,
-        program: (process) => {
-          const preJoinedPod = this.#preJoinedPod
-          this.#preJoinedPod = undefined
-          dependencies.history.recordKubeletStart(machine)
-          return startKubelet(process, {
-            preJoinedPod,
-            machine,
-            spec,
-            options,
-            network,
-            manifests: this.manifests,
-            hasHost: () => this.#host !== undefined,
-            signServingCertificate: (folder) => this.#signServingCertificate(folder),
-          })
-        },
+        program: (process) => this.#daemons.kubelet(process, unitInvocation(process, kubeletCommand(state.files))),
       },
       {
         name: 'kube-network-policies',
@@ -193,6 +201,7 @@ export class ClusterNode {
       interfaces: () => this.network.interfaces(),
       programs: new Map([
         ...this.#containerTools,
+        ...daemonPrograms(machine, () => this.host, this.#daemons),
         ...hostComponents(this.#programs),
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
@@ -315,15 +324,9 @@ export class ClusterNode {
     await Promise.race([process.program.shutDownNode(), ended])
   }
 
-  #signServingCertificate(folder = certificatesFolder): void {
-    if (this.#options.keyPairs)
-      ensureSelfSignedCertificate(
-        runtimeState(this.machine).files,
-        folder,
-        this.spec.name,
-        this.#pkiRandom,
-        this.machine.kernel.now(),
-      )
+  #signServingCertificate(folder = certificatesFolder, name = this.spec.name): void {
+    const { machine } = this
+    ensureSelfSignedCertificate(runtimeState(machine).files, folder, name, this.#pkiRandom, machine.kernel.now())
   }
 }
 

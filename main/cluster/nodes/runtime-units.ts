@@ -3,6 +3,7 @@ import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
 import type { ContainerRuntimeOptions } from '../../node/runtime/runtime.ts'
 import type { UnitDeclaration } from '../../node/systemd/systemd.ts'
 import { configuredRuntime } from './components/configured-runtime.ts'
+import { unitInvocation } from './components/invocation.ts'
 import { containerdConfig } from '../../node/runtime/containerd-config.ts'
 
 const unitFolder = '/usr/lib/systemd/system'
@@ -12,7 +13,9 @@ export function runtimeUnits(
   runtime: RuntimeIdentityName,
   options: ContainerRuntimeOptions,
 ): readonly UnitDeclaration[] {
-  const engine = { enabled: true, log: 'logrus', program: configuredRuntime(options) } as const
+  const program: UnitDeclaration['program'] = (process) =>
+    configuredRuntime(options)(process, unitInvocation(process, [process.name]))
+  const engine = { enabled: true, log: 'logrus', program } as const
   switch (runtime) {
     case 'containerd':
       return [

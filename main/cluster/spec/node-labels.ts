@@ -1,5 +1,5 @@
 import { isLabelValue, isQualifiedName } from '../../api/machinery/names.ts'
-import { forbiddenLabelChanges } from '../../control-plane/apiserver/admission/node-labels.ts'
+import { forbiddenLabelChanges } from '../../api/kinds/core/cluster/node-labels.ts'
 import { SpecError } from './spec-error.ts'
 
 /** Refuses labels that would keep a kubelet from registering its node. */

@@ -37,8 +37,7 @@ export const otherCtrCommands =
 
 export const containerdOptions: OptionTable = {
   ...goFlags,
-  simulated: '-v,--version',
-  notSimulated: '-c,--config= -l,--log-level= -a,--address= --root= --state=',
+  simulated: '-v,--version -c,--config= -l,--log-level= -a,--address= --root= --state=',
 }
 
 export const runcOptions: OptionTable = {

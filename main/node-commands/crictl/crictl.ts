@@ -64,8 +64,7 @@ async function run(host: Host, context: ProcessContext): Promise<number> {
   const runtime = endpoint('runtime', 'CONTAINER_RUNTIME_ENDPOINT') || own
   const process = host.facts.machine.start(`crictl-${context.pid}`, () => ({}))
   context.scope.onClose(() => process.crash())
-  const client = new RuntimeClient(process)
-  const socket = (url: string): string => url.replace(/^(unix:\/\/)?(\/var(?=\/run\/))?/, '')
+  const client = new RuntimeClient(process, runtime.replace('unix://', ''))
   for (const [kind, url] of Object.entries({
     runtime,
     image: endpoint('image', 'IMAGE_SERVICE_ENDPOINT') || runtime,
@@ -73,7 +72,7 @@ async function run(host: Host, context: ProcessContext): Promise<number> {
     if (global.flags.has('debug') || config.get('debug') === 'true')
       await context.stderr.write(`DEBU[0000] Get ${kind} connection ${url}\n`)
     try {
-      await (socket(url) === socket(own) ? client : new RuntimeClient(process, url.replace('unix://', ''))).version()
+      await (url === runtime ? client : new RuntimeClient(process, url.replace('unix://', ''))).version()
     } catch (error) {
       throw new Fatal(
         `validate service connection: validate CRI v1 ${kind} API for endpoint "${url}": ${rpcText(error)}`,

@@ -1,7 +1,7 @@
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
 /** Resolves a name through the process's /etc/hosts. Returns the name itself if it is not listed. */
-export function resolveHost({ files }: ProcessContext, name: string): string {
+export function resolveHost({ files }: Pick<ProcessContext, 'files'>, name: string): string {
   if (/^[\d.]+$|:/.test(name) || !files.exists('/etc/hosts')) return name
   const lines = files
     .readText('/etc/hosts')

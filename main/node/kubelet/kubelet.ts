@@ -10,7 +10,7 @@ import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import { runtimeClassKind } from '../../api/kinds/node/runtime-class.ts'
 import { runningVersion, runningRelease } from '../../api/machinery/kubernetes-version.ts'
 import { objectKey } from '../../api/machinery/object.ts'
-import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
+import type { HttpTransport } from '../../kernel/http.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
@@ -34,7 +34,7 @@ import { guardedRuntime } from './kuberuntime/guarded-runtime.ts'
 import { ImageGcManager, type ImageGcPolicy } from './images/image-gc.ts'
 import { ImagePuller } from './images/image-puller.ts'
 import { admitToManagers, reconcileManagers, type ResourceManagers } from './managers/resource-managers.ts'
-import { NodeAgent } from './node-status/node-agent.ts'
+import { NodeAgent, type NodeCreator } from './node-status/node-agent.ts'
 import { machineIds, type NodeCapacity, type NodeIdentity } from './node-status/node-object.ts'
 import { nothingReserved, wholeReservation, type NodeReservation } from './managers/node-reservation.ts'
 import { NodeShutdown, type ShutdownGroup } from './lifecycle/node-shutdown.ts'
@@ -75,17 +75,17 @@ export interface KubeletOptions {
   readonly nodeName: string
   /** The node's own addresses, the first being its InternalIP. */
   readonly nodeIps: readonly string[]
+  /** Why `nodeIps` are not the ones that --node-ip names. */
+  readonly addressProblem?: string
+  /** Defaults to the kubelet. With `none`, it is standalone: it runs only static pods, and calls no API server. */
+  readonly nodeCreator?: NodeCreator
   /** The API server. */
   readonly server: Endpoint
-  /** A transport to the API server that has its own credentials. Replaces `certificate`. */
-  readonly transport?: HttpTransport
   /** The serving certificate, or undefined until one is issued. Defaults to a self-signed certificate. */
   readonly serving?: () => ServerCertificate | undefined
   /** The client CA bundle for the kubelet API, as PEM. */
   readonly clientAuthority?: string
   readonly serverAccess?: ServerAccess
-  /** For system:node:<name> in the group system:nodes. Ignored if `transport` is set. */
-  readonly certificate?: ClientCertificate
   /** The runtime, or a factory for a client of the runtime's socket. */
   readonly runtime: ContainerRuntime | ((process: Process) => ContainerRuntime)
   /** The node's file system, which contains the pod volumes. */
@@ -129,11 +129,11 @@ const reconcileMs = 10_000
  * The kubelet of one node: registers it, runs the pods bound to it and the static pods, reports on both, and serves
  * :10250.
  */
-export function kubelet(options: KubeletOptions): (process: Process) => Program {
-  return (process) => {
-    const transport = options.transport ?? new HttpClient(process, options.server, options.certificate)
-    return new Kubelet(process, kubeletClients(process, options.server, transport, options.limits?.rates), options)
-  }
+export function kubelet(
+  options: KubeletOptions & { readonly transport: HttpTransport },
+): (process: Process) => Program {
+  return (process) =>
+    new Kubelet(process, kubeletClients(process, options.server, options.transport, options.limits?.rates), options)
 }
 
 /** The parts of a kubelet, wired together. Containers outlive it. */
@@ -184,7 +184,7 @@ export class Kubelet implements Program {
       metrics,
     )
     const events = new KubeletEvents(
-      eventRecorder(process, eventClient, 'kubelet', options.nodeName),
+      this.isStandalone ? { event: () => {} } : eventRecorder(process, eventClient, 'kubelet', options.nodeName),
       options.nodeName,
       (pod) => this.#quietStart?.covers(pod.metadata.uid) ?? false,
     )
@@ -215,6 +215,7 @@ export class Kubelet implements Program {
       startedAt: process.clock.now(),
     })
     this.#agent = new NodeAgent({
+      nodeCreator: options.nodeCreator ?? 'kubelet',
       process,
       client,
       heartbeatClient,
@@ -319,7 +320,9 @@ export class Kubelet implements Program {
     this.#registry = new PodRegistry(this.#dependencies, () => this.#agent.node)
     this.#mirrors = new MirrorPods(process, client, () => this.#agent.node)
     this.#expose()
-    process.journal.info('Kubelet version', { kubeletVersion: runningVersion(process) })
+    if (this.isStandalone) process.journal.info('Kubelet is running in standalone mode, will skip API server sync')
+    else process.journal.info('Adding apiserver pod source')
+    process.journal.info('Started kubelet')
     if (!this.#quietStart) events.node('Normal', 'Starting', 'Starting kubelet.')
     const { serverAccess = defaultServerAccess } = options
     serveKubelet(process, {
@@ -332,10 +335,18 @@ export class Kubelet implements Program {
       requests,
       server: hostPort(options.server),
       tls: kubeletTls(process, options),
-      readOnlyPort: serverAccess.readOnlyPort,
+      listen: serverAccess,
       access: new KubeletAuth(process, client, options.nodeName, serverAccess),
     })
     void this.#start()
+  }
+
+  get nodeName(): string {
+    return this.#options.nodeName
+  }
+
+  get isStandalone(): boolean {
+    return this.#options.nodeCreator === 'none'
   }
 
   /** Tries failed pulls again at once, after the user has removed their cause. */
@@ -360,7 +371,7 @@ export class Kubelet implements Program {
   async #start(): Promise<void> {
     const { process } = this.#dependencies
     process.journal.info('Starting kubelet main sync loop')
-    this.#watchApi()
+    if (!this.isStandalone) this.#watchApi()
     await this.#startCache()
     const preJoined = this.#quietStart !== undefined
     if (!preJoined)
@@ -368,7 +379,7 @@ export class Kubelet implements Program {
     if (preJoined) await this.#informers.whenSynced()
     await this.#agent.start(preJoined)
     this.#evictionManager.start()
-    if (!preJoined) {
+    if (!preJoined && !this.isStandalone) {
       this.#csiNode.write()
       this.#deviceDrivers.start()
     }
@@ -383,7 +394,7 @@ export class Kubelet implements Program {
       process.scope.onClose(
         this.#options.staticPods.onChange(() => process.clock.after(0, () => this.#readManifests())),
       )
-    await this.#informers.whenSynced()
+    if (!this.isStandalone) await this.#informers.whenSynced()
     for (const pod of [...this.#pods.list()].sort((a, b) =>
       (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
     ))
@@ -478,6 +489,7 @@ export class Kubelet implements Program {
   }
 
   #reconcileMirror(name: string): void {
+    if (this.isStandalone) return
     const [namespace, podName] = name.split('/') as [string, string]
     void this.#informers.whenSynced().then(() => {
       this.#mirrors.reconcile(
@@ -557,6 +569,8 @@ function identityOf(process: Process, options: KubeletOptions): NodeIdentity {
     nodeIps: options.nodeIps,
     capacity: options.capacity,
     version: runningVersion(process),
+    port: options.serverAccess?.port,
+    addressProblem: options.addressProblem,
     labels: options.labels ?? {},
     annotations: options.annotations ?? {},
     taints: options.taints ?? [],

@@ -94,15 +94,17 @@ function natTable(rules: readonly ServicePortRules[], view: RulesView): Table {
     '-m comment --comment "kubernetes service traffic requiring SNAT" -j MASQUERADE --random-fully',
   )
   // The CNI plugin's rules, which masquerade traffic that leaves the cluster.
-  table.add(
-    'POSTROUTING',
-    `-m addrtype ! --dst-type LOCAL -m comment --comment "kind-masq-agent: ensure nat POSTROUTING directs all non-LOCAL destination traffic to our custom KIND-MASQ-AGENT chain" -j KIND-MASQ-AGENT`,
-  )
-  table.add(
-    'KIND-MASQ-AGENT',
-    `-d ${view.podCidr} -m comment --comment "kind-masq-agent: local traffic is not subject to MASQUERADE" -j RETURN`,
-    '-m comment --comment "kind-masq-agent: outbound traffic is subject to MASQUERADE (must be last in chain)" -j MASQUERADE',
-  )
+  if (view.podCidr && !view.hasBridge) {
+    table.add(
+      'POSTROUTING',
+      `-m addrtype ! --dst-type LOCAL -m comment --comment "kind-masq-agent: ensure nat POSTROUTING directs all non-LOCAL destination traffic to our custom KIND-MASQ-AGENT chain" -j KIND-MASQ-AGENT`,
+    )
+    table.add(
+      'KIND-MASQ-AGENT',
+      `-d ${view.podCidr} -m comment --comment "kind-masq-agent: local traffic is not subject to MASQUERADE" -j RETURN`,
+      '-m comment --comment "kind-masq-agent: outbound traffic is subject to MASQUERADE (must be last in chain)" -j MASQUERADE',
+    )
+  }
   for (const each of rules) if (each.anyEndpoints) addService(table, each, view)
   const notLoopback = view.family === 'IPv6' ? `! -d ${loopbacks.IPv6} ` : ''
   table.add(
@@ -124,7 +126,7 @@ function addService(table: Table, each: ServicePortRules, view: RulesView): void
   if (internalEndpoints(each).length > 0) {
     const clusterIp = to(each, each.clusterIp, `${name} cluster IP`)
     table.add('KUBE-SERVICES', `${clusterIp} -j ${internal}`)
-    table.add(internal, `! -s ${view.podCidr} ${clusterIp} -j KUBE-MARK-MASQ`)
+    if (view.podCidr) table.add(internal, `! -s ${view.podCidr} ${clusterIp} -j KUBE-MARK-MASQ`)
   }
   if (isExternallyAccessible(each)) {
     const guarded = each.loadBalancerSourceRanges.length > 0 && each.loadBalancerIps.length > 0
@@ -173,7 +175,7 @@ function addExternal(table: Table, each: ServicePortRules, chains: Chains, { pod
   if (each.externalLocal) {
     table.add(
       chains.external,
-      `-s ${podCidr} ${comment('pod traffic for')} -j ${chains.cluster}`,
+      ...(podCidr ? [`-s ${podCidr} ${comment('pod traffic for')} -j ${chains.cluster}`] : []),
       `${comment('masquerade LOCAL traffic for')} -m addrtype --src-type LOCAL -j KUBE-MARK-MASQ`,
       `${comment('route LOCAL traffic for')} -m addrtype --src-type LOCAL -j ${chains.cluster}`,
     )

@@ -18,7 +18,7 @@ async function bench(): Promise<{
   const proxies: Process[] = []
   const start = (index: number): void => {
     proxies[index] = made.workers[index]!.start('kube-proxy', (process) => {
-      void new KubeProxy(process, made.api, `worker-${index + 1}`)
+      void new KubeProxy(process, made.api, `worker-${index + 1}`, { podCidrs: ['10.244.0.0/16'] })
       return {}
     })
   }

@@ -4,17 +4,6 @@ import { InformerSet } from '../../api/client/informer.ts'
 import type { RateLimiter } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
-import type { EndpointSlice, Node, Service } from '../../api/generated/types.ts'
-import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
-import { serviceKind } from '../../api/kinds/core/service/service.ts'
-import { endpointSliceKind, serviceNameLabel } from '../../api/kinds/discovery/endpoint-slice.ts'
-import { runningRelease, runningVersion } from '../../api/machinery/kubernetes-version.ts'
-import { objectKey } from '../../api/machinery/object.ts'
-import { existsIn } from '../../api/machinery/releases.ts'
-import { timeOr0 } from '../../api/machinery/time.ts'
-import { HttpClient, type ClientCertificate, type HttpTransport } from '../../kernel/http.ts'
-import type { Process, Program } from '../../kernel/machine.ts'
-import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { DaemonHost } from '../network/daemon-host.ts'
 import { iptablesTables } from './iptables-text.ts'
 import { HealthCheckPorts } from './health-check-ports.ts'
@@ -23,7 +12,7 @@ import { nftText } from './nft-text.ts'
 import { rulesOf, type NodeRules } from './node-rules.ts'
 import { ProxyHealth } from './proxy-health.ts'
 import { ProxyMetrics } from './proxy-metrics.ts'
-import { hasProxyMode, podCidrsOf, proxyModeOf, schedulerOf, type ProxyMode } from './proxy-mode.ts'
+import type { ProxySettings } from './proxy-settings.ts'
 import { internalEndpoints, rulesForService } from './service-rules.ts'
 
 /** Upstream's minSyncPeriod of the iptables mode. */
@@ -32,47 +21,31 @@ const unsetModeWarning = {
   since: '1.37',
   text: 'No proxy mode is set. The default will change from iptables to nftables in a future release; set the mode to keep iptables',
 } as const
+const nodeWaitMs = 30_000
+const configControllers = ['service config', 'endpoint slice config']
 const ignoredLabel = 'service.kubernetes.io/service-proxy-name'
 const headlessLabel = 'service.kubernetes.io/headless'
 const selector = `!${headlessLabel},!${ignoredLabel}`
 
-export interface KubeProxyOptions {
+export interface KubeProxyOptions extends ProxySettings {
   readonly nodeName: string
-  readonly server: Endpoint | HttpTransport
-  readonly certificate?: ClientCertificate
+  readonly transport: HttpTransport
   readonly limiter?: RateLimiter
-  /** The KubeProxyConfiguration as YAML. If unset, the defaults apply. */
-  readonly configuration?: string
-  /** Omits the Starting event, for a pre-joined node. */
-  readonly quiet?: boolean
 }
 
 /** kube-proxy as a node process. kubeadm's DaemonSet runs it in a hostNetwork container. */
 export function kubeProxy(options: KubeProxyOptions): (process: Process) => Program {
   return (process) => {
-    const mode = proxyModeOf(options.configuration ?? '')
-    if (!mode) {
-      process.journal.error('Error running ProxyServer', { err: 'unknown proxy mode' })
-      process.clock.after(1, () => process.scope.close())
-      return {}
-    }
-    if (!hasProxyMode(options.configuration ?? '') && existsIn(unsetModeWarning, runningRelease(process)))
+    if (!options.mode && existsIn(unsetModeWarning, runningRelease(process)))
       process.journal.warning(unsetModeWarning.text)
-    const transport =
-      'request' in options.server ? options.server : new HttpClient(process, options.server, options.certificate)
     const proxy = new KubeProxy(
       process,
-      restClient(transport, {
+      restClient(options.transport, {
         userAgent: `kube-proxy/${runningVersion(process)} (linux/amd64) kubernetes`,
         limiter: options.limiter,
       }),
       options.nodeName,
-      {
-        mode,
-        scheduler: schedulerOf(options.configuration ?? ''),
-        podCidrs: podCidrsOf(options.configuration ?? ''),
-        quiet: options.quiet,
-      },
+      options,
     )
     process.expose('rules', () => proxy.view())
     proxy.onSync = () => {
@@ -81,16 +54,6 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
     }
     return {}
   }
-}
-
-/** The simulated fields of KubeProxyConfiguration. */
-export interface ProxySettings {
-  readonly mode?: ProxyMode
-  /** The IPVS scheduler. */
-  readonly scheduler?: string
-  /** The cluster's pod CIDRs, one per IP family. */
-  readonly podCidrs?: readonly string[]
-  readonly quiet?: boolean | undefined
 }
 
 /**
@@ -119,7 +82,7 @@ export class KubeProxy {
     host: DaemonHost,
     client: ApiClient,
     nodeName: string,
-    { mode = 'iptables', scheduler = 'rr', podCidrs = ['10.244.0.0/16'], quiet }: ProxySettings = {},
+    { mode = 'iptables', scheduler = 'rr', podCidrs = [], healthz, metrics, quiet }: ProxySettings = {},
   ) {
     this.#host = host
     this.#nodeName = nodeName
@@ -133,11 +96,20 @@ export class KubeProxy {
     this.#nodes = this.#informers.of(nodeKind, { fieldSelector: `metadata.name=${nodeName}` })
     this.#slices.addIndex('service', (slice: EndpointSlice) => [ownerOf(slice)])
     const events = eventRecorder(host, client, 'kube-proxy', nodeName)
-    host.journal.info('Server info', { version: runningVersion(host) })
-    host.journal.info(`Using ${mode} Proxier`)
+    const { journal } = host
+    journal.info(`Using ${mode} Proxier`)
+    if (podCidrs.length === 0)
+      journal.info('Detect-local-mode set to ClusterCIDR, but no cluster CIDR specified for primary IP family', {
+        ipFamily: 'IPv4',
+      })
+    journal.info('Version info', { version: runningVersion(host) })
+    for (const controller of configControllers) journal.info('Waiting for caches to sync', { controller })
     // Needed for node ports on loopback, which only iptables mode supports.
     if (mode === 'iptables') host.stack.parameters.set('net.ipv4.conf.all.route_localnet', '1')
-    const health = new ProxyHealth(host, this.#rules, this.#metrics, () => this.#nodes.get(undefined, nodeName))
+    const health = new ProxyHealth(host, this.#rules, this.#metrics, () => this.#nodes.get(undefined, nodeName), {
+      healthz,
+      metrics,
+    })
     this.#healthChecks = new HealthCheckPorts(host, health, (service, message) =>
       events.event(service, 'Warning', 'FailedToStartServiceHealthcheck', message),
     )
@@ -153,6 +125,8 @@ export class KubeProxy {
     this.#nodes.onChange({ added: (each) => this.#nodeChanged(each), updated: (each) => this.#nodeChanged(each) })
     this.#informers.start()
     void this.#informers.whenSynced().then(() => {
+      this.#logNodeIps(nodeWaitMs)
+      for (const controller of configControllers) journal.info('Caches are synced', { controller })
       // Also sync the previous proxy's Services, so that stale rules are removed.
       for (const service of this.#rules.services()) this.#dirty.add(service)
       for (const service of this.#services.list())
@@ -187,6 +161,15 @@ export class KubeProxy {
       })),
       iptables: this.text().slice(0, 100_000),
     }
+  }
+
+  #logNodeIps(waitMs: number): void {
+    const { journal, clock } = this.#host
+    const addresses = this.#nodes.get(undefined, this.#nodeName)?.status?.addresses
+    const NodeIPs = addresses?.flatMap(({ type, address }) => (type === 'InternalIP' ? address : []))
+    if (NodeIPs) journal.info('Successfully retrieved NodeIPs', { NodeIPs })
+    else if (waitMs > 0) clock.afterUncaused(1_000, () => this.#logNodeIps(waitMs - 1_000))
+    else journal.error('Timed out waiting for node to exist', { node: this.#nodeName })
   }
 
   #serviceChanged(service: Service): void {

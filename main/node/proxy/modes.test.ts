@@ -20,7 +20,7 @@ async function bench(
 ): Promise<{ b: ClusterBench; rules: ServicePortRules[] }> {
   const b = new ClusterBench()
   b.workers[0]!.start('kube-proxy', (process) => {
-    void new KubeProxy(process, b.api, 'worker-1', { mode })
+    void new KubeProxy(process, b.api, 'worker-1', { mode, podCidrs: ['10.244.0.0/16'] })
     return {}
   })
   await b.pod('a', 0)

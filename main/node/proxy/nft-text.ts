@@ -158,7 +158,11 @@ function frame({ ip, notLoopback }: Words, podCidr: string): string[] {
     block('chain service-endpoints-check', [`${ip} daddr . meta l4proto . th dport vmap @no-endpoint-services`]),
     block('chain firewall-check', [`${ip} daddr . meta l4proto . th dport vmap @firewall-ips`]),
     block('chain services', [
-      `${ip} daddr @cluster-ips ${ip} saddr != ${podCidr} ${masquerade} comment "masquerade clusterIP traffic from outside cluster"`,
+      ...(podCidr
+        ? [
+            `${ip} daddr @cluster-ips ${ip} saddr != ${podCidr} ${masquerade} comment "masquerade clusterIP traffic from outside cluster"`,
+          ]
+        : []),
       `${ip} daddr . meta l4proto . th dport vmap @service-ips`,
       `fib daddr type local ${notLoopback} meta l4proto . th dport vmap @service-nodeports`,
     ]),
@@ -177,7 +181,7 @@ function frame({ ip, notLoopback }: Words, podCidr: string): string[] {
 function external(each: ServicePortRules, base: string, { ip }: Words, podCidr: string): string[] {
   if (!each.externalLocal) return [`${masquerade} comment "masquerade"`, `goto service-${base}`]
   return [
-    `${ip} saddr ${podCidr} goto service-${base} comment "short-circuit pod traffic"`,
+    ...(podCidr ? [`${ip} saddr ${podCidr} goto service-${base} comment "short-circuit pod traffic"`] : []),
     `fib saddr type local ${masquerade} comment "masquerade local traffic"`,
     `fib saddr type local goto service-${base} comment "short-circuit local traffic"`,
     ...(each.localEndpoints.length > 0 ? [`goto local-${base}`] : []),

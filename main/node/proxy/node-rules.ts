@@ -31,9 +31,11 @@ interface Affinity {
 /** The context for printing one IP family's rules. */
 export interface RulesView {
   readonly family: IpFamily
-  /** The cluster's pod CIDR. */
+  /** The cluster's pod CIDR. Empty if kube-proxy was given none. */
   readonly podCidr: string
   readonly nodeAddress: string
+  /** Whether pods are on a bridge, in place of the built-in network. */
+  readonly hasBridge?: boolean
 }
 
 /**
@@ -82,11 +84,12 @@ export class NodeRules {
 
   /** One view per IP family of the cluster's pods. */
   views(): RulesView[] {
-    return this.podCidrs.map((podCidr) => {
+    return (this.podCidrs.length > 0 ? this.podCidrs : ['']).map((podCidr) => {
       const family = familyOf(podCidr)
       return {
         family,
         podCidr,
+        hasBridge: this.#stack.attached !== undefined,
         nodeAddress: this.#stack.addresses.find((address) => familyOf(address) === family) ?? '',
       }
     })
@@ -181,7 +184,10 @@ export class NodeRules {
       'backend',
     )
     const isHairpin = endpoint.address === flow.sourceAddress
-    if (isHairpin || (entrance === 'cluster' ? !fromPod : !rules.externalLocal || fromNode)) {
+    if (
+      isHairpin ||
+      (entrance === 'cluster' ? this.podCidrs.length > 0 && !fromPod : !rules.externalLocal || fromNode)
+    ) {
       const own = this.#stack.sourceAddressFor(endpoint.address)
       if (own !== flow.sourceAddress) note(`source ${flow.sourceAddress} masqueraded as ${own}`)
       flow.sourceAddress = own

@@ -4,6 +4,7 @@ import { serveWeb } from '../../kernel/web-server.ts'
 import type { DaemonHost } from '../network/daemon-host.ts'
 import type { NodeRules } from './node-rules.ts'
 import type { ProxyMetrics } from './proxy-metrics.ts'
+import type { ProxySettings } from './proxy-settings.ts'
 import { featureMetrics } from '../../api/machinery/metrics/feature-metrics.ts'
 import { MetricsPage } from '../../api/machinery/metrics/page.ts'
 import { runningRelease } from '../../api/machinery/kubernetes-version.ts'
@@ -24,20 +25,33 @@ export class ProxyHealth {
   readonly #node: () => Node | undefined
   readonly #startedAt: number
 
-  constructor(host: DaemonHost, rules: NodeRules, metrics: ProxyMetrics, node: () => Node | undefined) {
+  constructor(
+    host: DaemonHost,
+    rules: NodeRules,
+    metrics: ProxyMetrics,
+    node: () => Node | undefined,
+    listen: ProxySettings,
+  ) {
     this.#host = host
     this.#rules = rules
     this.#metrics = metrics
     this.#node = node
     this.#startedAt = host.clock.now()
     const { stack, scope } = host
-    serveWeb(stack, 10_256, (exchange) => exchange.respond(this.#health(exchange.request.path.split('?')[0]!)), {
-      scope,
-    })
-    serveWeb(stack, 10_249, (exchange) => exchange.respond(this.#own(exchange.request.path.split('?')[0]!)), {
-      scope,
-      address: '127.0.0.1',
-    })
+    const serve = (name: string, address: string, port: number, answer: (path: string) => HttpResponse): void => {
+      try {
+        serveWeb(stack, port, (exchange) => exchange.respond(answer(exchange.request.path.split('?')[0]!)), {
+          scope,
+          address,
+        })
+      } catch (error) {
+        // Without bindAddressHardFail, the proxy runs on and tries again.
+        host.journal.error(`${name} server failed`, { err: error })
+        host.clock.after(5_000, () => serve(name, address, port, answer))
+      }
+    }
+    serve('Healthz', listen.healthz?.address ?? '0.0.0.0', listen.healthz?.port ?? 10_256, (path) => this.#health(path))
+    serve('Metrics', listen.metrics?.address ?? '127.0.0.1', listen.metrics?.port ?? 10_249, (path) => this.#own(path))
   }
 
   /** False if a sync is overdue. */

@@ -67,6 +67,11 @@ export class ConfiguredNetwork implements ContainerNetwork {
   }
 
   get ready(): boolean {
+    return this.load()
+  }
+
+  /** Reads the configuration, logs a new error, and returns whether pods can be added. */
+  load(): boolean {
     const { network, files, confDir } = this.#options
     // The built-in network writes its file once the node has a pod CIDR, so until then its absence is no error.
     if (network.builtIn !== false && !network.ready && !ifReadable(() => files.list(confDir))?.length) return false

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { Connection, Message } from '../../kernel/network/connection.ts'
 import type { RuntimeStatus } from '../cri.ts'
-import type { AnswerFrame, CallFrame } from './socket.ts'
+import { socketAddress, type AnswerFrame, type CallFrame } from './socket.ts'
 import { runtimeState } from './state.ts'
 
 /** cri-dockerd: relays CRI calls to dockerd, which owns the containers, and returns errors while dockerd is down. */
@@ -16,7 +16,7 @@ export function criDockerd(process: Process): Program {
       new Relay(process, connection, identity.engineSocketPath!)
     },
     'tcp',
-    identity.socketPath,
+    socketAddress(identity.socketPath),
   )
   process.scope.onClose(() => {
     stopListening()
@@ -56,7 +56,7 @@ class Relay {
 
   #dial(): Promise<Connection> {
     return (this.#engine ??= this.#process.machine.stack
-      .dial({ address: this.#engineSocketPath, port: 0 }, 'tcp', undefined, this.#process.name)
+      .dial({ address: socketAddress(this.#engineSocketPath), port: 0 }, 'tcp', undefined, this.#process.name)
       .then((engine) => {
         engine.onMessage((message) => {
           this.#pending.delete((message.body as AnswerFrame).id)

@@ -19,30 +19,34 @@ import {
   type RuntimeVersion,
   type StreamSession,
 } from '../cri.ts'
-import { callNames, type AnswerFrame, type CallFrame, type CallName } from './socket.ts'
+import { callNames, socketAddress, type AnswerFrame, type CallFrame, type CallName } from './socket.ts'
 import { footprintOf } from './footprint.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 
 interface Pending {
   readonly cause: number
+  readonly timer: { cancel(): void } | undefined
   readonly resolve: (value: unknown) => void
   readonly reject: (error: CriError) => void
 }
 
 /** The delivery latency of runtime events. */
 const eventDelayMs = 0.2
+const longRunning: ReadonlySet<CallName> = new Set(['pullImage', 'stopContainer', 'execSync', 'exec', 'attach'])
 
 /** A CRI client, for the kubelet and crictl. Calls fail with Unavailable while the runtime is down. */
 export class RuntimeClient implements ContainerRuntime {
   readonly #process: Process
   readonly #socketPath: string
+  readonly #timeoutMs: number | undefined
   readonly #state: RuntimeState
   readonly #pending = new Map<number, Pending>()
   #connection: Promise<Connection> | undefined
   #nextId = 1
 
-  /** `socketPath` defaults to the socket of the node's runtime. */
-  constructor(process: Process, socketPath?: string) {
+  /** `socketPath` defaults to the socket of the node's runtime. `timeoutMs` limits all but long-running calls. */
+  constructor(process: Process, socketPath?: string, timeoutMs?: number) {
+    this.#timeoutMs = timeoutMs
     this.#process = process
     this.#state = runtimeState(process.machine)
     this.#socketPath = socketPath ?? this.#state.identity.socketPath
@@ -183,7 +187,13 @@ export class RuntimeClient implements ContainerRuntime {
     const id = this.#nextId++
     const cause = this.#process.kernel.trace.current
     return new Promise<T>((resolve, reject) => {
-      this.#pending.set(id, { cause, resolve: resolve as (value: unknown) => void, reject })
+      const timer =
+        this.#timeoutMs === undefined || longRunning.has(method)
+          ? undefined
+          : this.#process.clock.after(this.#timeoutMs, () =>
+              this.#answered({ id, error: { code: 'DeadlineExceeded', message: 'context deadline exceeded' } }),
+            )
+      this.#pending.set(id, { cause, timer, resolve: resolve as (value: unknown) => void, reject })
       this.#connect().then(
         (connection) => {
           const body: CallFrame = { id, method, arguments: given }
@@ -211,7 +221,7 @@ export class RuntimeClient implements ContainerRuntime {
     if (this.#connection) return this.#connection
     const process = this.#process
     const dialing = process.machine.stack
-      .dial({ address: this.#socketPath, port: 0 }, 'tcp', undefined, process.name)
+      .dial({ address: socketAddress(this.#socketPath), port: 0 }, 'tcp', undefined, process.name)
       .then((connection) => {
         connection.onMessage((message) => this.#answered(message.body as AnswerFrame))
         connection.onClose(() => {
@@ -234,6 +244,7 @@ export class RuntimeClient implements ContainerRuntime {
     const pending = this.#pending.get(answer.id)
     if (!pending) return
     this.#pending.delete(answer.id)
+    pending.timer?.cancel()
     // Trace the response under the caller's span, not the runtime's current one.
     this.#process.kernel.trace.current = pending.cause
     if (answer.error) pending.reject(new CriError(answer.error.code, answer.error.message))

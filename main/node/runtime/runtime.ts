@@ -37,7 +37,7 @@ import { runtimeView } from './runtime-view.ts'
 import { userOf } from './image-users.ts'
 import { rotateLogs, rotationNote } from './log-rotation.ts'
 import { Sandbox } from './sandbox.ts'
-import type { CallFrame } from './socket.ts'
+import { socketAddress, type CallFrame } from './socket.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import { ContainerLauncher } from './container-launcher.ts'
 import { substitutionOf } from './substitution.ts'
@@ -55,6 +55,10 @@ export interface ContainerRuntimeOptions {
   readonly resolver?: Resolver
   readonly machineCpus?: number
   readonly machineMemoryBytes?: number
+  /** Replaces the runtime's usual socket. */
+  readonly socketPath?: string
+  /** Why no sandbox can start, such as a missing runc. */
+  readonly taskProblem?: () => string | undefined
 }
 
 /** Call latencies in ms, before jitter. */
@@ -115,7 +119,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     // This runtime does not adopt the containers of its previous run.
     if (this.identity.stopsContainersOnExit)
       for (const container of this.#state.containers.values()) container.processes?.killAll()
-    const socketPath = this.identity.engineSocketPath ?? this.identity.socketPath
+    const socketPath = options.socketPath ?? this.identity.engineSocketPath ?? this.identity.socketPath
     const connections = new Set<Connection>()
     const stopListening = process.machine.stack.listen(
       0,
@@ -127,7 +131,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
         )
       },
       'tcp',
-      socketPath,
+      socketAddress(socketPath),
     )
     process.scope.onClose(() => {
       stopListening()
@@ -198,6 +202,8 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
         `failed to setup network for sandbox: ${network.message === '' ? 'cni plugin not initialized' : network.message}`,
       )
     }
+    const missing = this.#options.taskProblem?.()
+    if (missing) throw new CriError('Unknown', `failed to create containerd task: ${missing}`)
     const problem = memoryProblem(config.resources)
     if (problem) throw new CriError('Unknown', this.identity.failedStart(problem).message)
     const sandbox = new Sandbox(this.#newId(), config, this.#now())

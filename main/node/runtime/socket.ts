@@ -39,3 +39,10 @@ export const callNames = {
 } as const
 
 export type CallName = keyof typeof callNames
+
+/**
+ * The address of the socket that an endpoint names. /var/run is /run, and stored labs may have kubeadm's former
+ * /var/var/run.
+ */
+export const socketAddress = (endpoint: string): string =>
+  endpoint.replace(/^(?:unix:\/\/)?(?:(?:\/var){1,2}(?=\/run\/))?/, '')

@@ -99,22 +99,29 @@ const table = {
       topologyManagerPolicy topologyManagerScope shutdownGracePeriod --fail-swap-on failSwapOn --event-burst --event-qps
       --kube-api-burst --kube-api-qps --registry-burst --registry-qps eventBurst eventRecordQPS kubeAPIBurst kubeAPIQPS
       registryBurst registryPullQPS --anonymous-auth --authentication-token-webhook --authorization-mode
-      --read-only-port authentication.anonymous.enabled authentication.webhook.enabled authorization.mode readOnlyPort`,
-    fixed: `--cloud-provider=<lab> --container-runtime-endpoint=<lab> --hostname-override=<lab> --node-ip=<lab>
-      --pod-manifest-path=/etc/kubernetes/manifests cgroupDriver=systemd containerRuntimeEndpoint=<lab>
-      healthzBindAddress=127.0.0.1 healthzPort=10248 logging.*=0 port=10250 rotateCertificates=true
-      staticPodPath=/etc/kubernetes/manifests`,
+      --read-only-port authentication.anonymous.enabled authentication.webhook.enabled authorization.mode readOnlyPort
+      --address --allowed-unsafe-sysctls --cluster-dns --cluster-domain --config-dir --container-runtime-endpoint
+      --enable-server --healthz-bind-address --healthz-port --hostname-override --node-ip --node-labels
+      --pod-manifest-path --port --provider-id --register-node --register-with-taints --rotate-certificates
+      --rotate-server-certificates --runtime-request-timeout address containerRuntimeEndpoint enableServer
+      healthzBindAddress healthzPort port providerID registerNode rotateCertificates runtimeRequestTimeout
+      staticPodPath`,
+    fixed: `--cgroup-driver=systemd --cloud-provider=|external --root-dir=/var/lib/kubelet cgroupDriver=systemd
+      logging.format=text logging.*=0 memorySwap.swapBehavior=NoSwap`,
   },
   'kube-proxy': {
-    simulated: `--config --kube-api-burst --kube-api-qps clientConnection.burst clientConnection.kubeconfig
-      clientConnection.qps clusterCIDR ipvs.scheduler mode`,
-    fixed: '--hostname-override=<lab> bindAddress=0.0.0.0 iptables.localhostNodePorts=true',
+    simulated: `--cluster-cidr --config --healthz-bind-address --hostname-override --ipvs-scheduler --kube-api-burst
+      --kube-api-qps --kubeconfig --master --metrics-bind-address --proxy-mode clientConnection.burst
+      clientConnection.kubeconfig clientConnection.qps clusterCIDR healthzBindAddress hostnameOverride ipvs.scheduler
+      metricsBindAddress mode`,
+    fixed: '--bind-address=0.0.0.0 bindAddress=0.0.0.0 iptables.localhostNodePorts=true',
     files: '--config',
     zeroIsUnset: true,
   },
   containerd: {
-    simulated: 'plugins.*.cni.bin_dir plugins.*.cni.bin_dirs plugins.*.cni.conf_dir',
-    fixed: `version=2|3 root=/var/lib/containerd state=/run/containerd grpc.address=/run/containerd/containerd.sock
+    simulated: '--address --config grpc.address plugins.*.cni.bin_dir plugins.*.cni.bin_dirs plugins.*.cni.conf_dir',
+    fixed: `version=2|3 root=/var/lib/containerd state=/run/containerd plugins.*.snapshotter=overlayfs
+      --log-level=info --root=/var/lib/containerd --state=/run/containerd
       plugins.*.pinned_images.sandbox=registry.k8s.io/pause:3.10.1 plugins.*.default_runtime_name=runc
       plugins.*.runtimes.runc.runtime_type=io.containerd.runc.v2 plugins.*.runc.options.SystemdCgroup=true
       disabled_plugins=cri|io.containerd.grpc.v1.cri|io.containerd.cri.v1.runtime|io.containerd.cri.v1.images`,
@@ -135,6 +142,12 @@ const table = {
     fixed: `cniVersion=0.3.*|0.4.0|1.0.0|1.1.0 delegate.hairpinMode=true delegate.isDefaultGateway=true
       ipam.dataDir=/run/cni-ipam-state ipam.ranges=<lab> ipam.routes=<lab> ipam.subnet=<lab> ipam.type=host-local
       mtu=1500 type=ptp|flannel|portmap|loopback`,
+    zeroIsUnset: true,
+  },
+  'cni-bridge': {
+    simulated: `bridge forceAddress hairpinMode ipMasq ipam.gateway ipam.rangeEnd ipam.rangeStart ipam.ranges
+      ipam.routes ipam.subnet isDefaultGateway isGateway name promiscMode`,
+    fixed: 'cniVersion=0.2.0|0.3.*|0.4.0|1.0.0|1.1.0 ipam.type=host-local mtu=1500 type=bridge|ptp',
     zeroIsUnset: true,
   },
   coredns: {

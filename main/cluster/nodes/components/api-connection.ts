@@ -39,9 +39,12 @@ export function apiConnection(context: ProcessContext): ApiConnection {
   return connectionOf(context, { path: '', cluster: {}, user: {}, ...config, server })
 }
 
-export function connectionOf(context: ProcessContext, loaded: Kubeconfig): ApiConnection {
+export function connectionOf(
+  context: Pick<ProcessContext, 'argv' | 'clock' | 'cwd' | 'files'>,
+  loaded: Kubeconfig,
+): ApiConnection {
   const { files } = context
-  const config = { ...loaded, path: context.path(loaded.path) }
+  const config = { ...loaded, path: absolutePath(context.cwd, loaded.path) }
   const { address, port } = endpointOf(config.server)
   const server = (): Endpoint => ({ address: resolveHost(context, address), port })
   const chain = kubeconfigPem(files, config, 'client-certificate')

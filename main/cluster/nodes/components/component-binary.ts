@@ -9,7 +9,6 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { commandFailed } from './component-programs.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import { ComponentFiles } from './component-files.ts'
-import { labValues } from './lab-values.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
@@ -59,7 +58,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     const flags = files.flags.filter((flag) => knownFlags[name]?.has(flag.name.slice(2)) ?? true)
     const settings = [...flags, ...files.fields()]
     const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version), knownFlags[name])
-    warnings = notSimulated(name, given, labValues(node.options.spec, node.spec))
+    warnings = notSimulated(name, given)
   } catch (error) {
     return commandFailed(context, error)
   }

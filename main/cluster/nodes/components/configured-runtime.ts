@@ -1,6 +1,11 @@
+import { csiService } from '../../../api/contracts/csi.ts'
+import type { ContainerNetwork } from '../../../node/cni.ts'
+import { SocketInode } from '../../../node/runtime/files/inode.ts'
+import { socketAddress } from '../../../node/runtime/socket.ts'
+import type { Invocation } from './invocation.ts'
 import { fieldSettings, notSimulated } from '../../../api/machinery/settings/settings.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
-import { ConfiguredNetwork, type CniPlugin } from '../../../node/runtime/cni-configuration.ts'
+import { ConfiguredNetwork, hasOwnRanges, type CniPlugin } from '../../../node/runtime/cni-configuration.ts'
 import { containerRuntime, type ContainerRuntimeOptions } from '../../../node/runtime/runtime.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { exitUnit } from '../../../node/systemd/systemd.ts'
@@ -8,24 +13,27 @@ import { warnNotSimulated } from './setting-warnings.ts'
 import type { RuntimeSettings } from './containerd-settings.ts'
 import { readRuntimeSettings } from './runtime-settings.ts'
 
-/** Starts the container runtime as the node's files configure it. */
-export function configuredRuntime(options: ContainerRuntimeOptions): (process: Process) => Program {
-  return (process) => {
+/** Starts the container runtime as its flags and files configure it. */
+export function configuredRuntime(
+  options: ContainerRuntimeOptions,
+): (process: Process, invocation: Invocation) => Program {
+  return (process, invocation) => {
     const { journal } = process
     const state = runtimeState(process.machine)
     let settings: RuntimeSettings
     try {
-      settings = readRuntimeSettings(state.identity.name, state.files)
+      settings = readRuntimeSettings(state.identity.name, invocation)
+      if (invocation.files.uid !== 0) throw new Error(`mkdir ${state.identity.rootPath}: permission denied`)
     } catch (error) {
       const { message, cause } = error as Error
-      journal.error(`${process.name}: ${message}`, { error: cause })
+      journal.error(`${process.name}: ${message}`, cause ? { error: cause } : undefined)
       process.clock.after(1, () => exitUnit(process, 1))
       return {}
     }
     state.criDisabled = settings.criDisabled
     warnNotSimulated(process, settings.warnings)
     const onChange = (plugins: readonly CniPlugin[]): void =>
-      warnNotSimulated(process, [...settings.warnings, ...cniWarnings(plugins, options.network.podCidrs ?? [])])
+      warnNotSimulated(process, [...settings.warnings, ...cniWarnings(plugins, options.network)])
     const network = new ConfiguredNetwork({
       ...settings.cni,
       network: options.network,
@@ -33,19 +41,42 @@ export function configuredRuntime(options: ContainerRuntimeOptions): (process: P
       journal,
       onChange,
     })
-    return containerRuntime({ ...options, network })(process)
+    const { socketPath } = settings
+    const taskProblem = state.isEmpty ? () => missingBinary(invocation) : undefined
+    const runtime = containerRuntime({ ...options, network, socketPath, taskProblem })(process)
+    if (state.identity.name !== 'containerd') return runtime
+    const address = socketAddress(socketPath ?? state.identity.socketPath)
+    if (address.startsWith('/run/') && !state.files.exists(address))
+      state.files.root.plant(address.slice(1), new SocketInode(csiService({})))
+    if (!settings.criDisabled) {
+      journal.info('loading plugin', { id: 'io.containerd.grpc.v1.cri', type: 'io.containerd.grpc.v1' })
+      network.load()
+    }
+    journal.info('serving...', { address })
+    journal.info('containerd successfully booted in 0.000000s')
+    return runtime
   }
 }
 
-function cniWarnings(plugins: readonly CniPlugin[], podCidrs: readonly string[]): string[] {
+/** containerd starts each sandbox through two other programs, which a package would have installed. */
+function missingBinary(invocation: Invocation): string | undefined {
+  const has = (name: string): boolean => invocation.which?.(name) !== undefined
+  const shim = 'containerd-shim-runc-v2'
+  if (!has(shim) && !has(invocation.argv[0]!.replace(/[^/]*$/, shim)))
+    return `failed to start shim: failed to resolve runtime path: runtime "io.containerd.runc.v2" binary not installed "${shim}": file does not exist`
+  if (has('runc')) return undefined
+  return 'failed to create shim task: OCI runtime create failed: exec: "runc": executable file not found in $PATH'
+}
+
+function cniWarnings(plugins: readonly CniPlugin[], network: ContainerNetwork): string[] {
+  const { podCidrs = [] } = network
   const ranges = podCidrs.map((subnet) => JSON.stringify([{ subnet }])).join(',')
   const routes = podCidrs
     .map((subnet) => JSON.stringify({ dst: subnet.includes(':') ? '::/0' : '0.0.0.0/0' }))
     .join(',')
   const lab = { 'ipam.ranges': [ranges], 'ipam.routes': [routes], 'ipam.subnet': podCidrs }
-  return notSimulated(
-    'cni',
-    plugins.flatMap((plugin) => fieldSettings(plugin)),
-    lab,
-  ).map((setting) => `CNI ${setting}`)
+  const warnings = plugins.flatMap((plugin) =>
+    notSimulated(hasOwnRanges(plugin, network) ? 'cni-bridge' : 'cni', fieldSettings(plugin), lab),
+  )
+  return [...new Set(warnings)].map((setting) => `CNI ${setting}`)
 }

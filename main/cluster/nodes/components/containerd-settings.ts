@@ -1,12 +1,12 @@
 import { parse } from 'smol-toml'
 import { fieldSettings, notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { defaultCniPaths, type CniPaths } from '../../../node/runtime/cni-configuration.ts'
-import { containerdConfigPath } from '../../../node/runtime/containerd-config.ts'
 import { readConfigFile } from '../../../node/runtime/files/config-file.ts'
 import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 
 export interface RuntimeSettings {
   readonly cni: CniPaths
+  readonly socketPath?: string
   readonly criDisabled: boolean
   readonly warnings: readonly string[]
 }
@@ -14,8 +14,8 @@ export interface RuntimeSettings {
 const criPlugin = /^(?:cri|io\.containerd\.(?:grpc\.v1\.cri|cri\.v1\.(?:runtime|images)))$/
 
 /** Throws if containerd would refuse its configuration. */
-export function readContainerdSettings(files: FileSystem): RuntimeSettings {
-  const config = files.exists(containerdConfigPath) ? parse(readConfigFile(files, containerdConfigPath)) : {}
+export function readContainerdSettings(files: FileSystem, path: string | undefined): RuntimeSettings {
+  const config = path === undefined ? {} : parse(readConfigFile(files, path))
   const { disabled_plugins: disabled = [], ...others } = config
   if (!Array.isArray(disabled) || !disabled.every((name) => typeof name === 'string'))
     throw new Error('disabled_plugins must be an array of strings')
@@ -29,6 +29,7 @@ export function readContainerdSettings(files: FileSystem): RuntimeSettings {
       confDir: cni('conf_dir') ?? defaultCniPaths.confDir,
       binDirs: (cni('bin_dirs') ?? cni('bin_dir'))?.split(',') ?? defaultCniPaths.binDirs,
     },
+    socketPath: settings.find(({ name }) => name === 'grpc.address')?.value,
     criDisabled: disabled.some((name) => criPlugin.test(name)),
     warnings: notSimulated('containerd', settings),
   }

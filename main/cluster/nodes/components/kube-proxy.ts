@@ -2,38 +2,44 @@ import { clientConnectionRateLimit, defaultRateLimits, type RateLimit } from '..
 import { RateLimiters } from '../../../api/client/rate-limiter.ts'
 import { hostPort } from '../../../kernel/network/connection.ts'
 import { readOwnYaml } from '../../../node/kubelet/config/yaml-cache.ts'
-import { BearerTransport, tokenPath } from '../../../node/network/in-cluster.ts'
 import { kubeProxy } from '../../../node/proxy/kube-proxy.ts'
-import { HttpClient } from '../../../kernel/http.ts'
+import { readProxySettings } from '../../../node/proxy/proxy-settings.ts'
 import { component, type NodeContext, type ProgramEntry } from './node-context.ts'
 import { apiConnection } from './api-connection.ts'
 import { ComponentFiles } from './component-files.ts'
 
-export function kubeProxyPrograms({
-  machine,
-  spec,
-  options,
-  controlPlaneEndpoint,
-  takePreJoined,
-}: NodeContext): ProgramEntry[] {
+export function kubeProxyPrograms({ machine, takePreJoined }: NodeContext): ProgramEntry[] {
   return [
     component(machine, 'kube-proxy', (process, context) => {
       const files = new ComponentFiles(context)
       const configuration = files.text('--config')
-      const limiters = new RateLimiters(process, hostPort(controlPlaneEndpoint))
+      if (configuration !== undefined) requireConfiguration(configuration)
+      const settings = readProxySettings(
+        files.flags,
+        configuration === undefined ? undefined : files.fields(),
+        context.hostname,
+      )
+      const connection = apiConnection(context)
+      if (context.image === '' && context.userId !== 0)
+        throw new Error('iptables is not available on this host: Permission denied (you must be root)')
+      const limiters = new RateLimiters(process, hostPort(connection.server))
       return kubeProxy({
-        nodeName: spec.name,
+        ...settings,
         quiet: takePreJoined(),
-        server: options.keyPairs
-          ? apiConnection(context).transport(process)
-          : new BearerTransport(new HttpClient(process, controlPlaneEndpoint), () =>
-              context.files.readText(tokenPath).trim(),
-            ),
+        transport: connection.transport(process),
         limiter: limiters.create(rateLimitOf(files, configuration)),
-        configuration,
       })(process)
     }),
   ]
+}
+
+function requireConfiguration(text: string): void {
+  const { kind, apiVersion = '' } = (readOwnYaml(text) ?? {}) as { kind?: unknown; apiVersion?: unknown }
+  if (!kind) throw new Error("failed complete: failed to decode: Object 'Kind' is missing")
+  if (kind !== 'KubeProxyConfiguration' || apiVersion !== 'kubeproxy.config.k8s.io/v1alpha1')
+    throw new Error(
+      `failed complete: failed to decode: no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}`,
+    )
 }
 
 /** As upstream, --config makes kube-proxy ignore the flags. */

@@ -5,58 +5,46 @@ import { CertificateStore } from '../../../node/kubelet/certificates/certificate
 import { ClientIdentity } from '../../../node/kubelet/certificates/client-identity.ts'
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
 import type { KubeletCertificates } from '../../../node/kubelet/server/request.ts'
-import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
+import { HttpClient, type HttpTransport } from '../../../kernel/http.ts'
 import type { MachineFiles } from '../../../node/machine-files.ts'
 import { exitUnit } from '../../../node/systemd/systemd.ts'
 import type { KubeletSettings } from '../../../node/kubelet/config/settings.ts'
-import { presentCertificate } from './presented-certificate.ts'
-import { serverTrust } from '../../../node/kubelet/config/credentials.ts'
+import { kubeconfigPem, serverTrust, type KubeletAccess } from '../../../node/kubelet/config/credentials.ts'
+import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
+import { connectionOf } from './api-connection.ts'
+import type { Invocation } from './invocation.ts'
 
 export interface KubeletIdentity {
   /** The API transport that authenticates as the node. */
-  readonly transport: ClientIdentity
-  readonly certificates: KubeletCertificates
+  readonly transport: HttpTransport
+  readonly certificates?: KubeletCertificates
 }
 
 export interface IdentityFacts {
-  readonly files: FileSystem & MachineFiles
-  readonly nodeName: string
+  readonly invocation: Invocation
+  /** Where certificates are stored. */
+  readonly files: MachineFiles
   readonly addresses: readonly string[]
-  /** The client CA (PEM) that the API server trusts. */
-  readonly authority: string
 }
 
-/** Sets up a kubelet's certificates and their rotation. Returns an error message if they cannot be read. */
-export function kubeletIdentity(
-  process: Process,
-  { access, certificates: folder, serverTlsBootstrap }: KubeletSettings,
-  { files, nodeName, addresses, authority }: IdentityFacts,
-): KubeletIdentity | string {
-  const userAgent = `kubelet/${kubernetesVersion} (linux/amd64) kubernetes`
-  for (const message of access.warnings) process.journal.error('Unhandled Error', { err: message })
-  process.journal.info('Client rotation is on, will bootstrap in background')
-  let transport: ClientIdentity
-  try {
-    transport = new ClientIdentity({
-      process,
-      server: access.server,
-      security: serverTrust(files, access.kubeconfig, () => process.clock.now()),
-      files,
-      nodeName,
-      userAgent,
-      credentials: {
-        folder,
-        ...(access.embedded ? { embedded: access.embedded } : {}),
-        ...(access.bootstrapToken === undefined ? {} : { bootstrapToken: access.bootstrapToken }),
-        present: (certificate) => presentCertificate(certificate, authority, process.clock.now()),
-        exit: () => exitUnit(process, 1),
-      },
-    })
-  } catch (error) {
-    return `failed to run Kubelet: failed to initialize client certificate manager: ${(error as Error).message}`
+const userAgent = `kubelet/${kubernetesVersion} (linux/amd64) kubernetes`
+const noServer = (): Promise<never> => Promise.reject(new Error('kubelet is running in standalone mode'))
+
+/** Sets up a kubelet's certificates and their rotation. Throws if they cannot be read. */
+export function kubeletIdentity(process: Process, settings: KubeletSettings, facts: IdentityFacts): KubeletIdentity {
+  const { access, certificates: folder, nodeName } = settings
+  const { files, addresses } = facts
+  if (!access) {
+    process.journal.info('Standalone mode, no API client')
+    return { transport: { request: noServer, stream: noServer } }
   }
-  transport.start()
-  if (!serverTlsBootstrap) return { transport, certificates: { client: transport.manager } }
+  for (const message of access.warnings) process.journal.error('Unhandled Error', { err: message })
+  const managed =
+    settings.configuration.rotateCertificates || access.bootstraps
+      ? managedIdentity(process, access, settings, facts)
+      : undefined
+  const transport = managed ?? connectionOf(facts.invocation, access.kubeconfig).transport(process)
+  if (!settings.serverTlsBootstrap) return { transport, certificates: { client: managed?.manager } }
   const client = restClient(transport, { userAgent })
   const serving = new CertificateManager({
     process,
@@ -68,5 +56,53 @@ export function kubeletIdentity(
     onChange: () => {},
   })
   serving.start()
-  return { transport, certificates: { client: transport.manager, serving } }
+  return { transport, certificates: { client: managed?.manager, serving } }
+}
+
+/** A client certificate that the kubelet requests itself. */
+function managedIdentity(
+  process: Process,
+  { kubeconfig, server, bootstraps }: KubeletAccess,
+  { configuration, certificates: folder, nodeName }: KubeletSettings,
+  { invocation, files }: IdentityFacts,
+): ClientIdentity {
+  const { clock, journal } = process
+  const rotates = configuration.rotateCertificates === true
+  journal.info(
+    rotates
+      ? 'Client rotation is on, will bootstrap in background'
+      : 'Use the bootstrap credentials to request a cert, and set kubeconfig to point to the certificate dir',
+  )
+  try {
+    const trust = serverTrust(invocation.files, kubeconfig, () => clock.now())
+    const isStored = kubeconfig.user['client-certificate'] === `${folder}/kubelet-client-current.pem`
+    const certificate =
+      isStored || bootstraps ? undefined : kubeconfigPem(invocation.files, kubeconfig, 'client-certificate')
+    const identity = new ClientIdentity({
+      process,
+      connect: (chain) =>
+        new HttpClient(
+          process,
+          () => ({ address: resolveHost(invocation, server.address), port: server.port }),
+          undefined,
+          trust === 'plain' ? trust : { ...trust, chain },
+        ),
+      files,
+      nodeName,
+      userAgent,
+      credentials: {
+        folder,
+        rotates,
+        initial: certificate
+          ? { certificate, key: kubeconfigPem(invocation.files, kubeconfig, 'client-key') ?? '' }
+          : undefined,
+        bootstrap: isStored || certificate ? undefined : connectionOf(invocation, kubeconfig).transport(process),
+        exit: () => exitUnit(process, 1),
+      },
+    })
+    identity.start()
+    return identity
+  } catch (cause) {
+    throw new Error(`failed to initialize client certificate manager: ${(cause as Error).message}`, { cause })
+  }
 }

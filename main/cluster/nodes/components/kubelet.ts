@@ -1,7 +1,10 @@
 import type { Program as Component, Machine, Process } from '../../../kernel/machine.ts'
 import { uninitializedTaint } from '../../../control-plane/cloud/node/cloud-node-controller.ts'
 import { kubelet } from '../../../node/kubelet/kubelet.ts'
-import { apiPort, healthPort } from '../../../node/kubelet/server/server.ts'
+import { bindProblem } from '../../../kernel/network/bind.ts'
+import { socketAddress } from '../../../node/runtime/socket.ts'
+import type { Invocation } from './invocation.ts'
+import { manifestsAt } from './manifest-path.ts'
 import { RuntimeClient } from '../../../node/runtime/runtime-client.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
@@ -9,7 +12,7 @@ import type { ServerCertificate } from '../../../kernel/tls.ts'
 import { exitUnit } from '../../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../../spec/cluster-options.ts'
 import { completeConfiguration } from '../../../node/kubelet/config/defaults.ts'
-import { kubeletIdentity } from './kubelet-identity.ts'
+import { kubeletIdentity, type KubeletIdentity } from './kubelet-identity.ts'
 import { startManagers } from '../../../node/kubelet/config/managers.ts'
 import {
   readKubeletSettings,
@@ -19,12 +22,11 @@ import {
 import type { ManifestFolder } from './manifest-folder.ts'
 import { SafeRuntimeClient } from './safe-runtime-client.ts'
 import { nodeLogs } from './node-logs.ts'
-import { addressesOfMachine, type MachineSpec } from '../../spec/spec.ts'
+import type { MachineSpec } from '../../spec/spec.ts'
 import { notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
-import { labValues } from './lab-values.ts'
 import { nameserversOf } from '../../../node/network/dns/client.ts'
-import { setRunningVersion, runningRelease } from '../../../api/machinery/kubernetes-version.ts'
+import { setRunningVersion, runningVersion, runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 import { installedVersion } from '../../../node-commands/packages/package-commands.ts'
 import { unknownService } from '../../../node/runtime/cri-server.ts'
 import { settingsOfRelease } from './release-settings.ts'
@@ -37,41 +39,66 @@ export interface KubeletNode {
   readonly network: NodePodNetwork
   readonly preJoinedPod: string | undefined
   readonly hasHost: () => boolean
-  readonly signServingCertificate: (folder: string) => void
+  readonly signServingCertificate: (folder: string, host: string) => void
 }
 
-/** The program of kubelet.service: reads the node's configuration, then starts the kubelet or exits with the reason. */
-export function startKubelet(process: Process, node: KubeletNode): Component {
-  const { spec, options } = node
-  const { files } = runtimeState(node.machine)
-  setRunningVersion(process, installedVersion(files, 'kubelet'))
-  // In a bare lab, kubeadm adds the taint.
-  const controlPlane = spec.role === 'control-plane' && !options.spec.bare
-  const isSingleNode = options.spec.machines.length === 1
-  const settings = readKubeletSettings(files, process.clock.now(), options.keyPairs !== undefined)
+/** A downloaded binary has its own version. */
+export const kubeletVersion = ({ settings, files }: Invocation): string =>
+  (settings as { version?: string } | undefined)?.version ?? installedVersion(files, 'kubelet')
+
+/** Reads the kubelet's flags and files, then starts it or exits with the reason. */
+export function startKubelet(process: Process, invocation: Invocation, node: KubeletNode): Component {
+  setRunningVersion(process, kubeletVersion(invocation))
+  const settings = readKubeletSettings(invocation, process.clock.now(), runningRelease(process))
   if (!('access' in settings)) return refuseToStart(process, settings)
   try {
     const given = settingsOfRelease(settings.given, runningRelease(process))
-    warnNotSimulated(process, notSimulated('kubelet', given, labValues(options.spec, spec)))
+    warnNotSimulated(process, notSimulated('kubelet', given))
   } catch (error) {
     return refuseToStart(process, { command: `failed to set feature gates: ${(error as Error).message}` })
   }
+  process.journal.info('Kubelet version', { kubeletVersion: runningVersion(process) })
+  if (invocation.files.uid !== 0) {
+    const err = `kubelet needs to run as uid \`0\`. It is being run as ${invocation.files.uid}`
+    process.journal.error('Kubelet running with insufficient permissions', { err })
+    return refuseToStart(process, { command: 'failed to run Kubelet: mkdir /var/lib/kubelet: permission denied' })
+  }
+  if (isServed(node, settings.runtimeEndpoint)) return runKubelet(process, invocation, node, settings)
+  // A runtime that starts at the same time is up before a real kubelet dials it.
+  process.clock.after(refusalMs, () => {
+    node.machine.process(process.name)!.program = runKubelet(process, invocation, node, settings)
+  })
+  return {}
+}
+
+const isServed = ({ machine }: KubeletNode, endpoint: string): boolean =>
+  machine.stack.listening().some(({ address }) => address === socketAddress(endpoint))
+
+function runKubelet(process: Process, invocation: Invocation, node: KubeletNode, settings: KubeletSettings): Component {
+  const { spec, options, machine } = node
+  const { nodeName, access, staticPodPath, configuration } = settings
+  const { files } = runtimeState(machine)
+  // In a bare lab, kubeadm adds the taint.
+  const controlPlane = spec.role === 'control-plane' && !options.spec.bare
+  const isSingleNode = options.spec.machines.length === 1
   const problem = nodeProblem(node, settings)
   if (problem) return refuseToStart(process, { command: `failed to run Kubelet: ${problem}` })
-  const listen = readOnlyPortProblem(node, settings)
+  const listen = listenProblem(node, settings)
   if (listen) return refuseToStart(process, { listen })
   const { resolvConf } = settings.configuration
   if (typeof resolvConf === 'string' && resolvConf !== '' && !files.exists(resolvConf))
     process.journal.error('Could not open resolv conf file', { err: `open ${resolvConf}: no such file or directory` })
-  const identity =
-    options.keyPairs &&
-    kubeletIdentity(process, settings, {
-      files,
-      nodeName: spec.name,
-      addresses: addressesOfMachine(options.spec, spec),
-      authority: options.caCertificate,
-    })
-  if (typeof identity === 'string') return refuseToStart(process, { command: identity })
+  const foreign = settings.nodeIps.find((address) => !machine.stack.owns(address))
+  const nodeIps = foreign || settings.nodeIps.length === 0 ? [machine.stack.address] : settings.nodeIps
+  let identity: KubeletIdentity
+  try {
+    files.makeDirectory('/var/lib/kubelet', { parents: true })
+    identity = kubeletIdentity(process, settings, { invocation, files, addresses: nodeIps })
+    if (!settings.serverTlsBootstrap && !settings.serving && node.hasHost())
+      node.signServingCertificate(settings.certificates, nodeName)
+  } catch (error) {
+    return refuseToStart(process, { command: `failed to run Kubelet: ${(error as Error).message}` })
+  }
   const cores = Math.floor(spec.cpuMillis / 1_000)
   const podsMax = settings.podsMax ?? spec.podsMax
   const capacity = {
@@ -88,17 +115,21 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
     settings.nodeProtection.eviction.thresholds,
   )
   if (!('cpus' in managers)) return refuseToStart(process, managers)
-  if (!settings.serverTlsBootstrap && node.hasHost()) node.signServingCertificate(settings.certificates)
+  if (staticPodPath) process.journal.info('Adding static pod path', { path: staticPodPath })
+  const Client = options.safe ? SafeRuntimeClient : RuntimeClient
   return kubelet({
-    nodeName: spec.name,
-    nodeIps: addressesOfMachine(options.spec, spec),
-    server: settings.access.server,
-    ...(identity ? { transport: identity.transport, certificates: identity.certificates } : {}),
-    certificate: { commonName: `system:node:${spec.name}`, organizations: ['system:nodes'] },
+    nodeName,
+    nodeIps,
+    addressProblem:
+      foreign && `failed to validate nodeIP: node IP: "${foreign}" not found in the host's network interfaces`,
+    nodeCreator: !access ? 'none' : configuration.registerNode === false ? 'user' : 'kubelet',
+    providerId: configuration.providerID as string | undefined,
+    server: access?.server ?? { address: '', port: 0 },
+    ...identity,
     clientAuthority: settings.clientAuthority,
     serverAccess: settings.serverAccess,
-    ...(options.keyPairs ? { serving: () => settings.serving ?? servingCertificate(node, settings) } : {}),
-    runtime: options.safe ? new SafeRuntimeClient(process) : new RuntimeClient(process),
+    serving: () => settings.serving ?? servingCertificate(node, settings),
+    runtime: new Client(process, socketAddress(settings.runtimeEndpoint), settings.runtimeTimeoutMs),
     files: runtimeState(node.machine).files,
     capacity,
     reserved: settings.reserved,
@@ -106,7 +137,7 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
     limits: settings.limits,
     configuration: () => completeConfiguration({ ...settings.configuration, maxPods: podsMax }),
     // A kubelet may not set its own role label. kubeadm adds it.
-    labels: spec.labels,
+    labels: { ...spec.labels, ...settings.labels },
     taints: [
       ...settings.taints,
       ...(controlPlane && !isSingleNode
@@ -114,15 +145,19 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
         : []),
       // With --cloud-provider=external, this taint keeps pods off until the cloud-controller-manager initializes the
       // node.
-      ...(options.spec.cloud ? [{ key: uninitializedTaint, value: 'true', effect: 'NoSchedule' }] : []),
+      ...(settings.hasCloudProvider ? [{ key: uninitializedTaint, value: 'true', effect: 'NoSchedule' }] : []),
     ],
-    clusterDns: settings.clusterDns ?? [options.spec.dnsAddress],
+    clusterDns: settings.clusterDns,
     get hostDns() {
       return nodeNameservers(node, settings)
     },
-    clusterDomain: settings.clusterDomain ?? options.spec.clusterDomain,
+    clusterDomain: settings.clusterDomain,
     ...settings.nodeProtection,
-    ...(settings.standardManifests ? { staticPods: node.manifests } : {}),
+    staticPods: !staticPodPath
+      ? undefined
+      : files.find(staticPodPath) === node.manifests.directory
+        ? node.manifests
+        : manifestsAt(process, invocation.files, staticPodPath),
     ...(node.preJoinedPod === undefined ? {} : { preJoinedPod: node.preJoinedPod }),
     earlierLogs: runtimeState(node.machine).earlierLogs,
     nodeLogs: nodeLogs(runtimeState(node.machine).files),
@@ -130,20 +165,34 @@ export function startKubelet(process: Process, node: KubeletNode): Component {
   })(process)
 }
 
-function nodeProblem({ machine }: KubeletNode, { configuration }: KubeletSettings): string | undefined {
-  const { criDisabled, kernel } = runtimeState(machine)
-  if (criDisabled) return `validate CRI v1 runtime API: rpc error: code = Unimplemented desc = ${unknownService}`
+function nodeProblem(node: KubeletNode, { configuration, runtimeEndpoint }: KubeletSettings): string | undefined {
+  const { criDisabled, kernel } = runtimeState(node.machine)
+  const failed = `validate service connection: validate CRI v1 runtime API for endpoint "${runtimeEndpoint}": rpc error:`
+  if (!isServed(node, runtimeEndpoint))
+    return `${failed} code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory"`
+  if (criDisabled) return `${failed} code = Unimplemented desc = ${unknownService}`
   if (kernel.swaps.size > 0 && configuration.failSwapOn !== false)
     return 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false'
   return undefined
 }
 
-function readOnlyPortProblem({ machine }: KubeletNode, { serverAccess }: KubeletSettings): string | undefined {
-  const listening = machine.stack.listening().flatMap(({ protocol, port }) => (protocol === 'tcp' ? [port] : []))
-  const { readOnlyPort } = serverAccess
-  return readOnlyPort !== 0 && [apiPort, healthPort, ...listening].includes(readOnlyPort)
-    ? `listen tcp 0.0.0.0:${readOnlyPort}: bind: address already in use`
-    : undefined
+function listenProblem(
+  { machine: { stack } }: KubeletNode,
+  { serverAccess: listen }: KubeletSettings,
+): string | undefined {
+  const taken: number[] = []
+  for (const [address, port] of [
+    [listen.address, listen.enableServer ? listen.port : 0],
+    [listen.healthzBindAddress, listen.healthzPort],
+    [listen.address, listen.readOnlyPort],
+  ] as const) {
+    if (port === 0) continue
+    if (taken.includes(port)) return `listen tcp ${address}:${port}: bind: address already in use`
+    const problem = bindProblem(stack, { address, port })
+    if (problem) return problem
+    taken.push(port)
+  }
+  return undefined
 }
 
 /** The node's default name server. It represents the internet, which pods cannot reach. */
@@ -159,10 +208,10 @@ function nodeNameservers(node: KubeletNode, { configuration }: KubeletSettings):
 /** The kubelet's serving certificate. It is read at every handshake, because the files can change. */
 function servingCertificate(
   node: KubeletNode,
-  { serverTlsBootstrap, certificates }: KubeletSettings,
+  { serverTlsBootstrap, certificates, nodeName }: KubeletSettings,
 ): ServerCertificate | undefined {
   const { files } = runtimeState(node.machine)
-  if (!serverTlsBootstrap) node.signServingCertificate(certificates)
+  if (!serverTlsBootstrap) node.signServingCertificate(certificates, nodeName)
   const [certificate, key] = serverTlsBootstrap
     ? ['kubelet-server-current.pem', 'kubelet-server-current.pem']
     : ['kubelet.crt', 'kubelet.key']
@@ -175,19 +224,13 @@ function servingCertificate(
 const refusalMs = 120
 
 /** A kubelet that logs why it cannot start, and exits. */
-function refuseToStart(
-  process: Process,
-  { command, containerManager, listen, executable }: KubeletStartFailure,
-): Component {
+function refuseToStart(process: Process, { command, containerManager, listen }: KubeletStartFailure): Component {
   process.clock.after(refusalMs, () => {
-    if (executable !== undefined) {
-      process.journal.error(`kubelet.service: Unable to locate executable '${executable}': No such file or directory`)
-      process.journal.error(`kubelet.service: Failed at step EXEC spawning ${executable}: No such file or directory`)
-    } else if (containerManager !== undefined)
+    if (containerManager !== undefined)
       process.journal.error('Failed to start ContainerManager', { err: containerManager })
     else if (listen !== undefined) process.journal.error('Failed to listen and serve', { err: listen })
     else process.journal.error('command failed', { err: command })
-    exitUnit(process, executable !== undefined ? 203 : 1)
+    exitUnit(process, 1)
   })
   return {}
 }

@@ -165,7 +165,7 @@ class ManifestDirectory extends DirectoryInode {
   }
 }
 
-function readPod(text: string): Pod {
+export function readPod(text: string): Pod {
   const value = parseYaml(text, 'last wins') as Partial<Pod> | null
   if (
     typeof value !== 'object' ||

@@ -1,4 +1,7 @@
 import { parse as parseToml } from 'smol-toml'
+import { parseFlags } from '../../../api/machinery/flags/parse.ts'
+import { absolutePath } from '../../../node/runtime/files/path.ts'
+import type { Invocation } from './invocation.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 import { fieldSettings, notSimulated, type Setting } from '../../../api/machinery/settings/settings.ts'
 import { defaultCniPaths } from '../../../node/runtime/cni-configuration.ts'
@@ -8,11 +11,40 @@ import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import { readContainerdSettings, type RuntimeSettings } from './containerd-settings.ts'
 
 /** Throws, naming the file, if the runtime would refuse its configuration. */
-export function readRuntimeSettings(runtime: string, files: FileSystem): RuntimeSettings {
-  if (runtime === 'containerd') return loading('TOML', containerdConfigPath, () => readContainerdSettings(files))
+export function readRuntimeSettings(runtime: string, invocation: Invocation): RuntimeSettings {
+  const { files } = invocation
+  if (runtime === 'containerd') return readContainerdCommand(invocation)
   if (runtime === 'cri-o') return readCrioSettings(files)
   const settings = readFields(files, 'JSON', '/etc/docker/daemon.json')
   return { cni: defaultCniPaths, criDisabled: false, warnings: notSimulated('docker', settings) }
+}
+
+const containerdFlags = [
+  { name: 'config', short: 'c', type: 'string' },
+  { name: 'address', short: 'a', type: 'string' },
+  { name: 'log-level', short: 'l', type: 'string' },
+  { name: 'root', type: 'string' },
+  { name: 'state', type: 'string' },
+] as const
+
+function readContainerdCommand({ argv, cwd, files }: Invocation): RuntimeSettings {
+  // Go's flag package also takes a long name after one dash.
+  const words = argv.slice(1).map((word) => word.replace(/^-(?=\w\w)/, '--'))
+  const flags = parseFlags(containerdFlags, words, {}).values.typed.map(({ flag, value }) => ({
+    name: `--${flag.name}`,
+    value,
+  }))
+  const flag = (name: string): string | undefined => flags.findLast((each) => each.name === name)?.value
+  const path = absolutePath(cwd, flag('--config') ?? containerdConfigPath)
+  const exists = files.exists(path)
+  if (!exists && flag('--config')) throw new Error(`open ${path}: no such file or directory`)
+  const settings = loading('TOML', path, () => readContainerdSettings(files, exists ? path : undefined))
+  const socket = flag('--address') || settings.socketPath
+  return {
+    ...settings,
+    socketPath: socket && absolutePath(cwd, socket),
+    warnings: [...notSimulated('containerd', flags), ...settings.warnings],
+  }
 }
 
 function readCrioSettings(files: FileSystem): RuntimeSettings {

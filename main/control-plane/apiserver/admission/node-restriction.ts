@@ -16,7 +16,7 @@ import type { SyncAuthorizer } from '../authz/attributes.ts'
 import { referencesOf } from '../authz/pod-references.ts'
 import { admissionForbidden } from './admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
-import { forbiddenLabelChanges } from './node-labels.ts'
+import { forbiddenLabelChanges } from '../../../api/kinds/core/cluster/node-labels.ts'
 import { admitPodCertificateRequest, type PodCertificateParts } from './node-pod-certificates.ts'
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror'

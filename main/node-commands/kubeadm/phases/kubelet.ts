@@ -6,7 +6,10 @@ import { kubeletConfigPath, kubeletFlagsPath } from '../kubelet-config.ts'
 /** Writes the cluster's KubeletConfiguration, with this node's CRI socket. */
 export async function writeKubeletConfiguration(run: Run, text: string): Promise<void> {
   const { socketPath } = runtimeIdentities[run.environment.machine.containerRuntime]
-  run.write(kubeletConfigPath, text.replace(/^(containerRuntimeEndpoint:).*/m, `$1 unix:///var${socketPath}`))
+  run.write(
+    kubeletConfigPath,
+    text.replace(/^(containerRuntimeEndpoint:).*/m, `$1 unix://${socketPath.replace(/^\/run/, '/var/run')}`),
+  )
   await run.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`)
 }
 

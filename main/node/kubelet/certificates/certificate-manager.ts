@@ -26,6 +26,8 @@ export interface CertificateManagerOptions {
   readonly initial?: KeyedCertificate & { readonly certificateText: string; readonly keyText: string }
   /** For serving certificates only. Returns undefined until the names are known. */
   readonly names?: () => ServingNames | undefined
+  /** False to request only the first certificate. */
+  readonly rotates?: boolean
   readonly onChange: () => void
 }
 
@@ -92,7 +94,7 @@ export class CertificateManager {
 
   async #rotateLoop(): Promise<void> {
     const { clock } = this.#options.process
-    for (;;) {
+    while (this.#options.rotates !== false || !this.#current) {
       const leftMs = this.#deadline() - clock.now()
       if (leftMs > 0) {
         await new Promise<void>((resolve) => {

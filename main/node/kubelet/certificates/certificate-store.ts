@@ -7,6 +7,8 @@ import type { MachineFiles } from '../../machine-files.ts'
 export interface KeyedCertificate {
   readonly certificate: Certificate
   readonly key: PrivateKey
+  /** The PEM that a handshake presents. */
+  readonly chain: string
 }
 
 /** Cached because a starting kubelet reads its key several times, and each parse derives the public key. */
@@ -14,12 +16,13 @@ const readKey = memoize(parsePrivateKey, 8)
 
 /** Parses a PEM certificate and key. Throws with Go's error messages. */
 export function readPair(certificateText: string, keyText: string): KeyedCertificate {
-  const [certificate] = certificatesOf(certificateText)
+  const chain = certificateText.replace(/-----BEGIN [A-Z ]*KEY-----[^-]*-----END [A-Z ]*KEY-----\s*/g, '')
+  const [certificate] = certificatesOf(chain)
   if (!certificate) throw new Error('tls: failed to find any PEM data in certificate input')
   const key = readKey(keyText)
   if (!key) throw new Error('tls: failed to find any PEM data in key input')
   if (!isKeyPair(key, certificate.publicKey)) throw new Error('tls: private key does not match public key')
-  return { certificate, key }
+  return { certificate, key, chain }
 }
 
 /**

@@ -1,40 +1,36 @@
 import { restClient } from '../../../api/client/rest-client.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
-import {
+import type {
   HttpClient,
-  type ClientCertificate,
-  type HttpRequest,
-  type HttpResponse,
-  type HttpStream,
-  type HttpTransport,
-  type RequestOptions,
+  HttpRequest,
+  HttpResponse,
+  HttpStream,
+  HttpTransport,
+  RequestOptions,
 } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
-import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { MachineFiles } from '../../machine-files.ts'
 import { CertificateManager } from './certificate-manager.ts'
 import { CertificateStore, readPair, type KeyedCertificate } from './certificate-store.ts'
-import type { TlsClient } from '../../../kernel/tls.ts'
 
 /** The kubelet's initial credentials, from its kubeconfigs. */
 export interface ClientCredentials {
   /** `--cert-dir` */
   readonly folder: string
-  /** The PEM certificate and key embedded in the kubeconfig, if any. */
-  readonly embedded?: { readonly certificate: string; readonly key: string }
-  /** The bootstrap kubeconfig's token, used to request the first certificate. */
-  readonly bootstrapToken?: string
-  /** Converts a certificate to the form that the API server authenticates. */
-  readonly present: (certificate: KeyedCertificate['certificate']) => ClientCertificate
+  /** The PEM certificate and key of the kubeconfig, if any. */
+  readonly initial?: { readonly certificate: string; readonly key: string }
+  /** Connects with the bootstrap credentials, to request the first certificate. */
+  readonly bootstrap?: HttpTransport
+  /** rotateCertificates */
+  readonly rotates: boolean
   /** Exits the process with a failure. */
   readonly exit: () => void
 }
 
 export interface ClientIdentityOptions {
   readonly process: Process
-  readonly server: Endpoint
-  /** How the server's certificate is verified. */
-  readonly security?: TlsClient | 'plain'
+  /** Creates a client of the API server that presents a PEM chain. */
+  readonly connect: (chain: string | undefined) => HttpClient
   readonly files: MachineFiles
   readonly nodeName: string
   readonly userAgent: string
@@ -54,15 +50,15 @@ const checkMs = 10_000
 export class ClientIdentity implements HttpTransport {
   readonly manager: CertificateManager
   readonly #options: ClientIdentityOptions
-  #client: HttpClient
+  #client: HttpClient | undefined
+  #presented: KeyedCertificate | undefined
   readonly #first: Promise<void>
   #certified!: () => void
   #availableAt: number
 
   constructor(options: ClientIdentityOptions) {
     this.#options = options
-    const { process, files, nodeName, credentials, server } = options
-    this.#client = new HttpClient(process, server, undefined, options.security)
+    const { process, files, nodeName, credentials } = options
     const own = restClient(this, { userAgent: options.userAgent })
     let bootstrap: ApiClient | undefined
     this.manager = new CertificateManager({
@@ -70,19 +66,16 @@ export class ClientIdentity implements HttpTransport {
       nodeName,
       store: new CertificateStore(files, process.journal, credentials.folder, 'kubelet-client'),
       signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
+      rotates: credentials.rotates,
       client: (current) =>
-        current || credentials.bootstrapToken === undefined
+        current || !credentials.bootstrap
           ? own
-          : (bootstrap ??= restClient(this.#withToken(credentials.bootstrapToken), { userAgent: options.userAgent })),
-      ...(credentials.embedded
-        ? {
-            initial: {
-              ...readPair(credentials.embedded.certificate, credentials.embedded.key),
-              certificateText: credentials.embedded.certificate,
-              keyText: credentials.embedded.key,
-            },
-          }
-        : {}),
+          : (bootstrap ??= restClient(credentials.bootstrap, { userAgent: options.userAgent })),
+      initial: credentials.initial && {
+        ...readPair(credentials.initial.certificate, credentials.initial.key),
+        certificateText: credentials.initial.certificate,
+        keyText: credentials.initial.key,
+      },
       onChange: () => this.#rotated(),
     })
     this.#availableAt = process.clock.now()
@@ -100,29 +93,21 @@ export class ClientIdentity implements HttpTransport {
 
   async request(request: HttpRequest, options?: RequestOptions): Promise<HttpResponse> {
     await this.#first
-    return this.#client.request(this.#signed(request), options)
+    return this.#connection().request(request, options)
   }
 
   async stream(request: HttpRequest, options?: RequestOptions): Promise<HttpStream> {
     await this.#first
-    return this.#client.stream(this.#signed(request), options)
+    return this.#connection().stream(request, options)
   }
 
-  #signed(request: HttpRequest): HttpRequest {
+  /** A connection keeps the certificate of its handshake, so it is replaced when that changes or expires. */
+  #connection(): HttpClient {
     const { current } = this.manager
-    return current ? { ...request, certificate: this.#options.credentials.present(current.certificate) } : request
-  }
-
-  #withToken(token: string): HttpTransport {
-    const client = new HttpClient(this.#options.process, this.#options.server, undefined, this.#options.security)
-    const signed = (request: HttpRequest): HttpRequest => ({
-      ...request,
-      headers: { ...request.headers, authorization: `Bearer ${token}` },
-    })
-    return {
-      request: (request, options) => client.request(signed(request), options),
-      stream: (request, options) => client.stream(signed(request), options),
-    }
+    if (this.#client && current === this.#presented) return this.#client
+    this.#client?.close()
+    this.#presented = current
+    return (this.#client = this.#options.connect(current?.chain))
   }
 
   #rotated(): void {
@@ -130,9 +115,7 @@ export class ClientIdentity implements HttpTransport {
     this.#options.process.journal.info(
       'Certificate rotation detected, shutting down client connections to start using new credentials',
     )
-    const old = this.#client
-    this.#client = new HttpClient(this.#options.process, this.#options.server, undefined, this.#options.security)
-    old.close()
+    this.#connection()
   }
 
   /** Checks for a valid certificate when the current one expires, and every 10 s while there is none. */

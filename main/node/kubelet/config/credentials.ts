@@ -2,7 +2,7 @@ import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
 import { readPair } from '../certificates/certificate-store.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { FileError } from '../../file-error.ts'
-import type { ConfigFiles } from './files.ts'
+import { folderOf, resolved, type ConfigFiles } from './files.ts'
 import { readOwnYaml, writeOwnYaml } from './yaml-cache.ts'
 import { insecureClient, verifyingClient } from '../../../api/machinery/x509/components.ts'
 import type { TlsClient } from '../../../kernel/tls.ts'
@@ -11,9 +11,8 @@ import type { TlsClient } from '../../../kernel/tls.ts'
 export interface KubeletAccess {
   readonly kubeconfig: Kubeconfig
   readonly server: Endpoint
-  /** The PEM pair embedded in the kubeconfig. */
-  readonly embedded?: { readonly certificate: string; readonly key: string }
-  readonly bootstrapToken?: string
+  /** Whether `kubeconfig` is the bootstrap kubeconfig. */
+  readonly bootstraps: boolean
   /** Messages to log at startup. */
   readonly warnings: readonly string[]
 }
@@ -54,17 +53,10 @@ export function readKubeletAccess(
   try {
     if (problem === undefined) {
       const kubeconfig = loadKubeconfig(files, paths.kubeconfig)
-      const { server, user } = kubeconfig
-      const [certificate, key] = [textOfData(user['client-certificate-data']), textOfData(user['client-key-data'])]
-      return {
-        kubeconfig,
-        server: endpointOf(server),
-        warnings,
-        ...(certificate !== undefined && key !== undefined ? { embedded: { certificate, key } } : {}),
-      }
+      return { kubeconfig, server: endpointOf(kubeconfig.server), warnings, bootstraps: false }
     }
   } catch (error) {
-    return `unable to load kubeconfig: ${(error as Error).message}`
+    return `${paths.bootstrap === '' ? 'invalid' : 'unable to load'} kubeconfig: ${(error as Error).message}`
   }
   try {
     const bootstrap = loadKubeconfig(files, paths.bootstrap)
@@ -73,7 +65,7 @@ export function readKubeletAccess(
       kubeconfig: bootstrap,
       server: endpointOf(bootstrap.server),
       warnings,
-      ...(bootstrap.user.token === undefined ? {} : { bootstrapToken: bootstrap.user.token }),
+      bootstraps: true,
     }
   } catch (error) {
     return `unable to load bootstrap kubeconfig: ${(error as Error).message}`
@@ -84,13 +76,9 @@ export function readKubeletAccess(
 function whyInvalid(files: ConfigFiles, path: string, now: number): string | undefined {
   if (!files.exists(path)) return ''
   try {
-    const { user } = loadKubeconfig(files, path)
-    const text = (data: string | undefined, file: string | undefined): string =>
-      textOfData(data) ?? (file === undefined ? '' : readFile(files, file))
-    const [certificateText, keyText] = [
-      text(user['client-certificate-data'], user['client-certificate']),
-      text(user['client-key-data'], user['client-key']),
-    ]
+    const config = loadKubeconfig(files, path)
+    const certificateText = kubeconfigPem(files, config, 'client-certificate') ?? ''
+    const keyText = kubeconfigPem(files, config, 'client-key') ?? ''
     if (certificateText === '')
       return `unable to load TLS certificates from existing bootstrap client config read from ${path}: data does not contain any valid RSA or ECDSA certificates`
     const { certificate } = readPair(certificateText, keyText)
@@ -193,6 +181,10 @@ export function bootstrappedKubeconfig(cluster: Readonly<Record<string, unknown>
   })
 }
 
-function writeKubeconfig(files: ConfigFiles, path: string, { cluster }: Kubeconfig, certificate: string): void {
+function writeKubeconfig(files: ConfigFiles, path: string, bootstrap: Kubeconfig, certificate: string): void {
+  const cluster = { ...bootstrap.cluster }
+  const authority = cluster['certificate-authority']
+  if (typeof authority === 'string') cluster['certificate-authority'] = resolved(folderOf(bootstrap.path), authority)
+  files.makeDirectory(folderOf(path), { parents: true })
   files.write(path, bootstrappedKubeconfig(cluster, certificate), { mode: 0o600 })
 }

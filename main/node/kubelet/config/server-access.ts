@@ -1,6 +1,6 @@
 import { parseBool } from '../../../api/machinery/go-strconv.ts'
 
-/** Who may use the kubelet's API. */
+/** Where the kubelet serves its API, and who may use it. */
 export interface ServerAccess {
   /** authentication.anonymous.enabled */
   readonly anonymous: boolean
@@ -9,6 +9,12 @@ export interface ServerAccess {
   readonly authorization: 'AlwaysAllow' | 'Webhook'
   /** Serves pods, stats and metrics over HTTP without authentication. 0 disables it. */
   readonly readOnlyPort: number
+  readonly enableServer: boolean
+  readonly address: string
+  readonly port: number
+  readonly healthzBindAddress: string
+  /** 0 disables it. */
+  readonly healthzPort: number
 }
 
 export const defaultServerAccess: ServerAccess = {
@@ -16,6 +22,11 @@ export const defaultServerAccess: ServerAccess = {
   tokens: true,
   authorization: 'Webhook',
   readOnlyPort: 0,
+  enableServer: true,
+  address: '0.0.0.0',
+  port: 10_250,
+  healthzBindAddress: '127.0.0.1',
+  healthzPort: 10_248,
 }
 
 /** Without --config, the flags' own defaults apply. They predate the configuration file, and leave the API open. */
@@ -25,10 +36,9 @@ export const legacyAccessFields = {
   readOnlyPort: 10_255,
 } as const
 
-interface AccessFields {
+interface AccessFields extends Partial<Omit<ServerAccess, 'anonymous' | 'tokens' | 'authorization'>> {
   authentication?: Readonly<Partial<Record<'anonymous' | 'webhook', { readonly enabled?: boolean } | null>>> | null
   authorization?: { readonly mode?: string } | null
-  readOnlyPort?: number | null
 }
 
 /** Nested fields, parents first, with their JSON and Go types. */
@@ -70,25 +80,43 @@ export function overlayAccessFlags(config: AccessFields, flags: ReadonlyMap<stri
   if (mode !== undefined) config.authorization = { ...config.authorization, mode }
 }
 
-export function readOnlyPortProblems({ readOnlyPort }: AccessFields): string[] {
-  const port = readOnlyPort ?? 0
-  return port >= 0 && port <= 65_535
-    ? []
-    : [`invalid configuration: readOnlyPort (--read-only-port) ${port} must be between 0 and 65535, inclusive`]
+const ports = [
+  ['healthzPort', 'healthz-port', 1],
+  ['port', 'port', 1],
+  ['readOnlyPort', 'read-only-port', 0],
+] as const
+
+export function portProblems(config: AccessFields): string[] {
+  return ports.flatMap(([field, flag, least]) => {
+    const port = config[field] ?? 0
+    return port >= 0 && port <= 65_535
+      ? []
+      : `invalid configuration: ${field} (--${flag}) ${port} must be between ${least} and 65535, inclusive`
+  })
 }
 
 /** Reads a configuration that has its flags applied. Returns upstream's error for a wrong authorization mode. */
 export function readServerAccess(
-  { authentication, authorization, readOnlyPort }: AccessFields,
+  config: AccessFields,
   flags: ReadonlyMap<string, string>,
+  hasClient: boolean,
 ): ServerAccess | string {
+  const { authentication, authorization, readOnlyPort } = config
   // An empty field selects the default, but flags are applied after defaulting.
   if (flags.get('authorization-mode') === '') return 'no authorization mode specified'
   const mode = authorization?.mode || defaultServerAccess.authorization
   if (mode !== 'AlwaysAllow' && mode !== 'Webhook') return `unknown authorization mode ${mode}`
+  const tokens = authentication?.webhook?.enabled ?? defaultServerAccess.tokens
+  if (!hasClient && (tokens || mode === 'Webhook'))
+    return `no client provided, cannot use webhook ${tokens ? 'authentication' : 'authorization'}`
   return {
+    enableServer: config.enableServer ?? true,
+    address: config.address || defaultServerAccess.address,
+    port: config.port || defaultServerAccess.port,
+    healthzBindAddress: config.healthzBindAddress || defaultServerAccess.healthzBindAddress,
+    healthzPort: config.healthzPort ?? defaultServerAccess.healthzPort,
     anonymous: authentication?.anonymous?.enabled ?? defaultServerAccess.anonymous,
-    tokens: authentication?.webhook?.enabled ?? defaultServerAccess.tokens,
+    tokens,
     authorization: mode,
     readOnlyPort: readOnlyPort ?? defaultServerAccess.readOnlyPort,
   }

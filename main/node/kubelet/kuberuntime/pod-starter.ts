@@ -127,7 +127,7 @@ export async function syncPod(
         dependencies.nodeName,
         dns,
         await dependencies.runtimeHandlerOf(pod),
-        (message) => dependencies.events.pod(pod, 'Warning', 'DNSConfigForming', message),
+        (reason, message) => dependencies.events.pod(pod, 'Warning', reason, message),
       )
       sandboxId = await dependencies.runtime.runPodSandbox(
         dependencies.processesMax === undefined ? config : { ...config, processesMax: dependencies.processesMax },

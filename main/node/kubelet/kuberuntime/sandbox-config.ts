@@ -17,7 +17,7 @@ export function sandboxConfig(
   nodeName: string,
   dns: DnsOptions,
   runtimeHandler = '',
-  onOmitted: (message: string) => void = () => {},
+  warn: (reason: string, message: string) => void = () => {},
 ): PodSandboxConfig {
   const { metadata } = pod
   const spec = pod.spec!
@@ -29,7 +29,7 @@ export function sandboxConfig(
     ...(spec.hostNetwork ? { hostname: nodeName } : hostNames(pod, dns.clusterDomain)),
     hostNetwork: spec.hostNetwork ?? false,
     logDirectory: podLogDirectory(pod),
-    dns: dnsConfigOf(pod, dns, onOmitted),
+    dns: dnsConfigOf(pod, dns, warn),
     portMappings: spec.containers.flatMap((container) =>
       (container.ports ?? []).map((port) => ({
         protocol: port.protocol ?? 'TCP',
@@ -86,7 +86,7 @@ function hostNames({ spec, metadata }: Pod, clusterDomain: string): Pick<PodSand
 function dnsConfigOf(
   pod: Pod,
   dns: DnsOptions,
-  onOmitted: (message: string) => void = () => {},
+  warn: (reason: string, message: string) => void,
 ): NonNullable<PodSandboxConfig['dns']> {
   const spec = pod.spec!
   const custom = spec.dnsConfig
@@ -99,9 +99,14 @@ function dnsConfigOf(
   if (policy === 'None') servers = []
   else if (policy === 'ClusterFirst' && dns.clusterDns.length > 0) {
     servers = dns.clusterDns
-    searches = [`${pod.metadata.namespace}.svc.${dns.clusterDomain}`, `svc.${dns.clusterDomain}`, dns.clusterDomain]
+    if (dns.clusterDomain)
+      searches = [`${pod.metadata.namespace}.svc.${dns.clusterDomain}`, `svc.${dns.clusterDomain}`, dns.clusterDomain]
     options = ['ndots:5']
-  }
+  } else if (policy === 'ClusterFirst')
+    warn(
+      'MissingClusterDNS',
+      `pod: "${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})". kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.`,
+    )
   if (!custom) return { servers, searches, options }
   const byName = new Map(options.map((option) => [option.split(':')[0]!, option]))
   for (const { name, value } of custom.options ?? [])
@@ -110,11 +115,13 @@ function dnsConfigOf(
   const allSearches = [...new Set([...searches, ...(custom.searches ?? [])])]
   const fitting = { servers: allServers.slice(0, serversMax), searches: allSearches.slice(0, searchesMax) }
   if (allServers.length > serversMax)
-    onOmitted(
+    warn(
+      'DNSConfigForming',
       `Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: ${fitting.servers.join(' ')}`,
     )
   if (allSearches.length > searchesMax)
-    onOmitted(
+    warn(
+      'DNSConfigForming',
       `Search Line limits were exceeded, some search paths have been omitted, the applied search line is: ${fitting.searches.join(' ')}`,
     )
   return {

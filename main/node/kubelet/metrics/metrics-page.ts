@@ -133,18 +133,20 @@ function certificateMetrics({ client, serving }: KubeletCertificates, now: numbe
   const set = new MetricSet()
   const secondsLeft = (manager: CertificateManager): number =>
     manager.current ? Math.trunc((manager.current.certificate.notAfter - now) / 1000) : Infinity
-  set.count(
-    'kubelet_certificate_manager_client_expiration_renew_errors',
-    'ALPHA',
-    'Certificate renewals that failed',
-    () => [[{}, client.renewFailures]],
-  )
-  set.gauge(
-    'kubelet_certificate_manager_client_ttl_seconds',
-    'ALPHA',
-    'Seconds until the client certificate expires',
-    () => [[{}, secondsLeft(client)]],
-  )
+  if (client) {
+    set.count(
+      'kubelet_certificate_manager_client_expiration_renew_errors',
+      'ALPHA',
+      'Certificate renewals that failed',
+      () => [[{}, client.renewFailures]],
+    )
+    set.gauge(
+      'kubelet_certificate_manager_client_ttl_seconds',
+      'ALPHA',
+      'Seconds until the client certificate expires',
+      () => [[{}, secondsLeft(client)]],
+    )
+  }
   if (!serving) return set
   const rotations = set.histogram(
     'kubelet_certificate_manager_server_rotation_seconds',

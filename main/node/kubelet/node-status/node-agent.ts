@@ -39,7 +39,11 @@ const fastCheckForMs = 120_000
 const registerRetryMaxMs = 7_000
 const beatsMax = 8
 
+/** Who creates the Node. A standalone kubelet has none. */
+export type NodeCreator = 'kubelet' | 'user' | 'none'
+
 export interface NodeAgentOptions {
+  readonly nodeCreator: NodeCreator
   readonly process: Process
   readonly client: ApiClient
   readonly heartbeatClient: ApiClient
@@ -129,10 +133,18 @@ export class NodeAgent {
     await this.#checkRuntime()
     const existing = preJoined ? this.#options.cachedNode() : undefined
     if (existing) this.#resume(existing)
-    else void this.#register()
+    else if (this.#options.nodeCreator === 'kubelet') void this.#register()
+    else if (this.#options.nodeCreator === 'user') void this.#awaitNode()
+    else {
+      process.journal.info('No API server defined - no node status update will be sent')
+      this.#node = this.#initialNode()
+    }
     process.clock.every(
       () => process.random.jitter(statusCheckMs, 0.04),
-      () => this.check(),
+      () => {
+        this.#logProblems()
+        this.check()
+      },
     )
     const fastUntil = process.clock.now() + fastCheckForMs
     const fast = (): void => {
@@ -155,7 +167,7 @@ export class NodeAgent {
         do {
           this.#again = false
           await this.#checkRuntimeWithTimeout()
-          if (this.#node) await this.#report()
+          if (this.#node && this.#options.nodeCreator !== 'none') await this.#report()
         } while (this.#again)
       } catch (error) {
         this.#options.process.journal.error('Error updating node status, will retry', { err: error })
@@ -188,7 +200,11 @@ export class NodeAgent {
     let networkProblem: string | undefined
     this.#runtimeRespondedAt ??= process.clock.now()
     try {
-      this.#runtimeVersion ??= await runtime.version()
+      if (!this.#runtimeVersion) {
+        this.#runtimeVersion = await runtime.version()
+        const { runtimeName: containerRuntime, runtimeVersion: version } = this.#runtimeVersion
+        process.journal.info('Container runtime initialized', { containerRuntime, version, apiVersion: 'v1' })
+      }
       const status = await runtime.status()
       this.#runtimeRespondedAt = process.clock.now()
       this.#runtimeProblem = undefined
@@ -230,14 +246,41 @@ export class NodeAgent {
     }
   }
 
+  #logProblems(): void {
+    const { process, identity } = this.#options
+    const networkReady = this.#runtimeVersion && this.#networkProblem?.replace(/^.*?: /, '')
+    if (networkReady) process.journal.error('Container runtime network not ready', { networkReady })
+    if (identity.addressProblem)
+      process.journal.error('Failed to set some node status fields', {
+        err: identity.addressProblem,
+        node: identity.nodeName,
+      })
+  }
+
+  #initialNode(): Node {
+    const { process, identity } = this.#options
+    return registeredNode(identity, nodeStatus(identity, this.#statusInputs(), undefined, process.clock.now()))
+  }
+
+  /** With `registerNode: false`. */
+  async #awaitNode(): Promise<void> {
+    const { process, client, identity } = this.#options
+    try {
+      this.#resume(await client.get(nodeKind, identity.nodeName))
+      this.check()
+    } catch (error) {
+      const err = `error getting node "${identity.nodeName}": ${(error as Error).message}`
+      process.journal.error('Error updating node status, will retry', { err })
+      this.#setApiProblem(err)
+      process.clock.after(statusCheckMs, () => void this.#awaitNode())
+    }
+  }
+
   async #register(): Promise<void> {
     const { process, client, identity } = this.#options
     for (let delayMs = 100; ; delayMs = Math.min(delayMs * 2, registerRetryMaxMs)) {
       try {
-        const wanted = registeredNode(
-          identity,
-          nodeStatus(identity, this.#statusInputs(), undefined, process.clock.now()),
-        )
+        const wanted = this.#initialNode()
         process.journal.info('Attempting to register node', { node: identity.nodeName })
         try {
           this.#node = await client.create(nodeKind, wanted)
@@ -245,6 +288,7 @@ export class NodeAgent {
         } catch (error) {
           if (!isAlreadyExists(error)) throw error
           this.#node = await this.#adopt(wanted)
+          process.journal.info('Node was previously registered', { node: identity.nodeName })
         }
         callEnded(process, this)
         process.journal.info('Successfully registered node', { node: identity.nodeName })

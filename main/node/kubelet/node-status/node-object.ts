@@ -27,6 +27,10 @@ export interface NodeIdentity {
   readonly systemUuid: string
   readonly bootId: string
   readonly version?: string
+  /** The port of the kubelet's API. */
+  readonly port?: number
+  /** Why the addresses are not reported. */
+  readonly addressProblem?: string
   readonly providerId?: string
   readonly reserved: NodeReservation
   /** nodeStatusMaxImages. Defaults to 50, and -1 means all. */
@@ -117,7 +121,7 @@ export function nodeStatus(
   const devices = (count: keyof DeviceCount): Record<string, string> =>
     Object.fromEntries(Object.entries(inputs.devices).map(([resource, counts]) => [resource, String(counts[count])]))
   return {
-    addresses: nodeAddresses(identity.nodeName, identity.nodeIps),
+    addresses: identity.addressProblem ? old?.addresses : nodeAddresses(identity.nodeName, identity.nodeIps),
     allocatable: {
       cpu: cpus(capacity.cpuMillis - reserved.cpuMillis),
       'ephemeral-storage': canonicalQuantity(String(capacity.ephemeralStorageBytes - reserved.ephemeralStorageBytes)),
@@ -135,7 +139,7 @@ export function nodeStatus(
       pods: String(capacity.pods),
     },
     conditions: nodeConditions(inputs, old?.conditions ?? [], now),
-    daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
+    daemonEndpoints: { kubeletEndpoint: { Port: identity.port ?? 10_250 } },
     ...(isEnabled('NodeDeclaredFeatures', release)
       ? { declaredFeatures: declaredFeatures.filter((gate) => isEnabled(gate, release)) }
       : {}),

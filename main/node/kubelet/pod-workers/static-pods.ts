@@ -6,7 +6,7 @@ import { formatTime } from '../../../api/machinery/time.ts'
 import { isAlreadyExists, isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Process } from '../../../kernel/machine.ts'
 
-/** The source of static pods: the manifests in /etc/kubernetes/manifests. */
+/** The source of static pods: the manifests at staticPodPath. */
 export interface ManifestSource {
   list(): readonly { readonly path: string; readonly pod: Pod }[]
   /** Returns an unsubscribe function. */

@@ -2,6 +2,7 @@ import type { ServerExchange } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { CertificateManager } from '../certificates/certificate-manager.ts'
 import type { ClientMetrics } from '../../../api/client/client-metrics.ts'
+import type { ServerAccess } from '../config/server-access.ts'
 import type { NodeAgent } from '../node-status/node-agent.ts'
 import type { PodRegistry } from '../pod-workers/pod-registry.ts'
 import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
@@ -11,7 +12,8 @@ import type { NodeLogs } from './node-logs.ts'
 
 /** The kubelet's certificate managers. */
 export interface KubeletCertificates {
-  readonly client: CertificateManager
+  /** Unset if the kubeconfig's credentials are used as they are. */
+  readonly client?: CertificateManager
   /** Unset if the serving certificate is self-signed. */
   readonly serving?: CertificateManager
 }
@@ -28,8 +30,7 @@ export interface KubeletServerParts {
   readonly certificates?: KubeletCertificates
   readonly configuration?: () => object
   readonly tls: TlsServer
-  /** 0 disables it. */
-  readonly readOnlyPort: number
+  readonly listen: ServerAccess
   readonly access: Pick<KubeletAuth, 'authenticate' | 'authorize'>
 }
 

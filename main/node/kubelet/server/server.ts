@@ -16,27 +16,23 @@ interface Route {
   readonly serve: (request: KubeletRequest) => void
 }
 
-export const apiPort = 10_250
-export const healthPort = 10_248
+/** Serves the kubelet API, /healthz and the read-only port, each if it is enabled. */
+export function serveKubelet({ stack, scope, journal }: Process, parts: KubeletServerParts): void {
+  const { enableServer, address, port, readOnlyPort, healthzBindAddress, healthzPort } = parts.listen
+  if (healthzPort > 0) serveWeb(stack, healthzPort, serveHealth, { scope, address: healthzBindAddress })
+  if (enableServer) {
+    journal.info('Starting to listen', { address, port })
+    serveWeb(stack, port, (exchange) => dispatch(exchange, parts), { scope, address, tls: parts.tls })
+  }
+  if (readOnlyPort === 0) return
+  journal.info('Starting to listen read-only', { address, port: readOnlyPort })
+  serveWeb(stack, readOnlyPort, (exchange) => serveReadOnly(exchange, parts), { scope, address })
+}
 
-/** Serves the kubelet API, /healthz on the loopback address, and the read-only port if it is enabled. */
-export function serveKubelet(process: Process, parts: KubeletServerParts): void {
-  serveWeb(
-    process.stack,
-    healthPort,
-    (exchange) =>
-      exchange.respond(
-        textResponse(
-          exchange.request.path === '/healthz' ? 200 : 404,
-          exchange.request.path === '/healthz' ? 'ok' : '404 page not found\n',
-        ),
-      ),
-    { scope: process.scope, address: '127.0.0.1' },
+function serveHealth(exchange: ServerExchange): void {
+  exchange.respond(
+    exchange.request.path === '/healthz' ? textResponse(200, 'ok') : textResponse(404, '404 page not found\n'),
   )
-  serveWeb(process.stack, apiPort, (exchange) => dispatch(exchange, parts), { scope: process.scope, tls: parts.tls })
-  if (parts.readOnlyPort === 0) return
-  process.journal.info('Starting to listen read-only', { address: '0.0.0.0', port: parts.readOnlyPort })
-  serveWeb(process.stack, parts.readOnlyPort, (exchange) => serveReadOnly(exchange, parts), { scope: process.scope })
 }
 
 const routes: Readonly<Record<string, Route>> = {

@@ -131,9 +131,9 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
       `${subject} could not renew its leader Lease, so it exited. The kubelet restarts it after a back-off.`,
       readLog(context, instance),
     )
-  if (error.includes('unknown proxy mode')) {
+  if (error.includes('KubeProxyConfiguration.Mode')) {
     const mode = code(`mode: ${valueOf(settingsOf(context.cluster, instance), 'mode') ?? '""'}`)
-    const cause = `${subject} exits with ${code('unknown proxy mode')}. The ConfigMap ${code('kube-proxy')} has ${mode}.`
+    const cause = `${subject} exits on an unknown proxy mode. The ConfigMap ${code('kube-proxy')} has ${mode}.`
     return fault(cause, readLog(context, instance))
   }
   const path = /(?:open|stat) (\/\S+): no such file/.exec(error)?.[1]

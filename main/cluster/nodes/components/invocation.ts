@@ -1,0 +1,15 @@
+import type { Process } from '../../../kernel/machine.ts'
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
+import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { runtimeState } from '../../../node/runtime/state.ts'
+
+/** How the kubelet or a runtime was started. */
+export type Invocation = Pick<ProcessContext, 'argv' | 'clock' | 'cwd' | 'files' | 'hostname' | 'settings'> &
+  Partial<Pick<ProcessContext, 'which'>>
+
+/** For a preinstalled unit, which starts without the cost of the machine's login environment. */
+export function unitInvocation({ machine, clock }: Process, argv: readonly string[]): Invocation {
+  const { files } = runtimeState(machine)
+  const hostname = ifReadable(() => files.readText('/etc/hostname').trim()) || machine.name
+  return { argv, clock, cwd: '/', files, hostname, settings: undefined }
+}
