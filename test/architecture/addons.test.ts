@@ -48,6 +48,13 @@ test('the samples that the catalogue names exist', () => {
   expect(samples.filter((sample) => !existsSync(join(root, 'resources/manifests', sample)))).toEqual([])
 })
 
+test('add-ons get their options from shared/flags.ts, and read no raw arguments', () => {
+  const readers = readdirSync(join(root, 'main/addons'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
+    .filter((file) => /\b(argv|parseFlags|goFlagValue)\b/.test(readFileSync(join(root, 'main/addons', file), 'utf8')))
+  expect(readers).toEqual([join('shared', 'flags.ts')])
+})
+
 test('loading the table loads no program', () => {
   const loaded = [...loadedWith('main/addons/table.ts')]
   expect(loaded).toContain('main/addons/coredns/manifest.ts')

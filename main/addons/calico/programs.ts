@@ -3,6 +3,7 @@ import { addressAt, cidrText, maskedNetwork, parseCidr } from '../../api/machine
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { AddonNode, AddonSpec } from '../shared/addon.ts'
+import { openFlags } from '../shared/flags.ts'
 
 const nodeNamePath = '/var/lib/calico/nodename'
 const blockPrefixLength = 24
@@ -10,8 +11,10 @@ const blockPrefixLength = 24
 /** calico-node: registers the node for the CNI plugin. The lab routes pods and enforces NetworkPolicies itself. */
 export function calicoNode({ network, spec }: AddonNode): Program {
   return async (context) => {
-    const { argv, env, files, hostname } = context
-    if (argv.length > 1) return helper(context)
+    const { env, files, hostname } = context
+    const { flags, args } = openFlags(context)
+    const [option] = [...flags.keys(), ...args]
+    if (option !== undefined) return helper(context, option)
     const { journal } = hosted(context, 'calico-node')
     const name = env.get('NODENAME') ?? hostname
     const node = await inClusterClient(context, 'calico-node')
@@ -35,11 +38,10 @@ export function calicoNode({ network, spec }: AddonNode): Program {
 }
 
 /** The calico-node binary also serves as the pod's init container, probes and preStop hook. */
-async function helper(context: ProcessContext): Promise<number> {
-  const { argv, files, stderr } = context
-  const option = argv[1]!
-  if (/^--?(?:init|shutdown)$/.test(option)) return 0
-  const isProbe = /^--?(?:felix|bird6?)-(?:live|ready)$/.test(option)
+async function helper(context: ProcessContext, option: string): Promise<number> {
+  const { files, stderr } = context
+  if (/^--(?:init|shutdown)$/.test(option)) return 0
+  const isProbe = /^--(?:felix|bird6?)-(?:live|ready)$/.test(option)
   if (isProbe && files.exists(nodeNamePath)) return 0
   if (isProbe) await stderr.write('calico/node is not ready\n')
   else context.notSimulated(`calico-node ${option}`, 'the command fails', { manual: 'addons.md' })

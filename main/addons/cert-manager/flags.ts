@@ -1,6 +1,6 @@
 import type { FlagDeclaration } from '../../api/machinery/flags/flag.ts'
-import { parseFlags } from '../../api/machinery/flags/parse.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
+import { parseArguments, type Invocation } from '../shared/flags.ts'
 import { group } from './kinds.ts'
 
 const managerFlags: readonly FlagDeclaration[] = [
@@ -37,14 +37,15 @@ export const webhookFlags: readonly FlagDeclaration[] = [
 export const startupCheckFlags: readonly FlagDeclaration[] = [
   { name: 'interval', type: 'duration' },
   { name: 'namespace', short: 'n', type: 'string' },
+  { name: 'v', short: 'v', type: 'string', bare: '2' },
   { name: 'wait', type: 'duration' },
 ]
 
-/** Parses a program's `argv`. The real programs have more flags, so others count as not simulated. Throws FlagError. */
+/** The real programs have more flags, so others count as not simulated. Throws FlagError. */
 export function readFlags(
   declared: readonly FlagDeclaration[],
-  argv: readonly string[],
+  invocation: Invocation,
 ): { readonly flags: FlagValues; readonly notSimulated: string[] } {
-  const { values, unknown } = parseFlags(declared, argv.slice(1), { allowUnknown: true })
+  const { values, unknown } = parseArguments(invocation, declared, { allowUnknown: true })
   return { flags: values, notSimulated: [...new Set(unknown)] }
 }

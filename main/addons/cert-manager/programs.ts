@@ -72,7 +72,7 @@ function manager(
   lease?: string,
 ): Program {
   return node.podProgram(name, (process, context) => {
-    const { flags, notSimulated } = readFlags(declared, context.argv)
+    const { flags, notSimulated } = readFlags(declared, context)
     const limit =
       setUp === controller &&
       effectiveRateLimit({ qps: Number(flags.text('kube-api-qps')), burst: flags.int('kube-api-burst') })

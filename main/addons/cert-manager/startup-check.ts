@@ -12,7 +12,10 @@ import { newKeyPair } from './webhook.ts'
 export async function startupApiCheck(context: ProcessContext): Promise<number> {
   let flags: FlagValues
   try {
-    flags = readFlags(startupCheckFlags, context.argv).flags
+    const read = readFlags(startupCheckFlags, context)
+    flags = read.flags
+    for (const flag of read.notSimulated)
+      context.notSimulated(`startupapicheck ${flag}`, 'it has no effect', { manual: 'addons.md' })
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
     await context.stderr.write(`error: ${error.message}\n`)

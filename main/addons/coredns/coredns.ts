@@ -2,9 +2,10 @@ import { sha512 } from '../../api/machinery/sha512.ts'
 import { formatDuration, parseDuration } from '../../api/machinery/time.ts'
 import type { ContainerProcess } from '../../node/network/daemon-host.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
+import { openFlags } from '../shared/flags.ts'
 import { CorefileError, parseCorefile, SetupError } from './corefile.ts'
 import { DnsServer } from './server.ts'
-import { flagSettings, notSimulated, notSimulatedMessage } from '../../api/machinery/settings/settings.ts'
+import { notSimulated, notSimulatedMessage } from '../../api/machinery/settings/settings.ts'
 import { corefileSettings } from './corefile-validation.ts'
 
 const defaultVersion = '1.14.2'
@@ -25,7 +26,7 @@ export async function runCoreDns(
   const print = (line: string): void => void context.stdout.write(`${line}\n`)
   const version = (context.settings as { version?: string } | undefined)?.version?.replace(/^v/, '') ?? defaultVersion
   const banner = `CoreDNS-${version}\nlinux/amd64, go1.25.2, 1db4568`
-  const flags = flagSettings(context.argv.slice(1))
+  const flags = [...openFlags(context).flags].map(([name, value]) => ({ name, value }))
   if (flags.some(({ name }) => name === '--version')) {
     print(banner)
     return 0

@@ -2,8 +2,11 @@ import type { ApiClient } from '../../api/client/contract.ts'
 import { runController, type ControllerDefinition } from '../../api/client/controller.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
-import { defaultRateLimits } from '../../api/client/rate-limit.ts'
+import { defaultRateLimits, rateLimitFlags } from '../../api/client/rate-limit.ts'
+import type { CommandLine } from '../../api/machinery/command-line.ts'
+import { withFlags } from '../shared/flags.ts'
 import { csiAttacherController } from './attacher/csi-attacher-controller.ts'
+import { controllerUsage } from './flags.ts'
 import { csiCapacityController } from './provisioner/csi-capacity-controller.ts'
 import { csiProvisionerController } from './provisioner/csi-provisioner-controller.ts'
 import { csiResizerController } from './resizer/csi-resizer-controller.ts'
@@ -12,7 +15,7 @@ import { snapshotController } from './snapshots/snapshot-controller.ts'
 import type { Machine, Process } from '../../kernel/machine.ts'
 import type { RpcService } from '../../api/contracts/csi.ts'
 import { inClusterClient } from '../../node/network/in-cluster.ts'
-import { connectToDriver, flagValues } from '../shared/csi-socket.ts'
+import { connectToDriver } from '../shared/csi-socket.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { AddonNode } from '../shared/addon.ts'
 
@@ -25,18 +28,17 @@ interface Driver {
 const sidecarControllers: Readonly<
   Record<
     `csi-${'attacher' | 'provisioner' | 'resizer' | 'snapshotter'}`,
-    (driver: Driver, context: ProcessContext) => readonly ControllerDefinition[]
+    (driver: Driver, context: ProcessContext, flags: CommandLine) => readonly ControllerDefinition[]
   >
 > = {
   'csi-attacher': (driver) => [csiAttacherController(driver)],
-  'csi-provisioner': (driver, context) => {
-    const flags = flagValues(context.argv)
+  'csi-provisioner': (driver, context, flags) => {
     const options = {
       ...driver,
       identity: `${context.hostname}_${context.random.uuid()}`,
-      defaultFsType: flags.get('default-fstype') ?? '',
+      defaultFsType: flags.text('default-fstype') ?? '',
     }
-    const tellsCapacity = flags.get('enable-capacity') === 'true'
+    const tellsCapacity = flags.flag('enable-capacity', false)
     return [
       csiProvisionerController(options),
       ...(tellsCapacity ? [csiCapacityController(options, context.env.get('NAMESPACE') ?? 'default')] : []),
@@ -47,21 +49,29 @@ const sidecarControllers: Readonly<
 }
 
 export function sidecarProgram(node: AddonNode, name: keyof typeof sidecarControllers): Program {
-  return async (context) => {
-    const driver = await connectToDriver(context, flagValues(context.argv))
+  return withFlags(controllerUsage(name), async (context, flags) => {
+    const driver = await connectToDriver(context, flags)
     await context.stderr.write(`CSI driver name: ${JSON.stringify(driver.driver)}\n`)
-    return controllerProgram(node, name, () => sidecarControllers[name](driver, context))(context)
-  }
+    return controllerProgram(node, name, flags, () => sidecarControllers[name](driver, context, flags))(context)
+  })
 }
 
 export function snapshotControllerProgram(node: AddonNode): Program {
-  return controllerProgram(node, 'snapshot-controller', () => [snapshotController])
+  const name = 'snapshot-controller'
+  return withFlags(controllerUsage(name), (context, flags) =>
+    controllerProgram(node, name, flags, () => [snapshotController])(context),
+  )
 }
 
-function controllerProgram(node: AddonNode, name: string, definitions: () => readonly ControllerDefinition[]): Program {
+function controllerProgram(
+  node: AddonNode,
+  name: string,
+  flags: CommandLine,
+  definitions: () => readonly ControllerDefinition[],
+): Program {
   return (context) =>
     node.componentProgram(freeName(node.machine, name), (process) => {
-      const limit = node.flagsOf(context).rateLimit(defaultRateLimits['client-go'])
+      const limit = rateLimitFlags((flag) => flags.text(flag), defaultRateLimits['client-go'])
       const client = inClusterClient(context, name, { limit, journal: process.journal })
       return controllerProcess(process, client, definitions())
     })(context)

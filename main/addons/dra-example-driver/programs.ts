@@ -3,6 +3,8 @@ import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { defaultRateLimits, rateLimitFlags } from '../../api/client/rate-limit.ts'
 import { resourceClaimKind } from '../../api/kinds/resource/resource-claim.ts'
+import type { CommandLine } from '../../api/machinery/command-line.ts'
+import { withFlags, type Usage } from '../shared/flags.ts'
 import { resourceSliceController } from './resource-slice-controller.ts'
 import { serveHttp } from '../../kernel/http.ts'
 import type { Process, Program as Component } from '../../kernel/machine.ts'
@@ -14,13 +16,19 @@ import { gpuSlices } from './gpu-devices.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import type { AddonNode } from '../shared/addon.ts'
 
+const usage: Usage = {
+  program: 'dra-example-kubeletplugin',
+  syntax: 'go',
+  simulated: { float: 'kube-api-qps', int: 'kube-api-burst' },
+}
+
 /**
  * dra-example-kubeletplugin of the official example driver, with its mock device profile `gpu`. Publishes a node's
  * GPUs, registers with the kubelet and prepares claims.
  */
 export function kubeletPlugin(node: AddonNode): Program {
-  const run = node.podProgram('dra-example-kubeletplugin', (process, context) => plugin(node, process, context))
-  return async (context) => {
+  return withFlags(usage, async (context, flags) => {
+    const run = node.podProgram(usage.program, (process) => plugin(process, context, flags))
     const profile = context.env.get('DEVICE_PROFILE') ?? 'gpu'
     const problem = !context.env.get('NODE_NAME')
       ? 'Required flag "node-name" not set'
@@ -30,10 +38,10 @@ export function kubeletPlugin(node: AddonNode): Program {
     if (problem === undefined) return run(context)
     await context.stderr.write(`Error: ${problem}\n`)
     return 1
-  }
+  })
 }
 
-function plugin(node: AddonNode, process: Process, context: ProcessContext): Component {
+function plugin(process: Process, context: ProcessContext, flags: CommandLine): Component {
   const setting = (name: string, otherwise: string): string => context.env.get(name) || otherwise
   const nodeName = setting('NODE_NAME', '')
   const driver = setting('DRIVER_NAME', 'gpu.example.com')
@@ -44,9 +52,8 @@ function plugin(node: AddonNode, process: Process, context: ProcessContext): Com
     shared: setting('GPU_ALLOW_MULTIPLE_ALLOCATIONS', 'false') === 'true',
   })
   const names = new Set(slices.flatMap(({ devices = [] }) => devices.map(({ name }) => name)))
-  const flags = node.flagsOf(context)
   const limit = rateLimitFlags(
-    (name) => flags.flag(`--${name}`) ?? context.env.get(name.toUpperCase().replaceAll('-', '_')),
+    (name) => flags.text(name) ?? context.env.get(name.toUpperCase().replaceAll('-', '_')),
     defaultRateLimits['client-go'],
   )
   const client = inClusterClient(context, 'dra-example-kubeletplugin', { limit, journal: process.journal })

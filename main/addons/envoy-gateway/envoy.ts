@@ -2,8 +2,8 @@ import { extensionsManual } from '../../api/kinds/routing-extensions.ts'
 import { textResponse } from '../../kernel/http.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { flagValue } from '../../programs/servers/sample-apps.ts'
 import type { AddonNode } from '../shared/addon.ts'
+import { withFlags, type Usage } from '../shared/flags.ts'
 import { startRemoteProxy } from '../shared/published/remote-proxy.ts'
 import { notImplemented, runUnsimulatedProxy } from '../shared/published/unsimulated-proxy.ts'
 import { envoyDialect } from './dialect.ts'
@@ -20,19 +20,25 @@ function listeningPorts(text: string): number[] {
   })
 }
 
+const usage: Usage = {
+  program: 'envoy',
+  simulated: { text: 'config-path config-yaml service-cluster' },
+  short: { 'config-path': 'c' },
+  noEffect:
+    'base-id component-log-level concurrency cpuset-threads drain-strategy drain-time-s l log-level service-node',
+}
+
 /** Envoy. Only a proxy that Envoy Gateway configures is simulated. */
-export const envoyProgram =
-  (node: AddonNode): Program =>
-  (context) => {
-    const { argv } = context
-    const inline = flagValue(argv, 'config-yaml') ?? ''
+export const envoyProgram = (node: AddonNode): Program =>
+  withFlags(usage, (context, flags) => {
+    const inline = flags.text('config-yaml') ?? ''
     const server = /address: (envoy-gateway\S*)\s+port_value: 18000/.exec(inline)?.[1]
-    const name = flagValue(argv, 'service-cluster')
+    const name = flags.text('service-cluster')
     if (server && name) return managedProxy(node, context, server, name)
-    const path = flagValue(argv, 'config-path') ?? flagValue(argv, 'c')
+    const path = flags.text('config-path')
     const text = path ? ifReadable(() => context.files.readText(context.path(path))) : undefined
     return runUnsimulatedProxy(context, "Envoy's own configuration", listeningPorts(`${inline}\n${text ?? ''}`))
-  }
+  })
 
 async function managedProxy(node: AddonNode, context: ProcessContext, server: string, name: string): Promise<number> {
   const stopping = context.untilSignal('TERM', 'INT')

@@ -3,13 +3,20 @@ import { isInNetwork } from '../../api/machinery/ip.ts'
 import { textResponse } from '../../kernel/http.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
-import { flagValue } from '../../programs/servers/sample-apps.ts'
+import { withFlags, type Usage } from '../shared/flags.ts'
 
 const subnetPath = '/run/flannel/subnet.env'
 
+const usage: Usage = {
+  program: 'flanneld',
+  syntax: 'go',
+  simulated: { int: 'healthz-port' },
+  noEffect: 'ip-masq kube-subnet-mgr',
+}
+
 /** Flannel's node agent: checks the node's pod CIDR against its network and records it for the CNI plugin. The
  *  simulated network routes between nodes, so there is no VXLAN device. */
-export const flanneld: Program = async (context) => {
+export const flanneld: Program = withFlags(usage, async (context, flags) => {
   const { journal } = hosted(context, 'flanneld')
   try {
     await registerSubnet(context)
@@ -17,7 +24,7 @@ export const flanneld: Program = async (context) => {
     journal.error(`Error registering network: ${(error as Error).message}`)
     return 1
   }
-  const healthPort = Number(flagValue(context.argv, 'healthz-port') ?? 0)
+  const healthPort = flags.number('healthz-port', 0)
   if (healthPort > 0) context.serveHttp(healthPort, (exchange) => exchange.respond(textResponse(200, 'ok')))
   journal.info(`Wrote subnet file to ${subnetPath}`)
   context.notSimulated("Flannel's backend", 'packets between nodes are routed without encapsulation', {
@@ -25,7 +32,7 @@ export const flanneld: Program = async (context) => {
   })
   await context.untilSignal('TERM', 'INT')
   return 0
-}
+})
 
 async function registerSubnet(context: ProcessContext): Promise<void> {
   const { files, hostname } = context

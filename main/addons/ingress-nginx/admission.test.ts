@@ -6,7 +6,7 @@ import { silentReport } from './inputs.ts'
 import { defaultSettings } from './settings.ts'
 
 const prefix = 'nginx.ingress.kubernetes.io'
-const flags = readControllerFlags([])
+const flags = readControllerFlags({ argv: ['controller'] })
 const inputs = { flags, settings: defaultSettings, now: 0, report: silentReport, secret() {}, service() {} }
 const ingress = (name: string, path: string, annotations = {}, pathType = 'Prefix') => ({
   metadata: {
@@ -73,5 +73,7 @@ test("an Ingress's class comes from ingressClassName, then the legacy annotation
     true,
     false,
   ])
-  expect(isOwn(undefined, undefined, readControllerFlags(['--watch-ingress-without-class']))).toBe(true)
+  expect(
+    isOwn(undefined, undefined, readControllerFlags({ argv: ['controller', '--watch-ingress-without-class'] })),
+  ).toBe(true)
 })

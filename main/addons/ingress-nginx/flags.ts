@@ -1,7 +1,7 @@
 import { annotationPrefix } from '../../api/kinds/ingress-nginx-support.ts'
 import { CommandLine, flagTable } from '../../api/machinery/command-line.ts'
-import { parseFlags } from '../../api/machinery/flags/parse.ts'
 import type { Note } from '../../kernel/not-simulated.ts'
+import { parseArguments, type Invocation } from '../shared/flags.ts'
 
 const table = flagTable({
   bool: `watch-ingress-without-class ingress-class-by-name profiling update-status update-status-on-shutdown
@@ -34,8 +34,8 @@ const protective = ['watch-namespace-selector', 'disable-svc-external-name']
 export type Flags = ReturnType<typeof readControllerFlags>
 
 /** Throws FlagError. Like the real controller, it ignores arguments that are not flags. */
-export function readControllerFlags(words: readonly string[]) {
-  const { typed } = parseFlags([...table.values()], words, { underscores: true }).values
+export function readControllerFlags(invocation: Invocation) {
+  const { typed } = parseArguments(invocation, [...table.values()], { underscores: true }).values
   const unread = new Map(typed.map(({ flag, value }) => [flag.name, value]))
   const line = new CommandLine(new Map([...unread].map(([name, value]) => [name, [value]])))
   const read = (name: string): string => (unread.delete(name), name)

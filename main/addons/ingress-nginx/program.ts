@@ -20,7 +20,7 @@ export function controllerProgram(node: AddonNode): Program {
   return async (context) => {
     let flags: Flags
     try {
-      flags = readControllerFlags(context.argv.slice(1))
+      flags = readControllerFlags(context)
     } catch (error) {
       if (!(error instanceof FlagError)) throw error
       await context.stderr.write(`${error.message}\n`)

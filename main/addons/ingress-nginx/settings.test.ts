@@ -13,7 +13,11 @@ test('the keys that get no warning are those that the controller reads', () => {
 test('the annotations that get no warning are those that the controller reads', () => {
   const reader = vi.spyOn(AnnotationReader.prototype, 'text')
   const given = { 'enable-cors': 'true', affinity: 'cookie', 'auth-type': 'basic', 'auth-secret': 'users' }
-  const inputs = { flags: readControllerFlags([]), settings: defaultSettings, report: silentReport }
+  const inputs = {
+    flags: readControllerFlags({ argv: ['controller'] }),
+    settings: defaultSettings,
+    report: silentReport,
+  }
   for (const more of [{}, { 'temporal-redirect': 'http://a' }]) {
     const annotations = Object.fromEntries(
       Object.entries({ ...given, ...more }).map(([name, value]) => [`nginx.ingress.kubernetes.io/${name}`, value]),
@@ -41,15 +45,15 @@ test('a value that does not parse leaves the default, and one that nginx rejects
 })
 
 test('flags are read in both forms, and those without effect are named', () => {
-  const flags = readControllerFlags(
-    '--http-port 8080 --watch-ingress-without-class --election-id=a --enable-metrics=false --tcp-services-configmap=a/b'.split(
+  const flags = readControllerFlags({
+    argv: 'controller --http-port 8080 --watch-ingress-without-class --election-id=a --enable-metrics=false --tcp-services-configmap=a/b'.split(
       ' ',
     ),
-  )
+  })
   expect(flags).toMatchObject({
     httpPort: 8080,
     withoutClass: true,
     notes: [{ name: '--tcp-services-configmap', fails: false }],
   })
-  expect(() => readControllerFlags(['--http-prot=1'])).toThrow('unknown flag: --http-prot')
+  expect(() => readControllerFlags({ argv: ['controller', '--http-prot=1'] })).toThrow('unknown flag: --http-prot')
 })

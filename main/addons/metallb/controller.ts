@@ -9,17 +9,19 @@ import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import { isAlreadyExists } from '../../api/machinery/status-error.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import type { HttpContainer } from '../../node/network/daemon-host.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
+import { withFlags } from '../shared/flags.ts'
 import { allocate, assignedIps, keyOf, type Allocation } from './allocate.ts'
 import { poolAnnotation, poolKind } from './kinds.ts'
-import { balancedServices, flagOf, namespaceOf, serveHealth, syncOnChange } from './watch.ts'
+import { balancedServices, namespaceOf, serveHealth, syncOnChange, usage } from './watch.ts'
 import { serveWebhook } from './webhook.ts'
 
 /** MetalLB's controller: gives LoadBalancer Services addresses from IPAddressPools, and validates the pools. */
-export async function metallbController(context: HttpContainer): Promise<number> {
+export const metallbController: Program = withFlags(usage, async (context, flags) => {
   const host = hosted(context, 'metallb-controller')
   const client = inClusterClient(context, 'metallb-controller')
   const events = eventRecorder(host, client, 'metallb-controller')
-  const namespace = namespaceOf(context)
+  const namespace = namespaceOf(context, flags)
   const informers = new InformerSet(host, client)
   const services = informers.of(serviceKind)
   // Older releases have no namespace selectors, and no permission to list namespaces.
@@ -34,7 +36,7 @@ export async function metallbController(context: HttpContainer): Promise<number>
     }
     const labelsOf = (name: string) => namespaces.get(undefined, name)?.metadata.labels
     const failures = new Map<string | undefined, string>()
-    for (const [service, allocation] of allocate(balancedServices(context, services), pools.list(), labelsOf)) {
+    for (const [service, allocation] of allocate(balancedServices(flags, services), pools.list(), labelsOf)) {
       const changed = await publish(client, service, allocation)
       const { uid } = service.metadata
       if ('error' in allocation) {
@@ -48,7 +50,7 @@ export async function metallbController(context: HttpContainer): Promise<number>
     }
     reported = failures
   })
-  if (flagOf(context, 'webhook-mode') !== 'disabled') {
+  if (flags.text('webhook-mode') !== 'disabled') {
     const publishCertificate = serveWebhook(context, namespace, () => pools.list())
     const own = new InformerSet(host, client)
     syncOnChange(host, own, [own.of(validatingWebhookConfigurationKind)], () => publishCertificate(client))
@@ -60,11 +62,11 @@ export async function metallbController(context: HttpContainer): Promise<number>
     host.journal.error('failed to create memberlist secret', { err })
     return 1
   }
-  serveHealth(context)
+  serveHealth(context, flags)
   host.journal.info('MetalLB controller starting')
   await context.untilSignal('TERM', 'INT')
   return 0
-}
+})
 
 /** Returns whether the Service's addresses changed. */
 async function publish(client: ApiClient, service: Service, allocation: Allocation): Promise<boolean> {

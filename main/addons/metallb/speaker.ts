@@ -6,20 +6,21 @@ import { serviceKind } from '../../api/kinds/core/service/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../../api/kinds/discovery/endpoint-slice.ts'
 import { sha256 } from '../../api/machinery/sha256.ts'
 import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
-import type { HttpContainer } from '../../node/network/daemon-host.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
+import { withFlags } from '../shared/flags.ts'
 import { assignedIps } from './allocate.ts'
 import { advertisementKind, poolAnnotation, poolKind, type IpAddressPool, type L2Advertisement } from './kinds.ts'
-import { balancedServices, matchesAny, namespaceOf, serveHealth, syncOnChange } from './watch.ts'
+import { balancedServices, matchesAny, namespaceOf, serveHealth, syncOnChange, usage } from './watch.ts'
 
 const excludedLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
 /** MetalLB's speaker: elects the node that announces each address. Nodes and pods reach it through kube-proxy. */
-export async function metallbSpeaker(context: HttpContainer): Promise<number> {
+export const metallbSpeaker: Program = withFlags(usage, async (context, flags) => {
   const host = hosted(context, 'metallb-speaker')
   const client = inClusterClient(context, 'metallb-speaker')
   const events = eventRecorder(host, client, 'metallb-speaker')
   const ownNode = context.env.get('METALLB_NODE_NAME') ?? context.hostname
-  const namespace = namespaceOf(context)
+  const namespace = namespaceOf(context, flags)
   const informers = new InformerSet(host, client)
   const services = informers.of(serviceKind)
   const nodes = informers.of(nodeKind)
@@ -41,19 +42,19 @@ export async function metallbSpeaker(context: HttpContainer): Promise<number> {
   }
   let announced = new Set<string | undefined>()
   syncOnChange(host, informers, [services, nodes, slices, pools, advertisements], () => {
-    const own = balancedServices(context, services).filter(
+    const own = balancedServices(flags, services).filter(
       (service) => elect(candidates(service), assignedIps(service)[0]) === ownNode,
     )
     for (const service of own.filter(({ metadata }) => !announced.has(metadata.uid)))
       events.event(service, 'Normal', 'nodeAssigned', `announcing from node "${ownNode}" with protocol "layer2"`)
     announced = new Set(own.map(({ metadata }) => metadata.uid))
   })
-  serveHealth(context)
+  serveHealth(context, flags)
   host.journal.info('MetalLB speaker starting')
   context.notSimulated('announcing by ARP or BGP', 'only nodes and pods reach the addresses', { manual: 'addons.md' })
   await context.untilSignal('TERM', 'INT')
   return 0
-}
+})
 
 function isUsable({ metadata, status }: Node): boolean {
   const isReady = status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ?? false

@@ -1,9 +1,11 @@
 import type { Informer } from '../../api/client/contract.ts'
 import type { InformerSet } from '../../api/client/informer.ts'
 import type { LabelSelector, Service } from '../../api/generated/types.ts'
+import type { CommandLine } from '../../api/machinery/command-line.ts'
 import { matchesSelector, selectorOf, type Labels } from '../../api/machinery/labels.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { DaemonHost, HttpContainer } from '../../node/network/daemon-host.ts'
+import type { Usage } from '../shared/flags.ts'
 import { missingMetrics } from '../shared/missing-metrics.ts'
 
 const namespacePath = '/var/run/secrets/kubernetes.io/serviceaccount/namespace'
@@ -11,12 +13,15 @@ const namespacePath = '/var/run/secrets/kubernetes.io/serviceaccount/namespace'
 const healthPort = 17_472
 const syncDelayMs = 200
 
-export function flagOf({ argv }: HttpContainer, name: string): string | undefined {
-  return argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
+export const usage: Usage = {
+  program: 'MetalLB',
+  syntax: 'go',
+  simulated: { int: 'port', text: 'lb-class namespace webhook-mode' },
+  noEffect: 'log-level tls-min-version',
 }
 
-export function namespaceOf(context: HttpContainer): string {
-  return flagOf(context, 'namespace') ?? context.env.get('METALLB_NAMESPACE') ?? context.files.readText(namespacePath)
+export function namespaceOf(context: HttpContainer, flags: CommandLine): string {
+  return flags.text('namespace') ?? context.env.get('METALLB_NAMESPACE') ?? context.files.readText(namespacePath)
 }
 
 export function matchesAny(selectors: readonly LabelSelector[], labels: Labels | undefined): boolean {
@@ -24,13 +29,13 @@ export function matchesAny(selectors: readonly LabelSelector[], labels: Labels |
 }
 
 /** The LoadBalancer Services of this installation's class. */
-export function balancedServices(context: HttpContainer, services: Informer<Service>): Service[] {
-  const own = flagOf(context, 'lb-class') ?? ''
+export function balancedServices(flags: CommandLine, services: Informer<Service>): Service[] {
+  const own = flags.text('lb-class') ?? ''
   return services.list().filter(({ spec }) => spec?.type === 'LoadBalancer' && (spec.loadBalancerClass ?? '') === own)
 }
 
-export function serveHealth(context: HttpContainer): void {
-  for (const port of new Set([Number(flagOf(context, 'port') ?? 7472), healthPort]))
+export function serveHealth(context: HttpContainer, flags: CommandLine): void {
+  for (const port of new Set([flags.number('port', 7472), healthPort]))
     context.serveHttp(port, missingMetrics(context, 'MetalLB'))
 }
 

@@ -1,17 +1,20 @@
 /**
  * The metrics-server program. It scrapes the kubelets every --metric-resolution, keeps the last two samples, and serves
- * metrics.k8s.io. Not modelled: its own certificates, and a non-default --kubelet-request-timeout.
+ * metrics.k8s.io. Not modelled: its own certificates, and verifying the kubelets'.
  */
 import type { Node, Pod } from '../../api/generated/types.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { podKind } from '../../api/kinds/core/pod/pod.ts'
-import { parseDuration } from '../../api/machinery/time.ts'
+import type { CommandLine } from '../../api/machinery/command-line.ts'
+import { matchesSelector, parseSelector, type Selector } from '../../api/machinery/labels.ts'
 import { selfSignedServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { HttpClient } from '../../kernel/http.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import { hosted, inClusterClient, tokenPath } from '../../node/network/in-cluster.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
+import { withFlags } from '../shared/flags.ts'
+import { usage } from './flags.ts'
 import { metricsApi } from './metrics-api.ts'
 import { MetricsStorage } from './metrics-storage.ts'
 import { parseScrape } from './resource-metrics.ts'
@@ -19,13 +22,20 @@ import type { Scrape } from './resource-metrics.ts'
 import { goListen } from '../../programs/network/go-http.ts'
 
 const scrapeTimeoutMs = 10_000
+const defaultAddressTypes = ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP']
 const memoryBytes = 22 * 1_048_576
 
 export function metricsServerProgram(): Program {
-  return async (context) => {
-    const flag = (name: string): string | undefined =>
-      context.argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
-    const resolutionMs = parseDuration(flag('metric-resolution') ?? '') || 60_000
+  return withFlags(usage, async (context, flags) => {
+    const resolutionMs = flags.durationMs('metric-resolution', 0) || 60_000
+    const timeoutMs = flags.durationMs('kubelet-request-timeout', 0) || scrapeTimeoutMs
+    let selector: Selector
+    try {
+      selector = parseSelector(flags.text('node-selector') ?? '')
+    } catch (error) {
+      await context.stderr.write(`Error: ${(error as Error).message}\n`)
+      return 1
+    }
     const stopping = context.untilSignal('TERM', 'INT')
     context.useMemory(memoryBytes)
     context.load(3)
@@ -37,12 +47,7 @@ export function metricsServerProgram(): Program {
     const storage = new MetricsStorage(resolutionMs)
     const clients = new Map<string, HttpClient>()
     const scrape = async (node: Node): Promise<Scrape | undefined> => {
-      const endpoint = kubeletOf(
-        node,
-        (flag('kubelet-preferred-address-types') ?? 'Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP').split(
-          ',',
-        ),
-      )
+      const endpoint = kubeletOf(node, flags)
       if (!endpoint) return undefined
       const key = `${endpoint.address}:${endpoint.port}`
       let client = clients.get(key)
@@ -51,7 +56,7 @@ export function metricsServerProgram(): Program {
         const token = context.files.readText(tokenPath).trim()
         const { status, body } = await client.request(
           { method: 'GET', path: '/metrics/resource', headers: { authorization: `Bearer ${token}`, host: key } },
-          { timeoutMs: scrapeTimeoutMs },
+          { timeoutMs },
         )
         if (status !== 200) throw new Error(`request failed, status: "${status}"`)
         return parseScrape(body instanceof Uint8Array ? new TextDecoder().decode(body) : '', context.clock.now())
@@ -61,7 +66,7 @@ export function metricsServerProgram(): Program {
       }
     }
     const round = async (): Promise<void> => {
-      const all = nodes.list()
+      const all = nodes.list().filter(({ metadata }) => matchesSelector(selector, metadata.labels))
       const scrapes = await Promise.all(all.map(scrape))
       const found = new Map<string, Scrape>()
       for (const [index, one] of scrapes.entries()) if (one) found.set(all[index]!.metadata.name, one)
@@ -75,12 +80,12 @@ export function metricsServerProgram(): Program {
     }
     informers.start()
     const podsOf = (namespace: string | undefined): readonly Pod[] => pods.list(namespace)
-    const port = Number(flag('secure-port') ?? 443)
+    const port = flags.number('secure-port', 443)
     const listening = await goListen(
       context,
       port,
       metricsApi({ storage, nodes: () => nodes.list(), pods: podsOf, now: () => context.clock.now() }),
-      flag('bind-address'),
+      flags.text('bind-address'),
       selfSignedServer({
         subject: [{ type: 'CN', value: `localhost@${Math.floor(context.clock.now() / 1000)}` }],
         names: { dnsNames: ['localhost'], ipAddresses: ['127.0.0.1'] },
@@ -89,7 +94,7 @@ export function metricsServerProgram(): Program {
       }),
     )
     if (!listening) return 1
-    host.journal.info('Serving securely', { address: `${flag('bind-address') ?? '[::]'}:${port}` })
+    host.journal.infof(`Serving securely on ${flags.text('bind-address') ?? '[::]'}:${port}`)
     void informers.whenSynced().then(async () => {
       for (;;) {
         const startedAt = context.clock.now()
@@ -99,15 +104,18 @@ export function metricsServerProgram(): Program {
     })
     await stopping
     return 0
-  }
+  })
 }
 
-function kubeletOf(node: Node, preferred: readonly string[]): Endpoint | undefined {
+function kubeletOf(node: Node, flags: CommandLine): Endpoint | undefined {
+  const preferred = flags.list('kubelet-preferred-address-types') ?? defaultAddressTypes
+  const ownPort =
+    flags.flag('kubelet-use-node-status-port', false) && node.status?.daemonEndpoints?.kubeletEndpoint?.Port
   const addresses = node.status?.addresses ?? []
   // Node names do not resolve in cluster DNS, so use the first IP address of a preferred type, or else the InternalIP.
   for (const type of [...preferred, 'InternalIP']) {
     const found = addresses.find((address) => address.type === type && /^[\d.]+$|:/.test(address.address))
-    if (found) return { address: found.address, port: node.status?.daemonEndpoints?.kubeletEndpoint?.Port || 10_250 }
+    if (found) return { address: found.address, port: ownPort || flags.number('kubelet-port', 10_250) }
   }
   return undefined
 }

@@ -3,13 +3,15 @@
  * serves wardle.example.com/v1alpha1 and v1beta1. The BanFlunder admission plugin is not simulated.
  */
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../../api/generated/types.ts'
+import type { CommandLine } from '../../api/machinery/command-line.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { extensionServer } from '../../control-plane/apiserver/aggregation/extension-server.ts'
 import { etcdClient } from '../../control-plane/etcd/network-client.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
-import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { flag } from '../../programs/lib/long-flag.ts'
+import type { ProcessContext, Program as ContainerProgram } from '../../node/runtime/processes/program.ts'
 import { goKeyPair } from '../../programs/network/tls/key-pair.ts'
+import type { AddonNode } from '../shared/addon.ts'
+import { withFlags, type Usage } from '../shared/flags.ts'
 
 type Properties = NonNullable<
   NonNullable<NonNullable<CustomResourceDefinitionVersion['schema']>['openAPIV3Schema']>['properties']
@@ -87,21 +89,33 @@ function convert(object: KubeObject, apiVersion: string): KubeObject {
   } as KubeObject
 }
 
-export function wardleServer(process: Process, context: ProcessContext): Program {
-  const endpoints = (flag(context, 'etcd-servers') ?? '').split(',').map((url) => {
+const usage: Usage = {
+  program: 'sample-apiserver',
+  simulated: { int: 'secure-port', text: 'etcd-servers tls-cert-file tls-private-key-file' },
+  noEffect: 'cert-dir',
+}
+
+export function wardleProgram(node: AddonNode): ContainerProgram {
+  return withFlags(usage, (context, flags) =>
+    node.podProgram(usage.program, (process) => wardleServer(process, context, flags), [3, 45])(context),
+  )
+}
+
+function wardleServer(process: Process, context: ProcessContext, flags: CommandLine): Program {
+  const endpoints = (flags.text('etcd-servers') ?? '').split(',').map((url) => {
     const [, address = '127.0.0.1', port = '2379'] = /^https?:\/\/\[?([^/\]]+?)\]?(?::(\d+))?\/?$/.exec(url) ?? []
     return { address, port: Number(port) }
   })
   const pair =
-    flag(context, 'tls-cert-file') === undefined
+    flags.text('tls-cert-file') === undefined
       ? undefined
-      : goKeyPair(context, flag(context, 'tls-cert-file') ?? '', flag(context, 'tls-private-key-file') ?? '')
+      : goKeyPair(context, flags.text('tls-cert-file') ?? '', flags.text('tls-private-key-file') ?? '')
   if (typeof pair === 'string') process.journal.error('unable to load server certificate', { err: pair })
   return extensionServer({
     etcd: etcdClient(process, endpoints),
     definitions,
     convert,
-    port: Number(flag(context, 'secure-port') ?? 443),
+    port: flags.number('secure-port', 443),
     ...(typeof pair === 'object' ? { serving: pair } : {}),
   })(process)
 }

@@ -1,4 +1,3 @@
-import type { RateLimit } from '../../api/client/rate-limit.ts'
 import type { Release } from '../../api/machinery/releases.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { Machine, Process, Program as Component } from '../../kernel/machine.ts'
@@ -89,8 +88,4 @@ export interface AddonNode {
   setIdleUsage(context: ProcessContext, usage: IdleUsage): void
   /** Shows in the window which of a program's settings are not simulated, until the scope closes. */
   warnNotSimulated(scope: Scope, program: string, settings: readonly string[]): void
-  flagsOf(context: ProcessContext): {
-    flag(name: string): string | undefined
-    rateLimit(defaults: RateLimit, prefix?: string): RateLimit
-  }
 }

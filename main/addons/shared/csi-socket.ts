@@ -1,16 +1,7 @@
 import { callCsi, RpcError, type RpcService } from '../../api/contracts/csi.ts'
+import type { CommandLine } from '../../api/machinery/command-line.ts'
 import { klog } from '../../programs/lib/go-log.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-
-/** Parses a Go program's flags: `--name=value`, `-name=value` or `--name`. The last occurrence wins. */
-export function flagValues(argv: readonly string[]): ReadonlyMap<string, string> {
-  return new Map(
-    argv.slice(1).flatMap((word) => {
-      const [, name, value = 'true'] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-      return name === undefined ? [] : [[name, value] as const]
-    }),
-  )
-}
 
 /** Converts `unix:///csi/csi.sock` or `unix:/csi/csi.sock` to a file path. */
 function socketPath(address: string): string {
@@ -78,11 +69,11 @@ function logged(context: ProcessContext, service: RpcService): RpcService {
 }
 
 /** Serves a CSI driver on the socket given by `--endpoint`. With `-v=5`, logs every call. */
-export function serveDriver(context: ProcessContext, flags: ReadonlyMap<string, string>, service: RpcService): void {
+export function serveDriver(context: ProcessContext, flags: CommandLine, service: RpcService): void {
   serveCsi(
     context,
-    socketPath(flags.get('endpoint') ?? 'unix:///csi/csi.sock'),
-    Number(flags.get('v') ?? 0) >= 3 ? logged(context, service) : service,
+    socketPath(flags.text('endpoint') ?? 'unix:///csi/csi.sock'),
+    flags.number('v', 0) >= 3 ? logged(context, service) : service,
   )
 }
 
@@ -115,9 +106,9 @@ const retryMs = 1_000
  */
 export async function connectToDriver(
   context: ProcessContext,
-  flags: ReadonlyMap<string, string>,
+  flags: CommandLine,
 ): Promise<{ readonly driver: string; readonly service: RpcService }> {
-  const path = socketPath(flags.get('csi-address') ?? '/run/csi/socket')
+  const path = socketPath(flags.text('csi-address') ?? '/run/csi/socket')
   const service: RpcService = async (method, request) => context.files.dial(path)(method, request)
   for (;;) {
     try {

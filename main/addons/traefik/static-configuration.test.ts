@@ -8,7 +8,7 @@ function read(flags: string, files: Record<string, string> = {}, env: Record<str
     throw new FileError('ENOENT', path)
   }
   const host = { env: new Map(Object.entries(env)), path: (path: string) => path, files: { readText } }
-  return new StaticConfiguration(host, flags.split(' ').filter(Boolean))
+  return new StaticConfiguration({ ...host, argv: ['traefik', ...flags.split(' ').filter(Boolean)] })
 }
 const ports = (options: StaticConfiguration) => options.entryPoints.map(({ name, port }) => `${name}:${port}`)
 

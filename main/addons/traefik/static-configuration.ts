@@ -6,6 +6,7 @@ import { isObject } from '../../api/machinery/json-value.ts'
 import { parseDuration } from '../../api/machinery/time.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { openFlags, type Invocation } from '../shared/flags.ts'
 
 export class ConfigurationError extends Error {}
 
@@ -55,21 +56,19 @@ function flatten(value: unknown, path: string, into: Map<string, string>): void 
   else for (const [name, each] of Object.entries(value)) flatten(each, path ? `${path}.${name}` : name, into)
 }
 
-function readFlags(words: readonly string[]): Map<string, string> {
-  const options = new Map<string, string>()
-  for (let at = 0; at < words.length; at++) {
-    const [, name, attached] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(words[at]!) ?? []
-    if (name === undefined) throw new ConfigurationError(`command not found: ${words[at]}`)
-    options.set(name, attached ?? (words[at + 1]?.startsWith('-') === false ? words[++at]! : 'true'))
-  }
-  return options
+function readFlags(invocation: Invocation): Map<string, string> {
+  const { flags, args } = openFlags(invocation)
+  const stray = args[args[0] === 'healthcheck' ? 1 : 0]
+  if (stray !== undefined) throw new ConfigurationError(`command not found: ${stray}`)
+  return new Map([...flags].map(([name, value]) => [name.slice(2), value]))
 }
 
-type Host = Pick<ProcessContext, 'env' | 'path'> & { readonly files: Pick<ProcessContext['files'], 'readText'> }
+type Host = Invocation &
+  Pick<ProcessContext, 'env' | 'path'> & { readonly files: Pick<ProcessContext['files'], 'readText'> }
 
 /** As in Traefik, the first source that exists is the only one: a file, then flags, then the environment. */
-function readOptions(context: Host, words: readonly string[]): [source: string, options: Map<string, string>] {
-  const flags = readFlags(words)
+function readOptions(context: Host): [source: string, options: Map<string, string>] {
+  const flags = readFlags(context)
   const named = [...flags].find(([name]) => name.toLowerCase() === 'configfile')?.[1]
   const usual = ['/etc/traefik', `${context.env.get('HOME') ?? ''}/.config`, '.'].flatMap((folder) =>
     ['toml', 'yaml', 'yml'].map((extension) => `${folder}/traefik.${extension}`),
@@ -105,8 +104,8 @@ export class StaticConfiguration {
   readonly #options = new Map<string, string>()
 
   /** Throws ConfigurationError. */
-  constructor(context: Host, words: readonly string[]) {
-    const [source, options] = readOptions(context, words)
+  constructor(context: Host) {
+    const [source, options] = readOptions(context)
     const names = new Map<string, string>()
     for (const [name, value] of options) {
       const [root, entryPoint] = name.split('.') as [string, string?]

@@ -8,6 +8,7 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { isWildcard } from '../../programs/network/bind.ts'
 import { goFetch } from '../../programs/network/go-http.ts'
 import type { AddonNode } from '../shared/addon.ts'
+import { operandsOf } from '../shared/flags.ts'
 import { syncLoop } from '../shared/published/sync-loop.ts'
 import { runUnsimulatedProxy } from '../shared/published/unsimulated-proxy.ts'
 import { HttpProxy } from '../shared/routing/http-proxy.ts'
@@ -33,15 +34,15 @@ export const traefikProgram =
   async (context) => {
     const { version } = context.settings as { readonly version: string }
     const [major = 3, minor = Infinity] = (version.match(/\d+/g) ?? []).map(Number)
-    const [command, ...rest] = context.argv.slice(1)
+    const [command] = operandsOf(context)
     if (command === 'version') {
       await context.stdout.write(`Version:      ${version}\nOS/Arch:      linux/amd64\n`)
       return 0
     }
     if (major < 2) return runUnsimulatedProxy(context, 'Traefik v1', [80])
     try {
-      if (command === 'healthcheck') return await healthCheck(context, new StaticConfiguration(context, rest))
-      const options = new StaticConfiguration(context, context.argv.slice(1))
+      if (command === 'healthcheck') return await healthCheck(context, new StaticConfiguration(context))
+      const options = new StaticConfiguration(context)
       const log = logger(context, options, major === 2)
       log('info', `Traefik version ${version}`, { version })
       return await serve(node, context, options, [major, minor], log)

@@ -3,9 +3,9 @@ import { extendedUse, selfSigned } from '../../api/machinery/x509/issue.ts'
 import { issueFiles, newSerial } from '../../api/machinery/x509/issue-files.ts'
 import { generateKey } from '../../api/machinery/x509/keys.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
-import { readGoFlags } from '../../programs/lib/go-flags.ts'
 import { callApi, inClusterConfig } from '../../programs/kubernetes/in-cluster.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { flagsWithDefaults } from '../shared/flags.ts'
 
 const validMs = 100 * 365 * 24 * 3_600_000
 const flags = {
@@ -43,9 +43,9 @@ class Fatal extends Error {
  * Secret, and `patch` sets the caBundle of the webhook configuration.
  */
 export const certgen: Program = async (context) => {
-  const [command, ...words] = context.argv.slice(1)
-  const read = await readGoFlags(context, words, flags)
+  const read = await flagsWithDefaults(context, flags)
   if (!read) return 1
+  const [command] = read.operands
   const values = read.values as Values
   const wanted =
     command === 'create' ? (['host', 'secret-name', 'namespace'] as const) : (['secret-name', 'namespace'] as const)

@@ -1,13 +1,15 @@
 /** The command lines of Kubernetes components. */
 import type { FlagDeclaration } from './flags/flag.ts'
 import { FlagError, parseFlags } from './flags/parse.ts'
+import type { FlagValues } from './flags/values.ts'
 import { numberError, parseBool } from './go-strconv.ts'
 import { quote } from './go-text.ts'
+import { parseIp } from './ip.ts'
 import { parseDuration } from './time.ts'
-import type { Lifetime } from './releases.ts'
+import { existsIn, type Lifetime, type Release } from './releases.ts'
 
 /** A flag's value type. */
-export type FlagKind = 'bool' | 'int' | 'float' | 'duration' | 'pair' | 'text'
+export type FlagKind = 'bool' | 'int' | 'float' | 'duration' | 'ip' | 'pair' | 'text'
 
 /** A component's flags by name. */
 export type FlagTable = ReadonlyMap<string, FlagDeclaration>
@@ -17,6 +19,11 @@ export function componentFlag(name: string, kind: FlagKind): FlagDeclaration {
     const check = (value: string): string | undefined =>
       /^\d+$/.test(value) ? undefined : numberError('ParseUint', value)
     return { name, short: 'v', type: 'string', check }
+  }
+  if (kind === 'ip') {
+    const check = (value: string): string | undefined =>
+      value === '' || parseIp(value.trim()) ? undefined : `failed to parse IP: ${quote(value)}`
+    return { name, type: 'string', check }
   }
   if (kind === 'pair') {
     const check = (value: string): string | undefined =>
@@ -41,12 +48,28 @@ export function flagTable(
   )
 }
 
+/** Gives all of a table's flags the same lifetime or deprecation. */
+export function flagGroup(flags: FlagTable, shared: Partial<FlagDeclaration>): FlagTable {
+  return new Map([...flags].map(([name, flag]) => [name, { ...flag, ...shared }]))
+}
+
 /** Parsed flags. A repeated flag has its last value, and list flags accumulate. */
 export class CommandLine {
   readonly #values: ReadonlyMap<string, readonly string[]>
 
   constructor(values: ReadonlyMap<string, readonly string[]>) {
     this.#values = values
+  }
+
+  static of({ typed }: FlagValues): CommandLine {
+    const given = new Map<string, string[]>()
+    for (const { flag, value } of typed) given.set(flag.name, [...(given.get(flag.name) ?? []), value])
+    return new CommandLine(given)
+  }
+
+  /** The flags that were given. */
+  names(): string[] {
+    return [...this.#values.keys()]
   }
 
   text(name: string): string | undefined {
@@ -93,14 +116,16 @@ export class CommandLine {
   }
 }
 
-/** Parses the flags of a program without positional arguments (argv[0] not included). Throws FlagError. */
-export function readFlags(program: string, flags: FlagTable, words: readonly string[]): CommandLine {
-  const { values, args } = parseFlags([...flags.values()], words, { underscores: true })
+/**
+ * Parses the flags of a program without positional arguments (argv[0] not included). With a `release`, the flags that it
+ * lacks are unknown. Throws FlagError.
+ */
+export function readFlags(program: string, flags: FlagTable, words: readonly string[], release?: Release): CommandLine {
+  const declared = [...flags.values()].filter((flag) => !release || existsIn(flag, release))
+  const { values, args } = parseFlags(declared, words, { underscores: true })
   if (args.length > 0)
     throw new FlagError(`"${program}" does not take any arguments, got [${args.map(quote).join(' ')}]`)
-  const given = new Map<string, string[]>()
-  for (const { flag, value } of values.typed) given.set(flag.name, [...(given.get(flag.name) ?? []), value])
-  return new CommandLine(given)
+  return CommandLine.of(values)
 }
 
 /** Files that flags name, as a component's container sees them. */

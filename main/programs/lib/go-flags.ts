@@ -63,3 +63,9 @@ export async function readGoFlags<T extends Readonly<Record<string, FlagDefault>
     return undefined
   }
 }
+
+/** The last value of `-name` or `--name`, or `true` if it has none. Other flags are not checked. */
+export function goFlagValue({ argv }: ProcessContext, name: string): string | undefined {
+  const { unknownValues } = parseFlags([], argv.slice(1), { syntax: 'go', interspersed: true, allowUnknown: true })
+  return unknownValues.get(`--${name}`)
+}

@@ -1,12 +1,13 @@
 import { textResponse, type HttpResponse, type ServerExchange } from '../../kernel/http.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { goFlagValue } from '../lib/go-flags.ts'
 import { noteIgnoredOptions } from '../lib/ignored-options.ts'
 import { goFetch, goListen } from '../network/go-http.ts'
 import { logDate } from '../network/http-text.ts'
 import { splitHostPort } from '../network/bind.ts'
 import { certificateOf } from './placeholder.ts'
-import { flagValue, pathAndQuery } from './sample-apps.ts'
+import { pathAndQuery } from './sample-apps.ts'
 
 /**
  * One route of a demo app. In its strings, `${NAME}` and `${NAME:-default}` expand to an environment variable or one of
@@ -67,7 +68,7 @@ export const demoApp: Program = async (context) => {
   )
   const app = new DemoApp(context)
   for (const { listen, option, tls, routes } of listeners) {
-    const [host, port] = splitHostPort((option && flagValue(context.argv, option)) || app.expand(listen))
+    const [host, port] = splitHostPort((option && goFlagValue(context, option)) || app.expand(listen))
     const security = tls ? { certificateFor: certificateOf(context) } : undefined
     const handler = (exchange: ServerExchange): void => void app.answer(exchange, routes, port)
     if (!(await goListen(context, Number(port), handler, host, security))) return 1

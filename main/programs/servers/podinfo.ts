@@ -1,9 +1,9 @@
 import { textResponse, type HttpResponse } from '../../kernel/http.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { goFlagValue } from '../lib/go-flags.ts'
 import { goError, goFetch, goListen, goRoutes, type GoRoute } from '../network/go-http.ts'
 import { canonicalHeader } from '../../kernel/http1.ts'
 import { answerOn } from './placeholder.ts'
-import { flagValue } from './sample-apps.ts'
 import { readOptions } from '../lib/options.ts'
 import { podinfoOptions } from './options.ts'
 import { noteIgnoredOptions } from '../lib/ignored-options.ts'
@@ -24,10 +24,8 @@ const unsimulated = [
 const delaySecondsMax = 300
 
 /** Reads an option from its command-line flag, or else from its `PODINFO_*` environment variable. */
-function option({ argv, env }: ProcessContext, name: string): string | undefined {
-  const at = argv.indexOf(`--${name}`)
-  if (at > 0 && (argv[at + 1] ?? '-').startsWith('-')) return 'true'
-  return flagValue(argv, name) ?? env.get(`PODINFO_${name.toUpperCase().replaceAll('-', '_')}`)
+function option(context: ProcessContext, name: string): string | undefined {
+  return goFlagValue(context, name) ?? context.env.get(`PODINFO_${name.toUpperCase().replaceAll('-', '_')}`)
 }
 
 /** podinfo: serves details of its pod, switchable health endpoints, and an echo through its backend. */

@@ -65,15 +65,6 @@ async function serve(
   return !failure
 }
 
-/** Value of a Go-style flag: `-text=x`, `--text x`. */
-export function flagValue(words: readonly string[], name: string): string | undefined {
-  for (let index = 0; index < words.length; index++) {
-    const match = new RegExp(`^--?${name}(?:=([\\s\\S]*))?$`).exec(words[index]!)
-    if (match) return match[1] ?? words[index + 1]
-  }
-  return undefined
-}
-
 /** hashicorp/http-echo: responds to every request with a fixed text. */
 export const httpEcho: Program = async (context) => {
   const { flags, values } = await readOptions(context, httpEchoOptions, { stop: true })

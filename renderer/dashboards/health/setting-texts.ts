@@ -152,7 +152,6 @@ export const componentTexts: Readonly<Record<ComponentName, Texts>> = {
     '--event-qps': 'How many Events it may send each second.',
     '--node-ip': 'The address that it reports for its node.',
     '--node-labels': 'Labels that it gives its Node when it registers.',
-    '--pod-infra-container-image': 'The sandbox image, which is never garbage collected.',
     '--pod-manifest-path': 'The folder of manifests that it runs without the API server.',
     '--pod-max-pids': 'The most processes that one pod may have.',
     '--registry-qps': 'How many image pulls it may start each second.',

@@ -1,8 +1,9 @@
 import { csiService, RpcError, type CsiMethods, type CsiSnapshot, type RpcService } from '../../../api/contracts/csi.ts'
+import type { CommandLine } from '../../../api/machinery/command-line.ts'
 import { DirectoryInode, FileInode } from '../../../node/runtime/files/inode.ts'
 import { sizeOf } from '../../../programs/lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { flagValues, serveDriver } from '../../shared/csi-socket.ts'
+import { serveDriver } from '../../shared/csi-socket.ts'
 import {
   copyOf,
   diskArray,
@@ -11,6 +12,8 @@ import {
   type DiskSnapshot,
   type NetworkDisk,
 } from '../../../node/runtime/network-disks.ts'
+import { withFlags } from '../../shared/flags.ts'
+import { diskDriverUsage } from '../flags.ts'
 
 /** The latency of each CSI call, in ms. As with real disks, attaching is the slowest. */
 const costs: Readonly<Record<string, number>> = {
@@ -31,8 +34,7 @@ const keepMs = 10_000
  * A CSI driver for network disks, which attach to the node that runs their pod. One program provides both the
  * controller and node services.
  */
-export const diskDriver: Program = async (context) => {
-  const flags = flagValues(context.argv)
+export const diskDriver: Program = withFlags(diskDriverUsage, async (context, flags) => {
   const driver = new DiskDriver(context, flags)
   serveDriver(context, flags, driver.service)
   // Only the controller instance, which has no --nodeid, saves the disks.
@@ -45,14 +47,14 @@ export const diskDriver: Program = async (context) => {
   await context.untilSignal('TERM', 'INT')
   saving?.cancel()
   return 0
-}
+})
 
 class DiskDriver {
   readonly #context: ProcessContext
-  readonly #flags: ReadonlyMap<string, string>
+  readonly #flags: CommandLine
   readonly #array: DiskArray
 
-  constructor(context: ProcessContext, flags: ReadonlyMap<string, string>) {
+  constructor(context: ProcessContext, flags: CommandLine) {
     this.#context = context
     this.#flags = flags
     this.#array = diskArray(context.stack.network.kernel)
@@ -60,7 +62,7 @@ class DiskDriver {
 
   get service(): RpcService {
     const answer = csiService({
-      GetPluginInfo: () => ({ name: this.#flags.get('drivername') ?? 'disk.csi.orrery', vendorVersion: 'v1.0.0' }),
+      GetPluginInfo: () => ({ name: this.#flags.text('drivername') ?? 'disk.csi.orrery', vendorVersion: 'v1.0.0' }),
       GetPluginCapabilities: () => ({ capabilities: ['CONTROLLER_SERVICE'] }),
       Probe: () => ({ ready: true }),
       ControllerGetCapabilities: () => ({
@@ -80,8 +82,8 @@ class DiskDriver {
         capabilities: ['STAGE_UNSTAGE_VOLUME', 'EXPAND_VOLUME', 'SINGLE_NODE_MULTI_WRITER'],
       }),
       NodeGetInfo: () => ({
-        nodeId: this.#flags.get('nodeid') ?? '',
-        maxVolumesPerNode: Number(this.#flags.get('max-volumes-per-node') ?? 16),
+        nodeId: this.#flags.text('nodeid') ?? '',
+        maxVolumesPerNode: this.#flags.number('max-volumes-per-node', 16),
       }),
       GetCapacity: () => ({ availableCapacity: this.#freeBytes }),
       CreateVolume: (request) => this.#create(request),
@@ -119,7 +121,7 @@ class DiskDriver {
   }
 
   get #freeBytes(): number {
-    return sizeOf(this.#flags.get('capacity') ?? '1T') - this.#array.allocatedBytes
+    return sizeOf(this.#flags.text('capacity') ?? '1T') - this.#array.allocatedBytes
   }
 
   #disk(id: string): NetworkDisk {
@@ -233,7 +235,7 @@ class DiskDriver {
 
   #stage(id: string, path: string): Record<string, never> {
     const disk = this.#disk(id)
-    const nodeId = this.#flags.get('nodeid')
+    const nodeId = this.#flags.text('nodeid')
     if (disk.attachedTo !== nodeId) throw new RpcError('FailedPrecondition', `disk ${id} is not attached to ${nodeId}`)
     if (disk.content.kind === 'directory' && !this.#context.files.mounts.has(path))
       this.#context.files.mount(path, shownOf(this.#array, id, false))

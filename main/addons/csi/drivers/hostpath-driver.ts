@@ -5,9 +5,12 @@ import {
   type CsiSnapshot,
   type VolumeCapability,
 } from '../../../api/contracts/csi.ts'
+import type { CommandLine } from '../../../api/machinery/command-line.ts'
 import { sizeOf } from '../../../programs/lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { flagValues, serveDriver } from '../../shared/csi-socket.ts'
+import { serveDriver } from '../../shared/csi-socket.ts'
+import { withFlags } from '../../shared/flags.ts'
+import { hostPathDriverUsage } from '../flags.ts'
 import { HostPathVolumes, type HostPathSnapshot, type HostPathVolume } from './hostpath-volumes.ts'
 
 const topologyKey = 'topology.hostpath.csi/node'
@@ -18,13 +21,12 @@ const ephemeralBytes = 100 * 1_048_576
  * SIG Storage's hostpath CSI driver. Volumes are directories on its node, or files used as block devices. Follows the
  * real driver's errors, flags and file layout. Not modelled: per-kind storage capacity and group snapshots.
  */
-export const hostPathDriver: Program = async (context) => {
-  const flags = flagValues(context.argv)
+export const hostPathDriver: Program = withFlags(hostPathDriverUsage, async (context, flags) => {
   const driver = new HostPathDriver(context, flags)
   serveDriver(context, flags, driver.service)
   await context.untilSignal('TERM', 'INT')
   return 0
-}
+})
 
 class HostPathDriver {
   readonly #context: ProcessContext
@@ -33,9 +35,9 @@ class HostPathDriver {
   readonly #volumes: HostPathVolumes
   readonly #flag: (name: string, fallback: string) => string
 
-  constructor(context: ProcessContext, flags: ReadonlyMap<string, string>) {
+  constructor(context: ProcessContext, flags: CommandLine) {
     this.#context = context
-    this.#flag = (name, fallback) => flags.get(name) ?? fallback
+    this.#flag = (name, fallback) => flags.text(name) ?? fallback
     this.#name = this.#flag('drivername', 'hostpath.csi.k8s.io')
     this.#nodeId = this.#flag('nodeid', '')
     this.#volumes = new HostPathVolumes(context, this.#flag('statedir', '/csi-data-dir'))

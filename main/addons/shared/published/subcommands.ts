@@ -1,9 +1,9 @@
 import { extensionsManual } from '../../../api/kinds/routing-extensions.ts'
 import type { FlagDeclaration } from '../../../api/machinery/flags/flag.ts'
-import { parseFlags } from '../../../api/machinery/flags/parse.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import { operandsOf, parseArguments } from '../flags.ts'
 
 export interface Subcommand {
   readonly flags: readonly FlagDeclaration[]
@@ -16,7 +16,7 @@ export interface Subcommand {
  */
 export function withSubcommands(program: string, commands: Readonly<Record<string, Subcommand>>): Program {
   return async (context) => {
-    const words = context.argv.slice(1)
+    const words = operandsOf(context)
     const name = Object.keys(commands).find((each) => each.split(' ').every((word, at) => word === words[at]))
     if (name === undefined) {
       const known = Object.keys(commands).join(', ')
@@ -27,7 +27,7 @@ export function withSubcommands(program: string, commands: Readonly<Record<strin
     }
     const command = commands[name]!
     try {
-      const { values, unknown } = parseFlags(command.flags, words.slice(name.split(' ').length), { allowUnknown: true })
+      const { values, unknown } = parseArguments(context, command.flags, { allowUnknown: true })
       for (const flag of unknown)
         context.notSimulated(`${program} ${name} ${flag}`, 'it has no effect', { manual: extensionsManual })
       return await command.run(context, values)

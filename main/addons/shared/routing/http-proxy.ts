@@ -5,6 +5,7 @@ import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import { nameserversOf, resolve } from '../../../node/network/dns/client.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { nameOf } from '../../../programs/lib/text-input.ts'
 import { matchesHash } from '../../../programs/servers/password-hash.node.ts'
 import { DataPlane } from './data-plane.ts'
 import type { Dialect } from './dialect.ts'
@@ -46,7 +47,7 @@ export class HttpProxy implements RunningProxy {
     this.image = context.image
     this.#context = context
     this.#plane = new DataPlane({
-      name: context.argv[0]!.split('/').at(-1)!,
+      name: nameOf(context),
       kernel,
       stack,
       clock,

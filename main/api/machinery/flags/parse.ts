@@ -1,4 +1,4 @@
-/** Parses command lines like Go's spf13/pflag. */
+/** Parses command lines like Go's spf13/pflag, or its standard flag package. */
 import { numberError, parseBool, parseIntegerLiteral } from '../go-strconv.ts'
 import { quote } from '../go-text.ts'
 import { durationError } from '../time.ts'
@@ -18,6 +18,8 @@ export class FlagError extends Error {
 }
 
 export interface ParseOptions {
+  /** With `go`, a long name may have one dash, letters do not combine, and errors are those of the flag package. */
+  readonly syntax?: 'pflag' | 'go'
   /** If false, the first argument ends the flags. */
   readonly interspersed?: boolean
   /** Reads `_` in a long name as `-`, as Kubernetes' programs do. */
@@ -33,13 +35,15 @@ export interface ParsedFlags {
   readonly argsBeforeDash: number
   /** The flags that `allowUnknown` skipped, as `--name` or `-n`. */
   readonly unknown: readonly string[]
+  /** Their last values, or `true` for a flag without one. */
+  readonly unknownValues: ReadonlyMap<string, string>
 }
 
 /** Parses `words`, which exclude the program's name. Of two flags with one name, the later counts. Throws FlagError. */
 export function parseFlags(
   flags: readonly FlagDeclaration[],
   words: readonly string[],
-  { interspersed = true, underscores = false, allowUnknown = false }: ParseOptions = {},
+  { syntax = 'pflag', interspersed = syntax === 'pflag', underscores = false, allowUnknown = false }: ParseOptions = {},
 ): ParsedFlags {
   const byName = new Map<string, FlagDeclaration>()
   const byLetter = new Map<string, FlagDeclaration>()
@@ -50,21 +54,25 @@ export function parseFlags(
   const values = new FlagValues(flags)
   const args: string[] = []
   const unknown: string[] = []
+  const unknownValues = new Map<string, string>()
   let at = 0
 
-  const set = (flag: FlagDeclaration, text: string): void => values.set(flag, checkedValue(flag, text))
+  const set = (flag: FlagDeclaration, text: string): void => values.set(flag, checkedValue(flag, text, syntax))
   const nextWord = (shown: string): string => words[at++] ?? fail(`flag needs an argument: ${shown}`)
-  const skipUnknown = (spelled: string, hasValue: boolean, message: string): void => {
+  const skipUnknown = (spelled: string, attached: string | undefined, message: string): void => {
     if (!allowUnknown) throw new FlagError(message, spelled)
     unknown.push(spelled)
-    if (!hasValue && words[at]?.startsWith('-') === false) at++
+    unknownValues.set(spelled, attached ?? (words[at]?.startsWith('-') === false ? words[at++]! : 'true'))
   }
   const readLong = (word: string): void => {
-    const [, name, attached] = /^--([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? []
+    const [, name, attached] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? []
+    const isGo = syntax === 'go'
+    if (name === undefined && isGo && allowUnknown) return skipUnknown(word, '', '')
     if (name === undefined) fail(`bad flag syntax: ${word}`)
-    const flag = byName.get(underscores ? name.replaceAll('_', '-') : name)
-    if (flag) set(flag, attached ?? bareValue(flag) ?? nextWord(`--${name}`))
-    else skipUnknown(`--${name}`, attached !== undefined, `unknown flag: --${name}`)
+    const flag = byName.get(underscores ? name.replaceAll('_', '-') : name) ?? (isGo ? byLetter.get(name) : undefined)
+    const shown = isGo ? `-${name}` : `--${name}`
+    if (flag) set(flag, attached ?? bareValue(flag) ?? nextWord(shown))
+    else skipUnknown(`--${name}`, attached, `${isGo ? 'flag provided but not defined' : 'unknown flag'}: ${shown}`)
   }
   /** Reads the first flag of a cluster such as `it`, and returns the letters that remain. */
   const readShort = (letters: string): string => {
@@ -75,7 +83,7 @@ export function parseFlags(
     const shown = `'${letter}' in -${letters}`
     const flag = byLetter.get(letter)
     if (flag) set(flag, attached ?? bareValue(flag) ?? (tail || nextWord(shown)))
-    else skipUnknown(`-${letter}`, attached !== undefined, `unknown shorthand flag: ${shown}`)
+    else skipUnknown(`-${letter}`, attached, `unknown shorthand flag: ${shown}`)
     return attached === undefined && (!flag || bareValue(flag) !== undefined) ? tail : ''
   }
 
@@ -86,14 +94,14 @@ export function parseFlags(
       argsBeforeDash = args.length
       break
     }
-    if (word.startsWith('--')) readLong(word)
+    if (word.startsWith('--') || (syntax === 'go' && /^-./s.test(word))) readLong(word)
     else if (word.startsWith('-') && word !== '-') for (let rest = word.slice(1); rest !== '';) rest = readShort(rest)
     else {
       args.push(word)
       if (!interspersed) break
     }
   }
-  return { values, args: args.concat(words.slice(at)), argsBeforeDash, unknown }
+  return { values, args: args.concat(words.slice(at)), argsBeforeDash, unknown, unknownValues }
 }
 
 function fail(message: string): never {
@@ -105,8 +113,12 @@ function bareValue(flag: FlagDeclaration): string | undefined {
 }
 
 /** Validates a value. Booleans are returned as `true` or `false`, and integers in decimal. */
-function checkedValue(flag: FlagDeclaration, text: string): string {
+function checkedValue(flag: FlagDeclaration, text: string, syntax: ParseOptions['syntax']): string {
   const problem = typeProblem(flag, text) ?? flag.check?.(text)
+  if (problem !== undefined && syntax === 'go') {
+    const subject = flag.type === 'bool' ? `boolean value ${quote(text)} for` : `value ${quote(text)} for flag`
+    fail(`invalid ${subject} -${flag.name}: ${flag.check?.(text) ?? 'parse error'}`)
+  }
   if (problem !== undefined)
     fail(`invalid argument ${quote(text)} for "${flag.short ? `-${flag.short}, ` : ''}--${flag.name}" flag: ${problem}`)
   if (flag.type === 'bool') return String(parseBool(text))

@@ -4,7 +4,6 @@ import type { Program, ProgramLookup } from '../../../node/runtime/processes/pro
 import { componentProgram, podProgram, setIdleUsage } from './component-programs.ts'
 import { lazyProgram } from './lazy-program.ts'
 import { settingWarnings } from './setting-warnings.ts'
-import { ComponentFiles } from './component-files.ts'
 import type { NodeContext } from './node-context.ts'
 
 /** The add-ons' programs on one node. Each is created at its first lookup, which may load its code. */
@@ -18,7 +17,6 @@ export function addonProgramsOf({ machine, network, options }: NodeContext): Pro
     lazyProgram: (load) => lazyProgram(machine.kernel, load),
     setIdleUsage,
     warnNotSimulated: (scope, program, settings) => settingWarnings(machine).set(scope, program, settings),
-    flagsOf: (context) => new ComponentFiles(context),
   }
   const created = new Map<string, Program>()
   return {

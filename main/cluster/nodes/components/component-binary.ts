@@ -1,12 +1,18 @@
+import { readFlags } from '../../../api/machinery/command-line.ts'
+import { FlagError } from '../../../api/machinery/flags/parse.ts'
 import { kubernetesVersion, setRunningVersion } from '../../../api/machinery/kubernetes-version.ts'
+import { formatLogLine } from '../../../api/machinery/logs/format.ts'
 import { entriesOf, fileFlags, notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { settingsTable } from '../../../api/machinery/settings/table.ts'
 import { admissionHelp } from '../../../control-plane/apiserver/configuration/admission.ts'
 import { apiServerFlags } from '../../../control-plane/apiserver/configuration/flag-names.ts'
+import { cloudManagerFlags } from '../../../control-plane/cloud/flag-names.ts'
 import { managerFlags } from '../../../control-plane/controllers/flag-names.ts'
+import { etcdFlags, readEtcdCommandLine, releaseOfEtcd } from '../../../control-plane/etcd/flag-names.ts'
 import { schedulerFlags } from '../../../control-plane/scheduler/configuration/flags.ts'
+import { proxyFlags } from '../../../node/proxy/flag-names.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { commandFailed } from './component-programs.ts'
+import { commandFailed, startFailureMs } from './component-programs.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import { ComponentFiles } from './component-files.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
@@ -15,14 +21,13 @@ import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
 import { recordLaunch } from '../../../node/launches.ts'
 
-/** All flags of each binary, if a list exists. */
 const knownFlags = {
-  etcd: undefined,
+  etcd: etcdFlags,
   'kube-apiserver': apiServerFlags,
   'kube-controller-manager': managerFlags,
   'kube-scheduler': schedulerFlags,
-  'cloud-controller-manager': undefined,
-  'kube-proxy': undefined,
+  'cloud-controller-manager': cloudManagerFlags,
+  'kube-proxy': proxyFlags,
 }
 type Binary = keyof typeof knownFlags
 
@@ -37,7 +42,7 @@ const configKinds: Readonly<Record<string, string>> = {
   '--tracing-config-file': 'TracingConfiguration',
 }
 
-/** Adds what all component binaries share: `--version`, `--help`, file checks and "not simulated" warnings. */
+/** Adds what all component binaries share: flag errors, `--version`, `--help`, file checks and "not simulated" warnings. */
 export function asComponentBinary(node: NodeContext, [name, program]: ProgramEntry): ProgramEntry {
   return [name, Object.hasOwn(knownFlags, name) ? (context) => run(node, name as Binary, program, context) : program]
 }
@@ -51,13 +56,17 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     await context.stdout.write(isOn('--version') ? versionOf(name, version) : helpOf(name, version))
     return 0
   }
+  try {
+    if (name === 'etcd') readEtcdCommandLine(context.argv, context.env, version)
+    else readFlags(name, knownFlags[name], context.argv.slice(1), nearestRelease(version))
+  } catch (error) {
+    return rejectCommandLine(name, context, error as Error)
+  }
   let warnings: string[]
   try {
     checkFiles(name, files, context)
-    // The component itself rejects unknown flags.
-    const flags = files.flags.filter((flag) => knownFlags[name]?.has(flag.name.slice(2)) ?? true)
-    const settings = [...flags, ...files.fields()]
-    const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version), knownFlags[name])
+    const settings = [...files.flags, ...files.fields()]
+    const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version))
     warnings = notSimulated(name, given)
   } catch (error) {
     return commandFailed(context, error)
@@ -75,6 +84,18 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
   })
   context.scope.onClose(stopWatching)
   return program(context)
+}
+
+/** These errors come before logging is set up, so most have no header. */
+async function rejectCommandLine(name: Binary, context: ProcessContext, error: Error): Promise<number> {
+  await context.clock.sleep(startFailureMs)
+  if (name !== 'etcd') await context.stderr.write(`Error: ${error.message}\n`)
+  else if (error instanceof FlagError) await context.stderr.write(`${error.message}\n`)
+  else {
+    const text = `"failed to verify flags" error=${JSON.stringify(error.message)}`
+    await context.stderr.write(`${formatLogLine('zap', { time: context.clock.now(), level: 'warning', text }, 0)}\n`)
+  }
+  return name === 'etcd' && error instanceof FlagError ? 2 : 1
 }
 
 function checkFiles(name: Binary, files: ComponentFiles, context: ProcessContext): void {
@@ -98,14 +119,11 @@ function versionOf(name: Binary, version: string): string {
 }
 
 function helpOf(name: Binary, version: string): string {
-  const simulated = entriesOf(settingsTable[name].simulated)
   const fixed = entriesOf(settingsTable[name].fixed)
-  const known = knownFlags[name]
-  const flags = known
-    ? [...known.values()]
-        .filter((flag) => flag.name !== 'help' && flag.name !== 'version' && existsIn(flag, nearestRelease(version)))
-        .map((flag) => `--${flag.name}`)
-    : [...simulated, ...fixed].filter((entry) => entry.startsWith('--')).map((entry) => entry.split('=')[0]!)
+  const release = name === 'etcd' ? releaseOfEtcd(version) : nearestRelease(version)
+  const flags = [...knownFlags[name].values()]
+    .filter((flag) => flag.name !== 'help' && flag.name !== 'version' && existsIn(flag, release))
+    .map((flag) => `--${flag.name}`)
   const note = (flag: string): string => {
     if (flag === '--enable-admission-plugins') return admissionHelp()
     const only = fixed.find((entry) => entry.startsWith(`${flag}=`))
@@ -113,5 +131,5 @@ function helpOf(name: Binary, version: string): string {
     return notSimulated(name, [{ name: flag, value: '' }]).includes(flag) ? '(not simulated)' : ''
   }
   const lines = flags.sort().map((flag) => `  ${flag.padEnd(48)} ${note(flag)}`.trimEnd())
-  return `Usage:\n  ${name} [flags]\n\nFlags:\n${lines.join('\n')}\n${known ? '' : '\nOther flags are not simulated.\n'}`
+  return `Usage:\n  ${name} [flags]\n\nFlags:\n${lines.join('\n')}\n`
 }

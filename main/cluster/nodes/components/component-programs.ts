@@ -116,7 +116,7 @@ function runComponent(
 }
 
 /** How long a misconfigured component runs before it exits. */
-const startFailureMs = 120
+export const startFailureMs = 120
 
 /** Logs why a component does not start, and resolves with its exit code. */
 export async function commandFailed(context: ProcessContext, error: unknown): Promise<number> {

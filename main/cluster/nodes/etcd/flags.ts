@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../api/machinery/time.ts'
+import { readEtcdCommandLine } from '../../../control-plane/etcd/flag-names.ts'
 import { parseUrl } from '../../../control-plane/etcd/membership.ts'
 import type { EtcdServerOptions } from '../../../control-plane/etcd/server.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
@@ -11,11 +11,8 @@ const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host)
 /** Reads etcd's flags and `ETCD_*` variables. `dataDir` is a path in the container. Throws for an invalid value. */
 export function readEtcdFlags(context: ProcessContext): EtcdFlags {
   const { argv, env, stack } = context
-  const text = (name: string, bare?: string): string | undefined => {
-    const at = argv.findLastIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`))
-    if (at < 0) return env.get(`ETCD_${name.replaceAll('-', '_').toUpperCase()}`)
-    return argv[at] === `--${name}` ? (bare ?? argv[at + 1] ?? '') : argv[at]!.slice(name.length + 3)
-  }
+  const line = readEtcdCommandLine(argv, env)
+  const text = (name: string): string | undefined => line.text(name)
   const invalid = (name: string, expected: string): never => {
     throw new Error(`invalid value ${JSON.stringify(text(name))} for flag --${name}: expected ${expected}`)
   }
@@ -23,11 +20,7 @@ export function readEtcdFlags(context: ProcessContext): EtcdFlags {
     const value = text(name)
     return value === undefined ? undefined : /^\d+$/.test(value) ? Number(value) : invalid(name, 'a whole number')
   }
-  const bool = (name: string): boolean | undefined => {
-    const value = text(name, 'true')
-    if (value === undefined) return undefined
-    return /^(?:1|t|true)$/i.test(value) || (/^(?:0|f|false)$/i.test(value) ? false : invalid(name, 'true or false'))
-  }
+  const bool = (name: string): boolean | undefined => (line.has(name) ? line.flag(name, false) : undefined)
   const urls = (name: string, fallback = ''): string[] => {
     const list = [...new Set((text(name) || fallback).split(','))].filter((url) => url !== '')
     return list.every(parseUrl) ? list : invalid(name, 'URLs such as https://127.0.0.1:2379')
@@ -51,8 +44,7 @@ export function readEtcdFlags(context: ProcessContext): EtcdFlags {
     throw new Error(
       `--election-timeout[${electionTimeoutMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`,
     )
-  const progress = 'watch-progress-notify-interval'
-  const progressMs = parseDuration(text(progress) ?? '0') ?? invalid(progress, 'a duration')
+  const progressMs = line.durationMs('watch-progress-notify-interval', 0)
   return {
     name,
     dataDir: context.path(text('data-dir') || `${name}.etcd`),

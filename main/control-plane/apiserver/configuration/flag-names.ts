@@ -6,7 +6,7 @@ const names = {
     audit-log-truncate-enabled=false audit-webhook-batch-throttle-enable=true audit-webhook-truncate-enabled=false contention-profiling=false disable-http2-serving=false
     emulation-forward-compatible=false enable-aggregator-routing=false enable-bootstrap-token-auth=false enable-garbage-collector=true enable-logs-handler=false
     enable-priority-and-fairness=true encryption-provider-config-automatic-reload=false help=false log-json-split-stream=false log-text-split-stream=false
-    permit-address-sharing=false permit-port-sharing=false profiling=true runtime-config-emulation-forward-compatible=false send-retry-after-while-not-ready-once=false
+    permit-address-sharing=false permit-port-sharing=false profiling=true runtime-config-emulation-forward-compatible=false
     service-account-extend-token-expiration=true service-account-lookup=true shutdown-send-retry-after=false version=false watch-cache=true`,
   int: `apiserver-count=1 audit-log-batch-buffer-size=10000 audit-log-batch-max-size=1 audit-log-batch-throttle-burst=0 audit-log-maxage=366 audit-log-maxbackup=100
     audit-log-maxsize=100 audit-log-truncate-max-batch-size=10485760 audit-log-truncate-max-event-size=102400 audit-webhook-batch-buffer-size=10000
@@ -20,15 +20,17 @@ const names = {
     etcd-count-metric-poll-period=1m0s etcd-db-metric-poll-interval=30s etcd-healthcheck-timeout=2s etcd-readycheck-timeout=2s event-ttl=1h0m0s kubelet-timeout=5s
     livez-grace-period=0s log-flush-frequency=5s request-timeout=1m0s service-account-max-token-expiration=0s shutdown-delay-duration=0s
     shutdown-watch-termination-grace-period=0s storage-initialization-timeout=1m0s`,
+  float: 'audit-log-batch-throttle-qps=0 audit-webhook-batch-throttle-qps=10 goaway-chance=0',
+  ip: 'advertise-address bind-address=0.0.0.0',
   pair: 'oidc-required-claim',
-  text: `admission-control-config-file admission-control=[] advertise-address allow-metric-labels-manifest allow-metric-labels=[] api-audiences=[] audit-log-batch-throttle-qps=0
-    audit-log-format=json audit-log-mode=blocking audit-log-path audit-log-version=audit.k8s.io/v1 audit-policy-file audit-webhook-batch-throttle-qps=10
+  text: `admission-control-config-file admission-control=[] allow-metric-labels-manifest allow-metric-labels=[] api-audiences=[]
+    audit-log-format=json audit-log-mode=blocking audit-log-path audit-log-version=audit.k8s.io/v1 audit-policy-file
     audit-webhook-config-file audit-webhook-mode=batch audit-webhook-version=audit.k8s.io/v1 authentication-config authentication-token-webhook-config-file
     authentication-token-webhook-version=v1beta1 authorization-config authorization-mode=[] authorization-policy-file authorization-webhook-config-file
-    authorization-webhook-version=v1beta1 bind-address=0.0.0.0 cert-dir=/var/run/kubernetes client-ca-file cors-allowed-origins=[] debug-socket-path
+    authorization-webhook-version=v1beta1 cert-dir=/var/run/kubernetes client-ca-file cors-allowed-origins=[] debug-socket-path
     disable-admission-plugins=[] disabled-metrics=[] egress-selector-config-file emulated-version=[] enable-admission-plugins=[] encryption-provider-config
     endpoint-reconciler-type=lease etcd-cafile etcd-certfile etcd-keyfile etcd-prefix=/registry etcd-servers-overrides=[] etcd-servers=[] external-hostname feature-gates
-    goaway-chance=0 kubelet-certificate-authority kubelet-client-certificate kubelet-client-key
+    kubelet-certificate-authority kubelet-client-certificate kubelet-client-key
     kubelet-preferred-address-types=[Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP] log-json-info-buffer-size=0 log-text-info-buffer-size=0 logging-format=text
     min-compatibility-version=[] oidc-ca-file oidc-client-id oidc-groups-claim oidc-groups-prefix oidc-issuer-url oidc-signing-algs=[RS256]
     oidc-username-claim=sub oidc-username-prefix peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file proxy-client-key-file
