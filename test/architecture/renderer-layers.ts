@@ -15,6 +15,7 @@ const ordered: readonly string[] = [
   'dashboards/charts',
   'dashboards/picture',
   // Features.
+  'dashboards/debugger',
   'shell/addons',
   'shell/downloads',
   'shell/help',

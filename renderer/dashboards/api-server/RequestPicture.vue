@@ -13,7 +13,14 @@ import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import ClientColumn from './ClientColumn.vue'
 import GateColumn from './GateColumn.vue'
-import { failedStage, requestLabel, requestOutcome, requestSteps, visitedStages } from './request-text.ts'
+import {
+  failedStage,
+  requestLabel,
+  requestOutcome,
+  requestPurpose,
+  requestSteps,
+  visitedStages,
+} from './request-text.ts'
 import StageNote from './StageNote.vue'
 import { idleStages } from './stages.ts'
 
@@ -99,8 +106,9 @@ const mark = computed(
   >
     <template #caption>
       <template v-if="detail"
-        ><b>{{ detail.summary.client }}</b> asked to <b class="fact">{{ requestLabel(detail.summary) }}</b>.
-        {{ requestOutcome(detail) }}</template
+        ><b>{{ detail.summary.client }}</b> asked to <b class="fact">{{ requestLabel(detail.summary) }}</b>{{
+          requestPurpose(detail.summary)
+        }}. {{ requestOutcome(detail) }}</template
       >
       <template v-else>This API server has no request to show.</template>
     </template>

@@ -4,6 +4,14 @@ import { stages } from './stages.ts'
 
 export const requestLabel = ({ verb, resource, name }: RequestSummary): string => `${verb} ${resource} ${name}`.trim()
 
+/** Why components send their most common requests, as the end of a sentence. */
+export function requestPurpose({ verb, resource }: RequestSummary): string {
+  if (!/^(create|update|patch)$/.test(verb)) return ''
+  if (resource.endsWith('/status')) return ', to report its current state'
+  if (resource === 'pods/binding') return ', to assign the pod to a node'
+  return resource === 'events' ? ', to record what happened' : ''
+}
+
 export const failedStage = ({ stages: all }: RequestDetail): RequestStage | undefined =>
   all.find(({ outcome }) => outcome === 'failed')
 

@@ -4,9 +4,12 @@ import { computed, ref, watch } from 'vue'
 import type { CloudAction, CloudView } from '../../../preload/contract/topics/cloud.ts'
 import { useCore } from '../../shared/api/collection.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { showLabs } from '../../shell/labs/labs.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
+import HoldControls from '../debugger/HoldControls.vue'
+import StepPanel from '../debugger/StepPanel.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
@@ -22,6 +25,7 @@ const props = defineProps<{
   manager: ComponentInstance | undefined
   hasProvider: boolean
 }>()
+const controllerNames = { service: 'service-controller', node: 'cloud-node-controller', route: 'route-controller' }
 const cluster = useCluster()
 const services = useCore('services')
 
@@ -47,6 +51,13 @@ const playback = usePlayback(
     focus.value
       ? [`${focus.value.reason}.`, `The ${focus.value.kind} controller calls ${focus.value.operation}.`, outcome.value]
       : [],
+)
+const debug = useDebugger()
+/** The held controller, else the one in the caption. */
+const target = computed(
+  () =>
+    debug.targetIn('cloud')?.id ??
+    debug.state.targets.cloud.find((name) => name === controllerNames[focus.value?.kind ?? 'service']),
 )
 const marks = { pending: 'pending', done: 'completed', failed: 'failed' } as const
 const state = computed(() => (!props.manager ? 'absent' : props.manager.state === 'down' ? 'down' : 'running'))
@@ -115,6 +126,8 @@ const tracksIn = (width: number): string =>
         />
       </div>
     </template>
+    <template v-if="target && isCloudLab" #debugger><HoldControls :target="target" /></template>
+    <template v-if="target" #footer><StepPanel :target="target" /></template>
   </PictureCard>
 </template>
 

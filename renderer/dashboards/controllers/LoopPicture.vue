@@ -4,9 +4,12 @@ import { computed, ref, watch } from 'vue'
 import type { ObservedReconcile, WokenLoop } from '../../../preload/contract/dashboards.ts'
 import type { ViewName } from '../../../preload/contract/views.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
+import HoldControls from '../debugger/HoldControls.vue'
+import StepPanel from '../debugger/StepPanel.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
@@ -25,23 +28,30 @@ const all = computed(() => observed.value ?? [])
 const chain = computed(() => lastChain(all.value))
 /** Holds until the user's next command. */
 const picked = ref<number>()
-watch([() => chain.value[0]?.command?.id, () => navigation.place.path[0]], () => (picked.value = undefined))
+const debug = useDebugger()
+const pinned = computed(() => navigation.place.path[0] ?? debug.targetIn('controllers')?.name)
+watch([() => chain.value[0]?.command?.id, pinned, () => debug.state.steps[0]?.id], () => (picked.value = undefined))
 const reconcile = computed(() => {
-  const routed = navigation.place.path[0]
   const newestOf = (name: string): ObservedReconcile | undefined =>
     all.value.findLast(({ controller }) => controller === name)
-  const usual = routed ? newestOf(routed) : (mainReconcile(chain.value) ?? newestOf('replicaset-controller'))
-  return all.value.find(({ spanId }) => spanId === picked.value) ?? usual
+  const usual = pinned.value
+    ? newestOf(pinned.value)
+    : (mainReconcile(chain.value) ?? newestOf('replicaset-controller'))
+  // A held loop's earlier work would be mistaken for the step to come.
+  const isBeforeHold = usual && usual.time < (debug.holdOf(usual.controller)?.since ?? 0)
+  return all.value.find(({ spanId }) => spanId === picked.value) ?? (isBeforeHold ? undefined : usual)
 })
-const name = computed(() => reconcile.value?.controller ?? navigation.place.path[0] ?? 'replicaset-controller')
+const name = computed(() => reconcile.value?.controller ?? pinned.value ?? 'replicaset-controller')
 const names = computed(() =>
   [...new Set([name.value, ...props.running, ...all.value.map(({ controller }) => controller)])].sort(),
 )
+const hold = computed(() => debug.holdOf(name.value))
 const isDisabled = computed(() => props.running.length > 0 && !props.running.includes(name.value))
 const { value: view } = useTopic(
   () => props.processId,
   () => `controller/${name.value}` as const,
 )
+const wake = computed(() => hold.value?.items[0]?.wokenBy[0])
 const woken = computed(() => (reconcile.value ? wokenLoops(reconcile.value) : []))
 const outage = useOutage('api-server')
 const playback = usePlayback(
@@ -64,7 +74,7 @@ function choose(event: Event): void {
   navigation.adjust({ path: [(event.target as HTMLSelectElement).value] })
 }
 const wires = computed(() => {
-  const { trigger, writeCount } = reconcile.value ?? {}
+  const { trigger, writeCount } = reconcile.value ?? { trigger: wake.value?.object, writeCount: 0 }
   const wire = (from: string, to: string, step: number, isUsed: unknown): Wire => ({
     from,
     to,
@@ -99,12 +109,15 @@ const wires = computed(() => {
           ? reconcileCaption(reconcile)
           : isDisabled
             ? 'does not run in this controller manager.'
-            : 'has had nothing to reconcile since it started.'
+            : hold
+              ? 'is held. It watches and queues changes, and reconciles one each time you press Step.'
+              : 'has had nothing to reconcile since it started.'
       }}
     </template>
     <template #default="{ width, height }">
       <div class="layout">
         <ChainStrip
+          v-if="!hold"
           class="strip"
           :chain="chain"
           :chosen="reconcile?.spanId"
@@ -122,6 +135,9 @@ const wires = computed(() => {
               writeText(reconcile.trigger)
             }}</span>
           </button>
+          <span v-else-if="!reconcile && wake?.writer" class="tile"
+            ><b>{{ wake.writer }}</b></span
+          >
           <span v-else class="tile missing small">{{
             reconcile ? 'Its start, a timer or a retry' : 'Nothing yet'
           }}</span>
@@ -130,7 +146,9 @@ const wires = computed(() => {
           <header>
             <RefreshCw :size="14" class="third" />
             <select class="field" aria-label="Controller" :value="name" data-part="controller" @change="choose">
-              <option v-for="each in names" :key="each">{{ each }}</option>
+              <option v-for="each in names" :key="each" :value="each">
+                {{ each }}{{ each !== name && debug.holdOf(each) ? ' (held)' : '' }}
+              </option>
             </select>
             <b v-if="isDisabled" class="error">Not running</b>
             <span v-else-if="goalOf(name) && (!reconcile || reconcile.comparison)" class="second"
@@ -139,6 +157,7 @@ const wires = computed(() => {
           </header>
           <LoopStages
             :view="view"
+            :hold="hold"
             :reconcile="reconcile"
             :playback="playback"
             :rows="Math.min(6, fitting(height - (height > 230 ? 185 : 135) - (width > 900 ? 0 : 42), 27))"
@@ -166,6 +185,10 @@ const wires = computed(() => {
         </button>
       </div>
     </template>
+    <template v-if="!isDisabled || hold" #debugger
+      ><HoldControls :target="name" @hold="navigation.adjust({ path: [name] })"
+    /></template>
+    <template #footer><StepPanel :target="name" /></template>
   </PictureCard>
 </template>
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ObservedReconcile } from '../../../preload/contract/dashboards.ts'
+import type { Hold } from '../../../preload/contract/debugger.ts'
 import type { ControllerView } from '../../../preload/contract/topics/controllers.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
@@ -16,14 +17,21 @@ import ReplicaSlots from './ReplicaSlots.vue'
 const props = defineProps<{
   view: ControllerView | undefined
   reconcile: ObservedReconcile | undefined
+  hold: Hold | undefined
   playback: Playback
   rows: number
   slotsMax: number
 }>()
 const navigation = useNavigation()
-const changedKind = computed(() => props.reconcile?.trigger?.object.kind)
+const changedKind = computed(
+  () => (props.reconcile ? props.reconcile.trigger : props.hold?.items[0]?.wokenBy[0])?.object?.kind,
+)
 const kinds = computed(() => [...new Set([changedKind.value ?? [], props.view?.watches ?? []].flat())])
-const queued = computed(() => props.view?.queued.slice(0, props.rows - 1) ?? [])
+const depth = computed(() => props.hold?.length ?? props.view?.queue.depth ?? 0)
+const taken = computed(() => Number(props.reconcile !== undefined))
+const queued = computed(() =>
+  (props.hold?.items.map(({ key }) => key) ?? props.view?.queued ?? []).slice(0, props.rows - taken.value),
+)
 const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : []))
 </script>
 
@@ -32,28 +40,30 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
     <div class="stage" data-part="watch">
       <h3 class="heading">
         <i class="step">1</i>Watch
-        <small v-if="kinds.length > rows + 1" :title="kinds.join(', ')">{{ kinds.length }} kinds</small>
+        <small v-if="kinds.length > rows + 1" :title="kinds.join(', ')">{{ rows + 1 }} of {{ kinds.length }}</small>
       </h3>
-      <div class="body kinds" data-anchor="watch">
+      <div class="body kinds">
         <span
           v-for="kind in kinds.slice(0, rows + 1)"
           :key="kind"
           class="tile clip"
           :class="kind === changedKind ? 'lit' : 'muted'"
           :title="kind"
+          :data-anchor="kind === kinds[0] ? 'watch' : undefined"
           >{{ kind }}</span
         >
       </div>
     </div>
     <div class="stage" data-part="queue">
       <h3 class="heading">
-        <i class="step">2</i>Queue <small v-if="view?.queue.depth">{{ view.queue.depth }} more</small>
+        <i class="step">2</i>Queue <small v-if="depth">{{ depth }} waiting</small>
       </h3>
       <QueueTray
         class="body"
         label="Work queue"
-        :count="(view?.queue.depth ?? 0) + Number(!!reconcile)"
-        :shown="queued.length + 1"
+        :count="depth + taken"
+        :shown="queued.length + taken"
+        :held="!!hold"
         data-anchor="queue"
       >
         <button
@@ -65,13 +75,17 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
         >
           <ShortName :name="reconcile.key.split('/').at(-1)!" />
         </button>
-        <span v-for="key in queued" :key="key" class="tile key" :title="key"><ShortName :name="key" /></span>
+        <span v-for="key in queued" :key="key" class="tile key" :title="key"
+          ><ShortName :name="key.split('/').at(-1)!"
+        /></span>
       </QueueTray>
     </div>
     <div class="stage" data-part="compare">
       <h3 class="heading">
         <i class="step">3</i>Compare
-        <small v-if="reconcile?.comparison">{{ reconcile.comparison.unit }}s, before it acted</small>
+        <small v-if="reconcile"
+          >{{ reconcile.comparison ? `${reconcile.comparison.unit}s, ` : '' }}before it acted</small
+        >
       </h3>
       <div class="body tile compare" data-anchor="compare">
         <div :class="{ later: !playback.reached(2) }">

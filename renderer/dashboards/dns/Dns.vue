@@ -18,7 +18,13 @@ const lookups = computed(() => view.value?.lookups ?? [])
 const latest = computed(() => lookups.value.find(({ user }) => user))
 const choice = useChoice(() => latest.value?.startedAt)
 const lookup = computed(() => lookups.value.find(({ key }) => key === choice.value) ?? latest.value)
-const instance = useInstance('dns')
+const instance = useInstance('dns', {
+  // A log must not change its pod while the user reads it.
+  preferred: () =>
+    (navigation.place.tab ?? 'overview') === 'overview' && answeringServer.value
+      ? nameIn(answeringServer.value.pod)
+      : undefined,
+})
 const chosenServer = computed(
   () => view.value?.servers.find(({ pod }) => nameIn(pod) === instance.chosen?.name) ?? view.value?.servers[0],
 )

@@ -23,7 +23,7 @@ const navigation = useNavigation()
         <component :is="row.keys === undefined ? KeyRound : row.isOnPath ? FolderOpen : Folder" :size="13" />
         <ShortName :name="row.name" />
         <span class="small second amount">{{
-          row.keys !== undefined ? counted(row.keys, 'key') : row.revision ? `latest rev ${row.revision}` : 'deleted'
+          row.keys !== undefined ? counted(row.keys, 'key') : row.revision ? `now at rev ${row.revision}` : 'deleted'
         }}</span>
       </button>
     </div>

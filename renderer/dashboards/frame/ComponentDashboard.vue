@@ -202,6 +202,9 @@ header p {
     gap: 5px;
     padding-block: 4px 5px;
   }
+  .content:has(.report-columns) > .suggestions {
+    display: none;
+  }
 }
 @container main (max-width: 860px) {
   .where {

@@ -18,7 +18,7 @@ const terminals = useTerminals()
     >
       <SquareTerminal :size="15" />
       <span class="clip">Try: {{ label }}</span>
-      <code class="fact third clip">{{ command }}</code>
+      <code class="fact third">{{ command }}</code>
     </button>
   </div>
 </template>
@@ -33,9 +33,10 @@ button {
   display: grid;
   flex: 1 1 auto;
   grid-template-columns: auto minmax(0, 1fr);
-  align-items: center;
+  align-content: start;
   gap: 0 7px;
   min-width: 0;
+  min-height: 24px;
   padding: 1px var(--space-2);
   border-radius: var(--radius);
   font-size: var(--size-1);
@@ -44,7 +45,16 @@ button {
 button:hover {
   background: var(--depth-2);
 }
+code {
+  line-height: 12px;
+}
+@container main (max-width: 860px) {
+  code {
+    display: none;
+  }
+}
 svg {
+  margin-top: 2px;
   grid-row: span 2;
   color: var(--accent-text);
 }

@@ -52,7 +52,7 @@ const impacts: Readonly<Record<ComponentName, Impacts>> = {
     covered: standby,
   },
   kubelet: {
-    down: ['Starting and restarting pods here. The node turns NotReady.', 'Containers that already run.'],
+    down: ['Starting and restarting pods here. The node later turns NotReady.', 'Containers that already run.'],
     stale: [
       'Receiving new pods, and reporting this node’s status.',
       'Running, probing and restarting the pods that it has.',
@@ -65,7 +65,7 @@ const impacts: Readonly<Record<ComponentName, Impacts>> = {
     ],
   },
   runtime: {
-    down: ['Starting pods on this node. The node turns NotReady.', 'Containers that already run.'],
+    down: ['Starting pods on this node, which later turns NotReady.', 'Containers that already run.'],
   },
   dns: {
     down: ['Pods cannot look up Services by name.', 'Connections to IP addresses, and those already open.'],

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ArrowDown, ArrowRight, Ban, Dices, Repeat, X } from '@lucide/vue'
 import { computed } from 'vue'
+import { targetId } from '../../../preload/contract/debugger.ts'
 import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import type { NodeRulesView, RuleEndpoint } from '../../../preload/contract/topics/node-network.ts'
 import { useCore } from '../../shared/api/collection.ts'
@@ -114,6 +115,7 @@ const openService = (): void => navigation.go('network', rule.value!.name.split(
     :playback="playback"
     :wires="wires"
     :elsewhere="elsewhere"
+    :target="targetId('kube-proxy', proxy.machine)"
     :live="connection && connection.time > (stoppedAt ?? 0)"
   >
     <div class="proxy">

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
+import { targetId } from '../../../preload/contract/debugger.ts'
 import type { PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
@@ -18,6 +20,9 @@ const props = defineProps<{ machine: string; down: boolean; elsewhere: string | 
 const cluster = useCluster()
 const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
+const debug = useDebugger()
+const target = computed(() => targetId('kubelet', props.machine))
+const isHeld = computed(() => !props.down && debug.holdOf(target.value) !== undefined)
 const topic = useTopic(() => `kubelet@${props.machine}`, 'lanes')
 const { value: heartbeat } = useTopic(() => `kubelet@${props.machine}`, 'heartbeat')
 const latest = computed(() => latestLane(topic.value.value ?? []))
@@ -28,7 +33,7 @@ const chosenUid = useChoice(() => latest.value?.action)
 const chosenStage = useChoice(() => latest.value?.action)
 const chosen = computed(() => lanes.value.find(({ uid }) => uid === chosenUid.value) ?? latest.value)
 const unseen = computed(() => {
-  if (!props.down && !heartbeat.value?.apiProblem) return []
+  if (!props.down && !heartbeat.value?.apiProblem && !isHeld.value && !debug.delayOf(target.value)) return []
   return (cluster.podsByNode.get(props.machine) ?? [])
     .filter(({ status }) => !(status as { startTime?: string } | undefined)?.startTime)
     .map(keyOf)
@@ -69,12 +74,14 @@ function choose(lane: PodLane, stage?: PodStageName): void {
     :story="story"
     :playback="playback"
     :elsewhere="elsewhere"
+    :target="target"
   >
     <div class="kubelet" :style="{ height: `${height - 17}px` }">
       <PodLanes
         :machine="machine"
         :lanes="lanes"
         :unseen="unseen"
+        :held="isHeld"
         :chosen="chosen"
         :step="playback.step"
         :heartbeat="heartbeat"

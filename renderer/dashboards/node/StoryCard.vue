@@ -1,6 +1,9 @@
 <script setup lang="ts">
 import { computed, inject, provide, ref } from 'vue'
+import type { TargetId } from '../../../preload/contract/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import HoldControls from '../debugger/HoldControls.vue'
+import StepPanel from '../debugger/StepPanel.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import type { Playback } from '../picture/use-playback.ts'
@@ -16,6 +19,8 @@ const props = defineProps<{
   elsewhere?: string | undefined
   /** The story is current although the component is down, because another part recorded it. */
   live?: boolean
+  /** The loop that the debugger can hold. */
+  target?: TargetId
 }>()
 const isDown = inject(lastKnownKey, ref(false))
 provide(
@@ -34,6 +39,8 @@ const navigation = useNavigation()
       </button>
     </template>
     <template #default="size"><slot :width="size.width" :height="size.height" /></template>
+    <template v-if="target" #debugger><HoldControls :target="target" /></template>
+    <template v-if="target" #footer><StepPanel :target="target" /></template>
   </PictureCard>
 </template>
 

@@ -52,6 +52,7 @@ const size = useSize(useTemplateRef('room'))
           <template v-else><StepForward :size="11" /> Next step</template>
         </button>
       </template>
+      <slot name="debugger" />
     </figcaption>
     <div ref="room" class="room">
       <div class="drawing">
@@ -59,6 +60,7 @@ const size = useSize(useTemplateRef('room'))
         <WireLayer v-if="wires" :wires="wires" />
       </div>
     </div>
+    <slot name="footer" />
   </figure>
 </template>
 
@@ -67,7 +69,6 @@ const size = useSize(useTemplateRef('room'))
   display: flex;
   flex: 1;
   flex-direction: column;
-  min-height: 220px;
   margin: 0;
   border: 1px solid var(--hairline);
   border-radius: var(--radius-large);
@@ -116,7 +117,7 @@ time {
 }
 .room {
   flex: 1;
-  min-height: 0;
+  min-height: 180px;
   overflow: auto;
   container: picture / size;
 }

@@ -11,8 +11,7 @@ const props = defineProps<{ container: CriContainer; started: boolean; lines: nu
 const mark = computed(() => (props.started ? containerMark(props.container) : 'pending'))
 const memory = computed(() => {
   const { memoryBytes, memoryLimitBytes } = props.container
-  if (props.container.state !== 'running')
-    return memoryLimitBytes ? `memory limit ${memoryText(memoryLimitBytes)}` : 'no memory limit'
+  if (props.container.state !== 'running') return memoryLimitBytes ? `memory limit ${memoryText(memoryLimitBytes)}` : ''
   const used = memoryBytes > 0 && memoryBytes < 2 ** 20 ? '<1Mi' : memoryText(memoryBytes)
   return memoryLimitBytes ? `memory ${used} of ${memoryText(memoryLimitBytes)}` : `memory ${used}, no limit`
 })

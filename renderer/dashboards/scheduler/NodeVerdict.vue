@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Check, X } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import { memoryText } from '../../shared/format/resources.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
@@ -8,18 +8,33 @@ import MeterBar from '../picture/MeterBar.vue'
 import NodeName from '../picture/NodeName.vue'
 import type { Playback } from '../picture/use-playback.ts'
 import { pointsOf, type NodeRow, type ScoreSegment } from './node-rows.ts'
+import { draggedPodType } from './use-placement.ts'
 
 /** One node in a scheduling decision: its room, the filters' verdict and its score. */
-const props = defineProps<{ row: NodeRow; decision: Decision; segments: readonly ScoreSegment[]; playback: Playback }>()
-const isChosen = computed(() => props.row.node === props.decision.node && props.playback.reached(3))
-const rejection = computed(() => (props.playback.reached(1) ? props.row.rejection : undefined))
+const props = defineProps<{
+  row: NodeRow
+  decision: Decision
+  segments: readonly ScoreSegment[]
+  playback: Playback
+  /** The user is choosing a node, so the verdict is hidden. */
+  placing: boolean
+  /** The node that the user chose. */
+  boundTo: string | undefined
+}>()
+const emit = defineEmits<{ bind: [pod: string] }>()
+const isChosen = computed(
+  () => !props.placing && props.row.node === (props.boundTo ?? props.decision.node) && props.playback.reached(3),
+)
+const isBest = computed(() => props.boundTo && props.row.score?.total === props.decision.scored[0]?.total)
+const rejection = computed(() => (props.playback.reached(1) && !props.placing ? props.row.rejection : undefined))
+const isUnderDrag = ref(false)
 const diagnoses = useDiagnosisVisibility()
 const advice = computed(() => {
   const { plugin, remedy } = rejection.value ?? {}
   return remedy && diagnoses.visible && !props.decision.node
     ? `To fit: ${remedy}`
     : plugin === 'TaintToleration'
-      ? 'It takes only pods that tolerate its taint'
+      ? 'Reserved: it takes only pods with a matching toleration'
       : `Filtered out by ${plugin}`
 })
 const resources = [
@@ -31,22 +46,35 @@ const meters = computed(() =>
     if (!props.row.load) return []
     const [used, total] = [props.row.load.requested[key], props.row.load.allocatable[key]]
     const failed = rejection.value?.reason.includes(`Insufficient ${name.toLowerCase()}`) ?? false
-    const added = failed || isChosen.value ? props.decision.requests[key] : 0
+    const added = failed || isChosen.value || (props.placing && isUnderDrag.value) ? props.decision.requests[key] : 0
     const label = `${name} requests: ${text(used)} of ${text(total)}`
     return { name, free: text(Math.max(0, total - used)), bar: { label, used, total, added, failed } }
   }),
 )
 const widthOf = (segment: ScoreSegment): string =>
   `${(100 * pointsOf(props.row.score!, segment)) / (props.decision.scored[0]!.total || 1)}%`
+
+function dragOver(event: DragEvent): void {
+  isUnderDrag.value = event.dataTransfer?.types.includes(draggedPodType) ?? false
+  if (isUnderDrag.value) event.preventDefault()
+}
+function drop(event: DragEvent): void {
+  isUnderDrag.value = false
+  emit('bind', event.dataTransfer!.getData(draggedPodType))
+}
 </script>
 
 <template>
   <div
     class="tile verdict"
-    :class="{ lit: isChosen, missing: rejection }"
+    :class="{ lit: isChosen || isUnderDrag, missing: rejection }"
     role="group"
     :aria-label="`Node ${row.node}`"
     :data-anchor="`node ${row.node}`"
+    @dragenter="dragOver"
+    @dragover="dragOver"
+    @dragleave="isUnderDrag = false"
+    @drop.prevent="drop"
   >
     <NodeName :name="row.node" />
     <div class="meters small">
@@ -57,10 +85,12 @@ const widthOf = (segment: ScoreSegment): string =>
         >
       </template>
     </div>
-    <div v-if="rejection" class="rejection" :title="advice">
+    <button v-if="placing" class="target" @click="emit('bind', decision.pod)">Bind here</button>
+    <div v-else-if="rejection" class="rejection" :title="advice">
       <X :size="16" :class="{ error: !decision.node }" />
       <b class="second">{{ rejection.reason }}</b>
       <span class="small clip remedy">{{ advice }}</span>
+      <span v-if="isChosen" class="bound small">Yours</span>
     </div>
     <template v-else-if="row.score && playback.reached(1)">
       <span class="passed"><Check :size="16" /> fits</span>
@@ -77,8 +107,8 @@ const widthOf = (segment: ScoreSegment): string =>
           </span>
           <b class="fact">{{ Math.round(row.score.total) }}</b>
         </template>
-        <span class="bound small" :class="{ later: !isChosen }">{{
-          decision.outcome === 'bound' ? 'Bound' : 'Chosen'
+        <span class="bound small" :class="{ later: !isChosen && !isBest, best: !isChosen }">{{
+          boundTo ? (isChosen ? 'Yours' : 'Best') : decision.outcome === 'bound' ? 'Bound' : 'Chosen'
         }}</span>
       </div>
     </template>
@@ -106,7 +136,7 @@ const widthOf = (segment: ScoreSegment): string =>
 .rejection {
   display: grid;
   grid-column: 3 / -1;
-  grid-template-columns: auto minmax(0, 1fr);
+  grid-template-columns: auto minmax(0, 1fr) auto;
   align-items: center;
   gap: 0 4px;
 }
@@ -136,7 +166,30 @@ const widthOf = (segment: ScoreSegment): string =>
   height: 16px;
   border-radius: 2px;
 }
+.target {
+  grid-column: 3 / -1;
+  min-height: 24px;
+  border: 1px dashed var(--held);
+  border-radius: 12px;
+  color: var(--held);
+  text-align: center;
+}
+.target:hover {
+  background: var(--held-quiet);
+}
+.remedy {
+  grid-column: 2;
+}
+.rejection .bound {
+  grid-area: 1 / 3 / 3;
+}
+.bound.best {
+  background: var(--hairline-strong);
+  color: var(--text);
+}
 .bound {
+  min-width: 46px;
+  text-align: center;
   padding: 2px 7px;
   border-radius: 10px;
   background: var(--accent);

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ChartGrid from '../charts/ChartGrid.vue'
@@ -12,12 +13,14 @@ import SchedulerPicture from './SchedulerPicture.vue'
 import { view } from './view.ts'
 
 const navigation = useNavigation()
+const debug = useDebugger()
 const instance = useInstance('scheduler')
 const { value: logged } = useTopic(() => instance.processId, 'decisions')
 const { value: queues } = useTopic(() => instance.processId, 'queues')
 const decisions = computed(() => logged.value ?? [])
 const chosen = computed(() => {
   const routed = decisions.value.find(({ id }) => String(id) === navigation.place.path[0])
+  if (debug.stepsOf('scheduler').length > 0) return routed ?? decisions.value[0]
   // A retry that fails again is no news, but the pod that the user caused last shows its newest attempt.
   const last = decisions.value.find(({ byUser, attempt, node }) => byUser && (attempt === 1 || node))
   return routed ?? decisions.value.find(({ uid }) => uid === last?.uid) ?? decisions.value[0]
@@ -31,7 +34,7 @@ const suggestions: readonly Suggestion[] = [
 <template>
   <ComponentDashboard :instance="instance" :tabs="view.tabs!" :suggestions="suggestions">
     <SchedulerPicture
-      :decision="chosen"
+      :chosen="chosen"
       :decisions="decisions"
       :queues="instance.chosen?.state === 'running' ? queues : undefined"
     />

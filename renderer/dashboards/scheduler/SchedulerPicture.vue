@@ -1,41 +1,71 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import type { Decision, QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { counted, countText } from '../../shared/format/number.ts'
 import { cpuText, memoryText } from '../../shared/format/resources.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import HoldControls from '../debugger/HoldControls.vue'
+import StepPanel from '../debugger/StepPanel.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import PodChip from '../picture/PodChip.vue'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
+import BindingReport from './BindingReport.vue'
 import { decisionCaption, decisionSteps } from './decision-text.ts'
 import { nodeRows, scoreSegments, type NodeRow } from './node-rows.ts'
 import NodeVerdict from './NodeVerdict.vue'
+import OtherNode from './OtherNode.vue'
 import PodColumn from './PodColumn.vue'
 import { outcomeMark } from './scheduler-views.ts'
+import { draggedPodType, usePlacement } from './use-placement.ts'
 
 const props = defineProps<{
-  decision: Decision | undefined
+  chosen: Decision | undefined
   decisions: readonly Decision[]
   queues: QueuesView | undefined
 }>()
-const playback = usePlayback(
-  () => props.decision?.id,
-  () => (props.decision ? decisionSteps(props.decision) : []),
+const debug = useDebugger()
+const navigation = useNavigation()
+const placement = usePlacement(
+  () => [...(props.queues?.backoff ?? []), ...(props.queues?.unschedulable ?? [])].map(({ pod }) => pod),
+  () => navigation.place.path.length > 0,
 )
-const segments = computed(() => (props.decision ? scoreSegments(props.decision) : []))
+const manual = computed(() => placement.binding?.preview ?? placement.preview)
+const decision = computed(() => manual.value ?? props.chosen)
+const isPlacing = computed(() => manual.value !== undefined && !placement.binding)
+// A step's decision replaces one that the user had chosen.
+watch(
+  () => debug.stepsOf('scheduler')[0]?.id,
+  () => navigation.place.path.length > 0 && navigation.adjust({ path: [] }),
+)
+const playback = usePlayback(
+  () => decision.value?.id,
+  () => (decision.value && !manual.value ? decisionSteps(decision.value) : []),
+)
+const segments = computed(() => (decision.value && !isPlacing.value ? scoreSegments(decision.value) : []))
 const rowsIn = (height: number): NodeRow[] =>
-  nodeRows(props.decision!, Math.min(12, Math.max(4, fitting(height - 56, 38))))
+  nodeRows(decision.value!, Math.min(12, Math.max(4, fitting(height - 56, 38))))
 const preFiltered = computed(() => {
-  const { preFilter = [], evaluated = 0, nodeCount = 0 } = props.decision ?? {}
+  const { preFilter = [], evaluated = 0, nodeCount = 0 } = decision.value ?? {}
   const found = preFilter.find(({ status, nodes }) => nodes || (status !== 'success' && status !== 'skipped'))
   if (!found || evaluated >= nodeCount) return ''
   const reason = found.nodes ? `the pod can run only on ${found.nodes.join(', ')}` : found.status
   return `${found.plugin} ruled out ${counted(nodeCount - evaluated, 'node')} beforehand: ${reason}.`
 })
 const wires = computed((): Wire[] => {
-  const { scored = [], rejected = [], node: chosen } = props.decision ?? {}
+  const { scored = [], rejected = [], node: chosen } = decision.value ?? {}
   const to = (node: string): Wire => ({ from: 'pod', to: `node ${node}`, plain: true })
+  if (manual.value)
+    return [
+      { from: 'source', to: 'pod', tone: 'accent' },
+      ...[...rejected, ...scored].map(({ node }): Wire =>
+        node === placement.binding?.node
+          ? { ...to(node), tone: 'accent', plain: false }
+          : { ...to(node), tone: 'missing' },
+      ),
+    ]
   const isBound = (node: string): boolean => node === chosen && playback.reached(3)
   return [
     { from: 'source', to: 'pod', tone: 'accent', travelling: playback.step === 0 },
@@ -52,13 +82,21 @@ const wires = computed((): Wire[] => {
 <template>
   <PictureCard
     label="Scheduling decision"
-    :mark="decision && outcomeMark(decision.outcome)"
-    :time="decision?.time"
+    :mark="manual ? (isPlacing ? 'pending' : 'completed') : decision && outcomeMark(decision.outcome)"
+    :time="isPlacing ? undefined : decision?.time"
     :wires="wires"
     :playback="playback"
   >
     <template #caption>
-      <template v-if="decision"
+      <template v-if="isPlacing"
+        >Pod <b class="fact">{{ manual!.pod.split('/')[1] }}</b> waits for the held scheduler. Drag it onto a node, or
+        press Step.</template
+      >
+      <template v-else-if="placement.binding"
+        >You bound pod <b class="fact">{{ manual!.pod.split('/')[1] }}</b> to {{ placement.binding.node }}. The API
+        server does not check that it fits.</template
+      >
+      <template v-else-if="decision"
         >{{ decision.byUser ? 'Pod' : 'Last decision: pod' }} <b class="fact">{{ decision.pod.split('/')[1] }}</b>
         {{ decisionCaption(decision) }}</template
       >
@@ -70,9 +108,18 @@ const wires = computed((): Wire[] => {
           :queues="queues"
           :decisions="decisions"
           :chosen="decision"
+          :placement="placement"
+          :held="!!debug.holdOf('scheduler')"
           :rows="width > 960 ? fitting(height - 66, 28) : 1"
         />
-        <div v-if="decision" class="tile lit pod" data-anchor="pod" data-part="pod">
+        <div
+          v-if="decision"
+          class="tile lit pod"
+          data-anchor="pod"
+          data-part="pod"
+          :draggable="isPlacing"
+          @dragstart="$event.dataTransfer!.setData(draggedPodType, decision.pod)"
+        >
           <PodChip :pod="decision.pod" />
           <span class="small second">Requests</span>
           <dl>
@@ -86,7 +133,9 @@ const wires = computed((): Wire[] => {
         <div class="nodes" data-part="nodes">
           <div class="headings">
             <h2 class="heading">Nodes</h2>
-            <span class="heading" title="Allocatable resources, less the requests of the node’s pods">CPU, memory</span>
+            <span class="heading clip" title="Allocatable resources, less the requests of the node’s pods"
+              >CPU, memory <small>requests</small></span
+            >
             <span class="heading" data-part="filter"><i class="step">2</i>Filter</span>
             <span class="last"
               ><span class="heading" data-part="score"><i class="step">3</i>Score</span
@@ -100,11 +149,18 @@ const wires = computed((): Wire[] => {
               :row="row"
               :decision="decision"
               :segments="segments"
+              :placing="isPlacing"
+              :bound-to="placement.binding?.node"
+              @bind="placement.bind($event, row.node)"
               :playback="playback"
             />
             <p v-if="preFiltered" class="tile missing none">{{ preFiltered }}</p>
             <p class="legend small second">
-              <span v-if="decision.nodeCount > rowsIn(height).length" class="rest">
+              <OtherNode
+                v-if="isPlacing && decision.nodeCount > rowsIn(height).length"
+                @bind="placement.bind(decision.pod, $event)"
+              />
+              <span v-else-if="decision.nodeCount > rowsIn(height).length" class="rest">
                 {{ rowsIn(height).length }} of {{ counted(decision.nodeCount, 'node') }} shown;
                 {{ countText(decision.evaluated) }} examined, {{ countText(decision.feasible) }} fit
               </span>
@@ -118,6 +174,12 @@ const wires = computed((): Wire[] => {
           </p>
         </div>
       </div>
+    </template>
+    <template #debugger><HoldControls target="scheduler" /></template>
+    <template #footer>
+      <StepPanel v-model:chosen="placement.chosenKey" target="scheduler">
+        <BindingReport v-if="placement.binding" :binding="placement.binding" />
+      </StepPanel>
     </template>
   </PictureCard>
 </template>
@@ -135,6 +197,9 @@ const wires = computed((): Wire[] => {
   gap: 4px;
   padding: var(--space-2);
   border-radius: 14px;
+}
+.layout :deep([draggable='true']) {
+  cursor: grab;
 }
 dl {
   display: grid;

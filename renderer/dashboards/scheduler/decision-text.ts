@@ -1,6 +1,7 @@
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import { counted } from '../../shared/format/number.ts'
-import { pointsOf, scoreSegments, type ScoreSegment } from './node-rows.ts'
+import { listText } from '../picture/words.ts'
+import { pointsOf, reasonText, scoreSegments, type ScoreSegment } from './node-rows.ts'
 import { outcomeText } from './scheduler-views.ts'
 
 function choiceReason(decision: Decision): string {
@@ -39,4 +40,15 @@ export function decisionSteps(decision: Decision): string[] {
       : 'Each score plugin rates the feasible nodes, and the weighted scores are added up.',
     `It chooses ${node}, because ${choiceReason(decision)}, and sends a Binding to the API server.`,
   ]
+}
+
+/** What the scheduler would have done with a pod that the user bound to `node`. */
+export function alternativeText(preview: Decision, node: string): string {
+  const [best] = preview.scored
+  const rejection = preview.rejected.find((each) => each.node === node)
+  const filtered = rejection ? ` It filters out ${node}: ${rejection.reasons.map(reasonText).join(', ')}.` : ''
+  if (!best) return `It would have left the pod Pending.${filtered}`
+  const tied = preview.scored.filter(({ total }) => total === best.total).map((each) => each.node)
+  if (tied.length > 1) return `It would have picked at random among ${listText(tied, 3)}, which tie.${filtered}`
+  return `It would have chosen ${best.node}${best.node === node ? ' too' : ''}: ${choiceReason(preview)}.${filtered}`
 }

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { deleteObject, sendBody } from '../../shared/api/client.ts'
 import { resourcePath, type Resource } from '../../shared/api/discovery.ts'
 import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
@@ -17,6 +18,7 @@ const props = defineProps<{ object: ApiObject; resource: Resource }>()
 const terminals = useTerminals()
 const toasts = useToasts()
 const lab = useLab()
+const debug = useDebugger()
 
 const actions = computed((): Action[] => {
   const { name } = props.object.metadata
@@ -82,6 +84,15 @@ function setUnschedulable(unschedulable: boolean): void {
         @blur="confirming = false"
       >
         {{ isArmed(action) ? 'Confirm' : action.title }}
+      </button>
+      <button
+        v-if="debug.state.available"
+        class="button"
+        aria-haspopup="dialog"
+        title="Pause the lab when this object changes"
+        @click="debug.editBreakpoints({ reference: referenceTo(object), object })"
+      >
+        Breakpoint…
       </button>
       <RehearseButton
         v-if="!object.metadata.ownerReferences?.some(isManager)"

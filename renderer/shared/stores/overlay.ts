@@ -2,5 +2,15 @@ import { ref } from 'vue'
 
 /** The open dialog or palette, if any. */
 export const overlay = ref<
-  'palette' | 'shortcuts' | 'labs' | 'connect' | 'traffic' | 'allow-changes' | 'copy' | 'branch' | 'notes' | 'rehearse'
+  | 'palette'
+  | 'shortcuts'
+  | 'labs'
+  | 'connect'
+  | 'traffic'
+  | 'allow-changes'
+  | 'copy'
+  | 'branch'
+  | 'notes'
+  | 'rehearse'
+  | 'breakpoints'
 >()

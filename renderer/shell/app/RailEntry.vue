@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { CircleDashed, TriangleAlert } from '@lucide/vue'
+import { CircleDashed, Hand, TriangleAlert } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { componentOfView, type View } from './views.ts'
 
@@ -26,8 +27,16 @@ const isAbsent = computed(() => {
   const component = componentOfView(props.view.name)
   return components.assembly && component && component !== 'cloud' && !components.stateOf(component)
 })
+const debug = useDebugger()
+const isHeld = computed(() =>
+  debug.state.holds.some(({ target }) => target.component === componentOfView(props.view.name)),
+)
 const badgeId = computed(() =>
-  props.view.name === 'problems' ? 'problem-count' : fault.value && `${props.view.name}-state`,
+  props.view.name === 'problems'
+    ? 'problem-count'
+    : fault.value || isHeld.value
+      ? `${props.view.name}-state`
+      : undefined,
 )
 </script>
 
@@ -53,6 +62,7 @@ const badgeId = computed(() =>
     <span v-if="badgeId" :id="badgeId" class="count">
       <StateMark v-if="fault === 'down'" mark="failed" :size="13" :label="fault" />
       <TriangleAlert v-else-if="fault" class="warning" :size="13" role="img" :aria-label="fault" />
+      <Hand v-else-if="isHeld" class="held" :size="13" role="img" aria-label="held" />
       <ProblemCount v-else-if="countsProblems" />
     </span>
     <CircleDashed v-else-if="isAbsent && shape === 'row'" class="count absent" :size="11" aria-hidden="true" />
@@ -112,5 +122,8 @@ svg {
   position: absolute;
   top: -2px;
   right: -4px;
+}
+.count .held {
+  color: var(--held);
 }
 </style>

@@ -21,6 +21,7 @@ import { useTimeline } from '../timeline/store.ts'
 import TimelineSlider from '../timeline/TimelineSlider.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { keyText, toggleTerminalKeys } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -30,6 +31,7 @@ import { overlay } from '../../shared/stores/overlay.ts'
 import { speeds, speedText, useTime } from '../../shared/stores/time.ts'
 import { apiOutage } from '../../shared/stores/api-server-health.ts'
 
+const DebuggerStatus = defineAsyncComponent(() => import('../../dashboards/debugger/DebuggerStatus.vue'))
 const RemoteBar = defineAsyncComponent(() => import('../remote/RemoteBar.vue'))
 
 const lab = useLab()
@@ -40,6 +42,10 @@ const components = useComponents()
 const navigation = useNavigation()
 const notes = useNotes()
 const settings = useSettings()
+const debug = useDebugger()
+const isDebugging = computed(
+  () => debug.state.holds.length + debug.state.delays.length + debug.state.breakpoints.length > 0,
+)
 
 const allSpeeds = computed(() => (speeds.includes(time.speed) ? speeds : [...speeds, time.speed]))
 const outage = computed(
@@ -143,7 +149,8 @@ const paletteKeys = keyText('mod+k').join('+')
 
     <TimelineSlider v-if="time.known && lab.can('simulation')" />
 
-    <div class="right">
+    <div class="right" :class="{ debugging: isDebugging }">
+      <DebuggerStatus v-if="isDebugging" />
       <button
         v-if="notes.entries.length > 0"
         class="health"
@@ -291,6 +298,7 @@ const paletteKeys = keyText('mod+k').join('+')
 }
 @media (max-width: 1400px) {
   .date,
+  .debugging .wide,
   .real .wide {
     display: none;
   }

@@ -7,6 +7,7 @@ import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import ResumeBanner from '../../learning/exam/ResumeBanner.vue'
 import ContinueBanner from '../../learning/lessons/ContinueBanner.vue'
 import { useBranches } from '../../shared/stores/branches.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useReplay } from '../../experiments/rehearsal/replay-store.ts'
 import { rehearseMenu } from '../../shared/stores/rehearsal.ts'
@@ -44,6 +45,8 @@ const TrafficDialog = defineAsyncComponent(() => import('../../experiments/traff
 const RehearseDialog = defineAsyncComponent(() => import('../../experiments/rehearsal/RehearseDialog.vue'))
 const RehearseMenu = defineAsyncComponent(() => import('../../experiments/rehearsal/RehearseMenu.vue'))
 const ReplayBar = defineAsyncComponent(() => import('../../experiments/rehearsal/ReplayBar.vue'))
+const BreakpointBar = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointBar.vue'))
+const BreakpointDialog = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointDialog.vue'))
 const NotesDialog = defineAsyncComponent(() => import('./NotesDialog.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
@@ -56,6 +59,7 @@ const branches = useBranches()
 const terminals = useTerminals()
 const traffic = useTraffic()
 const replay = useReplay()
+const debug = useDebugger()
 useDiscovery()
 /** An open overlay handles its own keys: Escape closes the overlay, not the inspector. */
 useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
@@ -121,6 +125,7 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
         <LabBanner />
         <SettingWarnings />
         <TimeBanner />
+        <BreakpointBar v-if="debug.state.hit" :hit="debug.state.hit" />
         <div v-show="!maximised" class="upper" :style="{ flexBasis: `${viewHeight}px` }">
           <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
             <EmptyState
@@ -176,6 +181,7 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
     <TrafficDialog v-if="overlay === 'traffic'" />
     <RehearseDialog v-if="overlay === 'rehearse'" />
     <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
+    <BreakpointDialog v-if="overlay === 'breakpoints'" />
     <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
     <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
   </div>

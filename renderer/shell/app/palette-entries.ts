@@ -2,6 +2,7 @@ import { Boxes, CircleSlash, FlaskConical, Plug, Power, RefreshCw, SquareTermina
 import { computed, type ComputedRef } from 'vue'
 import { resourceName, useDiscovery } from '../../shared/api/discovery.ts'
 import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { useDebuggerEntries } from '../../dashboards/debugger/palette-entries.ts'
 import { useBranchEntries } from '../../experiments/branch/palette-entries.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { toggleTerminalKeys } from '../../shared/design/keys.ts'
@@ -54,6 +55,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
   const rehearsals = useRehearsalEntries()
   const help = useHelpEntries()
   const branches = useBranchEntries()
+  const debugging = useDebuggerEntries()
   const lessons = useLessonEntries()
 
   const object = (item: ApiObject): PaletteEntry => ({
@@ -194,6 +196,7 @@ export function usePaletteEntries(): ComputedRef<readonly PaletteEntry[]> {
     })),
     ...cluster.nodes.map(object),
     ...cluster.pods.map(object),
+    ...debugging.value,
   ])
   return computed(() =>
     entries.value.filter(({ hint }) => lab.can('simulation') || !['time', 'terminal', 'lab'].includes(hint)),

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+import { CircleDot, Hand } from '@lucide/vue'
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui'
+import { computed } from 'vue'
+import { counted, countText } from '../../shared/format/number.ts'
+import { ageText } from '../../shared/format/time.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
+
+/** The top bar's reminder of holds, watch delays and breakpoints. */
+const debug = useDebugger()
+const entries = computed(() => [
+  ...debug.state.holds.map(({ target, length }) => ({ target, text: `held, ${countText(length)} waiting` })),
+  ...debug.state.delays.map(({ target, delayMs }) => ({ target, text: `watch delayed by ${ageText(delayMs)}` })),
+])
+const summary = computed(() => {
+  const { holds, delays } = debug.state
+  return [holds.length && `${holds.length} held`, delays.length && `${delays.length} delayed`]
+    .filter(Boolean)
+    .join(', ')
+})
+</script>
+
+<template>
+  <div v-if="entries.length > 0" class="holds" role="group" aria-label="Holds">
+    <DropdownMenuRoot :modal="false">
+      <DropdownMenuTrigger class="summary" :title="entries.map(({ target }) => target.title).join(', ')"
+        ><Hand :size="13" />{{ summary }}</DropdownMenuTrigger
+      >
+      <DropdownMenuPortal>
+        <DropdownMenuContent class="dropdown-menu" align="start" :side-offset="6">
+          <DropdownMenuItem v-for="({ target, text }, at) in entries" :key="at" @select="debug.show(target)">
+            {{ target.title }}&emsp;<span class="second">{{ text }}</span>
+          </DropdownMenuItem>
+        </DropdownMenuContent>
+      </DropdownMenuPortal>
+    </DropdownMenuRoot>
+    <button class="release" @click="debug.releaseAll()">Release all</button>
+  </div>
+  <button
+    v-if="debug.state.breakpoints.length > 0"
+    class="button breakpoints"
+    aria-haspopup="dialog"
+    :aria-label="counted(debug.state.breakpoints.length, 'breakpoint')"
+    :title="debug.state.breakpoints.map(({ title }) => `Pauses when ${title}`).join('\n')"
+    @click="debug.editBreakpoints()"
+  >
+    <CircleDot :size="13" />{{ debug.state.breakpoints.length }}
+  </button>
+</template>
+
+<style scoped>
+.holds {
+  display: flex;
+  flex: none;
+  border: 1px solid var(--held);
+  border-radius: var(--radius);
+  background: var(--held-quiet);
+  font-size: var(--size-2);
+  white-space: nowrap;
+}
+.holds :deep(button) {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  height: 26px;
+  padding: 0 var(--space-2);
+}
+.holds :deep(.summary) {
+  border-radius: 4px 0 0 4px;
+  background: var(--held);
+  color: var(--depth-1);
+  font-weight: 600;
+}
+.release:hover {
+  text-decoration: underline;
+}
+.breakpoints {
+  border-color: var(--held);
+  color: var(--held);
+}
+</style>
