@@ -9,7 +9,9 @@ import {
   type TrafficScore,
   type TrafficState,
 } from '../../preload/contract/traffic.ts'
+import type { Service } from '../api/generated/types.ts'
 import { namespaceKind } from '../api/kinds/core/cluster/namespace.ts'
+import { serviceKind } from '../api/kinds/core/service/service.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import type { Machine } from '../kernel/machine.ts'
 import type { Network } from '../kernel/network/network.ts'
@@ -181,7 +183,10 @@ export class LiveTraffic {
     const clients = plan.entry
       ? new OutsideClients(nodes, objects, this.outside, plan, random)
       : new PodClients(nodes, objects, id, request)
-    const sender = { plan, backends: this.backends, dnsAddress: options.spec.dnsAddress, random, scoring }
+    // kubeadm init may have chosen another Service range.
+    const dnsAddress =
+      objects.get<Service>(serviceKind, 'kube-system', 'kube-dns')?.spec?.clusterIP ?? options.spec.dnsAddress
+    const sender = { plan, backends: this.backends, dnsAddress, random, scoring }
     const run = new Run(kernel, id, request.target, request.rate, sender, clients)
     this.#runs.set(id, run)
     if (scoring) this.#scored = run

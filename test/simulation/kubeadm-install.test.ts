@@ -30,8 +30,11 @@ describe('a highly available cluster', { timeout: 120_000 }, () => {
 
   test.each([
     ['--pod-network-cidr=10.244.0.0', "couldn't parse subnet"],
-    ['--pod-network-cidr=192.168.0.0/16', 'overlaps 192.168.64.10/24'],
-    ['--service-cidr=10.0.0.0/16', 'is not simulated'],
+    ['--pod-network-cidr=192.168.64.0/18', 'overlaps 192.168.64.0/24'],
+    ['--service-cidr=10.0.0.0/8', 'the mask must be >= 12'],
+    ['--service-cidr=10.0.0.0/29', 'is too small'],
+    ['--service-cidr=192.168.0.0/16', 'overlaps 192.168.64.0/24'],
+    ['--service-cidr=10.1.0.0/16,10.2.0.0/16', 'two CIDRs from each family'],
     ['--kubernetes-version=1.35.0', '[ERROR KubeletVersion]'],
     ['--kubernetes-version=1.34.0', 'control plane version >= 1.35.0'],
     ['--kubernetes-version=1.38.0', 'is not simulated'],
@@ -142,15 +145,34 @@ describe('one control-plane node', { timeout: 120_000 }, () => {
   test('after a reset, init with a configuration file creates a new cluster', async () => {
     const config =
       '\ufeffapiVersion: kubeadm.k8s.io/v1beta4\r\nkind: ClusterConfiguration\r\nkubernetesVersion: 1.36.1\r\n' +
-      'networking: {podSubnet: 172.20.0.0/16}\r\napiServer: {certSANs: [api.example]}\r\ndns: {disabled: true}'
+      `networking: {podSubnet: 192.168.0.0/16, serviceSubnet: 10.32.0.0/24}
+apiServer:
+  certSANs: [api.example]
+  extraArgs: [{name: token-auth-file, value: /auth/tokens.csv}]
+  extraVolumes: [{name: auth, hostPath: /root/auth, mountPath: /auth, readOnly: true}]
+scheduler: {extraArgs: [{name: bind-address, value: 0.0.0.0}]}
+etcd: {local: {dataDir: /data/etcd, extraArgs: [{name: listen-metrics-urls, value: "http://0.0.0.0:2381"}]}}
+dns: {disabled: true}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+nodeRegistration: {kubeletExtraArgs: [{name: max-pods, value: "42"}]}`
+    await ok('mkdir /root/auth; echo secret,ada,1,system:masters > /root/auth/tokens.csv')
     const output = await ok(
       `kubeadm reset -f; echo '${config}' > /tmp/c.yaml; kubeadm init --config /tmp/c.yaml; ${useAdmin}`,
     )
     expect(output.match(/\S+ is not simulated/g)).toEqual(['dns.disabled is not simulated'])
     expect(await ok('openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -text')).toContain('DNS:api.example')
     expect(await ok(flannel)).toContain('namespace/kube-flannel created')
-    await eventually(`${flannelLogs} | grep 'contain .*172.20.0.0/24'`)
-    await ok(`${flannel.replace('10.244', '172.20')}kubectl -n kube-flannel delete pods --all; ${waitForDns}`)
+    await eventually(`${flannelLogs} | grep 'contain .*192.168.0.0/24'`)
+    await ok(`${flannel.replace('10.244', '192.168')}kubectl -n kube-flannel delete pods --all; ${waitForDns}`)
+  })
+
+  test('the extra arguments and volumes take effect, and an upgrade would keep them', async () => {
+    await ok(`curl -fsk -H 'Authorization: Bearer secret' https://10.32.0.1/api/v1/nodes && ls /data/etcd/member`)
+    await ok('kubectl -n kube-system wait --for=condition=Ready pods -l tier=control-plane')
+    expect(await ok('kubectl get node controlplane -o jsonpath={.status.capacity.pods}')).toBe('42')
+    expect(await ok('kubeadm upgrade diff')).not.toMatch(/^[-+]|not simulated/m)
   })
 
   test('NetworkPolicies work in the new cluster and its pod range', async () => {
@@ -169,6 +191,6 @@ describe('one control-plane node', { timeout: 120_000 }, () => {
     lab = await bootedLab({ spec, backingOf, epoch: lab.cluster.kernel.now() + 1_000 })
     expect(await ok('kubectl version')).toContain('Server Version: v1.36.1')
     expect(await ok('kubectl get nodes -o name')).toBe('node/controlplane\nnode/controlplane-2')
-    await eventually('dig +short @10.96.0.10 kubernetes.default.svc.cluster.local | grep -x 10.96.0.1')
+    await eventually('dig +short @10.32.0.10 kubernetes.default.svc.cluster.local | grep -x 10.32.0.1')
   })
 })

@@ -47,11 +47,25 @@ describe('a patch upgrade', { timeout: 120_000 }, () => {
     await eventually(`${kubelets} | grep -x 'v1.36.2 v1.36.3'`)
   })
 
-  test('an edited manifest keeps its edits, with a note', async () => {
+  test('an edited manifest is written anew, with a backup', async () => {
     const path = '/etc/kubernetes/manifests/kube-scheduler.yaml'
     await ok(`sed -i 's/--leader-elect=true/&\\n    - --v=2/' ${path}`)
-    expect(await ok('kubeadm upgrade apply -y v1.36.1')).toContain(`edits to ${path} is not simulated`)
-    expect(await ok(`cat ${path}`)).toMatch(/--v=2.*kube-scheduler:v1.36.1/s)
+    const output = await ok('kubeadm upgrade apply -y v1.36.1')
+    expect(await ok(`cat ${path}`)).toContain('kube-scheduler:v1.36.1')
+    expect(await ok(`cat ${path}`)).not.toContain('--v=2')
+    expect(await ok(`cat ${/old manifest to "(\S+scheduler.yaml)"/.exec(output)![1]}`)).toContain('--v=2')
+  })
+
+  test('an upgrade to the same version applies extraArgs, and rolls back those that stop a component', async () => {
+    const edit = (script: string) =>
+      `kubectl -n kube-system get cm kubeadm-config -o yaml | sed '${script}' | kubectl replace -f -`
+    const upgrade = 'kubeadm upgrade apply -y v1.36.1'
+    await ok(`${edit('s/scheduler: {}/scheduler: {extraArgs: [{name: kube-api-qps, value: "70"}]}/')}; ${upgrade}`)
+    expect(await ok('kubectl -n kube-system get pod kube-scheduler-controlplane -o yaml')).toContain(
+      '--kube-api-qps=70',
+    )
+    expect(await fails(`${edit('s/api-qps/api-pqs/')}; ${upgrade}`)).toContain('has tried to recover')
+    await ok(`grep qps=70 /etc/kubernetes/manifests/kube-scheduler.yaml && ${edit('s/api-pqs/api-qps/')}`)
   })
 
   test('the health check finds a stopped scheduler', async () => {

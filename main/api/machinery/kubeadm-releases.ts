@@ -10,6 +10,8 @@ export interface KubeadmRelease {
   readonly proxyMode: '' | 'iptables'
   /** Whether the controller manager's pod mounts the FlexVolume plugin directory. */
   readonly mountsFlexVolumes: boolean
+  /** Whether `extraArgs` are sorted in among the default flags, rather than appended in their order. */
+  readonly sortsExtraArgs: boolean
   /** How long an upgrade waits for its health check Job. */
   readonly healthCheckJobMs: number
 }
@@ -21,6 +23,7 @@ export const kubeadmReleases: Readonly<Record<Release, KubeadmRelease>> = {
     pause: '3.10.1',
     proxyMode: '',
     mountsFlexVolumes: true,
+    sortsExtraArgs: true,
     healthCheckJobMs: 15_000,
   },
   '1.36': {
@@ -29,6 +32,7 @@ export const kubeadmReleases: Readonly<Record<Release, KubeadmRelease>> = {
     pause: '3.10.2',
     proxyMode: '',
     mountsFlexVolumes: false,
+    sortsExtraArgs: false,
     healthCheckJobMs: 60_000,
   },
   '1.37': {
@@ -37,6 +41,7 @@ export const kubeadmReleases: Readonly<Record<Release, KubeadmRelease>> = {
     pause: '3.10.2',
     proxyMode: 'iptables',
     mountsFlexVolumes: false,
+    sortsExtraArgs: false,
     healthCheckJobMs: 60_000,
   },
 }

@@ -1,11 +1,14 @@
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { parseYaml } from '../../api/machinery/codec/yaml.ts'
-import { networkContains, parseCidr, maskedNetwork } from '../../api/machinery/ip.ts'
 import { nearestRelease, patchVersions } from '../../api/machinery/releases.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import { endpointOf } from '../../node/kubelet/config/credentials.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
+import { noteUnreadFields } from './config-fields.ts'
 import type { ClusterSettings } from './environment.ts'
+import { checkPodSubnet, withServiceSubnet } from './networking.ts'
+import type { Overrides } from './overrides.ts'
+import { readOverrides } from './read-overrides.ts'
 import type { Run } from './run.ts'
 import { checkDeployable, resolveVersion, versionNotSimulated } from './versions.ts'
 import { resolveHost } from '../host/etc-hosts.ts'
@@ -17,6 +20,7 @@ export interface ClusterConfiguration {
   readonly spec: ClusterSettings
   readonly version: string
   readonly certSans: readonly string[]
+  readonly overrides: Overrides
 }
 
 export const localEndpoint = ({ environment }: Run): Endpoint => ({ address: environment.machine.address, port: 6443 })
@@ -28,7 +32,7 @@ export const clusterEndpoint = (run: Run, { spec }: ClusterConfiguration): Endpo
 
 /** Rejects flags whose value differs from the one that the lab's spec fixes. `only` limits the check to those. */
 export function checkFixedFlags(run: Run, only?: readonly string[]): void {
-  const { machine, spec } = run.environment
+  const { machine } = run.environment
   const { socketPath } = runtimeIdentities[machine.containerRuntime]
   const fixed = {
     'apiserver-advertise-address': [machine.address, '0.0.0.0'],
@@ -38,7 +42,6 @@ export function checkFixedFlags(run: Run, only?: readonly string[]): void {
     'cri-socket': [`unix://${socketPath}`, `unix:///var${socketPath}`, socketPath, `/var${socketPath}`],
     'image-repository': ['registry.k8s.io'],
     'node-name': [machine.name],
-    'service-cidr': [spec.serviceCidr],
   }
   for (const [flag, values] of Object.entries(fixed)) {
     const given = run.text(flag)
@@ -58,32 +61,21 @@ export async function chosenVersion(run: Run): Promise<string> {
 }
 
 export async function configurationFromFlags(run: Run): Promise<ClusterConfiguration> {
-  const { spec } = run.environment
-  const podCidr = run.text('pod-network-cidr') ?? ''
-  if (podCidr !== '') for (const range of podCidr.split(',')) checkPodSubnet(range, spec)
+  const lab = run.environment.spec
+  const spec = {
+    ...withServiceSubnet(lab, run.text('service-cidr') || lab.serviceCidr),
+    podCidr: run.text('pod-network-cidr') ?? '',
+  }
+  const { overrides = {} } = run.flags
+  checkPodSubnet(spec, overrides)
   const clusterDomain = run.text('service-dns-domain') ?? spec.clusterDomain
   if (!/^[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/.test(clusterDomain))
     throw new Error(`networking.dnsDomain: Invalid value: ${JSON.stringify(clusterDomain)}: must be a DNS subdomain`)
   return {
-    spec: { ...spec, podCidr, clusterDomain, loadBalancerAddress: controlPlaneAddress(run) },
+    spec: { ...spec, clusterDomain, loadBalancerAddress: controlPlaneAddress(run) },
     version: await chosenVersion(run),
     certSans: run.list('apiserver-cert-extra-sans'),
-  }
-}
-
-function checkPodSubnet(text: string, { serviceCidr, machines }: ClusterSettings): void {
-  const invalid = (why: string): Error =>
-    new Error(`networking.podSubnet: Invalid value: ${JSON.stringify(text)}: ${why}`)
-  const parsed = parseCidr(text)
-  if (!parsed) throw invalid("couldn't parse subnet")
-  const range = maskedNetwork(parsed)
-  const nodeMask = text.includes(':') ? 64 : 24
-  if (range.prefixLength > nodeMask || range.prefixLength < nodeMask - 16)
-    throw invalid(`the prefix length must be from ${nodeMask - 16} to ${nodeMask}, since each node gets a /${nodeMask}`)
-  for (const taken of [...serviceCidr.split(','), ...machines.map(({ address }) => `${address}/24`), '127.0.0.0/8']) {
-    const other = maskedNetwork(parseCidr(taken)!)
-    if (networkContains(range, other.address) || networkContains(other, range.address))
-      throw invalid(`overlaps ${taken}, which nodes or Services use; try 10.244.0.0/16`)
+    overrides,
   }
 }
 
@@ -101,25 +93,32 @@ function controlPlaneAddress(run: Run): string | undefined {
 }
 
 interface StoredConfiguration {
+  readonly clusterName?: string
   readonly kubernetesVersion?: string
   readonly controlPlaneEndpoint?: string
   readonly apiServer?: { readonly certSANs?: readonly string[] }
-  readonly networking?: { readonly podSubnet?: string; readonly dnsDomain?: string }
+  readonly networking?: { readonly podSubnet?: string; readonly serviceSubnet?: string; readonly dnsDomain?: string }
 }
+
+const storedFields =
+  /^(?:apiVersion|clusterName|kubernetesVersion|controlPlaneEndpoint|apiServer\.certSANs|networking\.(?:podSubnet|serviceSubnet|dnsDomain))$/
 
 /** Reads the `kubeadm-config` ConfigMap. */
 export function storedConfiguration(run: Run, map: ConfigMap): ClusterConfiguration {
   const { spec } = run.environment
   const stored = (parseYaml(map.data?.['ClusterConfiguration'] ?? '') ?? {}) as StoredConfiguration
   const { controlPlaneEndpoint, networking } = stored
+  noteUnreadFields(run, stored, (path) => storedFields.test(path))
   return {
     spec: {
-      ...spec,
+      ...withServiceSubnet(spec, String(networking?.serviceSubnet || spec.serviceCidr)),
+      name: stored.clusterName ?? spec.name,
       podCidr: networking?.podSubnet ?? '',
       clusterDomain: networking?.dnsDomain ?? spec.clusterDomain,
       loadBalancerAddress: controlPlaneEndpoint ? endpointOf(`https://${controlPlaneEndpoint}`).address : undefined,
     },
     version: `v${String(stored.kubernetesVersion ?? run.version).replace(/^v/, '')}`,
     certSans: stored.apiServer?.certSANs ?? [],
+    overrides: readOverrides(stored),
   }
 }

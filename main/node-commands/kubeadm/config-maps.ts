@@ -1,12 +1,13 @@
 import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
-import { rateLimitArguments } from './rate-limits.ts'
+import { defaultEtcdDataDir, withRateLimits, type Overrides } from './overrides.ts'
 import type { ClusterSettings } from './environment.ts'
 import { kubeletConfiguration } from './kubelet-config.ts'
 
 interface Choices {
   readonly version: string
   readonly certSans: readonly string[]
+  readonly overrides?: Overrides
 }
 
 const systemNamespace = 'kube-system'
@@ -49,21 +50,24 @@ function clusterInfo(server: string, caCertificate: string): object {
   }
 }
 
-const withArguments = (extraArgs: readonly object[]): object => (extraArgs.length > 0 ? { extraArgs } : {})
-
-function clusterConfiguration(spec: ClusterSettings, server: string, { version, certSans }: Choices): object {
+export function clusterConfiguration(
+  spec: ClusterSettings,
+  server: string,
+  { version, certSans, overrides }: Choices,
+): object {
+  const { apiServer, controllerManager, scheduler, etcd } = withRateLimits(spec, overrides)
   return {
-    apiServer: certSans.length > 0 ? { certSANs: certSans } : {},
+    apiServer: { ...(certSans.length > 0 && { certSANs: certSans }), ...apiServer },
     apiVersion: 'kubeadm.k8s.io/v1beta4',
     caCertificateValidityPeriod: '87600h0m0s',
     certificateValidityPeriod: '8760h0m0s',
     certificatesDir: '/etc/kubernetes/pki',
     clusterName: spec.name,
     ...(spec.loadBalancerAddress === undefined ? {} : { controlPlaneEndpoint: server.slice('https://'.length) }),
-    controllerManager: withArguments(rateLimitArguments(spec, 'kube-controller-manager')),
+    controllerManager,
     dns: {},
     encryptionAlgorithm: 'ECDSA-P256',
-    etcd: { local: { dataDir: '/var/lib/etcd' } },
+    etcd: { local: { dataDir: defaultEtcdDataDir, ...etcd } },
     imageRepository: 'registry.k8s.io',
     kind: 'ClusterConfiguration',
     kubernetesVersion: version,
@@ -73,6 +77,6 @@ function clusterConfiguration(spec: ClusterSettings, server: string, { version, 
       serviceSubnet: spec.serviceCidr,
     },
     proxy: {},
-    scheduler: withArguments(rateLimitArguments(spec, 'kube-scheduler')),
+    scheduler,
   }
 }

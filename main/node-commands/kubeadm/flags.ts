@@ -1,5 +1,6 @@
 import type { FlagDeclaration } from '../../api/machinery/flags/flag.ts'
 import { parseFlags } from '../../api/machinery/flags/parse.ts'
+import type { Argument, Overrides } from './overrides.ts'
 
 /** The flags that were given, on the command line or as fields of a `--config` file. */
 export interface Flags {
@@ -8,6 +9,9 @@ export interface Flags {
   readonly operands: readonly string[]
   readonly texts: ReadonlyMap<string, string>
   readonly lists: ReadonlyMap<string, readonly string[]>
+  /** Only a `--config` file sets these two. */
+  readonly overrides?: Overrides
+  readonly kubeletArguments?: readonly Argument[]
 }
 
 /** Throws FlagError. */

@@ -2,6 +2,15 @@ import { kubeadmReleases, type KubeadmRelease } from '../../api/machinery/kubead
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { nearestRelease, type Release } from '../../api/machinery/releases.ts'
+import { componentPod, type ComponentFacts } from './component-pod.ts'
+import {
+  argumentOf,
+  defaultEtcdDataDir,
+  mergeFlags,
+  withRateLimits,
+  type ComponentOverrides,
+  type Overrides,
+} from './overrides.ts'
 import { rateLimitArguments } from './rate-limits.ts'
 import type { ClusterSettings, NodeSettings } from './environment.ts'
 
@@ -10,6 +19,7 @@ interface ManifestChoices {
   /** The release of the kubeadm that writes the manifests. */
   readonly kubeadm?: Release
   readonly etcdMembers?: readonly string[]
+  readonly overrides?: Overrides | undefined
 }
 
 /**
@@ -23,14 +33,18 @@ export function controlPlaneManifests(
     version = spec.kubernetesVersion ?? kubernetesVersion,
     kubeadm = nearestRelease(version),
     etcdMembers = earlierMembers(spec, machine),
+    overrides: given,
   }: ManifestChoices = {},
 ): Record<string, KubeObject> {
+  const release = kubeadmReleases[kubeadm]
+  const overrides = withRateLimits(spec, given)
+  const pod = (facts: ComponentFacts, own?: ComponentOverrides): KubeObject => componentPod(facts, release, own)
   return {
-    'etcd.yaml': etcd(machine, etcdMembers, kubeadmReleases[kubeadm].etcd),
-    'kube-apiserver.yaml': apiServer(spec, machine, version),
-    'kube-controller-manager.yaml': controllerManager(spec, version, kubeadmReleases[kubeadm]),
-    'kube-scheduler.yaml': scheduler(spec, version),
-    ...(spec.cloud ? { 'cloud-controller-manager.yaml': cloudControllerManager(spec, version) } : {}),
+    'etcd.yaml': pod(etcd(machine, etcdMembers, release.etcd, overrides.etcd?.dataDir), overrides.etcd),
+    'kube-apiserver.yaml': pod(apiServer(spec, machine, version, overrides), overrides.apiServer),
+    'kube-controller-manager.yaml': pod(controllerManager(spec, version, release), overrides.controllerManager),
+    'kube-scheduler.yaml': pod(scheduler(version), overrides.scheduler),
+    ...(spec.cloud ? { 'cloud-controller-manager.yaml': pod(cloudControllerManager(spec, version)) } : {}),
   }
 }
 
@@ -39,30 +53,6 @@ function earlierMembers(spec: ClusterSettings, machine: NodeSettings): readonly 
   const controlPlanes = spec.machines.filter(({ role }) => role === 'control-plane')
   const position = controlPlanes.findIndex(({ name }) => name === machine.name)
   return controlPlanes.slice(0, Math.max(0, position)).map(({ name, address }) => `${name}=https://${address}:2380`)
-}
-
-interface ComponentFacts {
-  readonly name: string
-  readonly image: string
-  readonly command: readonly string[]
-  readonly cpu: string
-  readonly memory?: string
-  /** `ready` is absent for a component without a readiness probe. */
-  readonly probe: {
-    readonly host: string
-    readonly port: number
-    readonly live: string
-    readonly ready?: string
-    readonly start?: string
-    readonly scheme: 'HTTP' | 'HTTPS'
-  }
-  readonly hostPaths: readonly {
-    readonly name: string
-    readonly path: string
-    readonly file?: boolean
-    readonly writable?: boolean
-  }[]
-  readonly annotations?: Readonly<Record<string, string>>
 }
 
 /** The hostPath volumes of Debian's CA certificates and the cluster's, sorted by name. */
@@ -74,73 +64,16 @@ const authorityPaths: ComponentFacts['hostPaths'] = [
   { name: 'usr-share-ca-certificates', path: '/usr/share/ca-certificates' },
 ]
 
-function staticPod(facts: ComponentFacts): KubeObject {
-  const { host, port, live, ready, start = live, scheme } = facts.probe
-  const httpGet = (path: string): object => ({ host, path, port: 'probe-port', scheme })
-  return {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: {
-      name: facts.name,
-      namespace: 'kube-system',
-      labels: { component: facts.name, tier: 'control-plane' },
-      ...(facts.annotations ? { annotations: { ...facts.annotations } } : {}),
-    },
-    spec: {
-      containers: [
-        {
-          name: facts.name,
-          image: facts.image,
-          imagePullPolicy: 'IfNotPresent',
-          command: facts.command,
-          ports: [{ containerPort: port, name: 'probe-port', protocol: 'TCP' }],
-          resources: { requests: { cpu: facts.cpu, ...(facts.memory ? { memory: facts.memory } : {}) } },
-          startupProbe: {
-            httpGet: httpGet(start),
-            failureThreshold: 24,
-            initialDelaySeconds: 10,
-            periodSeconds: 10,
-            timeoutSeconds: 15,
-          },
-          livenessProbe: {
-            httpGet: httpGet(live),
-            failureThreshold: 8,
-            initialDelaySeconds: 10,
-            periodSeconds: 10,
-            timeoutSeconds: 15,
-          },
-          ...(ready === undefined
-            ? {}
-            : {
-                readinessProbe: { httpGet: httpGet(ready), failureThreshold: 3, periodSeconds: 1, timeoutSeconds: 15 },
-              }),
-          volumeMounts: facts.hostPaths.map(({ name, path, writable }) => ({
-            name,
-            mountPath: path,
-            ...(writable ? {} : { readOnly: true }),
-          })),
-        },
-      ],
-      hostNetwork: true,
-      priority: 2000001000,
-      priorityClassName: 'system-node-critical',
-      securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
-      volumes: facts.hostPaths
-        .map(({ name, path, file }) => ({
-          name,
-          hostPath: { path, type: file ? 'FileOrCreate' : 'DirectoryOrCreate' },
-        }))
-        .sort((a, b) => (a.name < b.name ? -1 : 1)),
-    },
-    status: {},
-  } as KubeObject
-}
-
 /** `members` are the existing etcd members, each as `NAME=PEER_URL`. */
-function etcd(machine: NodeSettings, members: readonly string[], tag: string): KubeObject {
+function etcd(
+  machine: NodeSettings,
+  members: readonly string[],
+  tag: string,
+  dataDir = defaultEtcdDataDir,
+): ComponentFacts {
   const client = `https://${machine.address}:2379`
   const peer = `https://${machine.address}:2380`
-  return staticPod({
+  return {
     name: 'etcd',
     image: `registry.k8s.io/etcd:${tag}`,
     cpu: '100m',
@@ -151,7 +84,7 @@ function etcd(machine: NodeSettings, members: readonly string[], tag: string): K
       `--advertise-client-urls=${client}`,
       '--cert-file=/etc/kubernetes/pki/etcd/server.crt',
       '--client-cert-auth=true',
-      '--data-dir=/var/lib/etcd',
+      `--data-dir=${dataDir}`,
       '--feature-gates=InitialCorruptCheck=true',
       `--initial-advertise-peer-urls=${peer}`,
       `--initial-cluster=${[...members, `${machine.name}=${peer}`].join()}`,
@@ -171,14 +104,19 @@ function etcd(machine: NodeSettings, members: readonly string[], tag: string): K
     ],
     probe: { host: '127.0.0.1', port: 2381, live: '/livez', ready: '/readyz', start: '/readyz', scheme: 'HTTP' },
     hostPaths: [
-      { name: 'etcd-data', path: '/var/lib/etcd', writable: true },
+      { name: 'etcd-data', path: dataDir, writable: true },
       { name: 'etcd-certs', path: '/etc/kubernetes/pki/etcd', writable: true },
     ],
-  })
+  }
 }
 
-function apiServer(spec: ClusterSettings, machine: NodeSettings, version: string): KubeObject {
-  return staticPod({
+function apiServer(
+  spec: ClusterSettings,
+  machine: NodeSettings,
+  version: string,
+  overrides: Overrides,
+): ComponentFacts {
+  return {
     name: 'kube-apiserver',
     image: `registry.k8s.io/kube-apiserver:${version}`,
     cpu: '250m',
@@ -187,14 +125,16 @@ function apiServer(spec: ClusterSettings, machine: NodeSettings, version: string
       'kube-apiserver',
       `--advertise-address=${machine.address}`,
       '--allow-privileged=true',
-      '--authorization-mode=Node,RBAC',
+      ...(argumentOf(overrides.apiServer, 'authorization-config') === undefined
+        ? ['--authorization-mode=Node,RBAC']
+        : []),
       '--client-ca-file=/etc/kubernetes/pki/ca.crt',
       '--enable-admission-plugins=NodeRestriction',
       '--enable-bootstrap-token-auth=true',
       '--etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt',
       '--etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt',
       '--etcd-keyfile=/etc/kubernetes/pki/apiserver-etcd-client.key',
-      '--etcd-servers=https://127.0.0.1:2379',
+      `--etcd-servers=${argumentOf(overrides.etcd, 'advertise-client-urls') ?? 'https://127.0.0.1:2379'}`,
       '--kubelet-client-certificate=/etc/kubernetes/pki/apiserver-kubelet-client.crt',
       '--kubelet-client-key=/etc/kubernetes/pki/apiserver-kubelet-client.key',
       '--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname',
@@ -215,11 +155,8 @@ function apiServer(spec: ClusterSettings, machine: NodeSettings, version: string
     ],
     probe: { host: machine.address, port: 6443, live: '/livez', ready: '/readyz', scheme: 'HTTPS' },
     hostPaths: authorityPaths,
-  })
+  }
 }
-
-const asFlags = (extraArgs: readonly { name: string; value: string }[]): string[] =>
-  extraArgs.map(({ name, value }) => `--${name}=${value}`)
 
 const flexVolumePath = {
   name: 'flexvolume-dir',
@@ -227,8 +164,8 @@ const flexVolumePath = {
   writable: true,
 }
 
-function controllerManager(spec: ClusterSettings, version: string, kubeadm: KubeadmRelease): KubeObject {
-  return staticPod({
+function controllerManager(spec: ClusterSettings, version: string, kubeadm: KubeadmRelease): ComponentFacts {
+  return {
     name: 'kube-controller-manager',
     image: `registry.k8s.io/kube-controller-manager:${version}`,
     cpu: '200m',
@@ -245,7 +182,6 @@ function controllerManager(spec: ClusterSettings, version: string, kubeadm: Kube
       '--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt',
       '--cluster-signing-key-file=/etc/kubernetes/pki/ca.key',
       '--controllers=*,bootstrapsigner,tokencleaner',
-      ...asFlags(rateLimitArguments(spec, 'kube-controller-manager')),
       '--kubeconfig=/etc/kubernetes/controller-manager.conf',
       '--leader-elect=true',
       '--requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt',
@@ -262,11 +198,11 @@ function controllerManager(spec: ClusterSettings, version: string, kubeadm: Kube
       { name: 'kubeconfig', path: '/etc/kubernetes/controller-manager.conf', file: true },
       ...authorityPaths.slice(3),
     ],
-  })
+  }
 }
 
-function scheduler(spec: ClusterSettings, version: string): KubeObject {
-  return staticPod({
+function scheduler(version: string): ComponentFacts {
+  return {
     name: 'kube-scheduler',
     image: `registry.k8s.io/kube-scheduler:${version}`,
     cpu: '100m',
@@ -275,17 +211,16 @@ function scheduler(spec: ClusterSettings, version: string): KubeObject {
       '--authentication-kubeconfig=/etc/kubernetes/scheduler.conf',
       '--authorization-kubeconfig=/etc/kubernetes/scheduler.conf',
       '--bind-address=127.0.0.1',
-      ...asFlags(rateLimitArguments(spec, 'kube-scheduler')),
       '--kubeconfig=/etc/kubernetes/scheduler.conf',
       '--leader-elect=true',
     ],
     probe: { host: '127.0.0.1', port: 10259, live: '/livez', ready: '/readyz', scheme: 'HTTPS' },
     hostPaths: [{ name: 'kubeconfig', path: '/etc/kubernetes/scheduler.conf', file: true }],
-  })
+  }
 }
 
-function cloudControllerManager(spec: ClusterSettings, version: string): KubeObject {
-  return staticPod({
+function cloudControllerManager(spec: ClusterSettings, version: string): ComponentFacts {
+  return {
     name: 'cloud-controller-manager',
     image: `registry.k8s.io/cloud-controller-manager:${version}`,
     cpu: '100m',
@@ -297,11 +232,11 @@ function cloudControllerManager(spec: ClusterSettings, version: string): KubeObj
       `--cluster-cidr=${spec.podCidr}`,
       `--cluster-name=${spec.name}`,
       '--configure-cloud-routes=true',
-      ...asFlags(rateLimitArguments(spec, 'cloud-controller-manager')),
+      ...mergeFlags([], rateLimitArguments(spec, 'cloud-controller-manager'), false),
       '--kubeconfig=/etc/kubernetes/cloud-controller-manager.conf',
       '--leader-elect=true',
     ],
     probe: { host: '127.0.0.1', port: 10258, live: '/healthz', ready: '/healthz', scheme: 'HTTPS' },
     hostPaths: [{ name: 'kubeconfig', path: '/etc/kubernetes/cloud-controller-manager.conf', file: true }],
-  })
+  }
 }

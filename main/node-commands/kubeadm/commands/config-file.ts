@@ -1,6 +1,8 @@
 import { parseYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { decodeText } from '../../../kernel/text-file.ts'
 import { checkApiVersion } from '../config-api.ts'
+import { leaves, noteUnreadFields } from '../config-fields.ts'
+import { readKubeletArguments, readOverrides } from '../read-overrides.ts'
 import { defaultDocuments } from './config.ts'
 import { Run } from '../run.ts'
 
@@ -38,13 +40,6 @@ const flagOfField = new Map(
 const kinds = { init: ['InitConfiguration', 'ClusterConfiguration'], join: ['JoinConfiguration'] }
 const combinable = ['ignore-preflight-errors', 'skip-phases', 'node-name', 'cri-socket']
 
-function leaves(value: unknown, path = ''): [path: string, values: string[]][] {
-  if (value === null) return []
-  const isLeaf = typeof value !== 'object' || (Array.isArray(value) && value.every((each) => typeof each !== 'object'))
-  if (isLeaf) return [[path, [value].flat().map(String)]]
-  return Object.entries(value).flatMap(([key, each]) => leaves(each, path === '' ? key : `${path}.${key}`))
-}
-
 /**
  * Returns a copy of `run` with the fields of its `--config` file converted to flags. Warns about fields that are not
  * simulated.
@@ -65,22 +60,23 @@ export async function withConfigFile(run: Run, command: 'init' | 'join'): Promis
       run.context.notSimulated(`kubeadm ${command} with a ${String(document.kind)}`, 'the document is ignored', {
         manual: 'node-setup.md',
       })
-  const defaults = new Set(defaultDocuments(run, command).flatMap((each) => leaves(each).map(String)))
+  const flagOf = (field: string): string | undefined =>
+    command === 'join' && field === 'skipPhases' ? undefined : flagOfField.get(field)
   for (const { apiVersion, ...fields } of own) {
     await checkApiVersion(run, String(apiVersion), String(fields.kind))
     if (fields.controlPlane) texts.set('control-plane', 'true')
+    noteUnreadFields(run, fields, (field) => flagOf(field) !== undefined, defaultDocuments(run, command))
     for (const [field, values] of leaves(fields)) {
-      const flag = command === 'join' && field === 'skipPhases' ? undefined : flagOfField.get(field)
-      if (flag === undefined) {
-        if (!defaults.has(String([field, values])))
-          run.context.notSimulated(`kubeadm's field ${field}`, 'it has no effect', { manual: 'node-setup.md' })
-      } else if (!given.includes(flag)) {
+      const flag = flagOf(field)
+      if (flag !== undefined && !given.includes(flag)) {
         texts.set(flag, values.join())
         lists.set(flag, values)
       }
     }
   }
-  return new Run(run.context, run.environment, { ...run.flags, texts, lists })
+  const overrides = readOverrides(own.find(({ kind }) => kind === 'ClusterConfiguration'))
+  const kubeletArguments = own.flatMap(readKubeletArguments)
+  return new Run(run.context, run.environment, { ...run.flags, texts, lists, overrides, kubeletArguments })
 }
 
 function readDocuments({ context }: Run, path: string): Record<string, unknown>[] {

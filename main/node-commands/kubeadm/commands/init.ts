@@ -57,7 +57,7 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
     ['etcd/local', (run, config) => writeManifest(run, config, 'etcd')],
     ...manifestPhases,
     ['kubelet-start', (run, { spec }) => startKubelet(run, formatYaml(kubeletConfiguration(spec)))],
-    ['wait-control-plane', (run) => waitForKubelet(run).then(() => waitForControlPlane(run))],
+    ['wait-control-plane', (run, config) => waitForKubelet(run).then(() => waitForControlPlane(run, config))],
     ['upload-config/kubeadm', (run, config) => uploadConfigMap(run, config, 'upload-config', 'kubeadm-config')],
     ['upload-config/kubelet', (run, config) => uploadConfigMap(run, config, 'kubelet', 'kubelet-config')],
     ['upload-certs', (run) => uploadCerts(run, key)],

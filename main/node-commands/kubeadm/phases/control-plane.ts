@@ -1,6 +1,7 @@
 import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { localEndpoint, type ClusterConfiguration } from '../cluster-configuration.ts'
+import { argumentOf, type ComponentOverrides } from '../overrides.ts'
 import type { Run } from '../run.ts'
 import { controlPlaneManifests } from '../static-pods.ts'
 import type { Phase } from './phase.ts'
@@ -11,13 +12,12 @@ export const manifestPath = (component: string): string => `/etc/kubernetes/mani
 
 export async function writeManifest(
   run: Run,
-  { spec, version }: ClusterConfiguration,
+  { spec, version, overrides }: ClusterConfiguration,
   component: string,
   etcdMembers: readonly string[] = [],
 ): Promise<void> {
-  const pod = controlPlaneManifests(spec, run.environment.machine, { version, kubeadm: run.release, etcdMembers })[
-    `${component}.yaml`
-  ]!
+  const choices = { version, kubeadm: run.release, etcdMembers, overrides }
+  const pod = controlPlaneManifests(spec, run.environment.machine, choices)[`${component}.yaml`]!
   run.write(manifestPath(component), formatYaml(pod), 0o600)
   await run.print(
     `[${component === 'etcd' ? 'etcd' : 'control-plane'}] Creating static Pod manifest for "${component}"`,
@@ -29,12 +29,17 @@ export const manifestPhases = components.map((component): Phase => [
   (run, config) => writeManifest(run, config, component),
 ])
 
-export async function waitForControlPlane(run: Run): Promise<void> {
+export async function waitForControlPlane(run: Run, { overrides }: ClusterConfiguration): Promise<void> {
+  const dial = (own: ComponentOverrides | undefined, port: number): Promise<void> =>
+    run.dial(
+      Number(argumentOf(own, 'secure-port') ?? port),
+      argumentOf(own, 'bind-address')?.replace(/^(0\.0\.0\.0|::)$/, '127.0.0.1'),
+    )
   await run.print('[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s')
   const clients = [run.tokenClient(localEndpoint(run)), run.client()]
   const probes = {
-    'kube-controller-manager': () => run.dial(10_257),
-    'kube-scheduler': () => run.dial(10_259),
+    'kube-controller-manager': () => dial(overrides.controllerManager, 10_257),
+    'kube-scheduler': () => dial(overrides.scheduler, 10_259),
     'kube-apiserver': async () => {
       for (const client of clients) {
         const { status } = await client.raw('GET', '/readyz')

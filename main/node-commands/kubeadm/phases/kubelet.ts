@@ -1,5 +1,7 @@
+import { kubeadmReleases } from '../../../api/machinery/kubeadm-releases.ts'
 import { certificatesFolder } from '../../../node/kubelet/config/paths.ts'
 import { runtimeIdentities } from '../../../node/runtime/identity.ts'
+import { mergeFlags } from '../overrides.ts'
 import type { Run } from '../run.ts'
 import { kubeletConfigPath, kubeletFlagsPath } from '../kubelet-config.ts'
 
@@ -17,7 +19,9 @@ export async function startKubelet(run: Run, configuration: string): Promise<voi
   const { systemd, kubeletFlags } = run.environment
   await systemd.stop('kubelet')
   await writeKubeletConfiguration(run, configuration)
-  run.write(kubeletFlagsPath, kubeletFlags)
+  const { sortsExtraArgs } = kubeadmReleases[run.release]
+  const flags = mergeFlags(kubeletFlags.match(/--[^\s"]+/g) ?? [], run.flags.kubeletArguments ?? [], sortsExtraArgs)
+  run.write(kubeletFlagsPath, `KUBELET_KUBEADM_ARGS=${JSON.stringify(flags.join(' '))}\n`)
   await run.print(
     `[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`,
     '[kubelet-start] Starting the kubelet',

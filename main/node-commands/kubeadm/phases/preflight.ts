@@ -1,5 +1,6 @@
 import { minorSkew } from '../../../api/machinery/releases.ts'
 import { installedVersion } from '../../packages/package-commands.ts'
+import { defaultEtcdDataDir } from '../overrides.ts'
 import type { Run } from '../run.ts'
 import { components, manifestPath } from './control-plane.ts'
 
@@ -83,13 +84,17 @@ export async function controlPlaneChecks(run: Run): Promise<Check[]> {
   const { files } = run.context
   const cpus = run.environment.machine.cpuMillis / 1_000
   const memory = run.environment.machine.memoryBytes / 1_024 ** 2
-  const data = '/var/lib/etcd'
+  const data = run.flags.overrides?.etcd?.dataDir ?? defaultEtcdDataDir
   return [
     check('NumCPU', cpus >= 2, `the number of available CPUs ${cpus} is less than the required 2`),
     check('Mem', memory >= 1_700, `the system RAM (${memory} MB) is less than the minimum 1700 MB`),
     ...(await Promise.all([6443, 10_259, 10_257, 2379, 2380].map((port) => portAvailable(run, port)))),
     ...[...components, 'etcd'].map((name) => fileAvailable(run, manifestPath(name))),
-    check('DirAvailable--var-lib-etcd', !files.exists(data) || files.list(data).length === 0, `${data} is not empty`),
+    check(
+      `DirAvailable-${data.replaceAll('/', '-')}`,
+      !files.exists(data) || files.list(data).length === 0,
+      `${data} is not empty`,
+    ),
   ]
 }
 

@@ -6,7 +6,7 @@ import { components } from '../phases/control-plane.ts'
 import { etcdDataDirectory } from '../phases/etcd.ts'
 import type { Run } from '../run.ts'
 import { instancesOf, system, tagOf } from './cluster-state.ts'
-import { manifestChange, type ManifestChange } from './manifests.ts'
+import { manifestChange, type ManifestChange, configuredPart } from './manifests.ts'
 
 const restartMs = 5 * 60_000
 
@@ -83,7 +83,7 @@ async function renew(run: Run, names: readonly string[], isAnnounced: boolean): 
 }
 
 async function replaceStaticPod(run: Run, change: ManifestChange, backup: string): Promise<void> {
-  const { component, path, before, after, to } = change
+  const { component, path, before, after, to, pod } = change
   await renew(run, certificatesOf[component]!, true)
   await run.print(
     before === after
@@ -100,9 +100,10 @@ async function replaceStaticPod(run: Run, change: ManifestChange, backup: string
     restartMs,
     `static Pod hash for component ${component} on Node ${name} did not change after 5m0s`,
     async () => {
-      const { status } = await run.client().get(podKind, `${component}-${name}`, system)
-      const [container] = status?.containerStatuses ?? []
-      if (!container?.ready || tagOf(container.image) !== to) throw new Error('timed out waiting for the condition')
+      const mirror = await run.client().get(podKind, `${component}-${name}`, system)
+      const [container] = mirror.status?.containerStatuses ?? []
+      if (!container?.ready || tagOf(container.image) !== to || configuredPart(mirror) !== configuredPart(pod))
+        throw new Error('timed out waiting for the condition')
     },
   )
   await run.print(

@@ -1,7 +1,6 @@
 import type { Pod } from '../../../api/generated/types.ts'
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
-import { releases, type Release } from '../../../api/machinery/releases.ts'
 import type { ClusterConfiguration } from '../cluster-configuration.ts'
 import { manifestPath } from '../phases/control-plane.ts'
 import type { Run } from '../run.ts'
@@ -13,35 +12,43 @@ export interface ManifestChange {
   readonly path: string
   readonly before: string
   readonly after: string
+  /** The pod in `after`. */
+  readonly pod: Pod
   /** The image tags before and after. */
   readonly from: string
   readonly to: string
 }
 
-/**
- * What an upgrade does to a static pod manifest. Real kubeadm discards edits, and keeps settings in `extraArgs`. Those
- * are not simulated, so an edited manifest keeps its edits and only gets the new image.
- */
-export function manifestChange(run: Run, { spec, version }: ClusterConfiguration, component: string): ManifestChange {
+/** An upgrade writes a manifest anew from the configuration, so edits to the file are lost. */
+export function manifestChange(
+  run: Run,
+  { spec, version, overrides }: ClusterConfiguration,
+  component: string,
+): ManifestChange {
   const path = manifestPath(component)
   const before = run.read(path)
-  const pod = readPod(path, before)
-  const { image = '', command = [] } = pod.spec!.containers[0]!
-  const etcdMembers = /^--initial-cluster=(.*)/m.exec(command.join('\n'))?.[1]!.split(',').slice(0, -1) ?? []
-  const generated = (version: string, kubeadm: Release): Pod =>
-    controlPlaneManifests(spec, run.environment.machine, { version, kubeadm, etcdMembers })[`${component}.yaml`] as Pod
-  const next = generated(version, run.release)
-  const nextImage = next.spec!.containers[0]!.image!
+  const current = readPod(path, before)
+  const { image = '', command = [] } = current.spec!.containers[0]!
+  const { machine } = run.environment
+  const members = /^--initial-cluster=(.*)/m.exec(command.join('\n'))?.[1]!.split(',') ?? []
+  const etcdMembers = members.filter((member) => !member.includes(`//${machine.address}:`))
+  const choices = { version, kubeadm: run.release, etcdMembers, overrides }
+  const pod = controlPlaneManifests(spec, machine, choices)[`${component}.yaml`] as Pod
   const text = formatYaml(pod)
-  const isUnedited = releases.some((release) => formatYaml(generated(tagOf(image), release)) === text)
-  if (!isUnedited && image !== nextImage)
-    run.context.notSimulated(
-      `kubeadm's reset of your edits to ${path}`,
-      'the edits are kept and only the image changes; real kubeadm would discard them',
-      { manual: 'upgrading.md#limits' },
-    )
-  const after = isUnedited ? formatYaml(next) : before.replaceAll(image, nextImage)
-  return { component, path, before, after, from: tagOf(image), to: tagOf(nextImage) }
+  const after = text === formatYaml(current) ? before : text
+  return { component, path, before, after, pod, from: tagOf(image), to: tagOf(pod.spec!.containers[0]!.image) }
+}
+
+/** What a configuration can change in a pod, in a form that defaulting leaves alone. */
+export function configuredPart({ spec }: Pod): string {
+  const { image, command, env = [], volumeMounts = [] } = spec!.containers[0]!
+  return JSON.stringify([
+    image,
+    command,
+    env.map(({ name, value = '' }) => [name, value]),
+    volumeMounts.map(({ mountPath, readOnly = false }) => [mountPath, readOnly]),
+    spec!.volumes?.map(({ hostPath }) => [hostPath?.path, hostPath?.type ?? '']),
+  ])
 }
 
 function readPod(path: string, text: string): Pod {
