@@ -304,7 +304,7 @@ export class Cluster {
         addons: bootstrapObjects('early', forAddons),
         configMaps: kubeadmConfigMaps(spec, url, this.options.caCertificate, { version, certSans: [] }),
         // Instances that the cloud adds later join with the same token.
-        ...(joining || (spec.cloud && this.options.keyPairs)
+        ...(joining || spec.cloud
           ? {
               bootstrapToken: {
                 ...token,

@@ -25,7 +25,6 @@ const folder = '/etc/kubernetes/pki'
  *  keys derive from the cluster CA's key: they are the same on every node and whenever the lab opens. */
 export function writeControlPlanePki(root: DirectoryInode, options: ClusterOptions, machine: MachineSpec): void {
   const { keyPairs, spec, epoch } = options
-  if (!keyPairs) return
   const pki = new PkiFolder(root, epoch)
   const randomFor = (name: string): Random =>
     new Random(new DataView(sha256Bytes(new TextEncoder().encode(keyPairs.ca.key + name)).buffer).getUint32(0))

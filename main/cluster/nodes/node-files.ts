@@ -76,7 +76,7 @@ export function writeKubeletFiles(
   if (isPresent(root, kubeletKubeconfigPath)) return false
   const user = `system:node:${machine.name}`
   const first = spec.machines.find(({ role }) => role === 'control-plane')!
-  if (!keyPairs || (machine.name === first.name && isPresent(root, kubeletCertificatePath)))
+  if (machine.name === first.name && isPresent(root, kubeletCertificatePath))
     writeIfMissing(kubeletKubeconfigPath, finalizedKubeletKubeconfig(server, caCertificate, machine.name), 0o600)
   else if (isPresent(root, kubeletCertificatePath))
     writeIfMissing(
@@ -136,7 +136,7 @@ export function writeLoginFiles(root: DirectoryInode, facts: NodeFileFacts, rand
   const writeIfMissing = missingFileWriter(root, epoch)
   for (const [path, text] of Object.entries(runtimeFiles[machine.containerRuntime])) writeIfMissing(path, text)
   if (options.spec.bare) return
-  if (machine.role !== 'control-plane' || !keyPairs) return
+  if (machine.role !== 'control-plane') return
   const endpoint = { ...server, address: options.spec.loadBalancerAddress ?? server.address }
   const admin = kubeconfig(endpoint, options.caCertificate, 'kubernetes-admin', embedded(keyPairs.admin))
   writeIfMissing('etc/kubernetes/admin.conf', admin, 0o600)
@@ -164,7 +164,7 @@ function writeKubeconfig(
 ): void {
   const path = `etc/kubernetes/${file}`
   if (isPresent(root, path)) return
-  const credentials = keyPairs ? embedded(issueClient(readAuthority(keyPairs.ca)!, random, epoch, user, groups)) : {}
+  const credentials = embedded(issueClient(readAuthority(keyPairs.ca)!, random, epoch, user, groups))
   missingFileWriter(root, epoch)(path, kubeconfig(server, caCertificate, user, credentials), 0o600)
 }
 

@@ -68,7 +68,7 @@ export async function preJoin(process: Process, client: ApiClient, how: PreJoinO
     csiNodeKind as Kind,
     workers.map(({ csiNode }) => csiNode),
   )
-  const authority = certificateAuthority(options.keyPairs!.ca)
+  const authority = certificateAuthority(options.keyPairs.ca)
   for (const [index, { node, pod }] of workers.entries()) {
     const { name } = node.metadata
     const credentials = issueKubeletClient(authority, name, process.random, process.clock.now())

@@ -6,9 +6,9 @@ const fullBootNodesMax = 50
 
 /** The workers that a new lab starts as already joined, each with its template: the first worker of the same size,
  *  runtime and labels, which joins in full. Cloud instances always join in full, since the cloud initializes them. */
-export function preJoinTemplates({ spec, keyPairs }: Pick<ClusterOptions, 'spec' | 'keyPairs'>): Map<string, string> {
+export function preJoinTemplates({ spec }: Pick<ClusterOptions, 'spec'>): Map<string, string> {
   const templates = new Map<string, string>()
-  if (spec.machines.length <= fullBootNodesMax || spec.cloud || spec.bare || !keyPairs) return templates
+  if (spec.machines.length <= fullBootNodesMax || spec.cloud || spec.bare) return templates
   const firstOfShape = new Map<string, string>()
   for (const machine of spec.machines) {
     if (machine.role !== 'worker') continue

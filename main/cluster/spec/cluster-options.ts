@@ -29,10 +29,10 @@ export interface ClusterOptions {
   /** The cluster CA's certificate (PEM), for service accounts. */
   readonly caCertificate: string
   /**
-   * The keys and certificates (PEM) that kubeadm writes on a control-plane node. If absent, certificate signing
-   * requests are not signed, and kubelets authenticate without their own certificates.
+   * The lab's own keys and certificates (PEM). kubeadm writes them on a control-plane node. Components read only those
+   * files.
    */
-  readonly keyPairs?: Readonly<
+  readonly keyPairs: Readonly<
     Record<'ca' | 'server' | 'admin', { readonly certificate: string; readonly key: string }>
   > & { /** The key (PEM) that signs service account tokens. */ readonly tokenKey?: string }
   readonly images: CatalogueData

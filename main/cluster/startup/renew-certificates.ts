@@ -21,7 +21,7 @@ const paths = [
   '/var/lib/kubelet/pki/kubelet-server-current.pem',
 ]
 
-type KeyPairs = NonNullable<ClusterOptions['keyPairs']>
+type KeyPairs = ClusterOptions['keyPairs']
 
 const isOld = ({ ca }: KeyPairs, now: number): boolean =>
   certificatesOf(ca.certificate).some(({ notBefore }) => now - notBefore > lifetimeMinMs)
@@ -39,7 +39,7 @@ export function renewKeyPairs<T extends KeyPairs>(pairs: T, now: number): T {
 
 /** Renews kubeadm's and the kubelets' certificates, which nothing rotates while a lab is closed. Call before boot. */
 export function renewNodeCertificates({ options: { keyPairs, epoch }, nodes }: StartingCluster): void {
-  if (!keyPairs || !isOld(keyPairs, epoch)) return
+  if (!isOld(keyPairs, epoch)) return
   for (const { machine } of nodes.values()) {
     const { files } = runtimeState(machine)
     const read = (path: string): string => (files.find(path)?.kind === 'file' ? files.readText(path) : '')

@@ -304,6 +304,7 @@ function createRegistry(process: Process, options: ApiServerOptions, configurati
       stored,
       admission,
       leases,
+      allowsPrivileged: configuration.line.flag('allow-privileged', !options.flags),
       onChange: options.onChange,
       hooksFor: (kind) => hooks.get(`${kind.group}/${kind.plural}`),
     },

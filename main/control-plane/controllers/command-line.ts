@@ -28,6 +28,7 @@ export function managerSettings(
     ...authority(line, files),
     signingDurationMs: line.durationMs('cluster-signing-duration', given.signingDurationMs ?? 365 * 86_400_000),
     clusterCidr: clusterCidrOf(line),
+    serviceCidrs: line.list('service-cluster-ip-range'),
     usesServiceAccounts: line.flag('use-service-account-credentials', false),
     nodeCidrMaskSize:
       line.number('node-cidr-mask-size-ipv4', line.number('node-cidr-mask-size', 0)) || given.nodeCidrMaskSize,

@@ -56,10 +56,14 @@ export function controllersOf(options: KubeControllerManagerOptions): Controller
     ...(options.allocateNodeCidrs === false
       ? []
       : [
-          nodeIpamController((options.clusterCidr ?? '10.244.0.0/16').split(','), {
-            IPv4: options.nodeCidrMaskSize ?? 24,
-            IPv6: 64,
-          }),
+          nodeIpamController(
+            (options.clusterCidr ?? '10.244.0.0/16').split(','),
+            {
+              IPv4: options.nodeCidrMaskSize ?? 24,
+              IPv6: 64,
+            },
+            options.serviceCidrs,
+          ),
         ]),
     nodeLifecycleController({
       gracePeriodMs: options.nodeMonitorGracePeriodMs,

@@ -47,6 +47,8 @@ export interface KubeControllerManagerOptions {
   readonly signingDurationMs?: number
   /** --cluster-cidr: one CIDR, or two separated by a comma; default 10.244.0.0/16. */
   readonly clusterCidr?: string
+  /** --service-cluster-ip-range. */
+  readonly serviceCidrs?: readonly string[]
   /** --node-cidr-mask-size-ipv4; default 24. */
   readonly nodeCidrMaskSize?: number
   /** --allocate-node-cidrs; default true. */

@@ -14,6 +14,8 @@ import {
 import { Journal } from '../../kernel/journal.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
 import type { ContainerProcess, DaemonHost } from './daemon-host.ts'
+import { verifyingClient } from '../../api/machinery/x509/components.ts'
+import type { TlsClient } from '../../kernel/tls.ts'
 
 export const tokenPath = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 
@@ -61,9 +63,21 @@ export function inClusterClient(
       throttling.limit,
     )
   return restClient(
-    new BearerTransport(new HttpClient(host, { address, port }), () => context.files.readText(tokenPath).trim()),
+    new BearerTransport(new HttpClient(host, { address, port }, undefined, inClusterTrust(context, address)), () =>
+      context.files.readText(tokenPath).trim(),
+    ),
     { userAgent, limiter },
   )
+}
+
+/** Verifies the API server with the service account's ca.crt, if that is mounted. */
+function inClusterTrust({ files, clock }: ContainerProcess, serverName: string): TlsClient | undefined {
+  try {
+    const authorities = files.readText(tokenPath.replace(/token$/, 'ca.crt'))
+    return verifyingClient({ serverName, authorities, now: () => clock.now() })
+  } catch {
+    return undefined
+  }
 }
 
 /** Adds the bearer token to every request. */

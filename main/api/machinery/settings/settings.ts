@@ -47,16 +47,13 @@ const valueText = (value: unknown): string => (typeof value === 'string' ? value
 /** The settings that need a warning, each as `name=value`. */
 export function notSimulated(owner: SettingsOwner, settings: readonly Setting[], lab: LabValues = {}): string[] {
   const { simulated, fixed } = rulesOf(owner)
-  const { alwaysOn, zeroIsUnset = false } = settingsTable[owner]
-  const omitted = entriesOf(alwaysOn)
-    .filter((flag) => !settings.some(({ name }) => name === flag))
-    .map((name) => ({ name, value: 'false' }))
+  const { zeroIsUnset = false } = settingsTable[owner]
   const isSimulated = ({ name, value }: Setting): boolean => {
     const rule = fixed.find((each) => each.name.test(name))
     if (rule) return rule.values?.test(value) ?? lab[name]?.includes(value) ?? false
     return simulated.test(name) || (zeroIsUnset && !name.startsWith('-') && (value === 'false' || value === '0'))
   }
-  return [...new Set([...settings, ...omitted].filter((each) => !isSimulated(each)).map(settingText))]
+  return [...new Set(settings.filter((each) => !isSimulated(each)).map(settingText))]
 }
 
 /** The flags that name a file which the component needs in order to start. */

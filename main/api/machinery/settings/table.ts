@@ -10,8 +10,6 @@ export interface ComponentSettings {
   readonly fixed: string
   /** Flags whose files must be readable in the container, or the component exits. */
   readonly files?: string
-  /** Boolean flags that are simulated as true but default to false, so leaving one out is a setting too. */
-  readonly alwaysOn?: string
   /** Whether `false` and `0` in a field that is not `fixed` mean the same as leaving it out. */
   readonly zeroIsUnset?: boolean
 }
@@ -35,7 +33,7 @@ const table = {
       --initial-cluster-token --key-file --listen-client-urls --listen-metrics-urls --listen-peer-urls --max-learners
       --name --peer-cert-file --peer-client-cert-auth --peer-key-file --peer-trusted-ca-file --pre-vote
       --quota-backend-bytes --snapshot-catchup-entries --strict-reconfig-check --trusted-ca-file
-      --watch-progress-notify-interval`,
+      --watch-progress-notify-interval --config-file`,
     fixed: '--feature-gates=InitialCorruptCheck=true --snapshot-count=10000',
     files: '--cert-file --key-file --trusted-ca-file --peer-cert-file --peer-key-file --peer-trusted-ca-file',
   },
@@ -50,8 +48,8 @@ const table = {
       --kubelet-client-certificate --kubelet-client-key --max-mutating-requests-inflight --max-requests-inflight
       --oidc-* --proxy-client-cert-file --proxy-client-key-file --requestheader-client-ca-file --secure-port
       --service-account-issuer --service-account-key-file --service-account-signing-key-file --service-node-port-range
-      --service-cluster-ip-range --shutdown-delay-duration --tls-cert-file --tls-private-key-file --token-auth-file`,
-    fixed: `--allow-privileged=true --audit-log-format=json --event-ttl=1h|1h0m0s
+      --allow-privileged --service-cluster-ip-range --shutdown-delay-duration --tls-cert-file --tls-private-key-file --token-auth-file`,
+    fixed: `--audit-log-format=json --event-ttl=1h|1h0m0s
       --requestheader-allowed-names=front-proxy-client
       --requestheader-extra-headers-prefix=X-Remote-Extra- --requestheader-group-headers=X-Remote-Group
       --requestheader-username-headers=X-Remote-User`,
@@ -59,16 +57,16 @@ const table = {
       --kubelet-certificate-authority --kubelet-client-certificate --kubelet-client-key --peer-ca-file
       --proxy-client-cert-file --proxy-client-key-file --service-account-key-file --service-account-signing-key-file
       --tracing-config-file`,
-    alwaysOn: '--allow-privileged',
   },
   'kube-controller-manager': {
     simulated: `--allocate-node-cidrs --cluster-cidr --cluster-signing-cert-file --cluster-signing-duration
       --cluster-signing-key-file --concurrent-*-syncs --controllers --horizontal-pod-autoscaler-* --kube-api-burst
       --kube-api-qps --kubeconfig --leader-elect --node-cidr-mask-size --node-cidr-mask-size-ipv4
       --node-monitor-grace-period --node-startup-grace-period --root-ca-file --secure-port
-      --service-account-private-key-file --terminated-pod-gc-threshold --use-service-account-credentials ${serving}`,
+      --service-account-private-key-file --terminated-pod-gc-threshold --use-service-account-credentials
+      --service-cluster-ip-range ${serving}`,
     fixed: `--cloud-provider=external --cluster-name=* --concurrent-service-syncs=1
-      --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt --service-cluster-ip-range=*`,
+      --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt`,
     files: `${servingFiles} ${delegationFiles} --cluster-signing-*-file --root-ca-file
       --service-account-private-key-file`,
   },

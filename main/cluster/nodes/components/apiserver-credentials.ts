@@ -50,7 +50,7 @@ function serviceAccountTokens(files: ComponentFiles, { tokens, keyPairs }: Clust
       throw new Error(`error reading ${path}: data does not contain any valid RSA or ECDSA public keys`)
     return keys
   })
-  return fileTokens({ tokens, key: keyPairs?.tokenKey }, signingKey, publicKeys)
+  return fileTokens({ tokens, key: keyPairs.tokenKey }, signingKey, publicKeys)
 }
 
 /** --tls-cert-file, or else a self-signed certificate, which is kept in --cert-dir. */

@@ -19,7 +19,9 @@ import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
-import { recordLaunch } from '../../../node/launches.ts'
+import { launchFailed, recordLaunch } from '../../../node/launches.ts'
+import { etcdArguments, etcdCommandLine } from '../etcd/command-line.ts'
+import { readEtcdFlags } from '../etcd/flags.ts'
 
 const knownFlags = {
   etcd: etcdFlags,
@@ -49,7 +51,7 @@ export function asComponentBinary(node: NodeContext, [name, program]: ProgramEnt
 
 async function run(node: NodeContext, name: Binary, program: Program, context: ProcessContext): Promise<number> {
   if (context.stack === node.machine.stack) recordLaunch(node.machine, name, context)
-  const files = new ComponentFiles(context)
+  let files = new ComponentFiles(context)
   const { version = kubernetesVersion } = (context.settings ?? {}) as { version?: string }
   const isOn = (flag: string): boolean => (files.flag(flag) ?? 'false') !== 'false'
   if (isOn('--version') || isOn('--help') || isOn('--h')) {
@@ -57,7 +59,11 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     return 0
   }
   try {
-    if (name === 'etcd') readEtcdCommandLine(context.argv, context.env, version)
+    if (name === 'etcd' && context.stack === node.machine.stack) {
+      const line = etcdCommandLine(context, version)
+      readEtcdFlags(context, line)
+      files = new ComponentFiles({ argv: etcdArguments(line), files: context.files, cwd: context.cwd })
+    } else if (name === 'etcd') readEtcdCommandLine(context.argv, context.env, version)
     else readFlags(name, knownFlags[name], context.argv.slice(1), nearestRelease(version))
   } catch (error) {
     return rejectCommandLine(name, context, error as Error)
@@ -69,7 +75,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version))
     warnings = notSimulated(name, given)
   } catch (error) {
-    return commandFailed(context, error)
+    return commandFailed(context, error, name)
   }
   const stopWatching = node.machine.onEvent(({ type, process }) => {
     if (
@@ -88,6 +94,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
 
 /** These errors come before logging is set up, so most have no header. */
 async function rejectCommandLine(name: Binary, context: ProcessContext, error: Error): Promise<number> {
+  launchFailed(context, error.message)
   await context.clock.sleep(startFailureMs)
   if (name !== 'etcd') await context.stderr.write(`Error: ${error.message}\n`)
   else if (error instanceof FlagError) await context.stderr.write(`${error.message}\n`)

@@ -1,6 +1,6 @@
 import type { IdleUsage } from '../../../addons/shared/addon.ts'
 import { formatLogLine, logFormatOf } from '../../../api/machinery/logs/format.ts'
-import type { LogLine } from '../../../kernel/journal.ts'
+import { Journal, type LogLine } from '../../../kernel/journal.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Machine, Process, ProcessUsage, Program as Component, RunningProcess } from '../../../kernel/machine.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
@@ -88,7 +88,7 @@ function runComponent(
     running = machine.start(processName, (process) => component(process, context), { stack })
   } catch (error) {
     machine.process(processName)?.crash()
-    return commandFailed(context, error)
+    return commandFailed(context, error, name)
   }
   return new Promise((resolve) => {
     running.usage = usage
@@ -119,7 +119,7 @@ function runComponent(
 export const startFailureMs = 120
 
 /** Logs why a component does not start, and resolves with its exit code. */
-export async function commandFailed(context: ProcessContext, error: unknown): Promise<number> {
+export async function commandFailed(context: ProcessContext, error: unknown, name = ''): Promise<number> {
   const message = error instanceof Error ? error.message : String(error)
   launchFailed(context, message)
   await context.clock.sleep(startFailureMs)
@@ -131,9 +131,9 @@ export async function commandFailed(context: ProcessContext, error: unknown): Pr
   for (let cause = error; cause instanceof Error; cause = cause.cause)
     if (cause instanceof NotSimulatedError)
       context.notSimulated(cause.feature, cause.instead, { manual: cause.manual, silent: true })
-  const text = `"command failed" err=${JSON.stringify(message)}`
-  await context.stderr.write(
-    `${formatLogLine('klog', { time: context.clock.now(), level: 'error', text }, context.pid)}\n`,
-  )
+  const journal = new Journal(() => context.clock.now())
+  if (name === 'etcd') journal.fatal('discovery failed', { error: message })
+  else journal.error('command failed', { err: message })
+  await context.stderr.write(`${formatLogLine(logFormatOf(name), journal.lines()[0]!, context.pid)}\n`)
   return 1
 }

@@ -14,6 +14,7 @@ import { etcdPeerTls, etcdTls } from '../etcd/tls.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { bindProblem } from '../../../kernel/network/bind.ts'
 import { notifyReady } from '../../../node/systemd/notify.ts'
+import { etcdCommandLine } from '../etcd/command-line.ts'
 
 /** Rounding gives members that stopped at slightly different revisions the same floor. */
 const revisionStep = 1_000_000
@@ -33,10 +34,11 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
   }
 
   const start = (process: Process, context: ProcessContext): Component => {
-    const flags = readEtcdFlags(context)
-    const tls = etcdTls(context, 'client')
-    const peerTls = etcdPeerTls(context)
-    for (const listener of [...flags.listen!.peer, ...flags.listen!.client]) {
+    const line = etcdCommandLine(context)
+    const flags = readEtcdFlags(context, line)
+    const tls = etcdTls(context, line, 'client')
+    const peerTls = etcdPeerTls(context, line)
+    for (const listener of [...flags.listen!.peer, ...flags.listen!.client, ...flags.listen!.metrics]) {
       const problem = bindProblem(process.stack, listener)
       if (problem) throw new Error(problem)
     }

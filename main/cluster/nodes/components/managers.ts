@@ -43,7 +43,7 @@ export function managerPrograms({ machine, options, controlPlaneEndpoint }: Node
         const files = new ComponentFiles(context)
         const { authority, ...connection } = apiConnection(context)
         const key = files.privateKey('--service-account-private-key-file')
-        const tokens = key && fileTokens({ tokens: options.tokens, key: options.keyPairs?.tokenKey }, key, [])
+        const tokens = key && fileTokens({ tokens: options.tokens, key: options.keyPairs.tokenKey }, key, [])
         return kubeControllerManager({
           ...connection,
           serving: secureServing(process, context, 10_257),

@@ -1,17 +1,15 @@
-import { readEtcdCommandLine } from '../../../control-plane/etcd/flag-names.ts'
 import { parseUrl } from '../../../control-plane/etcd/membership.ts'
 import type { EtcdServerOptions } from '../../../control-plane/etcd/server.ts'
-import type { Endpoint } from '../../../kernel/network/connection.ts'
+import { isHostName, type Endpoint } from '../../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import type { CommandLine } from '../../../api/machinery/command-line.ts'
+import { isWildcard } from '../../../kernel/network/bind.ts'
+import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
 
 export type EtcdFlags = EtcdServerOptions & Required<Pick<EtcdServerOptions, 'dataDir' | 'peerUrls'>>
 
-const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host)
-
-/** Reads etcd's flags and `ETCD_*` variables. `dataDir` is a path in the container. Throws for an invalid value. */
-export function readEtcdFlags(context: ProcessContext): EtcdFlags {
-  const { argv, env, stack } = context
-  const line = readEtcdCommandLine(argv, env)
+/** `dataDir` is a path as the process sees it. Throws for an invalid value. */
+export function readEtcdFlags(context: ProcessContext, line: CommandLine): EtcdFlags {
   const text = (name: string): string | undefined => line.text(name)
   const invalid = (name: string, expected: string): never => {
     throw new Error(`invalid value ${JSON.stringify(text(name))} for flag --${name}: expected ${expected}`)
@@ -28,10 +26,8 @@ export function readEtcdFlags(context: ProcessContext): EtcdFlags {
   const listeners = (name: string, fallback?: string): Endpoint[] =>
     urls(name, fallback).map((url) => {
       const { address, port } = parseUrl(url)!
-      if (!isAddress(address)) throw new Error(`expected IP in URL for binding (${url})`)
-      if (address === '0.0.0.0' || address === '::') return { address: '*', port }
-      if (address.startsWith('127.') || address === '::1' || stack.owns(address)) return { address, port }
-      throw new Error(`listen tcp ${address}:${port}: bind: cannot assign requested address`)
+      if (isHostName(address)) throw new Error(`expected IP in URL for binding (${url})`)
+      return { address: isWildcard(address) ? '*' : address, port }
     })
 
   const name = text('name') || 'default'
@@ -45,16 +41,20 @@ export function readEtcdFlags(context: ProcessContext): EtcdFlags {
       `--election-timeout[${electionTimeoutMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`,
     )
   const progressMs = line.durationMs('watch-progress-notify-interval', 0)
+  if (line.has('listen-client-urls') && !line.has('advertise-client-urls'))
+    throw new Error('--advertise-client-urls is required when --listen-client-urls is set explicitly')
+  const client = listeners('listen-client-urls', 'http://localhost:2379')
   return {
     name,
     dataDir: context.path(text('data-dir') || `${name}.etcd`),
     peerUrls: urls('initial-advertise-peer-urls', 'http://localhost:2380'),
     clientUrls: urls('advertise-client-urls', 'http://localhost:2379'),
     listen: {
-      client: listeners('listen-client-urls', 'http://localhost:2379'),
+      client,
       peer: listeners('listen-peer-urls', 'http://localhost:2380'),
       metrics: listeners('listen-metrics-urls'),
     },
+    isPlain: (listener) => !urls('listen-client-urls')[client.indexOf(listener)]?.startsWith('https:'),
     initialCluster: text('initial-cluster'),
     initialClusterState:
       state === 'new' || state === 'existing' ? state : invalid('initial-cluster-state', 'new or existing'),
@@ -72,12 +72,7 @@ export function readEtcdFlags(context: ProcessContext): EtcdFlags {
   }
 }
 
-function resolveInHosts({ files }: ProcessContext, url: string): Endpoint | undefined {
+function resolveInHosts(context: ProcessContext, url: string): Endpoint | undefined {
   const endpoint = parseUrl(url)
-  if (!endpoint || isAddress(endpoint.address)) return endpoint
-  for (const line of files.exists('/etc/hosts') ? files.readText('/etc/hosts').split('\n') : []) {
-    const [address = '', ...names] = line.split('#')[0]!.trim().split(/\s+/)
-    if (names.includes(endpoint.address)) return { address, port: endpoint.port }
-  }
-  return undefined
+  return endpoint && { ...endpoint, address: resolveHost(context, endpoint.address) }
 }

@@ -1,7 +1,7 @@
 import { etcdServer } from '../../../control-plane/etcd/server.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { flag } from '../../../programs/lib/long-flag.ts'
+import { readEtcdCommandLine } from '../../../control-plane/etcd/flag-names.ts'
 
 /** An etcd in a user's pod. Its data is deleted when the container exits. */
 export function podEtcd(process: Process, context: ProcessContext): Program {
@@ -9,5 +9,8 @@ export function podEtcd(process: Process, context: ProcessContext): Program {
   process.scope.onClose(() => {
     for (const path of process.disk.list(`${directory}/`)) process.disk.remove(path)
   })
-  return etcdServer({ name: flag(context, 'name') ?? 'default', dataDir: directory })(process)
+  return etcdServer({
+    name: readEtcdCommandLine(context.argv, context.env).text('name') ?? 'default',
+    dataDir: directory,
+  })(process)
 }

@@ -32,7 +32,6 @@ export function checkRequiredFlags(line: CommandLine): void {
       `--secure-port ${port} must be between 1 and 65535, inclusive. It cannot be turned off with 0`,
     !issuer && 'service-account-issuer is a required flag',
     !line.text('service-account-key-file') &&
-      line.text('service-account-signing-key-file') &&
       'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
     !(issuer && line.text('service-account-signing-key-file')) &&
       '--service-account-signing-key-file and --service-account-issuer are required flags',

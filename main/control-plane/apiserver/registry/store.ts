@@ -41,6 +41,7 @@ import type { Leases } from './leases.ts'
 import { exceededLimit } from '../storage/object-limit.ts'
 import { largeIntegerNote } from '../../../api/machinery/codec/large-integers.ts'
 import { noteText, type Note } from '../../../kernel/not-simulated.ts'
+import { withPrivilegedPolicy } from '../../../api/kinds/core/container/privileged-policy.ts'
 
 export interface WriteOptions {
   readonly dryRun: boolean
@@ -94,6 +95,8 @@ export interface StoreParts {
   readonly storage: Storage
   readonly stored: ObjectCodec
   readonly admission: Pick<Admission, 'admit' | 'validate'>
+  /** --allow-privileged. Default true. */
+  readonly allowsPrivileged?: boolean
   readonly leases: Leases
   readonly hooksFor: (kind: Kind) => StoreHooks | undefined
   readonly onChange?: ChangeListener | undefined
@@ -212,7 +215,7 @@ export class Store {
       if (strategy.generationOf) metadata.generation = 1
       else if (!metadata.generation) delete metadata.generation
       const errors = strategy.anyMetadata ? [] : validateMetadata(metadata, this.kind.namespaced, strategy, object)
-      if (strategy.validate) errors.push(...strategy.validate(object))
+      if (strategy.validate) errors.push(...this.#validate(() => strategy.validate!(object)))
       this.#throwInvalid(context, metadata.name ?? '', errors)
       if (strategy.anyMetadata || strategy.anyGenerateName)
         this.#throwInvalid(context, metadata.name ?? '', validateMetadata(metadata, this.kind.namespaced, commonRules))
@@ -354,7 +357,7 @@ export class Store {
         object.metadata.generation = (old.metadata.generation ?? 0) + 1
       // prepareForUpdate may have replaced the object's metadata.
       const errors = validateMetadataUpdate(object.metadata, old.metadata, this.kind.namespaced, strategy, object)
-      if (endpoint.validateUpdate) errors.push(...endpoint.validateUpdate(object, old))
+      if (endpoint.validateUpdate) errors.push(...this.#validate(() => endpoint.validateUpdate!(object, old)))
       this.#throwInvalid(context, name, errors)
       if (plan.subresource === '') this.#warn(context, object, old)
       else this.#note(context, largeIntegerNote((object as { status?: unknown }).status))
@@ -597,6 +600,10 @@ export class Store {
     if (kept.length === owners.length) return
     object.metadata.ownerReferences = kept
     context.warnings.add('metadata.ownerReferences: duplicate entries were removed')
+  }
+
+  #validate<T>(run: () => T): T {
+    return withPrivilegedPolicy(this.#parts.allowsPrivileged ?? true, run)
   }
 
   #throwInvalid({ record }: RequestContext, name: string, errors: readonly FieldError[]): void {

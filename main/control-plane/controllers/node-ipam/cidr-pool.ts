@@ -2,6 +2,7 @@ import {
   addressAt,
   cidrText,
   maskedNetwork,
+  networkContains,
   offsetIn,
   parseCidr,
   widthOf,
@@ -39,6 +40,16 @@ export class CidrPool {
       return cidrText({ address: addressAt(this.#whole, index * this.#size)!, prefixLength: this.#maskSize })
     }
     return undefined
+  }
+
+  /** Keeps nodes out of a range, such as the Services'. */
+  exclude(cidr: string): void {
+    const range = parseCidr(cidr)
+    if (!range) return
+    const first = networkContains(range, this.#whole.address) ? 0 : this.#indexOf(cidrText(maskedNetwork(range)))
+    if (first === undefined) return
+    const end = Math.min(this.#count, first + Math.ceil(2 ** (this.#maskSize - range.prefixLength)))
+    for (let index = first; index < end; index++) this.#used.add(index)
   }
 
   /** Returns whether the CIDR was free. */

@@ -10,7 +10,13 @@ import { CidrPool } from './cidr-pool.ts'
 export function nodeIpamController(
   clusterCidrs: readonly string[],
   maskSizes: { readonly IPv4: number; readonly IPv6: number },
+  serviceCidrs: readonly string[] = [],
 ): ControllerDefinition {
+  const newPools = (): CidrPool[] =>
+    clusterCidrs.map((cidr) => new CidrPool(cidr, maskSizes[cidr.includes(':') ? 'IPv6' : 'IPv4']))
+  // Ranges that do not fit must fail the manager's start.
+  if (newPools().some(({ count }) => count > 2 ** 20))
+    throw new Error('New CIDR set failed; the node CIDR size is too big')
   return defineController({
     name: 'node-ipam-controller',
     eventSource: 'cidrAllocator',
@@ -19,7 +25,8 @@ export function nodeIpamController(
     workers: 30,
     setUp({ client, informers, events, metrics }, queue) {
       const nodes = informers.of(nodeKind)
-      const pools = clusterCidrs.map((cidr) => new CidrPool(cidr, maskSizes[cidr.includes(':') ? 'IPv6' : 'IPv4']))
+      const pools = newPools()
+      for (const pool of pools) for (const cidr of serviceCidrs) pool.exclude(cidr)
       const allocations = metrics.counter(
         'node_ipam_controller_cidrset_cidrs_allocations_total',
         'ALPHA',

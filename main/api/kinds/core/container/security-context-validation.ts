@@ -5,9 +5,16 @@ import type {
   SeccompProfile,
   SecurityContext,
 } from '../../../generated/types.ts'
-import { fieldDuplicate, fieldInvalid, fieldNotSupported, fieldRequired } from '../../../machinery/field-error.ts'
+import {
+  fieldDuplicate,
+  fieldForbidden,
+  fieldInvalid,
+  fieldNotSupported,
+  fieldRequired,
+} from '../../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
 import { windowsOptionsErrors } from '../pod/operating-system-validation.ts'
+import { allowsPrivileged } from './privileged-policy.ts'
 
 const idMax = 2147483647
 
@@ -24,6 +31,9 @@ export function securityContextErrors(
 ): FieldError[] {
   if (!context) return []
   const errors = [
+    ...(context.privileged && !allowsPrivileged()
+      ? [fieldForbidden(at.child('privileged'), 'disallowed by cluster policy')]
+      : []),
     ...idErrors(context.runAsUser, at.child('runAsUser')),
     ...idErrors(context.runAsGroup, at.child('runAsGroup')),
   ]
