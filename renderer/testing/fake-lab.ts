@@ -1,3 +1,4 @@
+import { noDebugger } from '../../preload/contract/debugger.ts'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { FramePort, LabFrame } from '../../preload/contract/frames.ts'
 import type { LabState } from '../../preload/contract/lab.ts'
@@ -342,6 +343,7 @@ export function fakeLab(
       'observe.components': () => () => {},
       'observe.instance': once({ log: [] }),
       'observe.instanceSetup': once({ settings: [], files: [], certificates: [] }),
+      'debugger.state': once(noDebugger),
       'observe.notes': once({ entries: [], dropped: 0 }),
       'observe.messages': (_, emit) => {
         batchListeners.add(emit)

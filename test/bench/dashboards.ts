@@ -4,7 +4,7 @@ import { componentDeclarations, viewOfComponent, type ComponentName } from '../.
 import { launchBrowser } from '../e2e/browser.ts'
 import type { ReadyLine } from '../e2e/lab-process.ts'
 import { kubectlOf, withLab } from './served-lab.ts'
-import { cpuPercent, frameTimes } from './window-cost.ts'
+import { cpuPercent, sparseFrameTimes } from './window-cost.ts'
 
 const [size = '3:30', ...named] = process.argv.slice(2)
 const [nodes = '3', pods = '30'] = size.split(':')
@@ -34,11 +34,13 @@ async function measure(facts: ReadyLine, bundle: string): Promise<void> {
   for (const name of components) {
     await open(viewOfComponent(name), componentDeclarations[name].title)
     await kubectl('rollout status deployment/web')
-    const frames = await frameTimes(browser, page, () =>
+    const measured = await sparseFrameTimes(browser, page, () =>
       Promise.all([kubectl(`set env deployment/web ROUND=${name}`), sleep(8_000)]),
     )
-    const [p50, p95] = [0.5, 0.95].map((part) => frames[Math.floor(frames.length * part)]!.toFixed(1))
-    console.log(`${name}, ${frames.length} frames in a rollout: p50 ${p50} ms, p95 ${p95} ms`)
+    for (const [kind, frames] of Object.entries(measured)) {
+      const [p50, p95] = [0.5, 0.95].map((part) => frames[Math.floor(frames.length * part)]!.toFixed(1))
+      console.log(`${name}, ${frames.length} ${kind} frames in a rollout: p50 ${p50} ms, p95 ${p95} ms`)
+    }
   }
 }
 

@@ -2,10 +2,9 @@
 import type { Page } from 'playwright-core'
 import { launchBrowser } from '../e2e/browser.ts'
 import { inspect } from '../e2e/inspector-page.ts'
-import { orrery } from '../e2e/lab-process.ts'
 import { createIdlePods, createMany, nodesFor } from './fill-lab.ts'
 import { median } from './median.ts'
-import { withLab } from './served-lab.ts'
+import { kubectlOf, withLab } from './served-lab.ts'
 
 const [pods = 10_000, bindings = 1_000] = process.argv.slice(2).map(Number)
 const rbac = 'rbac.authorization.k8s.io'
@@ -27,11 +26,9 @@ function open(page: Page): Promise<[number, number]> {
 }
 
 function measure(podCount: number, bindingCount: number): Promise<Map<string, number>> {
-  return withLab('.', nodesFor(podCount), async ({ window, kubeconfig }) => {
-    const applied = await orrery(['kubectl', 'apply', '-f', 'test/e2e/fixtures/inspector.yaml'], {
-      KUBECONFIG: kubeconfig,
-    })
-    if (applied.code !== 0) throw new Error(applied.stderr)
+  return withLab('.', nodesFor(podCount), async (facts, bundle) => {
+    const { window } = facts
+    await kubectlOf(facts, bundle)('apply -f test/e2e/fixtures/inspector.yaml')
     await createIdlePods(window!, podCount)
     await createMany(window!, `/apis/${rbac}/v1/namespaces/default/rolebindings`, bindingCount, (index) => ({
       metadata: { name: `team-${index}` },

@@ -9,14 +9,40 @@ interface TraceEvent {
   readonly tdur?: number
 }
 
-/** Main-thread CPU time per frame, in ms, sorted ascending. */
-export async function frameTimes(browser: Browser, page: Page, during: () => Promise<unknown>): Promise<number[]> {
+async function mainThreadEvents(browser: Browser, page: Page, during: () => Promise<unknown>): Promise<TraceEvent[]> {
   await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] })
   await during()
   const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: TraceEvent[] }
   const thread = traceEvents.find(({ name }) => name === 'FireAnimationFrame' || name === 'Layout')?.tid
+  return traceEvents.filter(({ tid }) => tid === thread).sort((a, b) => a.ts - b.ts)
+}
+
+/** Main-thread CPU time per frame, in ms, sorted ascending. */
+export async function frameTimes(browser: Browser, page: Page, during: () => Promise<unknown>): Promise<number[]> {
+  return timesBetweenCommits(await mainThreadEvents(browser, page, during))
+}
+
+/**
+ * For a view that draws a few times a second. `drawn` is like `frameTimes`, and so includes all work since the last
+ * drawing. `busy` has the work that began in each 60 Hz display frame, for those with at least 1 ms of it.
+ */
+export async function sparseFrameTimes(
+  browser: Browser,
+  page: Page,
+  during: () => Promise<unknown>,
+): Promise<{ drawn: number[]; busy: number[] }> {
+  const events = await mainThreadEvents(browser, page, during)
+  const work = new Map<number, number>()
+  for (const { name, ts, tdur = 0 } of events) {
+    const frame = Math.floor(ts / 16_667)
+    if (name === 'RunTask') work.set(frame, (work.get(frame) ?? 0) + tdur / 1_000)
+  }
+  return { drawn: timesBetweenCommits(events), busy: [...work.values()].filter((ms) => ms >= 1).sort((a, b) => a - b) }
+}
+
+function timesBetweenCommits(events: readonly TraceEvent[]): number[] {
   const frames = [0]
-  for (const { name, tdur = 0 } of traceEvents.filter(({ tid }) => tid === thread).sort((a, b) => a.ts - b.ts)) {
+  for (const { name, tdur = 0 } of events) {
     if (name === 'RunTask') frames[frames.length - 1]! += tdur / 1_000
     else if (name === 'Commit') frames.push(0)
   }

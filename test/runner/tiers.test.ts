@@ -29,7 +29,8 @@ test("no quick test imports a way to run the host's tools", () => {
 test('CI runs the tests of what users have stored', () => {
   const stored = [
     ...['upgrade', 'durability', 'power-loss', 'checkpoints', 'etcd-ha', 'exam-bridge'].map((name) => `e2e/${name}`),
-    ...['confirmed-writes', 'reopen', 'earlier-upgrade-tasks'].map((name) => `simulation/${name}`),
+    ...['duplicate-uids', 'long-life'].map((name) => `e2e/${name}`),
+    ...['confirmed-writes', 'continue', 'reopen', 'earlier-upgrade-tasks'].map((name) => `simulation/${name}`),
   ].map((name) => `test/${name}.test.ts`)
   expect(stored.filter((file) => !files.includes(file) || tierOf(file) === 'slow')).toEqual([])
 })

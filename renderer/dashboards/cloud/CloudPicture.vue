@@ -109,6 +109,8 @@ const tracksIn = (width: number): string =>
             <b><Cloud :size="15" />Cloud</b>
             <span v-if="providerFault" class="small error">{{ providerFault }}</span>
             <span v-else class="small second">{{ isCloudLab ? cloud?.region : 'none in this lab' }}</span>
+            <!-- It answers the load balancers' health checks. -->
+            <DependencyFault v-if="pairs.service.some(({ resource }) => resource?.failed)" component="kube-proxy" />
           </div>
         </div>
         <CloudLane

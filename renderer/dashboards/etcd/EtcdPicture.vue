@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, provide, shallowRef, watch } from 'vue'
 import type { EtcdOperation, EtcdView, KeyTree } from '../../../preload/contract/topics/etcd.ts'
+import { useTime } from '../../shared/stores/time.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
 import { lastKnownKey } from '../picture/last-known.ts'
@@ -76,6 +77,14 @@ const playback = usePlayback(
         ]
       : [],
 )
+const time = useTime()
+/** Changes when the log is to be redrawn. Heartbeats alone would shift it several times a second. */
+const edition = computed(() => {
+  const isRoutine = !time.paused && time.speed >= 1 && props.members.every((member) => member.view?.leader)
+  if (!isRoutine) return [props.members, props.known, changes.value, chosen.value]
+  const news = [chosen.value?.index, changes.value?.lastByUser.map(({ index }) => index), view.value?.alarms]
+  return [Math.floor(time.now / 5_000), props.quorumText, props.members.length, ...news].join()
+})
 const wires = computed((): Wire[] => [{ from: 'commit', to: 'key', tone: 'accent', travelling: playback.step === 3 }])
 </script>
 
@@ -94,7 +103,7 @@ const wires = computed((): Wire[] => [{ from: 'commit', to: 'key', tone: 'accent
       <template v-else>No change has been committed since it started.</template>
     </template>
     <template #default="{ width, height }">
-      <div class="layout">
+      <div v-memo="[width, height, playback.step, edition]" class="layout">
         <div class="replicas">
           <RaftLog
             v-if="view"

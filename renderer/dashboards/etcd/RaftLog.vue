@@ -62,7 +62,7 @@ const cellTexts = { committed: '', uncommitted: 'waiting', missing: 'missing', u
     </div>
     <div v-if="lastCommitted < 0 && columns.length > 0" class="commit small"><span>commit line</span></div>
     <template v-for="({ entry, cells, kind, name, isCommitted }, at) in columns" :key="at">
-      <span v-if="entry.skipped" class="gap small third">⋯<br />{{ shortCount(entry.skipped) }}<br />later</span>
+      <span v-if="entry.skipped" class="gap small third">⋯<br />{{ shortCount(entry.skipped) }}<br />more</span>
       <button
         class="column entry"
         :class="{ own: entry.operation?.command }"

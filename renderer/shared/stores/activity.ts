@@ -42,7 +42,9 @@ const recentEveryMs = 350
 /**
  * The cluster's message traffic. Forwards batches to listeners, and keeps a short history for each sender and receiver.
  */
-export const useActivity = defineStore('activity', () => {
+const useActivityStore = defineStore('activity', () => {
+  const viewers = shallowRef(0)
+  let sampledSeconds = 0
   const listeners = new Set<(batch: MessageBatch) => void>()
   const histories = new Map<string, number[]>()
   const tick = shallowRef(0)
@@ -78,7 +80,7 @@ export const useActivity = defineStore('activity', () => {
   useEvents(
     'observe.messages',
     // A starting lab runs too fast for its traffic to be read, and drawing it slows the start.
-    () => (hidden.value || isPast.value || lab.state?.phase === 'starting' ? undefined : null),
+    () => (viewers.value === 0 || hidden.value || isPast.value || lab.state?.phase === 'starting' ? undefined : null),
     (sent) => {
       const batch: MessageBatch = {
         ...sent,
@@ -105,7 +107,13 @@ export const useActivity = defineStore('activity', () => {
   const time = useTime()
   const beat = (): void => {
     timer = setTimeout(beat, time.untilBeat())
+    if (viewers.value === 0) {
+      histories.clear()
+      sampledSeconds = 0
+      return
+    }
     if (hidden.value || quietSeconds > activitySeconds) return
+    sampledSeconds++
     quietSeconds++
     for (const [key, history] of histories) {
       history.shift()
@@ -119,6 +127,7 @@ export const useActivity = defineStore('activity', () => {
   onScopeDispose(() => clearTimeout(timer))
 
   return {
+    viewers,
     /** The latest requests of a `process@machine`, newest first, excluding heartbeats and watch traffic. */
     recent: (key: string): readonly RecentRequest[] => (isPast.value ? [] : (recent.value.get(key) ?? [])),
     /** A reactive counter that increments once a second while there is traffic. */
@@ -133,7 +142,7 @@ export const useActivity = defineStore('activity', () => {
       const history = histories.get(key)
       if (!history || isPast.value) return 0
       const recent = history.slice(-6, -1)
-      return recent.reduce((sum, count) => sum + count, 0) / recent.length
+      return recent.reduce((sum, count) => sum + count, 0) / Math.min(recent.length, sampledSeconds || 1)
     },
     onBatch: (listener: (batch: MessageBatch) => void): (() => void) => {
       listeners.add(listener)
@@ -141,3 +150,11 @@ export const useActivity = defineStore('activity', () => {
     },
   }
 })
+
+/** The lab sends its messages only while a caller's scope lasts, because most views do not draw them. */
+export function useActivity(): ReturnType<typeof useActivityStore> {
+  const store = useActivityStore()
+  store.viewers++
+  onScopeDispose(() => store.viewers--, true)
+  return store
+}
