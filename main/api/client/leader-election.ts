@@ -63,6 +63,8 @@ class LeaseElection implements LeaderElection {
   #reported = ''
   #leading = false
   #stopped = false
+  /** The log message if the current call fails. */
+  #failure = ''
 
   constructor(host: ClientHost, client: ApiClient, options: LeaderElectionOptions) {
     this.#host = host
@@ -157,8 +159,7 @@ class LeaseElection implements LeaderElection {
       return holds
     } catch (error) {
       callFailed(this.#host, this, error)
-      if (!this.#isStopped())
-        this.#host.journal.error('Error retrieving or updating lease lock', { lock: this.#lockName(), err: error })
+      if (!this.#isStopped()) this.#host.journal.error(this.#failure, { lock: this.#lockName(), err: error })
       return false
     }
   }
@@ -173,11 +174,13 @@ class LeaseElection implements LeaderElection {
         // Fall through to the slow path, which reads the lease first.
       }
     }
+    this.#failure = 'Error retrieving lease lock'
     let found: Lease
     try {
       found = await this.#client.get(leaseKind, this.#options.name, this.#namespace)
     } catch (error) {
       if (!isNotFound(error)) throw error
+      this.#failure = 'Error initially creating lease lock'
       this.#observe(await this.#client.create(leaseKind, this.#next(undefined), { traffic: 'heartbeat' }))
       return true
     }
@@ -185,6 +188,7 @@ class LeaseElection implements LeaderElection {
     else this.#observed = found
     const holder = found.spec?.holderIdentity ?? ''
     if (holder !== '' && holder !== this.#options.identity && this.#isValid()) return false
+    this.#failure = 'Failed to update lease'
     this.#observe(await this.#client.update(leaseKind, this.#next(found), { traffic: 'heartbeat' }))
     return true
   }

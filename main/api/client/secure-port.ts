@@ -2,11 +2,14 @@ import { textResponse, type HttpResponse, type HttpTransport, type ServerExchang
 import type { Process } from '../../kernel/machine.ts'
 import { serveWeb } from '../../kernel/web-server.ts'
 import { quote } from '../machinery/go-text.ts'
+import { logServing } from '../machinery/logs/serving.ts'
 import { failure, internalError, type StatusError } from '../machinery/status-error.ts'
 import { clientIdentity } from '../machinery/x509/components.ts'
 import { componentServer } from '../machinery/x509/self-signed-server.ts'
 import type { ApiClient } from './contract.ts'
 import { DelegatedAuth, type Requester } from './delegated-auth.ts'
+import type { HealthChecks } from './health-checks.ts'
+import { healthResponse } from './health-pages.ts'
 import { restClient } from './rest-client.ts'
 import { configMapKind } from '../kinds/core/config/config-map.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
@@ -33,6 +36,7 @@ export interface SecurePort {
   readonly serving?: SecureServing | undefined
   /** The client CA bundle as PEM, for a component without `serving`. */
   readonly clientAuthority?: string | undefined
+  readonly health: HealthChecks
   /** The metrics pages, by path. */
   readonly pages: Readonly<Record<string, () => string>>
 }
@@ -43,7 +47,7 @@ const delegation = { anonymous: true, tokens: true, tokenMs: 10_000, allowedMs: 
 
 /** Serves the health checks and metrics of a scheduler or controller manager. The API server decides who may read. */
 export function serveSecurePort(process: Process, options: SecurePort): void {
-  const { component, port, client, serving, pages } = options
+  const { component, port, client, serving, health, pages } = options
   const [authenticating, authorizing] = serving
     ? [serving.authentication, serving.authorization].map((to) => to && restClient(to, { userAgent: component }))
     : [client, client]
@@ -67,7 +71,7 @@ export function serveSecurePort(process: Process, options: SecurePort): void {
       return undefined
     })
     if (!user) return statusResponse(failure(401, 'Unauthorized', 'Unauthorized'))
-    if (healthPaths.includes(path)) return textResponse(200, 'ok')
+    if (healthPaths.includes(path)) return healthResponse(health, request.path)
     const verb = request.method.toLowerCase()
     const isAllowed =
       user.groups.includes('system:masters') ||
@@ -78,9 +82,10 @@ export function serveSecurePort(process: Process, options: SecurePort): void {
     }
     return Object.hasOwn(pages, path)
       ? textResponse(200, pages[path]!(), 'text/plain; version=0.0.4; charset=utf-8')
-      : textResponse(404, '404 page not found\n')
+      : healthResponse(health, request.path)
   }
 
+  logSetUp(process, options)
   serveWeb(
     process.stack,
     port,
@@ -99,6 +104,17 @@ export function serveSecurePort(process: Process, options: SecurePort): void {
       },
     },
   )
+}
+
+function logSetUp({ journal }: Process, { serving, port }: SecurePort): void {
+  if (!serving?.certificate) journal.infof('Generated self-signed cert in-memory')
+  if (serving && !serving.authentication && !serving.clientAuthority)
+    journal.warningf(
+      "No authentication-kubeconfig provided in order to lookup client-ca-file in configmap/extension-apiserver-authentication in kube-system, so client certificate authentication won't work.",
+    )
+  if (serving && !serving.authorization)
+    journal.warningf("No authorization-kubeconfig provided, so SubjectAccessReview of authorization tokens won't work.")
+  logServing(journal, port, serving?.address)
 }
 
 const statusResponse = (status: StatusError['status']): HttpResponse =>

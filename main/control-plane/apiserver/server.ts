@@ -2,6 +2,7 @@ import type { Node } from '../../api/generated/types.ts'
 import { kindsOf } from '../../api/kinds/registry.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import type { BootstrapPolicy } from '../../api/kinds/rbac/bootstrap.ts'
+import { logServing } from '../../api/machinery/logs/serving.ts'
 import { statusOf } from '../../api/machinery/status-error.ts'
 import { clientIdentity } from '../../api/machinery/x509/components.ts'
 import { selfSignedServer } from '../../api/machinery/x509/self-signed-server.ts'
@@ -18,6 +19,7 @@ import { Aggregation } from './aggregation/aggregation.ts'
 import { Admission } from './admission/admission.ts'
 import { CustomResources } from './apiextensions/custom-resources.ts'
 import { admissionPlugins } from './admission/plugins.ts'
+import { logConfiguration, logControllers, logStorageReady } from './bootstrap/startup-log.ts'
 import { conversionCaller } from './outbound/conversion-caller.ts'
 import { serviceLookupOf, webhookClientOf } from './outbound/webhook-client-of.ts'
 import { makeAuthenticator } from './authn/authenticators.ts'
@@ -235,9 +237,11 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
         waiting.push(() => process.kernel.schedule(0, () => handle(exchange), cause))
       }
     }
+    logConfiguration(parts, line)
     const ready = (async (): Promise<void> => {
       await feed.start()
       await customResources?.start()
+      logStorageReady(parts, line)
       for (;;) {
         try {
           if (options.uidRepair) await repairUids(resources, storage, options.uidRepair)
@@ -253,7 +257,8 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       }
       isReady = true
       process.changed('health')
-      process.journal.info('Serving securely on', { address: `[::]:${settings.port}` })
+      logControllers(parts)
+      logServing(process.journal, settings.port, options.address)
       for (const go of waiting.splice(0)) go()
       endpoints.start()
       repair.start()

@@ -2,6 +2,7 @@ import { runController, type ControllerDefinition, type RunningController } from
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
+import { managerHealth, startWhenSynced } from '../../api/client/manager-health.ts'
 import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
@@ -74,11 +75,14 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
         elected.election,
         runningRelease(process),
       )
+    process.journal.info('Starting', { version: runningVersion(process) })
+    const health = managerHealth(true)
     serveSecurePort(process, {
       component: cloudControllerManagerName,
       port: options.port ?? 10_258,
       client: restClient(transport, { userAgent: agent(cloudControllerManagerName) }),
       clientAuthority: options.clientAuthority,
+      health,
       pages: { '/metrics': metrics },
     })
     const runAll = (): void => {
@@ -99,10 +103,7 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
           events: eventRecorder(process, client, definition.eventSource ?? definition.name),
         })
         running.push(controller)
-        process.journal.info('Started controller', { controller: definition.name })
-        void view.whenSynced().then(() => {
-          if (!process.scope.closed) controller.start()
-        })
+        startWhenSynced(process, health, definition.name, view.whenSynced(), () => controller.start())
       }
       process.changed('controllers')
       informers.start()

@@ -3,6 +3,7 @@ import { runController, type ControllerDefinition, type RunningController } from
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
+import { managerHealth, startWhenSynced } from '../../api/client/manager-health.ts'
 import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
 import { RetryingTransport } from '../../api/client/retrying-transport.ts'
@@ -129,6 +130,8 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
       now: process.clock.now(),
       version: runningVersion(process),
     })
+    process.journal.info('Starting', { version: runningVersion(process) })
+    const health = managerHealth(options.leaderElect !== false)
     const port = options.port ?? 10257
     if (port !== 0)
       serveSecurePort(process, {
@@ -136,6 +139,7 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
         port,
         client: restClient(transport, { userAgent: userAgent('kube-controller-manager') }),
         serving: given.serving,
+        health,
         pages: { '/metrics': () => metricsText(facts()) },
       })
 
@@ -158,10 +162,7 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
           events: eventRecorder(process, client, definition.eventSource ?? definition.name),
         })
         running.push(controller)
-        process.journal.info('Started controller', { controller: definition.name })
-        void view.whenSynced().then(() => {
-          if (!process.scope.closed) controller.start()
-        })
+        startWhenSynced(process, health, definition.name, view.whenSynced(), () => controller.start())
       }
       process.changed('controllers')
       informers.start()

@@ -60,6 +60,7 @@ export class ReplicatedLog implements CommitLog {
   /** The last flush held several entries, so more proposals are likely to follow. */
   #expectsBatch = false
   #ticker: Timer | undefined
+  #roleSeen = ''
   #leaderSeen = { id: '', term: 0 }
 
   constructor(options: ReplicatedLogOptions) {
@@ -248,15 +249,17 @@ export class ReplicatedLog implements CommitLog {
   }
 
   #noteLeader(): void {
-    const { leader, term } = this.#raft
+    const { id, role, leader, term } = this.#raft
+    if (role !== this.#roleSeen) this.#options.process.journal.info(`${id} became ${role} at term ${term}`)
+    this.#roleSeen = role
     const seen = this.#leaderSeen
     if (leader === seen.id && (leader === '' || term === seen.term)) return
     this.#leaderSeen = { id: leader, term }
     const { process, member } = this.#options
     process.changed('etcd')
-    if (leader === '') return process.journal.warning('lost leader', { 'raft-term': term, leader: seen.id })
+    if (leader === '') return process.journal.info(`raft.node: ${id} lost leader ${seen.id} at term ${term}`)
     this.leaderChanges++
-    process.journal.info('elected leader', { 'raft-term': term, leader })
+    process.journal.info(`raft.node: ${id} elected leader ${leader} at term ${term}`)
     if (this.leading) member.takeOverLeases()
     this.#retryWrites()
     this.#retryReads()

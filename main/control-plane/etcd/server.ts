@@ -1,3 +1,4 @@
+import { listenerText } from '../../api/machinery/logs/serving.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { Connection, Endpoint } from '../../kernel/network/connection.ts'
 import type { TlsServer } from '../../kernel/tls.ts'
@@ -112,6 +113,8 @@ class EtcdServer implements Program {
       'etcd-version': this.#options.version ?? etcdVersion,
       name,
       'data-dir': `/${path}`,
+      'initial-advertise-peer-urls': this.#self.peerUrls,
+      'advertise-client-urls': this.#self.clientUrls,
     })
     let data: DataDirectory
     try {
@@ -124,6 +127,10 @@ class EtcdServer implements Program {
       journal.warning('truncated a torn write at the end of the write-ahead log', { bytes: data.tornBytes })
     if (data.snapshot) journal.info('recovered v3 backend from snapshot', { 'snapshot-index': data.snapshot.index })
     const stored = data.owner ?? (await this.#bootstrap())
+    journal.info(data.owner ? 'restarting local member' : 'starting local member', {
+      'local-member-id': stored.memberId,
+      'cluster-id': stored.clusterId,
+    })
     const self = { ...this.#self, id: stored.memberId }
     // Version 0.1 had one member and did not record it.
     const owner = { founders: [self], ...stored }
@@ -192,6 +199,14 @@ class EtcdServer implements Program {
     onServing?.()
     const { revision, keyCount } = replica.member.state.store
     process.journal.info('ready to serve client requests', { 'current-revision': revision, keys: keyCount })
+    const logListener = (message: string, { address, port }: Endpoint): void =>
+      process.journal.info(message, { address: listenerText(port, address) })
+    for (const listener of peer) logListener('serving peer traffic', listener)
+    for (const listener of metrics) logListener('serving metrics', listener)
+    for (const listener of client) {
+      const how = tls && !isPlain?.(listener) ? 'securely' : 'insecurely; this is strongly discouraged!'
+      logListener(`serving client traffic ${how}`, listener)
+    }
     process.changed('etcd')
   }
 
@@ -212,7 +227,7 @@ class EtcdServer implements Program {
 
   #die(text: string, error: unknown): void {
     if (this.#process.scope.closed) return
-    this.#process.journal.error(text, { error })
+    this.#process.journal.fatal(text, { error })
     this.#process.scope.close()
   }
 }

@@ -1,5 +1,6 @@
 import { ClientMetrics, CountedTransport } from '../../api/client/client-metrics.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
+import { HealthChecks, pingCheck } from '../../api/client/health-checks.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
 import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
@@ -135,6 +136,8 @@ function start(process: Process, options: StartOptions): Program {
   process.expose('queues', () => queuesView(scheduler))
   process.expose('decisions', () => scheduler.decisions.list())
   process.expose('informers', () => informers.snapshot())
+  process.journal.info('Starting Kubernetes Scheduler', { version: runningVersion(process) })
+  let isSynced = false
   const port = options.port ?? 10259
   if (port !== 0) {
     const pages = {
@@ -154,14 +157,19 @@ function start(process: Process, options: StartOptions): Program {
       port,
       client: connect('scheduler'),
       serving: options.serving,
+      health: schedulerHealth(options.leaderElect !== false, () => isSynced),
       pages,
     })
   }
   informers.start()
+  process.journal.info('Waiting for caches to sync')
+  void informers.whenSynced().then(() => {
+    isSynced = true
+    process.journal.info('Caches are synced')
+  })
   const run = (): void => {
     void informers.whenSynced().then(() => {
       if (process.scope.closed) return
-      process.journal.info('Starting Kubernetes Scheduler', { version: runningVersion(process) })
       scheduler.run()
     })
   }
@@ -186,6 +194,19 @@ function start(process: Process, options: StartOptions): Program {
     }))
   }
   return { stop: () => election?.stop() }
+}
+
+function schedulerHealth(elects: boolean, isSynced: () => boolean): HealthChecks {
+  return new HealthChecks([
+    pingCheck('ping', 'livez'),
+    elects ? pingCheck('leaderElection', 'healthz', 'readyz') : pingCheck('ping', 'healthz'),
+    pingCheck('shutdown', 'readyz'),
+    {
+      name: 'sched-handler-sync',
+      endpoints: ['readyz'],
+      problem: () => (isSynced() ? undefined : 'handlers are not fully synchronized'),
+    },
+  ])
 }
 
 function makeScheduler(

@@ -59,6 +59,8 @@ export interface AdmissionPlugin {
 /** The admission chain, in upstream's order. Mutating plugins run before validating ones. */
 export class Admission {
   readonly metrics = new AdmissionMetrics()
+  /** The same for the whole mutating and validating steps, without a name. */
+  readonly stepMetrics = new AdmissionMetrics()
   readonly #plugins: AdmissionPlugin[] = []
   #mutating: AdmissionPlugin[] = []
   #validating: AdmissionPlugin[] = []
@@ -83,12 +85,34 @@ export class Admission {
     this.#validating = this.#plugins.filter((plugin) => plugin.validate !== undefined)
   }
 
+  /** The enabled plugins of a step, in order. */
+  names(step: 'mutating' | 'validating'): string[] {
+    return (step === 'mutating' ? this.#mutating : this.#validating).map(({ name }) => name)
+  }
+
   async admit(attributes: AdmissionAttributes): Promise<void> {
+    const startedAt = attributes.context.process.clock.now()
     const reinvocation = new Reinvocation()
-    await this.#pass(attributes, reinvocation)
-    if (!reinvocation.shouldReinvoke) return
-    reinvocation.isReinvoke = true
-    await this.#pass(attributes, reinvocation)
+    let rejected = true
+    try {
+      await this.#pass(attributes, reinvocation)
+      if (reinvocation.shouldReinvoke) {
+        reinvocation.isReinvoke = true
+        await this.#pass(attributes, reinvocation)
+      }
+      rejected = false
+    } finally {
+      this.#countStep('admit', attributes, rejected, startedAt)
+    }
+  }
+
+  #countStep(
+    type: 'admit' | 'validate',
+    { operation, context }: AdmissionAttributes,
+    rejected: boolean,
+    startedAt: number,
+  ): void {
+    this.stepMetrics.add('', type, operation, rejected, (context.process.clock.now() - startedAt) / 1000)
   }
 
   async #pass(attributes: AdmissionAttributes, reinvocation: Reinvocation): Promise<void> {
@@ -104,10 +128,17 @@ export class Admission {
   }
 
   async validate(attributes: AdmissionAttributes): Promise<void> {
-    for (const plugin of this.#validating) {
-      if (!plugin.handles(attributes)) continue
-      const pending = this.#step(plugin.name, 'validate', attributes, () => plugin.validate!(attributes))
-      if (pending) await pending
+    const startedAt = attributes.context.process.clock.now()
+    let rejected = true
+    try {
+      for (const plugin of this.#validating) {
+        if (!plugin.handles(attributes)) continue
+        const pending = this.#step(plugin.name, 'validate', attributes, () => plugin.validate!(attributes))
+        if (pending) await pending
+      }
+      rejected = false
+    } finally {
+      this.#countStep('validate', attributes, rejected, startedAt)
     }
   }
 

@@ -3,6 +3,7 @@
  * kube-apiserver's components. It accepts requests only from the front proxy, which has already authenticated and
  * authorized them.
  */
+import { HealthChecks } from '../../../api/client/health-checks.ts'
 import type { CustomResourceDefinition } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { selfSignedServer } from '../../../api/machinery/x509/self-signed-server.ts'
@@ -22,7 +23,7 @@ import { Discovery } from '../discovery/discovery.ts'
 import { serveDiscovery } from '../discovery/serve.ts'
 import { respondWith } from '../handlers/response.ts'
 import type { ApiHandler } from '../handlers/request.ts'
-import { HealthChecks, respondText } from '../health/health.ts'
+import { respondText, serveHealth } from '../health/health.ts'
 import { healthChecks } from '../health/checks.ts'
 import { versionInfo } from '../health/version.ts'
 import { OpenApi } from '../openapi/openapi.ts'
@@ -93,7 +94,7 @@ export function extensionServer({
       healthChecks({ process, resources, feed, etcd, isReady: () => isReady, isStopping: running.isStopping }),
     )
     const other: ApiHandler = (request) => {
-      const health = checks.serve(request)
+      const health = serveHealth(checks, request)
       if (health) return health
       if (request.info.path === '/version')
         return respondWith(
@@ -118,7 +119,7 @@ export function extensionServer({
     // Its etcd may still be starting, so wait for it before serving.
     void feed.start().then(() => {
       isReady = true
-      process.journal.info('Serving securely on', { address: `[::]:${port}` })
+      process.journal.infof(`Serving securely on [::]:${port}`)
     })
     sendBookmarks(process, resources)
     const tls = serving

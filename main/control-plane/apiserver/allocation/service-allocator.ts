@@ -86,7 +86,16 @@ export class ServiceAllocator implements StoreHooks {
     return (written) => {
       if (!written) rollBack()
       else if (old) this.#release(old, service)
+      else if (!dryRun) this.#logAllocation(service)
     }
+  }
+
+  #logAllocation({ metadata, spec }: Service): void {
+    if (!spec?.clusterIP || spec.clusterIP === 'None') return
+    this.#options.process.journal.info('allocated clusterIPs', {
+      service: `${metadata.namespace}/${metadata.name}`,
+      clusterIPs: Object.fromEntries((spec.ipFamilies ?? []).map((family, at) => [family, spec.clusterIPs?.[at]])),
+    })
   }
 
   async #allocateAddresses(service: Service, old: Service | undefined, dryRun: boolean, undo: Undo[]): Promise<void> {

@@ -25,6 +25,7 @@ export async function bootstrap(
     ensureFlowControl(own),
     reconcileApiServices(own, resources),
   ])
+  process.journal.infof('all system priority classes are created successfully or already exist.')
   for (const policy of [apiserverPolicy(runningRelease(process)), ...(settings.policies ?? [])])
     await reconcileRbac(own, policy)
   await Promise.all([

@@ -42,7 +42,7 @@ export class EndpointReconciler {
       throw new Error(
         'no API server IP addresses were listed in storage, refusing to erase all endpoints for the kubernetes Service',
       )
-    await reconcileKubernetesEndpoints(this.#own, addresses, this.#port)
+    await reconcileKubernetesEndpoints(this.#process, this.#own, addresses, this.#port)
   }
 
   /** Renews and reconciles every ten seconds. */

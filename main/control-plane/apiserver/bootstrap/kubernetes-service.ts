@@ -2,6 +2,7 @@ import type { Endpoints, EndpointSlice, Service } from '../../../api/generated/t
 import { endpointsKind } from '../../../api/kinds/core/service/endpoints.ts'
 import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { endpointSliceKind } from '../../../api/kinds/discovery/endpoint-slice.ts'
+import type { Kind } from '../../../api/kinds/kind.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { isInvalid } from '../../../api/machinery/status-error.ts'
 import type { Process } from '../../../kernel/machine.ts'
@@ -50,6 +51,7 @@ export async function reconcileKubernetesService(
 
 /** Points the `kubernetes` Service, which has no selector, at the API servers. `addresses` must be sorted. */
 export async function reconcileKubernetesEndpoints(
+  { journal }: Process,
   own: OwnObjects,
   addresses: readonly string[],
   port: number,
@@ -62,6 +64,9 @@ export async function reconcileKubernetesEndpoints(
     conditions: { ready: true },
   }))
   const ports: EndpointSlice['ports'] = [{ name: 'https', port, protocol: 'TCP' }]
+  const known = own.get(endpointsKind as unknown as Kind, namespace, name) as Endpoints | undefined
+  if (!semanticEqual(known?.subsets, subsets))
+    journal.warningf(`Resetting endpoints for master service "${name}" to [${addresses.join(' ')}]`)
   await Promise.all([
     own.reconcile<Endpoints>(
       endpointsKind,

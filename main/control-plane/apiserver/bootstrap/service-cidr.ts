@@ -17,10 +17,13 @@ export async function ensureDefaultServiceCidr(
   resources: Resources,
   cidrs: readonly string[],
 ): Promise<void> {
+  if (!own.get(serviceCIDRKind as unknown as Kind, '', name))
+    process.journal.info('Creating default ServiceCIDR', { CIDRs: cidrs })
   await own.ensure(serviceCIDRKind as unknown as Kind, { ...identity, spec: { cidrs: [...cidrs] } } as ServiceCIDR)
   const { store } = resources.storeOf(serviceCIDRKind.group, serviceCIDRKind.plural)
   const known = store.cached('', name) as ServiceCIDR | undefined
   if (known && conditionOf(known.status?.conditions, 'Ready')?.status === 'True') return
+  process.journal.info('Setting default ServiceCIDR condition Ready to True')
   const ready = {
     type: 'Ready',
     status: 'True',

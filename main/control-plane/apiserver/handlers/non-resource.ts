@@ -1,12 +1,14 @@
 /** Serves non-resource paths. */
+import { HealthChecks } from '../../../api/client/health-checks.ts'
+import { slisPage } from '../../../api/client/health-pages.ts'
 import { Discovery } from '../discovery/discovery.ts'
 import { serveDiscovery } from '../discovery/serve.ts'
 import { healthChecks } from '../health/checks.ts'
 import { flowDump } from '../flowcontrol/dumps.ts'
-import { HealthChecks, respondText } from '../health/health.ts'
+import { respondText, serveHealth } from '../health/health.ts'
 import { versionInfoOf } from '../health/version.ts'
 import { serveFlagz, serveStatusz } from '../health/z-pages.ts'
-import { metricsContentType, metricsPage, slisPage } from '../metrics/metrics.ts'
+import { metricsContentType, metricsPage } from '../metrics/metrics.ts'
 import { OpenApi } from '../openapi/openapi.ts'
 import type { Parts } from '../dependencies.ts'
 import { methodNotAllowed, unknownResource } from '../pipeline/pipeline.ts'
@@ -70,13 +72,14 @@ export function nonResourceHandler(parts: Parts): ApiHandler {
   return (request) => {
     const { info, exchange } = request
     const { path } = info
-    const health = reading.has(exchange.request.method) && checks.serve(request)
+    const health = reading.has(exchange.request.method) && serveHealth(checks, request)
     if (health) return health
     const answered = (): false | void | Promise<void> => {
       if (path === '/' || path === '')
         return json(request, { paths: [...pathsOf(discovery, checks), ...zPages].sort() })
       if (path === '/version' || path === '/version/') return json(request, versionInfoOf(runningVersion(process)))
-      if (path === '/metrics') return respondText(request, 200, metricsPage(parts), metricsContentType, started)
+      if (path === '/metrics')
+        return metricsPage(parts).then((text) => respondText(request, 200, text, metricsContentType, started))
       if (path === '/metrics/slis') return respondText(request, 200, slisPage(checks), metricsContentType, started)
       if (path === '/statusz' && zPages.includes(path)) return serveStatusz(request, process)
       if (path === '/flagz' && zPages.includes(path)) return serveFlagz(request, settings.flags ?? [])

@@ -2,7 +2,7 @@ import type { EtcdClient } from '../../etcd/client.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { Feed } from '../storage/feed.ts'
-import type { HealthCheck } from './health.ts'
+import type { HealthCheck } from '../../../api/client/health-checks.ts'
 
 const everywhere = ['livez', 'readyz', 'healthz'] as const
 

@@ -1,159 +1,7 @@
-/** Serves `/livez`, `/readyz` and `/healthz`. Each named check also has its own path. */
+import type { HealthChecks } from '../../../api/client/health-checks.ts'
 import type { ApiRequest } from '../handlers/request.ts'
 
-export type Endpoint = 'livez' | 'readyz' | 'healthz'
-
-export interface HealthCheck {
-  /** The upstream name, such as `etcd` or `poststarthook/rbac/bootstrap-roles`. */
-  readonly name: string
-  /** The endpoints that run this check. */
-  readonly endpoints: readonly Endpoint[]
-  /** Returns an error message, or undefined if the check passes. */
-  readonly problem: () => string | undefined | Promise<string | undefined>
-}
-
 const encoder = new TextEncoder()
-const namesMax = 100
-
-interface Tally {
-  readonly name: string
-  readonly type: Endpoint
-  isHealthy: boolean
-  success: number
-  error: number
-}
-
-/** A check on one endpoint. */
-interface Slot {
-  readonly check: HealthCheck
-  readonly endpoint: Endpoint
-  readonly passedLine: string
-  tally: Tally | undefined
-}
-
-/** Runs the checks and records their results. */
-export class HealthChecks {
-  readonly checks: readonly HealthCheck[]
-  /** The checks that failed when they last ran. */
-  readonly failing = new Set<string>()
-  onChange: (() => void) | undefined
-  /** In the order of their first run. */
-  readonly #tallies: Tally[] = []
-  readonly #slots: Readonly<Record<Endpoint, readonly Slot[]>>
-
-  constructor(checks: readonly HealthCheck[]) {
-    this.checks = checks
-    const slotsOf = (endpoint: Endpoint): Slot[] =>
-      checks
-        .filter(({ endpoints }) => endpoints.includes(endpoint))
-        .map((check) => ({ check, endpoint, passedLine: `[+]${check.name} ok\n`, tally: undefined }))
-    this.#slots = { livez: slotsOf('livez'), readyz: slotsOf('readyz'), healthz: slotsOf('healthz') }
-  }
-
-  /** The latest result of each check that has run. */
-  last(): Iterable<Tally> {
-    return this.#tallies
-  }
-
-  totals(): {
-    readonly name: string
-    readonly type: Endpoint
-    readonly status: 'success' | 'error'
-    readonly count: number
-  }[] {
-    return this.#tallies.flatMap(({ name, type, success, error }) => [
-      ...(success > 0 ? [{ name, type, status: 'success' as const, count: success }] : []),
-      ...(error > 0 ? [{ name, type, status: 'error' as const, count: error }] : []),
-    ])
-  }
-
-  /** Serves a health path. Returns false for any other path. */
-  serve(request: ApiRequest): false | Promise<void> {
-    const match = /^\/(livez|readyz|healthz)(?:\/(.+))?$/.exec(request.info.path)
-    if (!match) return false
-    const endpoint = match[1] as Endpoint
-    const slots = this.#slots[endpoint]
-    if (match[2] === undefined) return this.#all(request, endpoint, slots)
-    const slot = slots.find(({ check }) => check.name === match[2])
-    return slot ? this.#one(request, slot) : false
-  }
-
-  async #one(request: ApiRequest, slot: Slot): Promise<void> {
-    const problem = await ask(slot.check)
-    this.#record(slot, problem)
-    if (problem === undefined) respondText(request, 200, 'ok')
-    else respondText(request, 500, `internal server error: ${problem}\n`)
-  }
-
-  async #all(request: ApiRequest, endpoint: Endpoint, slots: readonly Slot[]): Promise<void> {
-    const { query } = request.info
-    const excluded = new Set(
-      query
-        .all('exclude')
-        .flatMap((names) => names.split(','))
-        .slice(0, namesMax),
-    )
-    let text = ''
-    let log = ''
-    const failed: string[] = []
-    // Lets the pipeline arm the request's deadline before a check calls etcd.
-    await Promise.resolve()
-    for (const slot of slots) {
-      const { check } = slot
-      if (excluded.size > 0 && excluded.delete(check.name)) {
-        text += `[+]${check.name} excluded: ok\n`
-        continue
-      }
-      // Most checks answer at once, and the kubelet asks for all of them every second.
-      const answer = ask(check)
-      const problem = answer instanceof Promise ? await answer : answer
-      this.#record(slot, problem)
-      if (problem === undefined) text += slot.passedLine
-      else {
-        failed.push(check.name)
-        text += `[-]${check.name} failed: reason withheld\n`
-        log += `[-]${check.name} failed: ${problem}\n`
-      }
-    }
-    if (excluded.size > 0)
-      text += `warn: some health checks cannot be excluded: no matches for ${[...excluded]
-        .sort()
-        .map((name) => JSON.stringify(name))
-        .join(',')}\n`
-    if (failed.length > 0) {
-      request.context.process.journal.warning(`${failed.join(',')} check failed: ${endpoint}\n${log}`)
-      return respondText(request, 500, `${text}${endpoint} check failed\n`)
-    }
-    respondText(request, 200, query.has('verbose') ? `${text}${endpoint} check passed\n` : 'ok')
-  }
-
-  #record(slot: Slot, problem: string | undefined): void {
-    const { name } = slot.check
-    if (this.failing.has(name) !== (problem !== undefined)) {
-      if (!this.failing.delete(name)) this.failing.add(name)
-      this.onChange?.()
-    }
-    if (!slot.tally)
-      this.#tallies.push((slot.tally = { name, type: slot.endpoint, isHealthy: true, success: 0, error: 0 }))
-    const { tally } = slot
-    tally.isHealthy = problem === undefined
-    if (tally.isHealthy) tally.success++
-    else tally.error++
-  }
-}
-
-/** The check's problem. An exception counts as one. */
-function ask(check: HealthCheck): ReturnType<HealthCheck['problem']> {
-  try {
-    const answer = check.problem()
-    return answer instanceof Promise ? answer.catch(messageOf) : answer
-  } catch (error) {
-    return messageOf(error)
-  }
-}
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
-
 const endpointPaths = new Set(['/healthz', '/livez', '/readyz'])
 
 /** Responds with plain text. */
@@ -167,4 +15,11 @@ export function respondText(
   const headers: Record<string, string> = { 'content-type': contentType, 'cache-control': 'no-cache, private', ...more }
   if (status >= 400 || endpointPaths.has(request.info.path)) headers['x-content-type-options'] = 'nosniff'
   request.respond({ status, headers, body: encoder.encode(text) })
+}
+
+/** Serves a health path. Returns false for any other path. */
+export function serveHealth(checks: HealthChecks, request: ApiRequest): false | Promise<void> {
+  const { path, query } = request.info
+  const { journal } = request.context.process
+  return checks.serve({ path, query, journal, respond: (status, text) => respondText(request, status, text) })
 }

@@ -114,6 +114,7 @@ export function requestMetrics(page: MetricsPage, { log, resources }: Parts): vo
         { group: kind.group, removed_release: '', resource: kind.plural, subresource: '', version: kind.version },
         1,
       )
+  log.responseSizes.writeTo(page)
   page.family('apiserver_watch_events_total', 'counter', 'ALPHA', 'Events delivered to watchers')
   for (const [labels, sent] of events) page.sample('apiserver_watch_events_total', labels, sent)
 }

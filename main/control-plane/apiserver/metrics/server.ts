@@ -1,9 +1,7 @@
 /** Server-wide metrics for authentication, authorization, audit, admission, health and the process. */
 import type { APIService } from '../../../api/generated/types.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
-import { compareBytes } from '../../../api/machinery/go-text.ts'
 import type { Parts } from '../dependencies.ts'
-import type { HealthChecks } from '../health/health.ts'
 import { versionInfoOf } from '../health/version.ts'
 import type { MetricsPage } from '../../../api/machinery/metrics/page.ts'
 import { processMetrics } from '../../../api/machinery/metrics/process-metrics.ts'
@@ -62,6 +60,10 @@ export function serverMetrics(page: MetricsPage, parts: Parts): void {
       { name, operation, rejected: String(rejected), type },
       seconds,
     )
+  const steps = 'apiserver_admission_step_admission_duration_seconds'
+  page.family(steps, 'histogram', 'STABLE', 'Seconds spent in the mutating and the validating step of admission')
+  for (const { type, operation, rejected, seconds } of admission.stepMetrics.all())
+    page.histogram(steps, { operation, rejected: String(rejected), type }, seconds)
   if (webhooks) webhookMetrics(page, webhooks)
   parts.accessMetrics.writeTo(page)
   decisionMetrics(page, parts)
@@ -90,21 +92,4 @@ export function serverMetrics(page: MetricsPage, parts: Parts): void {
   )
   featureMetrics(page, runningRelease(process))
   processMetrics(page, process, process.clock.now())
-}
-
-function byName(
-  a: { readonly name: string; readonly type: string },
-  b: { readonly name: string; readonly type: string },
-): number {
-  return compareBytes(a.name, b.name) || compareBytes(a.type, b.type)
-}
-
-/** Health check metrics, which `/metrics/slis` also serves. */
-export function healthMetrics(page: MetricsPage, health: HealthChecks): void {
-  page.family('kubernetes_healthcheck', 'gauge', 'STABLE', 'Latest outcome of each health check')
-  for (const { name, type, isHealthy: isWell } of [...health.last()].sort(byName))
-    page.sample('kubernetes_healthcheck', { name, type }, isWell ? 1 : 0)
-  page.family('kubernetes_healthchecks_total', 'counter', 'STABLE', 'Health checks run, by outcome')
-  for (const { name, type, status, count } of health.totals().sort(byName))
-    page.sample('kubernetes_healthchecks_total', { name, status, type }, count)
 }

@@ -2,6 +2,19 @@
 import type { Parts } from '../dependencies.ts'
 import type { MetricsPage } from '../../../api/machinery/metrics/page.ts'
 
+const statusTimeoutMs = 1_000
+
+/** As upstream, each scrape asks etcd, and leaves the metric out if it does not answer. */
+export async function storageSizeMetric(page: MetricsPage, { process, settings }: Parts): Promise<void> {
+  const status = await Promise.race([
+    settings.etcd.status().catch(() => undefined),
+    process.clock.sleep(statusTimeoutMs).then(() => undefined),
+  ])
+  if (!status) return
+  page.family('apiserver_storage_size_bytes', 'gauge', 'STABLE', "Size of etcd's database file")
+  page.sample('apiserver_storage_size_bytes', { storage_cluster_id: 'etcd-0' }, status.dbSizeBytes)
+}
+
 export function storageMetrics(page: MetricsPage, { resources, feed, storage }: Parts): void {
   page.family('apiserver_resource_objects', 'gauge', 'ALPHA', 'Objects in etcd, by resource')
   const seen = new Set<unknown>()

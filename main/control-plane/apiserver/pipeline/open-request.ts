@@ -134,6 +134,7 @@ export function openRequest(
         response.body.length > largeBytes &&
         exchange.whenTaken !== undefined
       if (keepsSeat) exchange.whenTaken!(() => gate.leave(seat))
+      log.responseSizes.add(entry, response.body)
       finish(response.status, keepsSeat)
       exchange.respond(headed(response))
     },

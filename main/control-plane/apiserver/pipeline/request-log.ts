@@ -4,6 +4,7 @@ import type { Process } from '../../../kernel/machine.ts'
 import { copyText, shortText } from '../../../kernel/short-text.ts'
 import type { AuthorizationResult } from '../authz/attributes.ts'
 import type { RequestInfo } from '../request-info/request-info.ts'
+import { ResponseSizes } from './response-sizes.ts'
 
 export interface RequestCount {
   /** As upstream reports it: GET, LIST, WATCH, POST, PUT, PATCH, APPLY, DELETE, DELETECOLLECTION, CONNECT. */
@@ -41,6 +42,7 @@ const streaming = new Set(['attach', 'exec', 'log', 'portforward', 'proxy'])
 /** Recent requests and request counters, for the dashboard and /metrics. */
 export class RequestLog {
   readonly counts = new Map<string, RequestCount>()
+  readonly responseSizes = new ResponseSizes()
   /** Request counts by user. Users outside `ownUsers` count as `other`. */
   readonly users = new Map<string, number>()
   readonly authentications = new Map<string, number>()

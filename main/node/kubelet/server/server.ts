@@ -4,6 +4,7 @@ import type { Process } from '../../../kernel/machine.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import type { Requester } from '../../../api/client/delegated-auth.ts'
 import { serveLogs } from './container-logs.ts'
+import { serveApiHealth, serveHealth } from './health.ts'
 import { cadvisorMetricsText, probeMetricsText, resourceMetricsText, statsSummary } from './stats.ts'
 import { metricsText } from '../metrics/metrics-page.ts'
 import type { KubeletRequest, KubeletServerParts } from './request.ts'
@@ -29,14 +30,8 @@ export function serveKubelet({ stack, scope, journal }: Process, parts: KubeletS
   serveWeb(stack, readOnlyPort, (exchange) => serveReadOnly(exchange, parts), { scope, address })
 }
 
-function serveHealth(exchange: ServerExchange): void {
-  exchange.respond(
-    exchange.request.path === '/healthz' ? textResponse(200, 'ok') : textResponse(404, '404 page not found\n'),
-  )
-}
-
 const routes: Readonly<Record<string, Route>> = {
-  healthz: { methods: ['GET'], serve: ({ exchange }) => exchange.respond(textResponse(200, 'ok')) },
+  healthz: { methods: ['GET'], serve: serveApiHealth },
   livez: { methods: ['GET'], serve: ({ exchange }) => exchange.respond(textResponse(200, 'ok')) },
   pods: { methods: ['GET'], serve: servePods },
   runningpods: { methods: ['GET'], serve: servePods },
@@ -201,7 +196,9 @@ function servePods({ exchange, parts }: KubeletRequest): void {
   json(exchange, { kind: 'PodList', apiVersion: 'v1', metadata: {}, items })
 }
 
-function serveMetrics({ exchange, segments, parts }: KubeletRequest): void {
+function serveMetrics(request: KubeletRequest): void {
+  const { exchange, segments, parts } = request
+  if (segments[0] === 'slis') return serveApiHealth(request)
   const type = 'text/plain; version=0.0.4; charset=utf-8'
   if (segments.length === 0) return exchange.respond(textResponse(200, metricsText(parts), type))
   if (segments[0] === 'probes') return exchange.respond(textResponse(200, probeMetricsText(parts), type))
