@@ -1,24 +1,30 @@
-import type { ExactMoment } from '../../preload/contract/moment.ts'
+import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
 import type { HostReading } from '../kernel/host-readings.ts'
 import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { StoredDisks } from '../disk-storage/stored-disks.node.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
 import { RecordReader } from '../replay/record-file.node.ts'
-import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
+import type { ReplayRefusal } from '../replay/recording.ts'
 import type { InputHandlers } from '../replay/replay.ts'
 import { MemoryDisks, type DiskRecord } from '../kernel/memory-disks.ts'
 import { VerifiedReplay } from '../replay/verified-replay.ts'
 import type { WorkspaceHistory, WorkspaceRecord } from '../replay/workspace-history.node.ts'
-import type { FromThread, ThreadOptions } from './thread.ts'
+import type { FromThread, ReplayTarget } from './thread.ts'
 
 const progressPeriodMs = 100
+
+interface ReplayLink {
+  readonly tell: (message: FromThread) => void
+  readonly isCancelled: () => boolean
+  /** Resolves with undefined if the thread is told to stop. */
+  readonly nextTarget: () => Promise<ReplayTarget | undefined>
+}
 
 /** Starts a branch by replaying another thread's run up to a moment. */
 export class BranchStart {
   readonly disks: MemoryDisks
-  readonly #plan: ReplayPlan
-  readonly #paused: boolean
+  #target: ReplayTarget
   readonly #inputs: RecordReader<RecordedInput>
   readonly #readings: RecordReader<HostReading>
   readonly #digests: RecordReader<Uint16Array>
@@ -26,9 +32,9 @@ export class BranchStart {
   /** Opens the host ports of listeners that outlive the replay. Undefined once the branch is live. */
   #unpublished: Set<() => void> | undefined = new Set()
 
-  constructor({ plan, paused }: NonNullable<ThreadOptions['branch']>) {
-    this.#paused = paused
-    const { files } = (this.#plan = plan)
+  constructor(target: ReplayTarget) {
+    this.#target = target
+    const { files } = target.plan
     this.#inputs = new RecordReader(files.inputs)
     this.#readings = new RecordReader(files.readings)
     this.#digests = new RecordReader(files.digests)
@@ -36,6 +42,11 @@ export class BranchStart {
     const disks = new RecordReader<DiskRecord>(files.disks)
     this.disks = new MemoryDisks(disks)
     disks.close()
+  }
+
+  /** The wall time at which the user asked for the branch. */
+  get launchedAt(): number | undefined {
+    return this.#target.live?.launchedAt
   }
 
   /** For a branch that is stored. It then replays on those disks, so it can be opened again like any stored lab. */
@@ -62,7 +73,7 @@ export class BranchStart {
     cluster: Cluster,
     boot: () => void,
     workspace: WorkspaceHistory,
-    { tell: post, isCancelled }: { tell: (message: FromThread) => void; isCancelled: () => boolean },
+    link: ReplayLink,
     handlers?: InputHandlers,
   ): Promise<ExactMoment | ReplayRefusal> {
     const replay = new VerifiedReplay(
@@ -75,18 +86,11 @@ export class BranchStart {
       handlers,
     )
     boot()
-    let toldAt = -Infinity
-    const reached = await replay.runTo(this.#plan.moment, this.#plan.eventsMax, (progress) => {
-      if (performance.now() - toldAt >= progressPeriodMs) {
-        post({ type: 'replaying', progress })
-        toldAt = performance.now()
-      }
-      return !isCancelled()
-    })
+    const reached = await this.#runToLastTarget(replay, link)
     if (!('refusal' in reached)) {
       const lacking = workspace.restore(this.#workspaceUntil(reached))
       const message = `The branch's workspace is incomplete: ${lacking} and maybe other files could not be copied.`
-      if (lacking) post({ type: 'warning', message })
+      if (lacking) link.tell({ type: 'warning', message })
       await replay.disconnectClients(reached)
     }
     for (const reader of [this.#inputs, this.#readings, this.#digests, this.#workspace]) reader.close()
@@ -97,9 +101,10 @@ export class BranchStart {
    * Starts the clock, and performs the downloads, webhook calls and port publications that were pending at the branch
    * point.
    */
-  goLive({ pacer, network, outsideCalls }: Cluster, speed: number): void {
+  goLive({ pacer, network, outsideCalls }: Cluster): void {
+    const { speed, paused } = this.#target.live!
     pacer.setSpeed(speed === 0 ? Infinity : speed)
-    if (this.#paused) pacer.startPaused()
+    if (paused) pacer.startPaused()
     else pacer.resume()
     network.downloads.useLive()
     outsideCalls.useLive()
@@ -107,8 +112,33 @@ export class BranchStart {
     this.#unpublished = undefined
   }
 
+  async #runToLastTarget(replay: VerifiedReplay, link: ReplayLink): Promise<ExactMoment | ReplayRefusal> {
+    let toldAt = -Infinity
+    const onProgress = (progress: BranchProgress): boolean => {
+      if (performance.now() - toldAt >= progressPeriodMs) {
+        link.tell({ type: 'replaying', progress })
+        toldAt = performance.now()
+      }
+      return !link.isCancelled()
+    }
+    for (;;) {
+      const { plan, live } = this.#target
+      const reached = await replay.runTo(plan.moment, plan.eventsMax, onProgress)
+      if (live || 'refusal' in reached) return reached
+      link.tell({ type: 'replaying', progress: { fraction: 1, time: reached.time } })
+      const next = await link.nextTarget()
+      if (!next) return { refusal: 'cancelled', message: 'the branch was cancelled' }
+      this.#target = next
+      const { files } = next.plan
+      this.#inputs.extend(files.inputs)
+      this.#readings.extend(files.readings)
+      this.#digests.extend(files.digests)
+      this.#workspace.extend(files.workspace)
+    }
+  }
+
   *#workspaceUntil({ events, time }: ExactMoment): Iterable<WorkspaceRecord> {
-    const isExact = 'events' in this.#plan.moment
+    const isExact = 'events' in this.#target.plan.moment
     for (const record of this.#workspace) {
       if (record.events > events || (!isExact && record.time > time)) return
       yield record

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { getHeapStatistics } from 'node:v8'
 import type { ExactMoment, Moment } from '../../preload/contract/moment.ts'
 import type { ClusterOptions } from '../cluster/spec/cluster-options.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -8,10 +9,11 @@ import { CommandStarts } from '../replay/command-starts.ts'
 import { digestObjects } from '../replay/content-digest.ts'
 import { recordedWorkspace } from '../replay/recorded-workspace.node.ts'
 import { Recorder } from '../replay/recorder.node.ts'
-import type { ReplayPlan, ReplayRefusal, RunStart } from '../replay/recording.ts'
+import type { ReplayPlan, ReplayRefusal, RunStart, TrailPlan, TrailRequest } from '../replay/recording.ts'
 import { momentLabel } from '../replay/replay.ts'
 import { MemoryDisks } from '../kernel/memory-disks.ts'
 import { StartingDisks, type DiskStore } from '../replay/starting-disks.ts'
+import { trailPosition } from '../replay/trail-position.ts'
 import { TypedCommands } from '../replay/typed-commands.ts'
 import { WorkspaceHistory, type Stamp } from '../replay/workspace-history.node.ts'
 import { clockDisk, clockPath } from '../disk-storage/redo-log.node.ts'
@@ -80,6 +82,7 @@ export class RunRecording {
       'recording.before': ({ rootIds }: { rootIds: number[] }) => this.#commands.before(rootIds) ?? null,
       'recording.commands': () => this.#typed.list(),
       'recording.plan': (moment: Moment) => this.#atPresent(() => this.#plan(moment)),
+      'recording.trail': (request: TrailRequest) => this.#trail(request),
       'recording.saveDisks': ({ to }: { to: string }) => withSavedFiles(this.#cluster, () => this.#saveDisks(to)),
     }
     return { ...services, calls: { ...services.calls, ...calls } }
@@ -108,6 +111,22 @@ export class RunRecording {
     const found = this.#recorder.plan(moment, this.#start.epoch)
     const { speed } = this.#cluster.timeState()
     return 'refusal' in found ? found : { ...found, start: this.#start, moment, speed }
+  }
+
+  #trail({ after, memoryMiBMax }: TrailRequest): TrailPlan | 'too-large' | null {
+    const { kernel, timeline } = this.#cluster
+    const time = trailPosition({
+      epoch: this.#start.epoch,
+      now: kernel.now(),
+      lines: this.#typed.list().map(({ before }) => before.time).reverse(),
+      changes: timeline.marks.map(({ time }) => time),
+    })
+    if (time === undefined || time <= after || !this.#recorder.isRecording) return null
+    const heap = getHeapStatistics()
+    const memoryMiB = Math.ceil((heap.total_heap_size + heap.external_memory) / 2 ** 20)
+    if (memoryMiB > memoryMiBMax) return 'too-large'
+    const plan = this.#plan({ time })
+    return 'refusal' in plan ? null : { plan, memoryMiB }
   }
 
   #saveDisks(to: string): { revisionFloor?: number } {

@@ -13,6 +13,17 @@ export interface RehearsalStart {
   readonly pauseAtMs: number
 }
 
+/** How a branch runs once its replay has ended. */
+export interface LiveStart extends Pick<ThreadOptions, 'speed' | 'launchedAt'> {
+  readonly paused: boolean
+}
+
+export interface ReplayTarget {
+  readonly plan: ReplayPlan
+  /** Without it, the replay trails: it waits at the plan's moment for a later target. */
+  readonly live?: LiveStart
+}
+
 /** A cluster thread's options, sent as its first message. */
 export interface ThreadOptions {
   readonly spec: ClusterSpec
@@ -36,7 +47,7 @@ export interface ThreadOptions {
   /** The recording's folder and size limit. */
   readonly recording: { readonly folder: string; readonly bytesMax?: number }
   /** Starts as a branch, by replaying another thread's run. */
-  readonly branch?: { readonly plan: ReplayPlan; readonly paused: boolean }
+  readonly branch?: ReplayTarget
   /** Starts as a replay, by performing a rehearsal's run up to its pause. */
   readonly rehearsal?: RehearsalStart
   /** Virtual ms per wall ms. 0 means unlimited. */
@@ -56,6 +67,9 @@ export type ToThread =
   | DownloadReply
   | { readonly type: 'download-granted'; readonly origin: string }
   | { readonly type: 'stop' }
+
+/** Only a trailing replay gets this. */
+export type ToReplay = { readonly type: 'replay-to' } & ReplayTarget
 
 export type FromThread =
   | { readonly type: 'frame'; readonly frame: LabFrame }

@@ -19,7 +19,7 @@ import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import { hasExplicitSeed } from '../cluster/spec/seed.ts'
 import { openApiListener, type ApiListener } from './listeners/api-listener.node.ts'
 import type { EtcdEndpoints } from './listeners/etcd-listener.node.ts'
-import type { FromThread, ThreadOptions, ToThread } from './thread.ts'
+import type { FromThread, ThreadOptions, ToReplay, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../cluster/startup/renew-certificates.ts'
 import type { RunStart } from '../replay/recording.ts'
 import { discardedDisks } from '../replay/starting-disks.ts'
@@ -68,6 +68,18 @@ let stored: StoredDisks | undefined
 /** Messages that arrive before the cluster exists. */
 const early: unknown[] = []
 const keep = (message: unknown): void => void early.push(message)
+const isCancelled = (): boolean => early.some((message) => (message as ToThread).type === 'stop')
+
+/** The latest target of a trailing replay, which supersedes those before it. */
+async function nextTarget(): Promise<ToReplay | undefined> {
+  while (!isCancelled()) {
+    const targets = (early as (ToReplay | ToThread)[]).filter((message) => message.type === 'replay-to')
+    for (const target of targets) early.splice(early.indexOf(target), 1)
+    if (targets.length > 0) return targets.at(-1)
+    await new Promise((resolve) => port.once('message', resolve))
+  }
+  return undefined
+}
 
 async function run(): Promise<void> {
   port.on('message', keep)
@@ -116,7 +128,6 @@ async function run(): Promise<void> {
   recording.follow(cluster)
   reportFaults(cluster, post)
   sendHeartbeats(cluster, post)
-  const isCancelled = (): boolean => early.some((message) => (message as ToThread).type === 'stop')
   if (rehearsal) boot(cluster)
   const reached = await (rehearsal
     ? rehearsals?.runToPause(cluster, rehearsal, { post, isCancelled })
@@ -124,7 +135,7 @@ async function run(): Promise<void> {
         cluster,
         () => boot(cluster),
         recording.workspace,
-        { tell: post, isCancelled },
+        { tell: post, isCancelled, nextTarget },
         rehearsals?.rehearsalHandlers(cluster, post),
       ))
   if (reached && 'refusal' in reached) {
@@ -177,7 +188,7 @@ async function run(): Promise<void> {
   }
   recording.goLive()
   cluster.pacer.beforeAdvance((time) => clock?.reserve(time, clockMarginMs * Math.min(cluster.pacer.speed, 30)))
-  if (branch) branch.goLive(cluster, options.speed)
+  if (branch) branch.goLive(cluster)
   else if (rehearsal) cluster.pacer.startPaused()
   else {
     boot(cluster)
@@ -208,7 +219,7 @@ async function run(): Promise<void> {
   await new Promise<void>((resolve) =>
     (stored?.gate ?? openGate)(resolve, (cause) => post({ type: 'progress', progress: 'waiting for the disk', cause })),
   )
-  post({ type: 'ready', startupMs: Date.now() - options.launchedAt })
+  post({ type: 'ready', startupMs: Date.now() - (branch?.launchedAt ?? options.launchedAt) })
   clearTimeout(late)
   openEtcd().catch(fail)
 }

@@ -36,6 +36,11 @@ export class HostReadings {
     this.#next = this.#recorded.next().value
   }
 
+  /** Call when more readings have been added to those that a replay reads. */
+  refill(): void {
+    this.#next ??= this.#recorded?.next().value
+  }
+
   endReplay(): void {
     this.#recorded = this.#next = undefined
   }

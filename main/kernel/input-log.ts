@@ -57,6 +57,11 @@ export class InputLog {
     this.#next = this.#upcoming.next().value
   }
 
+  /** Call when more inputs have been added to those that a replay reads. */
+  refill(): void {
+    this.#next ??= this.#upcoming?.next().value
+  }
+
   /** When a replay's next input is due. */
   nextTime(): number {
     return this.#next?.time ?? Infinity

@@ -76,7 +76,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
       closeControl()
-      await Promise.all([branches.cancel(), rehearsals.cancel()])
+      await Promise.all([branches.cancel(), branches.trails.close(), rehearsals.cancel()])
       await remotes.close()
       await terminals.closeAll()
       await current.close()

@@ -69,15 +69,20 @@ export class RecordWriter<T> {
 
 /** Reads a record file one value at a time. It opens the file at once, so that the writer may then remove it. */
 export class RecordReader<T> implements Iterable<T, void> {
-  readonly #length: number
+  #length = 0
   #descriptor: number | undefined
 
-  constructor({ path, length }: RecordRange) {
-    this.#length = length
-    if (length > 0) this.#descriptor = openSync(path, 'r')
+  constructor(range: RecordRange) {
+    this.extend(range)
   }
 
-  *[Symbol.iterator](): Iterator<T, void> {
+  /** For a file that has grown. An iterator that had reached the end continues. */
+  extend({ path, length }: RecordRange): void {
+    this.#length = length
+    if (length > 0) this.#descriptor ??= openSync(path, 'r')
+  }
+
+  [Symbol.iterator](): Iterator<T, void> {
     let window: Buffer = Buffer.alloc(0)
     let windowStart = 0
     const bytesAt = (position: number, count: number): Buffer => {
@@ -88,13 +93,16 @@ export class RecordReader<T> implements Iterable<T, void> {
       }
       return window.subarray(position - windowStart, position - windowStart + count)
     }
-    for (let position = 0; position < this.#length;) {
+    let position = 0
+    const next = (): IteratorResult<T, void> => {
+      if (position >= this.#length) return { done: true, value: undefined }
       const size = bytesAt(position, headerBytes).readUInt32LE()
       const deserializer = new CopyingDeserializer(bytesAt(position + headerBytes, size))
       position += headerBytes + size
       deserializer.readHeader()
-      yield deserializer.readValue() as T
+      return { value: deserializer.readValue() as T }
     }
+    return { next }
   }
 
   close(): void {

@@ -88,7 +88,7 @@ export class Recorder {
     }
   }
 
-  /** Plans a replay up to `moment`. Call inside an event, which counts as the present. */
+  /** Plans a replay up to `moment`. The running event, or else the last one, counts as the present. */
   plan(moment: Moment, epoch: number): Pick<ReplayPlan, 'files' | 'eventsMax'> | ReplayRefusal {
     const kernel = this.#kernel!
     const events = 'events' in moment ? moment.events : 0

@@ -22,6 +22,19 @@ export interface ReplayPlan {
   readonly files: Readonly<Record<'inputs' | 'readings' | 'digests' | 'workspace' | 'disks', RecordRange>>
 }
 
+export interface TrailRequest {
+  /** The lab time at which the trailing replay is. */
+  readonly after: number
+  readonly memoryMiBMax: number
+}
+
+/** Where a trailing replay goes next. */
+export interface TrailPlan {
+  readonly plan: ReplayPlan
+  /** What the original's thread uses, and so what the replay will. */
+  readonly memoryMiB: number
+}
+
 export interface ReplayRefusal {
   readonly refusal: BranchRefusal
   readonly message: string
@@ -33,6 +46,8 @@ export interface RecordingBridge {
   call(name: 'recording.before', argument: { readonly rootIds: readonly number[] }): Promise<ExactMoment | null>
   call(name: 'recording.commands', argument: null): Promise<readonly TypedCommand[]>
   call(name: 'recording.plan', argument: Moment): Promise<ReplayPlan | ReplayRefusal>
+  /** Null if the trailing replay has nowhere to go. Unlike `recording.plan`, this adds no input to the run. */
+  call(name: 'recording.trail', argument: TrailRequest): Promise<TrailPlan | 'too-large' | null>
   /** Only in a branch: writes its disks in the layout of a stored lab. */
   call(name: 'recording.saveDisks', argument: { readonly to: string }): Promise<{ readonly revisionFloor?: number }>
 }

@@ -29,7 +29,10 @@ export class VerifiedReplay {
     replayRun(cluster, run.inputs, handlers)
   }
 
-  /** Runs to `moment`, which lies within `eventsMax` events. `onProgress` returns false to cancel. */
+  /**
+   * Runs to `moment`, which lies within `eventsMax` events. `onProgress` returns false to cancel.
+   * It may be called again with a later moment, after the recording has grown.
+   */
   async runTo(
     moment: Moment,
     eventsMax: number,
@@ -37,6 +40,8 @@ export class VerifiedReplay {
   ): Promise<ExactMoment | ReplayRefusal> {
     const { kernel, options } = this.#cluster
     const events = 'events' in moment ? moment.events : eventsMax
+    kernel.inputs.refill()
+    kernel.readings.refill()
     for (let before = -1; kernel.executed > before;) {
       before = kernel.executed
       await kernel.runUntil(moment.time, sliceEvents, () => !this.#matches() || kernel.executed >= events)

@@ -18,6 +18,12 @@ export const benchmarks = [
     measures: "A branch against a lab's start, and the CPU that recording takes",
     args: '[MINUTES [ROUNDS]]',
   },
+  {
+    name: 'trailing-replay',
+    file: 'trailing-replay.ts',
+    measures: "A branch before a long run's last command against a start, and the trailing replay's CPU and memory",
+    args: '[MINUTES [ROUNDS]]',
+  },
   { name: 'idle', measures: 'CPU and memory of an idle standard lab' },
   { name: 'idle-events', file: 'idle.ts', measures: 'CPU and events per idle minute', args: '[MINUTES [NODES]]' },
   {

@@ -6,6 +6,7 @@ import { standardSpec } from '../../main/cluster/spec/spec.ts'
 import { branchLab, currentMoment } from '../../main/lab/branches/branch.ts'
 import { Lab } from '../../main/lab/lifecycle/lab.ts'
 import { roundedMedian } from './median.ts'
+import { useLab } from './use-lab.ts'
 
 const [minutes = 30, rounds = 5] = process.argv.slice(2).map(Number)
 const home = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
@@ -17,21 +18,6 @@ const figures: Record<'start' | 'branch' | 'on' | 'off' | 'bytes', number[]> = {
   bytes: [],
 }
 
-/** Each minute: one write and twenty reads, as from a user with an open window. */
-async function use({ bridge }: Lab): Promise<void> {
-  const path = '/api/v1/namespaces/default/configmaps'
-  const headers = { 'content-type': 'application/json' }
-  await bridge!.call('time.pause', null)
-  for (let minute = 0; minute < minutes; minute++) {
-    for (let read = 0; read < 20; read++) await bridge!.call('api.request', { method: 'GET', path })
-    const body = JSON.stringify({ metadata: { name: `c${minute}` }, data: { text: 'x'.repeat(1_000) } })
-    await Promise.all([
-      bridge!.call('api.request', { method: 'POST', path, headers, body }),
-      bridge!.call('time.step', { durationMs: 60_000 }),
-    ])
-  }
-}
-
 async function measure(recording: 'on' | 'off'): Promise<void> {
   const options = { name: 'bench', spec: standardSpec('bench', 1, 2), home, product: process.cwd(), port: 0, speed: 1 }
   const recordingBytesMax = recording === 'off' ? 0 : undefined
@@ -41,7 +27,7 @@ async function measure(recording: 'on' | 'off'): Promise<void> {
     await lab.start()
     figures.start.push(Date.now() - launchedAt)
     const usage = process.cpuUsage()
-    await use(lab)
+    await useLab(lab, minutes)
     const { user, system } = process.cpuUsage(usage)
     figures[recording].push((user + system) / 1_000)
     if (recording === 'off') return

@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { standardSpec } from '../../main/cluster/spec/spec.ts'
 import { Random } from '../../main/kernel/random.ts'
 import { currentMoment } from '../../main/lab/branches/branch.ts'
+import { TrailingReplay } from '../../main/lab/branches/trailing-replay.ts'
+import type { RecordingBridge, ReplayPlan } from '../../main/replay/recording.ts'
 import type { Lab } from '../../main/lab/lifecycle/lab.ts'
 import { advance, kubectl, mirror, output, shell, testBranch, testLab, workspaceFiles } from './branching.ts'
 
@@ -68,6 +70,11 @@ async function futureOf(lab: Lab, n: number): Promise<unknown> {
   return stateOf(lab)
 }
 
+async function planToPresent(lab: Lab): Promise<ReplayPlan> {
+  const time = (await currentMoment(lab)).time - 0.001
+  return (await (lab.bridge as unknown as RecordingBridge).call('recording.plan', { time })) as ReplayPlan
+}
+
 test.each(seeds)('a random run equals its branches, seed %i', async (seed) => {
   const random = new Random(seed)
   const downloads = await mirror(() => randomBytes(2_000))
@@ -88,7 +95,12 @@ test.each(seeds)('a random run equals its branches, seed %i', async (seed) => {
       () => {},
     )
     const shuffled = actions.map((act) => ({ act, n: random.below(1e6) })).sort((a, b) => a.n - b.n)
-    for (const { act, n } of round === 0 ? shuffled : shuffled.slice(-6)) await act(lab, n)
+    const trail = new TrailingReplay(lab, {}, { plan: await planToPresent(lab), memoryMiB: 0 })
+    onTestFinished(() => trail.discard())
+    for (const { act, n } of round === 0 ? shuffled : shuffled.slice(-6)) {
+      await act(lab, n)
+      trail.advance(await planToPresent(lab))
+    }
     // A client that is still connected would be disconnected in the branch only.
     await output(lab, 'sleep 2')
     await lab.bridge!.call('time.pause', null)
@@ -96,7 +108,11 @@ test.each(seeds)('a random run equals its branches, seed %i', async (seed) => {
     const expected = [await stateOf(lab), await futureOf(lab, round)]
     writeFileSync(join(lab.workspace, 'host.txt'), 'later')
 
-    const branch = await testBranch(lab, moment, { paused: true })
+    const whole = await testBranch(lab, moment, { paused: true })
+    expect([await stateOf(whole), await futureOf(whole, round)]).toEqual(expected)
+    await whole.dispose()
+    const branch = await testBranch(lab, moment, { paused: true, trails: { take: () => trail } })
+    expect(branch).toBe(trail.lab)
     expect(branch.origin?.moment).toEqual(moment)
     expect([await stateOf(branch), await futureOf(branch, round)]).toEqual(expected)
     expect(workspaceFiles(lab)['host.txt']).toBe('later')

@@ -111,6 +111,33 @@ test('a lesson goes back with its page and checks, also after a crash, and loses
   expect(await run('cat note')).toContain('No such file')
 }, 240_000)
 
+test('a long lesson goes back through its trailing replay, which is then stored like any attempt', async () => {
+  const long = writeLesson(join(home, 'long'))
+  await bridge.call('lesson.open', { folder: long })
+  await lessonState()
+  await skip(bridge, 660_000)
+  await run('kubectl create configmap kept')
+  const seen = savedFolders()
+  const nextTrail = async (): Promise<string> => {
+    const find = () => savedFolders().find((name) => !seen.includes(name))
+    await until('a trailing replay', 60_000, () => find() !== undefined)
+    seen.push(find()!)
+    return seen.at(-1)!
+  }
+  onTestFinished(bridge.listen('branch.state', null, () => {}))
+  const trail = await nextTrail()
+  await run('kubectl delete configmap kept')
+  expect(await bridge.call('lesson.goBack', await before('kubectl delete configmap kept'))).toBeNull()
+  expect(readdirSync(join(home, 'lesson-labs', trail))).toContain('attempt.json')
+
+  const unused = await nextTrail()
+  await bridge.call('lesson.close', null)
+  await until('the unused replay to be removed', 25_000, () => !savedFolders().includes(unused))
+  await bridge.call('lesson.continue', { id: long })
+  await lessonState()
+  expect(await run('kubectl get configmap kept -o name')).toContain('configmap/kept')
+}, 240_000)
+
 test('an incident goes back only if the learner gives up its score', async () => {
   const incident = writeLesson(join(home, 'incident'), 'incident')
   await bridge.call('lesson.open', { folder: incident })

@@ -4,26 +4,27 @@ import type { BranchProgress, ExactMoment, Moment, TypedCommand } from '../../..
 import type { RecordingBridge } from '../../replay/recording.ts'
 import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { Checkpoints } from '../checkpoints/checkpoints.ts'
-import { Lab } from '../lifecycle/lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
 import { copyTree, flushTree } from '../store/folders.ts'
 import { readLabFile, writeLabFile, writePrivate } from '../store/lab-file.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { declineSamples } from '../store/samples.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { BranchError } from '../errors/branch-error.ts'
+import { discardLab, inheritPermissions, labLike, type BranchIdentity } from './branch-lab.ts'
+import type { TrailKeeper } from './trail-keeper.ts'
 
 export { BranchError }
 
-export interface BranchOptions {
+export interface BranchOptions extends BranchIdentity {
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: BranchProgress) => void
   /** Opens with the clock paused at the moment. */
   readonly paused?: boolean
   /** Default: the original's. 0 = as fast as it can. */
   readonly speed?: number
-  readonly name?: string
-  /** For a lesson's lab. With `keptIn`, the branch is stored there. */
-  readonly lesson?: { readonly keptIn: string | undefined }
+  /** May have a replay that is most of the way there. */
+  readonly trails?: Pick<TrailKeeper, 'take'>
 }
 
 export function currentMoment(lab: Lab): Promise<ExactMoment> {
@@ -53,14 +54,24 @@ export async function branchLab(original: Lab, moment: Moment, options: BranchOp
   try {
     const plan = await Promise.race([cancelled, ask(original, (thread) => thread.call('recording.plan', moment))])
     if ('refusal' in plan) throw new BranchError(plan.refusal, plan.message)
-    const { name = `${original.state.name}-branch`, paused = false, onProgress, lesson } = options
+    const { paused = false, onProgress, lesson } = options
     // A lesson's clock is at full speed while a script runs, which does not continue in the branch.
     const speed = options.speed ?? (lesson ? plan.speed || 1 : plan.speed)
-    branch = labLike(original, name, speed, lesson?.keptIn)
-    await Promise.race([cancelled, branch.startAsBranch({ lab: original.state.name, plan, paused, onProgress })])
+    const live = { paused, speed, launchedAt: Date.now() }
+    const trail = options.trails?.take(original, plan)
+    if (trail) {
+      branch = trail.lab
+      inheritPermissions(branch, original)
+      // If it fails, a whole replay decides whether the moment can be reached.
+      await Promise.race([cancelled, trail.goLive(plan, live, onProgress).catch(() => trail.discard())])
+      if (branch.origin) return branch
+    }
+    branch = labLike(original, options, speed)
+    inheritPermissions(branch, original)
+    await Promise.race([cancelled, branch.startAsBranch({ lab: original.state.name, plan, live, onProgress })])
     return branch
   } catch (error) {
-    await branch?.dispose()
+    if (branch) await discardLab(branch, options)
     throw error instanceof BranchError && !options.lesson
       ? await withNearestCheckpoint(error, original, moment.time)
       : error
@@ -85,25 +96,6 @@ export async function keepBranch(branch: Lab, name: string): Promise<void> {
     declineSamples(folder, product)
     await flushTree(folder)
   })
-}
-
-/** A lab with the original's settings and permissions, and nothing of its state. */
-function labLike(original: Lab, name: string, speed: number, keptIn: string | undefined): Lab {
-  const lab = new Lab({
-    ...original.options,
-    name,
-    speed,
-    spec: original.spec,
-    safe: original.state.safe,
-    ephemeral: true,
-    keptIn,
-    port: 0,
-    kubeconfigPath: undefined,
-    launchedAt: Date.now(),
-  })
-  if (existsSync(join(original.folder, untrustedFile))) writePrivate(join(lab.folder, untrustedFile), '')
-  lab.gate.consent.inherit(original.gate.consent)
-  return lab
 }
 
 function isUntrusted({ options, folder }: Lab): boolean {

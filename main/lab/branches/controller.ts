@@ -8,6 +8,7 @@ import { LabUsageError } from '../errors/usage-error.ts'
 import { BranchError, branchLab, currentMoment, keepBranch, momentBefore, typedCommands } from './branch.ts'
 import { compareLabs } from './compare.ts'
 import type { LessonLabs } from './lesson-labs.ts'
+import { TrailKeeper, type TrailSource } from './trail-keeper.ts'
 
 const labelLengthMax = 200
 
@@ -29,6 +30,7 @@ interface Replay {
  * in a lesson is a branch that replaces its source.
  */
 export class BranchController {
+  readonly trails = new TrailKeeper(() => this.#trailSource)
   readonly #current: CurrentLab<Lab>
   readonly #listeners = new Set<() => void>()
   readonly #splits = new WeakMap<Lab, Split>()
@@ -146,11 +148,13 @@ export class BranchController {
     const { lesson, goingBack } = replay
     const source = this.#current.lab
     const original = this.#originalOf(source)
+    const name = this.#nextName
     const { signal } = replay.abort
     const lab = await (lesson ? lesson.replay.bind(lesson) : branchLab)(source, await momentOf(source, point), {
       signal,
       paused: paused === true,
-      name: lesson ? original.state.name : `${original.state.name}-branch`,
+      name,
+      trails: this.trails,
       onProgress: (progress) => {
         replay.progress = progress
         this.#notify()
@@ -173,6 +177,16 @@ export class BranchController {
     } finally {
       if (labs.branch !== lab && lesson?.original !== lab) await lab.dispose()
     }
+  }
+
+  get #nextName(): string {
+    const { name } = this.#originalOf(this.#current.lab).state
+    return this.#shownLesson() ? name : `${name}-branch`
+  }
+
+  get #trailSource(): TrailSource | undefined {
+    if (this.#replay || !this.state.allowed) return undefined
+    return { lab: this.#current.lab, name: this.#nextName, lesson: this.#shownLesson()?.folders }
   }
 
   get #openBranch(): Lab | undefined {

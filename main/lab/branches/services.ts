@@ -32,7 +32,9 @@ export function branchServices(branches: BranchController): BranchServices {
     streams: {
       'branch.state': (_, emit) => {
         emit(branches.state)
-        return branches.onChange(() => emit(branches.state))
+        // Every window that can branch listens to this.
+        const stops = [branches.onChange(() => emit(branches.state)), branches.trails.addWindow()]
+        return () => stops.splice(0).forEach((stop) => stop())
       },
     },
   }

@@ -1,12 +1,13 @@
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { LabState } from '../../../preload/contract/lab.ts'
-import type { FromThread, ThreadOptions } from '../../cluster-thread/thread.ts'
+import type { FromThread, ReplayTarget, ThreadOptions, ToReplay } from '../../cluster-thread/thread.ts'
 import { desktopBudget, expectedHeapMiB, type HeapClaim } from './heap-budget.ts'
 
 const heapMiBMin = 256
 
 let preloaded: Worker | undefined
+const claims = new WeakMap<Worker, HeapClaim>()
 
 /** With a limit, running out of memory ends the cluster's thread and not the app. */
 function spawn(product: string, host: LabState['host'], heapMiB: number): Worker {
@@ -26,18 +27,20 @@ export function preloadThread(product: string, host: LabState['host']): void {
 }
 
 /** Throws LabUsageError if the desktop app has no memory for the cluster. If it runs out later, the worker emits one. */
-export function startThread(product: string, host: LabState['host'], isOwn: boolean, options: ThreadOptions): Worker {
+export function startThread(product: string, host: LabState['host'], isOwn: boolean, options: ThreadOptions, spareMiB?: number): Worker {
   const heapMiB = isOwn ? desktopBudget.totalMiB : desktopBudget.freeMiB
   const claim: HeapClaim = {
-    expectedMiB: expectedHeapMiB(options.spec),
+    expectedMiB: spareMiB ?? expectedHeapMiB(options.spec),
     usedMiB: 0,
     isOwn,
+    isSpare: spareMiB !== undefined,
     stop: (reason) => worker.emit('error', reason),
   }
   if (host === 'desktop') desktopBudget.admit(claim)
   // A preloaded thread has the limit of the moment when it was loaded.
   const worker = (host === 'desktop' && isOwn ? undefined : preloaded) ?? spawn(product, host, heapMiB)
   if (worker === preloaded) preloaded = undefined
+  claims.set(worker, claim)
   worker.once('exit', () => desktopBudget.release(claim))
   worker.on('message', (message: FromThread) => {
     if (message.type === 'heartbeat') desktopBudget.update(claim, message.heapMiB)
@@ -48,4 +51,9 @@ export function startThread(product: string, host: LabState['host'], isOwn: bool
   // A process's first TLS context parses all of Node's root certificates. Do that here while the thread is loading.
   setImmediate(() => process.getBuiltinModule('node:tls').createSecureContext())
   return worker
+}
+
+export function sendReplayTarget(worker: Worker, target: ReplayTarget): void {
+  if (target.live) desktopBudget.promote(claims.get(worker)!)
+  worker.postMessage({ type: 'replay-to', ...target } satisfies ToReplay)
 }

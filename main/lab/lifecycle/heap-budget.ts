@@ -1,3 +1,4 @@
+import { totalmem } from 'node:os'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 
@@ -10,11 +11,19 @@ export interface HeapClaim {
   usedMiB: number
   /** A stored lab of the user's is the last to be stopped. */
   readonly isOwn: boolean
+  /** A trailing replay, which nothing depends on. It gives way to every other cluster. */
+  isSpare?: boolean
   readonly stop: (reason: Error) => void
 }
 
 /** From the `scale` benchmark. */
 export const expectedHeapMiB = ({ machines }: ClusterSpec): number => Math.ceil(100 + machines.length / 2)
+
+/** The largest cluster that gets a trailing replay, in either host: a sixteenth of the computer's memory. */
+export const spareMiBMax = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity) / 2 ** 20 / 16
+
+const sizeMiB = (claims: readonly HeapClaim[]): number =>
+  claims.reduce((sum, claim) => sum + Math.max(claim.expectedMiB, claim.usedMiB), 0)
 
 /** Divides one heap among the clusters of a process. */
 export class HeapBudget {
@@ -26,8 +35,9 @@ export class HeapBudget {
     this.totalMiB = totalMiB
   }
 
+  /** Includes what spare clusters use. */
   get freeMiB(): number {
-    return [...this.#claims].reduce((free, claim) => free - Math.max(claim.expectedMiB, claim.usedMiB), this.totalMiB)
+    return this.totalMiB - sizeMiB([...this.#claims].filter(({ isSpare }) => !isSpare))
   }
 
   /** Throws LabUsageError if the cluster would not fit. */
@@ -37,11 +47,19 @@ export class HeapBudget {
         `not enough memory for another cluster: it needs about ${claim.expectedMiB} MiB, and ${Math.max(0, this.freeMiB)} of the app's ${this.totalMiB} MiB are free; ${advice}`,
       )
     this.#claims.add(claim)
+    this.#evictSpares()
+  }
+
+  /** Makes a spare cluster the newest ordinary one. */
+  promote(claim: HeapClaim): void {
+    claim.isSpare = false
+    if (this.#claims.delete(claim)) this.#claims.add(claim)
   }
 
   /** Stops the newest clusters until the rest fit. The last one is left to its thread's own limit. */
   update(claim: HeapClaim, usedMiB: number): void {
     claim.usedMiB = usedMiB
+    this.#evictSpares()
     while (this.freeMiB < 0 && this.#claims.size > 1) {
       const claims = [...this.#claims]
       const newest = claims.findLast(({ isOwn }) => !isOwn) ?? claims.at(-1)!
@@ -56,6 +74,14 @@ export class HeapBudget {
 
   release(claim: HeapClaim): void {
     this.#claims.delete(claim)
+  }
+
+  #evictSpares(): void {
+    for (const claim of this.#claims) {
+      if (!claim.isSpare || sizeMiB([...this.#claims]) <= this.totalMiB) continue
+      this.release(claim)
+      claim.stop(new LabUsageError('another cluster needs the memory'))
+    }
   }
 }
 

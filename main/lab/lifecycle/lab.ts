@@ -2,18 +2,17 @@ import { removePath, removePathSync } from '../../kernel/busy-files.node.ts'
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
-import type { ReplayPlan } from '../../replay/recording.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { versionOfSpec } from '../../cluster/spec/version-spec.ts'
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
-import type { FromThread, RehearsalStart, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
+import type { FromThread, RehearsalStart, ReplayTarget, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../preload/contract/frames.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
 import { BranchError } from '../errors/branch-error.ts'
 import { explainDiskFull } from '../errors/disk-full.ts'
-import { startThread } from './cluster-thread.ts'
+import { sendReplayTarget, startThread } from './cluster-thread.ts'
 import { DownloadGate, type DownloadFlags } from '../downloads/gate.ts'
 import { serveDownloads } from '../downloads/thread-link.ts'
 import { mergeKubeconfigFile } from './kubeconfig-file.ts'
@@ -65,16 +64,16 @@ export interface LabOptions {
   readonly recordingBytesMax?: number
 }
 
-interface BranchSource {
+interface BranchSource extends ReplayTarget {
   /** The original's name. */
   readonly lab: string
-  readonly plan: ReplayPlan
-  readonly paused: boolean
+  /** For a trailing replay: the memory that it needs, and gives up when another cluster does. */
+  readonly spareMiB?: number
   readonly onProgress?: (progress: BranchProgress) => void
 }
 
 /** How a lab reaches its first moment by running at full speed. */
-interface FastForward extends Pick<BranchSource, 'lab' | 'onProgress'> {
+interface FastForward extends Pick<BranchSource, 'lab' | 'onProgress' | 'spareMiB'> {
   readonly start: Pick<ThreadOptions, 'branch' | 'rehearsal'>
 }
 
@@ -208,14 +207,19 @@ export class Lab {
   }
 
   /** Starts a new ephemeral lab by replaying another's run. Rejects with BranchError if that is not reproduced. */
-  startAsBranch({ lab, onProgress, ...branch }: BranchSource): Promise<LabState> {
+  startAsBranch({ lab, onProgress, spareMiB, ...branch }: BranchSource): Promise<LabState> {
     if (this.#isStored) {
       this.acquire()
       this.#inFolder(() => prepareFolder(this.folder))
       // The workspace comes from the recording.
       this.#inFolder(() => declineSamples(this.folder, this.options.product))
     }
-    return this.#startThread(this.options.launchedAt, false, { lab, onProgress, start: { branch } })
+    return this.#startThread(this.options.launchedAt, false, { lab, onProgress, spareMiB, start: { branch } })
+  }
+
+  /** Moves a trailing replay on. With `live`, its `startAsBranch` then resolves. */
+  continueReplay(target: ReplayTarget): void {
+    if (this.#worker) sendReplayTarget(this.#worker, target)
   }
 
   /** Starts a new ephemeral lab with a rehearsal's run. Resolves when it has paused. */
@@ -265,7 +269,8 @@ export class Lab {
     // The last run's ports are gone, and the new ones open only after the ready line.
     removePathSync(this.etcdPath)
     removePathSync(options.recording.folder)
-    const worker = startThread(this.options.product, this.options.host, !this.options.ephemeral, options)
+    const { product, host, ephemeral } = this.options
+    const worker = startThread(product, host, !ephemeral, options, branch?.spareMiB)
     this.#worker = worker
     this.#bridge = bridgeOver(portOf(worker))
     serveDownloads(worker, this.gate)

@@ -1,5 +1,6 @@
 import type { Moment } from '../../../../preload/contract/moment.ts'
 import { branchLab, type BranchOptions } from '../../branches/branch.ts'
+import type { LessonFolders } from '../../branches/branch-lab.ts'
 import type { LessonLabs } from '../../branches/lesson-labs.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import type { CurrentLab } from '../../lifecycle/current-lab.ts'
@@ -36,6 +37,10 @@ export class AttemptLabs implements LessonLabs {
     return this.#branch?.options.lab
   }
 
+  get folders(): LessonFolders {
+    return this.#original.options.store
+  }
+
   get isScored(): boolean {
     const { incident } = this.#shown.state
     return incident !== undefined && !incident.unscored && !incident.score
@@ -54,16 +59,9 @@ export class AttemptLabs implements LessonLabs {
   async replay(from: Lab, moment: Moment, options: BranchOptions): Promise<Lab> {
     const source = this.#sides.find(({ options }) => options.lab === from)!
     const point = source.history.at(moment)
-    const { store } = source.options
-    const keptIn = from.options.keptIn && store.newFolder()
-    try {
-      const lab = await branchLab(from, point.moment, { ...options, lesson: { keptIn } })
-      this.#replayed.set(lab, { source, point })
-      return lab
-    } catch (error) {
-      if (keptIn) store.remove(keptIn)
-      throw error
-    }
+    const lab = await branchLab(from, point.moment, { ...options, lesson: this.folders })
+    this.#replayed.set(lab, { source, point })
+    return lab
   }
 
   async setBranch(next: Lab | undefined): Promise<void> {

@@ -1,0 +1,45 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { untrustedFile } from '../../cluster-thread/storage-layout.ts'
+import { Lab } from '../lifecycle/lab.ts'
+import { writePrivate } from '../store/lab-file.ts'
+
+/** Where the labs of lessons are stored. */
+export interface LessonFolders {
+  newFolder(): string
+  remove(folder: string): void
+}
+
+export interface BranchIdentity {
+  readonly name?: string
+  /** For a lesson's lab. If the original is stored, so is its branch. */
+  readonly lesson?: LessonFolders
+}
+
+/** A lab with the original's settings, and nothing of its state. */
+export function labLike(original: Lab, { name, lesson }: BranchIdentity, speed: number): Lab {
+  return new Lab({
+    ...original.options,
+    name: name ?? `${original.state.name}-branch`,
+    speed,
+    spec: original.spec,
+    safe: original.state.safe,
+    ephemeral: true,
+    keptIn: original.options.keptIn && lesson?.newFolder(),
+    port: 0,
+    kubeconfigPath: undefined,
+    launchedAt: Date.now(),
+  })
+}
+
+/** Call when the user asks for the branch, since permissions can change while a replay trails. */
+export function inheritPermissions(branch: Lab, original: Lab): void {
+  if (existsSync(join(original.folder, untrustedFile))) writePrivate(join(branch.folder, untrustedFile), '')
+  branch.gate.consent.inherit(original.gate.consent)
+}
+
+/** Stops a lab that never became a branch, and removes its files. */
+export async function discardLab(lab: Lab, { lesson }: BranchIdentity): Promise<void> {
+  await lab.dispose()
+  if (lab.options.keptIn) lesson?.remove(lab.options.keptIn)
+}
