@@ -118,7 +118,10 @@ export class RunRecording {
     const time = trailPosition({
       epoch: this.#start.epoch,
       now: kernel.now(),
-      lines: this.#typed.list().map(({ before }) => before.time).reverse(),
+      lines: this.#typed
+        .list()
+        .map(({ before }) => before.time)
+        .reverse(),
       changes: timeline.marks.map(({ time }) => time),
     })
     if (time === undefined || time <= after || !this.#recorder.isRecording) return null

@@ -64,7 +64,9 @@ try {
   console.log(`without the trailing replay: ${against('whole', 'start', 'ms')}`)
   console.log(`CPU of the trailing replay: ${against('trail', 'run', 'cpuMs')}`)
   console.log(`CPU of the process while it waits: ${median('waiting', 'cpuMs')} ms in 10 s`)
-  console.log(`resident memory of the trailing replay: ${grown('trail')} MiB; lab: ${grown('start') + grown('run')} MiB`)
+  console.log(
+    `resident memory of the trailing replay: ${grown('trail')} MiB; lab: ${grown('start') + grown('run')} MiB`,
+  )
 } finally {
   rmSync(home, { recursive: true, force: true })
 }

@@ -14,4 +14,3 @@ export async function useLab({ bridge }: Lab, minutes: number): Promise<void> {
     ])
   }
 }
-

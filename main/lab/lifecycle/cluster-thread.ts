@@ -27,7 +27,13 @@ export function preloadThread(product: string, host: LabState['host']): void {
 }
 
 /** Throws LabUsageError if the desktop app has no memory for the cluster. If it runs out later, the worker emits one. */
-export function startThread(product: string, host: LabState['host'], isOwn: boolean, options: ThreadOptions, spareMiB?: number): Worker {
+export function startThread(
+  product: string,
+  host: LabState['host'],
+  isOwn: boolean,
+  options: ThreadOptions,
+  spareMiB?: number,
+): Worker {
   const heapMiB = isOwn ? desktopBudget.totalMiB : desktopBudget.freeMiB
   const claim: HeapClaim = {
     expectedMiB: spareMiB ?? expectedHeapMiB(options.spec),
