@@ -15,7 +15,7 @@ window lists component warnings above the current view, and a pod's in its inspe
 - **Fixed** settings are accepted with the values shown, which are mostly kubeadm's. Other values give the warning.
 - **Required files** must be readable [through the component's mounts](component-configuration.md) if the flag is set.
 
-\`*\` matches any text, \`<lab>\` is the value in the lab's spec, and \`forward/policy\` is a property of a CoreDNS plugin.
+\`*\` matches any text, \`<lab>\` follows the node's pod CIDR, and \`forward/policy\` is a property of a CoreDNS plugin.
 `
 
 function paragraph(title: string, list: string | undefined): string[] {

@@ -25,6 +25,6 @@ it('covers nested fields and ignores empty ones', () => {
 
 it("compares with the lab's values", () => {
   const check = (ip: string) =>
-    notSimulated('kubelet', flagSettings([`--node-ip=${ip}`]), { '--node-ip': ['10.0.0.1'] })
-  expect([check('10.0.0.1'), check('10.0.0.2')]).toEqual([[], ['--node-ip=10.0.0.2']])
+    notSimulated('cni', [{ name: 'ipam.subnet', value: `${ip}/24` }], { 'ipam.subnet': ['10.0.1.0/24'] })
+  expect([check('10.0.1.0'), check('10.0.2.0')]).toEqual([[], ['ipam.subnet=10.0.2.0/24']])
 })

@@ -6,7 +6,7 @@
 export interface ComponentSettings {
   /** Settings that are simulated with any value. */
   readonly simulated: string
-  /** `name=value|value`: only these values are accepted without a warning. `<lab>` is the value in the lab's spec. */
+  /** `name=value|value`: only these values are accepted without a warning. `<lab>` follows the node's pod CIDR. */
   readonly fixed: string
   /** Flags whose files must be readable in the container, or the component exits. */
   readonly files?: string
