@@ -61,7 +61,7 @@ const loggingFlags = 'v vmodule logtostderr alsologtostderr'
  */
 export function withFlags(
   usage: Usage,
-  run: (context: ProcessContext, flags: CommandLine) => Promise<number>,
+  run: (context: ProcessContext, flags: CommandLine) => ReturnType<Program>,
 ): Program {
   const { program, syntax, simulated, short, noEffect = '', others } = usage
   const declared = [...flagTable(simulated).values()].map((flag) => ({ short: short?.[flag.name], ...flag }))

@@ -4,6 +4,8 @@ import { messagesBySource } from './source-table.ts'
 const ownSource = 'orrery.go:1'
 /** No listed message is shorter. */
 const keyLength = 6
+/** A quote, and in Raft's lines the member's ID. */
+const beforeMessage = /^"?(?:(?:raft\.node: )?[\da-f]{12,16} )?/
 
 type Entry = readonly [message: string, source: string]
 let index: Map<string, Entry[]> | undefined
@@ -20,7 +22,7 @@ function buildIndex(): Map<string, Entry[]> {
 
 /** The `file.go:line` that upstream prints with a journal line's text. */
 export function sourceOf(text: string): string {
-  const start = text.startsWith('"') ? 1 : 0
+  const start = beforeMessage.exec(text)![0].length
   const candidates = (index ??= buildIndex()).get(text.slice(start, start + keyLength))
   return candidates?.find(([message]) => text.startsWith(message, start))?.[1] ?? ownSource
 }
