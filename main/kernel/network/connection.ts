@@ -55,7 +55,7 @@ export class DialError extends Error {
 }
 
 /** A client that cannot resolve a name dials the name itself, which fails at once. */
-export const isHostName = (address: string): boolean => !/^[\d.]*$|:/.test(address)
+export const isHostName = (address: string): boolean => !/^[\d.]*$|[:/]/.test(address)
 
 export type Protocol = 'tcp' | 'udp' | 'sctp'
 
