@@ -3,7 +3,7 @@ import { SimulatedDisk } from '../kernel/disk.ts'
 import { Machine } from '../kernel/machine.ts'
 import { dnsResolver } from '../node/network/dns/client.ts'
 import { FileInode, type DirectoryInode } from '../node/runtime/files/inode.ts'
-import { Systemd } from '../node/systemd/systemd.ts'
+import { machineSystemd } from '../node-commands/host/machine-systemd.ts'
 import { createHost } from '../node-commands/create-host.ts'
 import type { Host } from '../node-commands/host/host.ts'
 import { at } from '../node-commands/installed-tools.ts'
@@ -28,9 +28,9 @@ function createJumpHost(cluster: Cluster): Host {
   const { kernel, network, options } = cluster
   const disk = new SimulatedDisk(kernel, diskName, options.backingOf?.(diskName))
   const machine = new Machine(network, jumpHost, address, disk)
-  return createHost({
+  const host: Host = createHost({
     machine,
-    systemd: new Systemd(machine, []),
+    systemd: machineSystemd(machine, [], () => host, options.epoch),
     cpus: 1,
     memoryBytes: gibibyte,
     storageBytes: 100 * gibibyte,
@@ -42,4 +42,6 @@ function createJumpHost(cluster: Cluster): Host {
     },
     resolveSshTarget: (name) => cluster.resolveSshTarget(name, jumpHost),
   })
+  host.facts.systemd.boot()
+  return host
 }

@@ -10,6 +10,8 @@ export interface LogLine {
   readonly text: string
   /** The process exits because of this error. */
   readonly isFatal?: true
+  /** The process that printed the line, if `text` is exactly its output. */
+  readonly raw?: { readonly identifier: string; readonly pid: number }
 }
 
 /** Lines are truncated to this length, because they may contain untrusted input. */
@@ -61,6 +63,10 @@ export class Journal {
     this.#write('error', plain(text), true)
   }
 
+  verbatim(level: LogLevel, text: string, raw: NonNullable<LogLine['raw']>): void {
+    this.#add({ time: this.#now(), level, text: shortText(text, lineMax).split('\t').map(plain).join('\t'), raw })
+  }
+
   lines(): readonly LogLine[] {
     return this.#lines
   }
@@ -73,7 +79,10 @@ export class Journal {
   #write(level: LogLevel, whole: string, isFatal?: true): void {
     const time = this.#now()
     const text = whole.length > lineMax ? `${shortText(whole, lineMax)}…` : whole
-    const line: LogLine = isFatal ? { time, level, text, isFatal } : { time, level, text }
+    this.#add(isFatal ? { time, level, text, isFatal } : { time, level, text })
+  }
+
+  #add(line: LogLine): void {
     this.#lines.push(line)
     if (this.#lines.length > this.#capacity * 1.25) this.#lines = this.#lines.slice(-this.#capacity)
     for (const listener of this.#listeners) listener(line)

@@ -73,6 +73,8 @@ export class Machine {
   readonly disk: SimulatedDisk
   /** Called once for each process that stops or crashes, while its state is still whole. It must only read. */
   beforeExit: ((process: RunningProcess) => void) | undefined
+  /** Closes when the power goes off, before the processes end. */
+  uptime = new Scope()
   readonly #processes = new Map<string, RunningProcess>()
   readonly #listeners = new Set<(event: MachineEvent) => void>()
   #incarnations = 0
@@ -148,12 +150,14 @@ export class Machine {
     this.stack.down = true
     this.stack.routes = []
     this.stack.attached?.clear()
+    this.uptime.close()
     for (const process of this.processes()) process.crash()
     this.disk.crash()
   }
 
   powerOn(): void {
     if (!this.#poweredOn) this.#boots++
+    if (this.uptime.closed) this.uptime = new Scope()
     this.#poweredOn = true
     this.stack.down = false
   }

@@ -50,8 +50,8 @@ describe('--spec', () => {
   test.each([
     [['--spec', 'ha', '--nodes', '5001'], '--nodes must be a whole number from 0 to 5000, not "5001"'],
     [['--spec', 'bare', '--cloud'], '--cloud cannot be used with a bare lab'],
-    [['--spec', 'single', '--nodes', '1'], '--nodes applies only to the standard, ha and bare specs'],
-    [['--spec', file('a: 1\n'), '--nodes', '1'], '--nodes applies only to the standard, ha and bare specs'],
+    [['--spec', 'single', '--nodes', '1'], '--nodes applies only to the standard, ha, bare and empty specs'],
+    [['--spec', file('a: 1\n'), '--nodes', '1'], '--nodes applies only to the standard, ha, bare and empty specs'],
     [['--spec', 'HA'], '--spec: cannot read HA: ENOENT'],
     [
       ['--spec', file('controlPlanes: three\n')],

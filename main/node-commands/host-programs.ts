@@ -16,7 +16,7 @@ import { lsof, netstat, ss } from './network/socket-commands.ts'
 import { sshKeygen } from './ssh/ssh-keygen.ts'
 import { packetTrace } from './network/packet-trace.ts'
 import { ipvsadm, nft } from './network/proxy-commands.ts'
-import { journalctl, service, systemctl } from './system/service-commands.ts'
+import { journalctl, service, systemctl, systemdNotify } from './system/service-commands.ts'
 import { lscpu, lsmod, modprobe } from './system/kernel-commands.ts'
 import { jq } from '../programs/languages/jq/jq.ts'
 import { ssh } from './ssh/ssh.ts'
@@ -80,6 +80,7 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['swapoff', swapoff(host)],
     ['swapon', swapon(host)],
     ['systemctl', systemctl(host)],
+    ['systemd-notify', systemdNotify],
     ['uptime', uptime(host)],
     ['uuidgen', uuidgen],
     ['yq', yq],

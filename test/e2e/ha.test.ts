@@ -172,7 +172,7 @@ describe('a spec file with control-plane nodes', () => {
   test('--nodes is accepted with ha, and rejected with single', async () => {
     expect(await orrery(['serve', '--headless', '--ephemeral', '--spec', 'single', '--nodes', '2'])).toMatchObject({
       code: 2,
-      stderr: 'orrery serve: --nodes applies only to the standard, ha and bare specs\n',
+      stderr: 'orrery serve: --nodes applies only to the standard, ha, bare and empty specs\n',
     })
     const lab = await startLab(['--headless', '--ephemeral', '--spec', 'ha', '--nodes', '1'])
     const { stdout } = await orrery(['kubectl', 'get', 'nodes', '-o', 'name'], { KUBECONFIG: lab.facts.kubeconfig })

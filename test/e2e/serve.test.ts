@@ -22,7 +22,7 @@ describe('orrery serve with invalid arguments', () => {
     [['--lab', 'No Such'], "--lab: a lab's name is 1 to 40 lower-case letters, digits and dashes"],
     [['--spec', '/nope.yaml'], '--spec: cannot read /nope.yaml: ENOENT'],
     [['--spec', spec], 'unknown field "workers" in the cluster spec'],
-    [['--spec', 'single', '--nodes', '2'], '--nodes applies only to the standard, ha and bare specs'],
+    [['--spec', 'single', '--nodes', '2'], '--nodes applies only to the standard, ha, bare and empty specs'],
   ])('%j: one line, exit code 2', async (args, message) => {
     const { code, stdout, stderr } = await orrery(['serve', '--headless', '--ephemeral', ...args])
     expect(stderr).toContain(message)

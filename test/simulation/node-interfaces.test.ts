@@ -48,8 +48,8 @@ test('an invented flag succeeds only where it does with the real command', async
 test.each([
   ['systemctl --user status', 'systemctl --user'],
   ['systemctl isolate a', 'systemctl isolate'],
-  ['systemctl restart ssh', 'the unit ssh.service'],
-  ['touch /etc/systemd/system/own.service; systemctl start own', 'the unit own.service'],
+  ['systemctl stop ssh', 'the unit ssh.service'],
+  ['touch /etc/systemd/system/own.timer; systemctl start own.timer', 'the unit own.timer'],
   ['systemctl restart docker', 'the unit docker.service'],
   ['ping -c1 -W1 1.1.1.1', 'the internet host 1.1.1.1'],
   ['timeout 1 traceroute 1.1.1.1', 'the internet host 1.1.1.1'],
@@ -162,11 +162,11 @@ test('a Node server behind a published port sees the gateway as its client, in I
 
 test('systemctl notes the directives that it ignores', async () => {
   const folder = '/etc/systemd/system/kubelet.service.d'
-  const script = `mkdir -p ${folder}; printf '[Service]\\nLimitNOFILE=9\\nUser=a\\n' >${folder}/a.conf
+  const script = `mkdir -p ${folder}; printf '[Service]\\nLimitNOFILE=9\\nPrivateTmp=yes\\n' >${folder}/a.conf
     own=/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
     sed -i s,/usr/bin/kubelet,/opt/kubelet, $own; systemctl daemon-reload
     sed -i s,/opt/kubelet,/usr/bin/kubelet, $own; rm -r ${folder}`
-  expect(await ok(script, 'worker-1')).toBe(`orrery: User= in ${folder}/a.conf is not simulated: it is ignored`)
+  expect(await ok(script, 'worker-1')).toBe(`orrery: PrivateTmp= in ${folder}/a.conf is not simulated: it is ignored`)
 })
 
 test("a note from RUN reaches the user, and stays out of the build's output", async () => {

@@ -16,7 +16,7 @@ import { dnsResolver } from '../../node/network/dns/client.ts'
 import { policyAgent } from '../../node/network/policy/policy-agent.ts'
 import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { placeholder } from '../../programs/servers/placeholder.ts'
-import { Systemd, type UnitDeclaration } from '../../node/systemd/systemd.ts'
+import type { Systemd, UnitDeclaration } from '../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
@@ -25,7 +25,6 @@ import { policyAgentCertificate } from '../../node/network/policy/agent-certific
 import type { ProgramLookup, ProgramTable } from '../../node/runtime/processes/program.ts'
 import { lazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './components/lazy-program.ts'
-import { kubeletCommand } from '../../node/kubelet/config/settings.ts'
 import { ManifestFolder } from './components/manifest-folder.ts'
 import { bootstrapKubeconfig, machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
 import { installPackages, replacePackages } from './node-packages.ts'
@@ -42,7 +41,7 @@ import { daemonPrograms, type NodeDaemons } from './components/node-daemons.ts'
 import { startKubelet } from './components/kubelet.ts'
 import type { NodeDependencies } from './components/node-context.ts'
 import { hostComponents, programTable } from './components/program-table.ts'
-import { bootLinks } from './boot-links.ts'
+import { machineSystemd } from '../../node-commands/host/machine-systemd.ts'
 import { installDefaultCni } from './default-cni.ts'
 import { settingWarnings } from './components/setting-warnings.ts'
 import { kubeadmEnvironment } from './kubeadm-environment.ts'
@@ -158,9 +157,7 @@ export class ClusterNode {
         description: 'kubelet: The Kubernetes Node Agent',
         path: '/usr/lib/systemd/system/kubelet.service',
         documentation: 'https://kubernetes.io/docs/',
-        get command() {
-          return kubeletCommand(state.files).join(' ')
-        },
+        command: '/usr/bin/kubelet',
         enabled: true,
         restartMs: 10_000,
         program: (process) => this.#daemons.kubelet(process, unitInvocation(process, kubeletCommand(state.files))),
@@ -180,8 +177,7 @@ export class ClusterNode {
         }),
       },
     ]
-    if (state.isEmpty) units.length = 0
-    this.systemd = new Systemd(machine, units, bootLinks(machine, units, options.epoch))
+    this.systemd = machineSystemd(machine, state.isEmpty ? [] : units, () => this.host, options.epoch)
   }
 
   /** The node's login environment, created on first use. */
@@ -313,6 +309,7 @@ export class ClusterNode {
   powerOn(): void {
     if (this.machine.poweredOn) return
     this.machine.powerOn()
+    runtimeState(this.machine).readHostname()
     this.systemd.boot()
   }
 

@@ -76,7 +76,6 @@ export const runtimeFiles: Readonly<Record<RuntimeIdentityName, Readonly<Record<
       'https://containerd.io',
       'network.target dbus.service',
       [
-        'ExecStartPre=-/sbin/modprobe overlay',
         'ExecStart=/usr/bin/containerd',
         'Type=notify',
         'Delegate=yes',

@@ -130,7 +130,7 @@ describe('cluster specs', () => {
     ['text', 'a cluster spec must be a mapping'],
     [
       { workers: 3 },
-      'unknown field "workers" in the cluster spec; valid fields are seed, kubernetesVersion, controlPlanes, nodes, machines, cloud, ipFamily, containerRuntime, images, bare, rateLimits',
+      'unknown field "workers" in the cluster spec; valid fields are seed, kubernetesVersion, controlPlanes, nodes, machines, cloud, ipFamily, containerRuntime, images, bare, empty, jumpBox, rateLimits',
     ],
     [{ containerRuntime: 'rkt' }, 'containerRuntime must be containerd, cri-o or cri-dockerd, not "rkt"'],
     [{ ipFamily: 'ipv6' }, 'ipFamily must be ipv4 or dual, not "ipv6"'],

@@ -6,7 +6,7 @@ import type { PidNamespace } from '../../node/runtime/processes/pid-namespace.ts
 import type { ChildProcess, ProcessEntry } from '../../node/runtime/processes/program.ts'
 import type { Sandbox } from '../../node/runtime/sandbox.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
-import { processOf } from '../../node/systemd/systemd.ts'
+import { processOf, signalDaemon } from '../../node/systemd/daemon.ts'
 import type { HostFacts } from './host.ts'
 import type { HostSession } from './session.ts'
 import type { PidTable } from '../../node/runtime/processes/pid-table.ts'
@@ -50,6 +50,7 @@ const namespacePids = 1_000
 export class HostProcesses implements PidTable {
   readonly isHost = true
   readonly sessions = new Set<HostSession>()
+  readonly #adopted = new Set<PidNamespace>()
   readonly #facts: HostFacts
   readonly #state: RuntimeState
   readonly #bases = new WeakMap<object, number>()
@@ -59,6 +60,15 @@ export class HostProcesses implements PidTable {
   constructor(facts: HostFacts, state: RuntimeState) {
     this.#facts = facts
     this.#state = state
+  }
+
+  /** Adds processes that belong to no session. They end when the power goes off. */
+  adopt(processes: PidNamespace): void {
+    this.#adopted.add(processes)
+    this.#facts.machine.uptime.onClose(() => {
+      this.#adopted.delete(processes)
+      processes.killAll()
+    })
   }
 
   /** The lowest session number that is not in use. */
@@ -91,6 +101,7 @@ export class HostProcesses implements PidTable {
     const namespaces = [
       ...[...this.#state.containers.values()].flatMap(({ processes }) => processes ?? []),
       ...[...this.sessions].map(({ processes }) => processes),
+      ...this.#adopted,
     ]
     const found = new Map<number, number>()
     for (const namespace of namespaces)
@@ -100,8 +111,8 @@ export class HostProcesses implements PidTable {
     return found
   }
 
-  /** Lists all processes, except those of the session `except`. */
-  entries(except?: HostSession): ProcessEntry[] {
+  /** Lists all processes, except those of `except`. */
+  entries(except?: PidNamespace): ProcessEntry[] {
     const { machine, systemd } = this.#facts
     const now = machine.kernel.now()
     const root = { user: 'root', startedAt: 0, cpuMs: 0 }
@@ -114,9 +125,10 @@ export class HostProcesses implements PidTable {
       memoryBytes,
       startedAt: bootedAt,
     }))
-    for (const name of systemd.names()) {
+    for (const processes of this.#adopted) if (processes !== except) entries.push(...processes.own())
+    for (const { name, isDaemon } of systemd.services()) {
       const { mainPid, declaration, since } = systemd.status(name)
-      if (mainPid)
+      if (mainPid && isDaemon)
         entries.push({
           ...root,
           pid: mainPid,
@@ -162,7 +174,7 @@ export class HostProcesses implements PidTable {
         startedAt: session.process.startedAt,
         memoryBytes: 10 * mebibyte,
       })
-      if (session !== except) entries.push(...session.processes.own())
+      if (session.processes !== except) entries.push(...session.processes.own())
     }
     return entries
   }
@@ -170,9 +182,10 @@ export class HostProcesses implements PidTable {
   /** Finds any process of the machine by its host PID, to send it a signal. */
   find(pid: number): ChildProcess | undefined {
     const { machine, systemd } = this.#facts
-    const unit = systemd.names().find((name) => systemd.status(name).mainPid === pid)
-    const running = unit === undefined ? undefined : machine.process(processOf(systemd.status(unit).declaration))
-    if (running) return service(pid, running)
+    const unit = systemd.services().find(({ main, isDaemon }) => isDaemon && main?.pid === pid)
+    const running = unit && machine.process(processOf(unit.preinstalled!))
+    if (running) return { ...service(pid, running), kill: (signal) => unit.main?.kill(signal) }
+    for (const processes of this.#adopted) if (processes.findOwn(pid)) return processes.findOwn(pid)
     const located = this.locate(pid)
     if (located) return located.container.findOwn(located.pid)
     for (const session of this.sessions) {
@@ -246,9 +259,6 @@ function service(pid: number, running: RunningProcess): ChildProcess {
     group: pid,
     ended: running.scope.closed,
     wait: () => new Promise((resolve) => running.scope.onClose(() => resolve(0))),
-    kill: (signal) => {
-      if (signal === 'KILL') running.crash()
-      else if (signal === 'TERM' || signal === 'INT' || signal === 'HUP') void running.stop()
-    },
+    kill: (signal) => signalDaemon(running, signal),
   }
 }

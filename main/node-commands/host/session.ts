@@ -8,7 +8,7 @@ import { Terminal } from '../../node/runtime/processes/terminal.ts'
 import { ExecError } from '../../node/runtime/processes/program.ts'
 import { monthNames, dayNames } from '../../programs/lib/date-text.ts'
 import { reportCommandLine } from './command-lines.ts'
-import { missingTool } from './missing-tools.ts'
+import { hostNamespace } from './host-namespace.ts'
 import type { Host } from './host.ts'
 
 export interface LoginOptions {
@@ -66,33 +66,19 @@ export class HostSession {
         (group, signal) => this.processes.signalGroup(group, signal),
       )
     this.processes = new PidNamespace({
-      kernel: facts.machine.kernel,
-      stack: facts.machine.stack,
+      ...hostNamespace(host),
       random: this.process.random.secure,
-      hostname: facts.machine.name,
-      place: `node ${facts.machine.name}`,
       noteOutput: new NoteOutput((line) => this.#output(...asOutput(line, options.tty)), this.terminal),
-      rights: { privileged: true, oomScoreAdj: 0 },
-      limits: {
-        cpuRequestMillis: 0,
-        cpuLimitMillis: 0,
-        memoryLimitBytes: 0,
-        machineCpus: facts.cpus,
-        machineMemoryBytes: facts.memoryBytes,
-      },
-      programs: host.programs,
-      whenMissing: missingTool,
-      resolver: facts.resolver,
       files: () => options.files ?? host.files,
       firstPid,
-      beyond: { entries: () => host.processes.entries(this), find: (pid) => host.processes.find(pid) },
+      beyond: { entries: () => host.processes.entries(this.processes), find: (pid) => host.processes.find(pid) },
       onEnd: (code) => this.#end(code, false),
     })
     host.processes.sessions.add(this)
     this.process.scope.onClose(() => {
       host.processes.sessions.delete(this)
       this.#end(255, true)
-      this.processes.killAll()
+      this.#endProcesses(host)
     })
     const env = new Map(
       Object.entries({
@@ -166,6 +152,17 @@ export class HostSession {
     this.process.scope.close()
   }
 
+  /** Only the jobs that ignore SIGHUP, as under nohup, outlive the session. */
+  #endProcesses(host: Host): void {
+    const kept = new Set<number>()
+    for (const process of [...this.processes.living()]) {
+      const isImmune = process.ignores('HUP') || /(?:^|\/)nohup$/.test(process.argv[0] ?? '')
+      if (!process.isMain && (isImmune || kept.has(process.parentPid))) kept.add(process.pid)
+      else process.kill('KILL')
+    }
+    if (kept.size > 0) host.processes.adopt(this.processes)
+  }
+
   #greet(host: Host, from = '192.168.64.1'): void {
     const { machine } = host.facts
     const last = host.lastLoginAt
@@ -174,7 +171,7 @@ export class HostSession {
     this.#output(
       'stdout',
       encoder.encode(
-        `Linux ${machine.name} 6.1.0-40-amd64 #1 SMP PREEMPT_DYNAMIC Debian 6.1.153-1 (2025-09-20) x86_64\r\n${before}`,
+        `Linux ${host.state.hostname} 6.1.0-40-amd64 #1 SMP PREEMPT_DYNAMIC Debian 6.1.153-1 (2025-09-20) x86_64\r\n${before}`,
       ),
     )
   }

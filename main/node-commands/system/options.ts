@@ -24,6 +24,18 @@ export const journalctlOptions: OptionTable = {
     --rotate --header --list-catalog --dump-catalog --update-catalog --setup-keys`,
 }
 
+export const notifyOptions: OptionTable = {
+  simulated: '--ready --status=',
+  noEffect: '--no-block',
+  notSimulated: '--pid[=] --uid= --booted',
+}
+
+export const hostnamectlOptions: OptionTable = {
+  simulated: '--static --transient',
+  noEffect: '--no-ask-password',
+  notSimulated: '-H,--host= -M,--machine= --pretty --json=',
+}
+
 export const lscpuOptions: OptionTable = {
   ...utilLinux,
   notSimulated: `-a,--all -b,--online -B,--bytes -C[=],--caches[=] -c,--offline -J,--json -e[=],--extended[=]

@@ -1,13 +1,13 @@
 import { journalctl as runJournalctl } from '../../node/systemd/journalctl.ts'
-import { systemctl as runSystemctl, unitVerbs } from '../../node/systemd/systemctl.ts'
+import { systemctl as runSystemctl } from '../../node/systemd/systemctl.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
 import { shutDownMachine } from './power-commands.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import { checkedWords } from '../../programs/lib/option-scan.ts'
-import { namesUnit } from '../../node/systemd/options.ts'
-import { noteIgnoredDirectives, requireSimulatedUnit } from './unit-checks.ts'
-import { journalctlOptions, systemctlOptions } from './options.ts'
+import { parseSignal } from '../../node/runtime/processes/signals.ts'
+import { notifyReady } from '../../node/systemd/notify.ts'
+import { journalctlOptions, notifyOptions, systemctlOptions } from './options.ts'
 
 /** `systemctl` on the machine's own services, and on the machine as a whole (poweroff, reboot). */
 export function systemctl(host: Host): Program {
@@ -15,15 +15,9 @@ export function systemctl(host: Host): Program {
     const { machine, systemd } = host.facts
     const words = await checkedWords(context, systemctlOptions)
     const { flags, operands } = await readOptions(context, systemctlOptions)
-    const [verb = '', ...patterns] = flags.has('h') || flags.has('version') ? [] : operands
+    const [verb = ''] = flags.has('h') || flags.has('version') ? [] : operands
     if (verb === 'poweroff' || verb === 'reboot') return shutDownMachine(host, context, verb, flags.has('f'))
-    const files = host.filesFor(context)
-    if (unitVerbs.includes(verb)) for (const pattern of patterns) requireSimulatedUnit(files, systemd, pattern)
-    if (verb === 'daemon-reload' || verb.endsWith('start'))
-      for (const name of systemd.names())
-        if (verb === 'daemon-reload' || patterns.some((pattern) => namesUnit(pattern, name)))
-          noteIgnoredDirectives(context, files, systemd.status(name).declaration)
-    const result = await runSystemctl(machine, systemd, words, files, (...note) => context.notSimulated(...note))
+    const result = await runSystemctl(machine, systemd, words, { note: (...note) => context.notSimulated(...note), parseSignal })
     await context.stdout.write(result.stdout)
     await context.stderr.write(result.stderr)
     return result.exitCode
@@ -36,6 +30,21 @@ export const service: Program = async (context) => {
   if (unit && verb) return context.replace(['systemctl', verb, unit])
   await context.stderr.write('Usage: service --status-all | service NAME start|stop|restart|status\n')
   return 1
+}
+
+export const systemdNotify: Program = async (context) => {
+  const { flags, operands } = await readOptions(context, notifyOptions)
+  const { env, stack, image } = context
+  if (!env.has('NOTIFY_SOCKET')) {
+    await context.stderr.write('No status data could be sent: $NOTIFY_SOCKET was not set\n')
+    return 1
+  }
+  if (flags.has('status') || operands.some((word) => word !== 'READY=1'))
+    context.notSimulated('a notification other than READY=1', 'it is ignored', { manual: 'node-shell.md#services' })
+  // Root may send in the name of the calling script.
+  const pid = context.userId === 0 && context.parentPid > 1 ? context.parentPid : context.pid
+  if (flags.has('ready') || operands.includes('READY=1')) notifyReady({ env, stack, image, pid })
+  return 0
 }
 
 /** `journalctl`, including `--follow`. */

@@ -4,6 +4,7 @@ import type { RuntimeEvent } from '../cri.ts'
 import type { Container } from './container.ts'
 import { ContainerLog } from './container-log.ts'
 import { MachineFileSystem } from './files/machine-file-system.ts'
+import { configLines, ifReadable } from './files/config-file.ts'
 import { Medium } from './files/medium.ts'
 import { EarlierLogs } from './earlier-logs.ts'
 import { nodePersistencePolicy } from './node-persistence.ts'
@@ -61,15 +62,24 @@ export class RuntimeState {
   readonly identity: RuntimeIdentity
   /** Whether the machine came without Kubernetes' packages and directories. */
   readonly isEmpty: boolean
+  /** The kernel's host name. */
+  hostname: string
 
   constructor({ name, kernel, disk }: Machine, identity: RuntimeIdentity, isEmpty = false) {
     this.isEmpty = isEmpty
+    this.hostname = name
     this.identity = identity
     this.earlierLogs = new EarlierLogs(disk, this.containers)
     const root = nodeFiles(name, this, kernel.random.stream(`dev@${name}`))
     this.kept = new PersistedFiles(disk, root, nodePersistencePolicy(kernel.now()))
     this.files = new MachineFileSystem({ root, now: () => kernel.now(), medium: this.disk })
     this.kernel = new NodeKernel(this.files)
+    this.readHostname()
+  }
+
+  /** Called at boot. Other machines keep the name that their certificates and Node have. */
+  readHostname(): void {
+    if (this.isEmpty) this.hostname = ifReadable(() => configLines(this.files, '/etc/hostname'))?.[0] ?? 'localhost'
   }
 
   /** The node's memory. The first call sets its capacity. */

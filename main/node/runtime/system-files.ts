@@ -33,6 +33,11 @@ export class SystemFiles {
     return result
   }
 
+  /** Whether the path has ever been installed or saved. */
+  knows(path: string): boolean {
+    return this.#known.has(path)
+  }
+
   isAsInstalled(path: string, inode: Inode): boolean {
     const installed = this.#installed.get(path)
     if (installed?.inode !== inode) return false

@@ -1,6 +1,6 @@
 import { formatLogLine } from '../../api/machinery/logs/format.ts'
 import type { LogLine } from '../../kernel/journal.ts'
-import { processOf, type UnitDeclaration } from './systemd.ts'
+import { processOf, type UnitSummary } from './daemon.ts'
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
@@ -18,19 +18,18 @@ const shortTime = (time: number): string =>
   `${months[new Date(time).getUTCMonth()]} ${iso(time).slice(8, 19).replace('T', ' ')}`
 const fraction = (time: number): string => `${iso(time).slice(19, 23)}000`
 
-export function entryOf(host: string, unit: UnitDeclaration, pid: number, line: LogLine): Entry {
-  const { time, level, text } = line
-  const own = systemdLine(text)
-  const identifier = own === undefined ? processOf(unit) : 'systemd'
+export function entryOf(host: string, unit: UnitSummary, pid: number, line: LogLine): Entry {
+  const { time, level, text, raw } = line
+  const identifier = raw?.identifier ?? processOf(unit)
   return {
     __REALTIME_TIMESTAMP: String(Math.floor(time * 1_000)),
     _HOSTNAME: host,
     _SYSTEMD_UNIT: `${unit.name}.service`,
-    _PID: String((own === undefined && pid) || 1),
+    _PID: String(raw?.pid ?? (pid || 1)),
     _COMM: identifier,
     SYSLOG_IDENTIFIER: identifier,
     PRIORITY: { info: '6', warning: '4', error: '3' }[level],
-    MESSAGE: own ?? formatLogLine(unit.log ?? 'klog', line, pid || 1),
+    MESSAGE: raw ? text : formatLogLine(unit.log ?? 'klog', line, pid || 1),
   }
 }
 
@@ -84,15 +83,4 @@ export function humanSpan(ms: number): string {
     .slice(0, 2)
     .map(([value, unit]) => `${value}${unit === ' day' && value > 1 ? ' days' : unit}`)
   return shown.length > 0 ? shown.join(' ') : `${Math.floor(ms)}ms`
-}
-
-/** systemd's own messages about a unit are shown without the klog header. */
-function systemdLine(text: string): string | undefined {
-  if (!/^"(?:(?:Started|Starting|Stopped|Stopping|Reloading) [\w@-]+\.service\b|[\w@-]+\.service: )/.test(text))
-    return undefined
-  try {
-    return JSON.parse(text) as string
-  } catch {
-    return undefined
-  }
 }

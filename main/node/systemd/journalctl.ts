@@ -94,18 +94,14 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
   const tests = filters(given, systemd, machine.kernel.now())
   const isWanted = (entry: Entry): boolean =>
     tests.every((test) => test(entry)) && (pattern?.test(entry.MESSAGE) ?? true)
+  for (const unit of options.get('unit') ?? []) systemd.load(unit)
   const units = systemd.names().filter((name) => options.get('unit')?.some((unit) => namesUnit(unit, name)) ?? true)
-  const entry = (unit: string, line: LogLine): Entry => {
+  const entriesOf = (unit: string, lines: readonly LogLine[]): Entry[] => {
     const { declaration, pidAt } = systemd.status(unit)
-    return entryOf(machine.name, declaration, pidAt(line.time), line)
+    return lines.map((line) => entryOf(machine.name, declaration, pidAt(line.time), line))
   }
   const entries = units
-    .flatMap((unit) =>
-      systemd
-        .status(unit)
-        .journal.lines()
-        .map((line) => entry(unit, line)),
-    )
+    .flatMap((unit) => entriesOf(unit, systemd.status(unit).journal.lines()))
     .filter(isWanted)
     .sort((a, b) => timeOfEntry(a) - timeOfEntry(b))
   if (options.has('fields')) return lines(Object.keys(entries[0] ?? {}).slice(1))
@@ -125,7 +121,7 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
   const follow = (write: (text: string) => void): (() => void) => {
     const stops = units.map((unit) =>
       systemd.status(unit).journal.onLine((line) => {
-        const added = entry(unit, line)
+        const added = entriesOf(unit, [line])[0]!
         if (isWanted(added)) write(`${print(added)}\n`)
       }),
     )

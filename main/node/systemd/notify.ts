@@ -1,5 +1,11 @@
 import type { NetworkStack } from '../../kernel/network/stack.ts'
-import type { ProcessContext } from '../runtime/processes/program.ts'
+
+interface Sender {
+  readonly env: ReadonlyMap<string, string>
+  readonly stack: NetworkStack
+  readonly image: string
+  readonly pid: number
+}
 
 export const notifySocket = '/run/systemd/notify'
 
@@ -10,6 +16,6 @@ export function onNotifyReady(machine: NetworkStack, listener: (pid: number) => 
 }
 
 /** sd_notify("READY=1"). Does nothing outside a unit of Type=notify. */
-export function notifyReady({ env, stack, image, pid }: Pick<ProcessContext, 'env' | 'stack' | 'image' | 'pid'>): void {
+export function notifyReady({ env, stack, image, pid }: Sender): void {
   if (image === '' && env.get('NOTIFY_SOCKET') === notifySocket) listeners.get(stack)?.(pid)
 }

@@ -49,7 +49,14 @@ export function readArguments(program: string, help: string, argv: readonly stri
 
 export const systemdVersion = 'systemd 252 (252.39-1~deb12u1)\n'
 
-export const fullName = (unit: string): string => (unit.includes('.') ? unit : `${unit}.service`)
+export const manual = 'node-shell.md#services'
+
+export const fullName = (unit: string): string =>
+  /\.(?:service|socket|target|timer|mount|automount|swap|path|slice|scope|device)$/.test(unit) ? unit : `${unit}.service`
+
+/** Units that a Debian server has. As dependencies, they count as active. */
+export const isDebianUnit = (unit: string): boolean =>
+  /^(?:(?:sshd?|cron|dbus|apparmor|networking|nftables|systemd-[\w-]+)\.service|[\w@.-]+\.(?:target|slice))$/.test(unit)
 
 /** Whether a unit name, or a pattern with `*`, matches this service. */
 export function namesUnit(pattern: string, service: string): boolean {

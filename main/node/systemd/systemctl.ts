@@ -1,9 +1,11 @@
 import type { Machine } from '../../kernel/machine.ts'
 import { outputFormats } from './journal-format.ts'
-import { CommandError, fullName, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
-import { bootLinkPath, processOf, type Systemd, type UnitStatus } from './systemd.ts'
-import { properties, statusText, unitFile, type UnitFiles } from './unit-text.ts'
-import { NotSimulatedError, type NoteOptions } from '../../kernel/not-simulated.ts'
+import { CommandError, fullName, manual, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
+import type { Service } from './service.ts'
+import type { Systemd } from './systemd.ts'
+import { change, noteIgnored, warnIfStale, type Invocation } from './unit-changes.ts'
+import { properties, statusText, unitFileState } from './unit-text.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 /** A node command's output and exit code. */
 export interface CommandResult {
@@ -21,9 +23,12 @@ Commands:
   status, show, cat                   Show the state, properties or unit files
   is-active, is-enabled, is-failed    Test the state
   start, stop, restart, try-restart   Start or stop now
-  kill                                Send a signal to the main process
+  kill                                Send a signal to the processes
+  reload                              Run ExecReload
   enable, disable                     Start at boot, or not
-  daemon-reload                       Never needed here: unit files are read at each start
+  daemon-reload                       Read the unit files again
+  mask, unmask                        Forbid starting, or allow it
+  reset-failed                        Forget failures and the start limit
   is-system-running                   Show the state of the node
   reboot, poweroff                    Restart or stop the node
 
@@ -37,9 +42,9 @@ Options:
   -P NAME                 The same as --value --property=NAME
   -n --lines=N            Log lines in status (default 10)
   -o --output=FORMAT      Their format, as in journalctl
-  -s --signal=SIGNAL      For kill: TERM (default), INT or KILL
+  -s --signal=SIGNAL      For kill (default TERM)
      --now                Also start or stop, for enable and disable
-     --no-block           Do not wait for a stop or restart
+     --no-block           Do not wait for the job
   -f --force              Reboot or power off without stopping pods
   -q --quiet              Print no result
      --no-legend          Leave out the header and the count
@@ -52,46 +57,33 @@ Options:
 `
 
 const notSimulated: Readonly<Record<string, string>> = {
-  edit: 'edit the files that "systemctl cat" shows, then restart the unit',
-  mask: 'use "systemctl disable --now"',
-  unmask: 'no unit is masked',
-  'list-dependencies': 'units here have no dependencies',
+  edit: 'write /etc/systemd/system/UNIT.service.d/override.conf, then run "systemctl daemon-reload"',
+  'list-dependencies': 'use "systemctl show -p Requires,Wants,After"',
   'list-timers': 'the only units are services',
   'list-sockets': 'the only units are services',
 }
 
 const otherVerbs =
   `list-automounts help try-reload-or-restart reload-or-try-restart force-reload condrestart isolate clean
-  freeze thaw set-property bind mount-image service-log-level service-log-target reenable preset preset-all link revert
+  freeze thaw set-property bind mount-image service-log-level service-log-target preset preset-all link revert
   add-wants add-requires get-default set-default list-machines list-jobs cancel show-environment set-environment
   unset-environment import-environment log-level log-target service-watchdogs default rescue emergency halt kexec exit
   switch-root suspend hibernate hybrid-sleep suspend-then-hibernate`.split(/\s+/)
 
-export const unitVerbs = `status show cat is-active is-enabled is-failed start stop restart try-restart reload
-  reload-or-restart kill enable disable`.split(/\s+/)
+const unitVerbs = `status show cat is-active is-enabled is-failed start stop restart try-restart reload
+  reload-or-restart kill enable disable reenable mask unmask`.split(/\s+/)
 
-type NoteFunction = (feature: string, instead: string, options: NoteOptions) => void
-
-interface Invocation extends Arguments {
-  readonly machine: Machine
-  readonly systemd: Systemd
-  readonly files: UnitFiles | undefined
-  readonly note: NoteFunction
-  readonly output: { stdout: string; stderr: string; exitCode: number }
-}
-
-/** `systemctl` for a node's services. Not modelled: other kinds of units, masking, dependencies. */
+/** `systemctl` for a node's services. */
 export async function systemctl(
   machine: Machine,
   systemd: Systemd,
   argv: readonly string[],
-  files?: UnitFiles,
-  note: NoteFunction = () => {},
+  { note = () => {}, parseSignal = (name) => name }: Partial<Pick<Invocation, 'note' | 'parseSignal'>> = {},
 ): Promise<CommandResult> {
   const output = { stdout: '', stderr: '', exitCode: 0 }
   const expanded = argv.flatMap((word) => (word.startsWith('-P') ? ['--value', `-p${word.slice(2)}`] : word))
   try {
-    await run({ machine, systemd, files, note, output, ...readArguments('systemctl', help, expanded) })
+    await run({ machine, systemd, parseSignal, note, output, ...readArguments('systemctl', help, expanded) })
     return output
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
@@ -105,8 +97,9 @@ const listOf = ({ options }: Arguments, name: string): string[] =>
 async function run(invocation: Invocation): Promise<void> {
   const { systemd, options, operands, output } = invocation
   const [verb = 'list-units', ...patterns] = operands
-  const matching = (pattern: string): UnitStatus[] =>
-    systemd.names().flatMap((name) => (namesUnit(pattern, name) ? systemd.status(name) : []))
+  if (verb.startsWith('list-unit')) for (const name of systemd.files.entries()) systemd.load(name)
+  const matching = (pattern: string): Service[] =>
+    (pattern.includes('*') ? systemd.names().filter((name) => namesUnit(pattern, name)) : [pattern]).flatMap((name) => systemd.load(name) ?? [])
   const units = (patterns.length > 0 ? patterns : ['*']).flatMap(matching)
   if (options.has('help') || options.has('version')) output.stdout = options.has('help') ? help : systemdVersion
   else if (verb === 'list-units' || verb === 'list-unit-files') output.stdout = list(invocation, verb, units)
@@ -114,29 +107,31 @@ async function run(invocation: Invocation): Promise<void> {
     output.exitCode = Number(units.some(({ state }) => state === 'failed'))
     if (!options.has('quiet')) output.stdout = output.exitCode ? 'degraded\n' : 'running\n'
   } else if (Object.hasOwn(notSimulated, verb) || otherVerbs.includes(verb))
-    throw new NotSimulatedError(`systemctl ${verb}`, notSimulated[verb] ?? 'the command fails', {
-      manual: 'differences.md#node-tools',
-    })
+    throw new NotSimulatedError(`systemctl ${verb}`, notSimulated[verb] ?? 'the command fails', { manual })
   else if (unitVerbs.includes(verb)) {
     if (patterns.length === 0 && verb !== 'status') throw new CommandError('Too few arguments.')
-    for (const pattern of patterns.length > 0 ? patterns : ['*']) {
-      if (matching(pattern).length === 0 && !pattern.includes('*')) reportMissing(invocation, verb, fullName(pattern))
-      for (const status of matching(pattern))
-        if (!inspect(invocation, verb, status)) await change(invocation, verb, status)
-    }
+    const missing = patterns.filter((pattern) => !pattern.includes('*') && matching(pattern).length === 0)
+    for (const pattern of missing) reportMissing(invocation, verb, fullName(pattern))
+    const changed = units.filter((service) => !inspect(invocation, verb, service))
+    await Promise.all(changed.map((service) => change(invocation, verb, service)))
     // These succeed if any unit is in the state.
     if (verb === 'is-active' && units.some(({ state }) => state === 'active')) output.exitCode = 0
     if (verb === 'is-failed' && units.some(({ state }) => state === 'failed')) output.exitCode = 0
-  } else if (verb === 'reset-failed') {
-    if (units.some(({ state }) => state === 'failed'))
-      invocation.note('systemctl reset-failed', 'a unit stays failed until it starts', {
-        manual: 'differences.md#node-tools',
-      })
-  } else if (verb !== 'daemon-reload' && verb !== 'daemon-reexec')
-    throw new CommandError(`Unknown command verb '${verb}'.`)
+  } else if (verb === 'reset-failed') for (const service of units) service.resetFailed()
+  else if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
+    systemd.reload()
+    for (const service of systemd.services()) noteIgnored(invocation, service)
+  } else throw new CommandError(`Unknown command verb '${verb}'.`)
 }
 
-function reportMissing({ options, output }: Invocation, verb: string, unit: string): void {
+function reportMissing({ systemd, options, output, note }: Invocation, verb: string, unit: string): void {
+  const reloads = /^(?:restart|reload)$/.test(verb)
+  // It holds no state that a restart would renew.
+  if (reloads && unit === 'systemd-hostnamed.service') return
+  if (reloads && /^sshd?\.service$/.test(unit)) return note("sshd's configuration", 'root can always log in', { manual })
+  if (/^(?:docker|podman)\.(?:service|socket)$/.test(unit) && systemd.files.find('/usr/bin/docker') && !systemd.find('docker'))
+    throw new NotSimulatedError(`the unit ${unit}`, 'docker and podman work without a daemon or its settings', { manual })
+  systemd.refuseIfInstalled(unit)
   const needsFile = verb === 'enable' || verb === 'disable'
   if (verb === 'is-active' || verb === 'is-failed') output.stdout += options.has('quiet') ? '' : 'inactive\n'
   else if (['status', 'show', 'cat', 'is-enabled'].includes(verb)) output.stderr += `Unit ${unit} could not be found.\n`
@@ -146,8 +141,10 @@ function reportMissing({ options, output }: Invocation, verb: string, unit: stri
 }
 
 /** Runs a read-only verb. Returns false for other verbs. */
-function inspect(invocation: Invocation, verb: string, status: UnitStatus): boolean {
-  const { machine, files, options, output } = invocation
+function inspect(invocation: Invocation, verb: string, service: Service): boolean {
+  const { machine, systemd, options, output } = invocation
+  const status = systemd.status(service.name)
+  if (verb === 'status' || verb === 'cat') warnIfStale(invocation, verb, service)
   const section = (text: string): void => void (output.stdout += (output.stdout && '\n') + text)
   const answer = (word: string, holds: boolean, failure: number): void => {
     if (!options.has('quiet')) output.stdout += `${word}\n`
@@ -158,70 +155,45 @@ function inspect(invocation: Invocation, verb: string, status: UnitStatus): bool
     const format = outputFormats.get(name)
     if (!format) throw new CommandError(`Unknown output '${name}'.`)
     if (!/^\d+$/.test(lines)) throw new CommandError(`Failed to parse lines '${lines}'`)
-    section(statusText(machine, status, files, Number(lines), (entry) => format(entry, true)))
+    section(statusText(machine, service, status, Number(lines), (entry) => format(entry, true)))
     if (status.state !== 'active' && invocation.operands.length > 1) output.exitCode = 3
   } else if (verb === 'show') {
     const wanted = listOf(invocation, 'property')
-    const all = properties(status, files)
+    const all = { ...properties(service, status), NeedDaemonReload: systemd.needsReload(service) ? 'yes' : 'no' }
     const unknown = wanted.filter((name) => !Object.hasOwn(all, name))
     for (const name of unknown)
-      invocation.note(`systemctl show -p ${name}`, 'the property is left out', { manual: 'differences.md#node-tools' })
+      invocation.note(`systemctl show -p ${name}`, 'the property is left out', { manual })
     const shown = Object.entries(all).filter(([name, value]) =>
       wanted.length > 0 ? wanted.includes(name) : value !== '' || options.has('all'),
     )
     section(shown.map(([name, value]) => `${options.has('value') ? '' : `${name}=`}${value}\n`).join(''))
-  } else if (verb === 'cat') section(unitFile(status, files))
+  } else if (verb === 'cat') for (const { path, text } of systemd.sourcesOnDisk(service)) section(`# ${path}\n${text.replace(/\n?$/, '\n')}`)
   else if (verb === 'is-active') answer(status.state, status.state === 'active', 3)
   else if (verb === 'is-failed') answer(status.state, status.state === 'failed', 1)
-  else if (verb === 'is-enabled') answer(status.enabled ? 'enabled' : 'disabled', status.enabled, 1)
-  else return false
+  else if (verb === 'is-enabled') {
+ const state = unitFileState(service, status)
+ answer(state, state === 'enabled' || state === 'static', 1)
+} else return false
   return true
 }
 
-async function change(invocation: Invocation, verb: string, { declaration, state }: UnitStatus): Promise<void> {
-  const { machine, systemd, options, output } = invocation
-  const { name, path } = declaration
-  const unit = fullName(name)
-  let job: Promise<void> | undefined
-  if (verb === 'enable' || verb === 'disable') {
-    const link = bootLinkPath(name)
-    if (systemd.enable(name, verb === 'enable') && !options.has('quiet'))
-      output.stderr += verb === 'enable' ? `Created symlink ${link} → ${path}.\n` : `Removed "${link}".\n`
-    if (options.has('now')) await change(invocation, verb === 'enable' ? 'start' : 'stop', systemd.status(name))
-  } else if (verb === 'reload')
-    throw new CommandError(`Failed to reload ${unit}: Job type reload is not applicable for unit ${unit}.`, 3)
-  else if (verb === 'kill') {
-    const signal = listOf(invocation, 'signal').at(-1) ?? 'TERM'
-    const process = machine.process(processOf(declaration))
-    if (/^((SIG)?KILL|9)$/.test(signal)) process?.crash()
-    else if (/^((SIG)?(TERM|INT)|15|2)$/.test(signal)) void process?.stop()
-    else
-      throw new NotSimulatedError(`systemctl kill with signal ${signal}`, 'use TERM, INT or KILL', {
-        manual: 'differences.md#node-tools',
-      })
-  } else if (verb === 'start') systemd.start(name)
-  else if (verb === 'stop') job = systemd.stop(name)
-  else if (verb !== 'try-restart' || state === 'active') job = systemd.restart(name)
-  if (!options.has('no-block')) await job
-}
-
-function list(invocation: Invocation, verb: string, units: readonly UnitStatus[]): string {
+function list(invocation: Invocation, verb: string, units: readonly Service[]): string {
   const { options } = invocation
   const states = [...listOf(invocation, 'state'), ...(options.has('failed') ? ['failed'] : [])]
   const isFiles = verb === 'list-unit-files'
   const otherType = listOf(invocation, 'type').find((type) => type !== 'service')
   if (otherType !== undefined)
-    invocation.note(`the unit type ${otherType}`, 'the only units are services', {
-      manual: 'differences.md#node-tools',
-    })
+    invocation.note(`the unit type ${otherType}`, 'the only units are services', { manual })
   if (options.has('output'))
-    invocation.note(`systemctl ${verb} --output`, 'the option is ignored', { manual: 'differences.md#node-tools' })
+    invocation.note(`systemctl ${verb} --output`, 'the option is ignored', { manual })
   const rows = (options.has('type') && !listOf(invocation, 'type').includes('service') ? [] : units)
-    .map(({ declaration: { name, description }, state, subState, enabled }) =>
-      isFiles
-        ? [fullName(name), enabled ? 'enabled' : 'disabled', 'enabled']
-        : [fullName(name), 'loaded', state, subState, description],
-    )
+    .map((service) => {
+      const status = invocation.systemd.status(service.name)
+      const unit = `${service.name}.service`
+      return isFiles
+        ? [unit, unitFileState(service, status), 'enabled']
+        : [unit, service.settings.loadState, status.state, status.subState, status.declaration.description]
+    })
     .filter((row) =>
       states.length > 0
         ? row.slice(1, -1).some((cell) => states.includes(cell))

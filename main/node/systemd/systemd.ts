@@ -1,229 +1,305 @@
-import { Journal } from '../../kernel/journal.ts'
-import type { Machine, Process, Program, RunningProcess } from '../../kernel/machine.ts'
+import type { Journal } from '../../kernel/journal.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import { noteText, NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { declaredSource, processOf, type UnitDeclaration } from './daemon.ts'
+import { isAfter, StartJobs, type JobResult } from './jobs.ts'
+import { onNotifyReady } from './notify.ts'
+import { CommandError, fullName, isDebianUnit, manual } from './options.ts'
+import { logAsSystemd, type ControlGroup } from './processes.ts'
+import { Service, type Manager } from './service.ts'
+import { statusOf, type UnitStatus } from './status.ts'
+import { defaultSettings } from './unit-file/settings.ts'
+import { adminFolder, haveSameSources, UnitFiles, type LoadedUnit } from './unit-file/unit-files.ts'
 
-/** A systemd service, as its unit file declares it. */
-export interface UnitDeclaration {
-  /** Without `.service`. */
-  readonly name: string
-  readonly description: string
-  /** Path of the unit file, for `systemctl status`. */
-  readonly path: string
-  readonly documentation?: string
-  readonly command: string
-  /** The main process's name in `ps`. Defaults to the unit's name. */
-  readonly process?: string
-  /** The log format. Defaults to klog. */
-  readonly log?: 'klog' | 'logrus'
-  /** Started when the machine boots. */
-  readonly enabled: boolean
-  /** The delay before a crashed service is restarted (RestartSec). */
-  readonly restartMs: number
-  readonly program: (process: Process) => Program
+export { exitUnit, processOf, type UnitDeclaration } from './daemon.ts'
+export type { UnitStatus } from './status.ts'
+
+/** A machine's files and executables. Without them, only the preinstalled units run. */
+export interface SystemdHost {
+  readonly files: UnitFiles
+  hostname(): string
+  /** Whether a preinstalled unit's executable is still its package's. */
+  isAsInstalled(executable: string): boolean
+  controlGroup(unit: string, journal: Journal): ControlGroup
 }
 
-/** Records which units start at boot. */
-export interface BootLinks {
-  has(name: string): boolean
-  set(unit: UnitDeclaration, enabled: boolean): void
+export const bootLinkPath = (name: string): string => `${adminFolder}/multi-user.target.wants/${name}.service`
+
+const bootTargets = /^(?:sysinit|basic|network(?:-online)?|multi-user|graphical|default)\.target\.(?:wants|requires)$/
+const unitsMax = 256
+
+const loadErrors = {
+  'not-found': 'not found.',
+  masked: 'is masked.',
+  'bad-setting': 'has a bad unit file setting.',
+  error: 'failed to load properly, please adjust/correct and reload service manager: Bad message',
 }
 
-function linksInMemory(units: readonly UnitDeclaration[]): BootLinks {
-  const states = new Map(units.map(({ name, enabled }) => [name, enabled]))
-  return { has: (name) => states.get(name) === true, set: ({ name }, enabled) => void states.set(name, enabled) }
-}
-
-export const bootLinkPath = (name: string): string => `/etc/systemd/system/multi-user.target.wants/${name}.service`
-
-/** The name of a unit's main process. */
-export function processOf({ name, process = name }: UnitDeclaration): string {
-  return process
-}
-
-const exitCodes = new WeakMap<Process, number>()
-
-/** Exits a unit's process with a code. A process that ends in any other way counts as killed. */
-export function exitUnit(process: Process, code: number): void {
-  exitCodes.set(process, code)
-  process.scope.close()
-}
-
-export type ActiveState = 'active' | 'inactive' | 'failed' | 'activating' | 'deactivating'
-
-export interface UnitStatus {
-  readonly declaration: UnitDeclaration
-  readonly state: ActiveState
-  /** `running`, `dead`, `auto-restart`. */
-  readonly subState: string
-  /** When the unit entered this state, in virtual ms. */
-  readonly since: number
-  /** 0 if the unit is not running. */
-  readonly mainPid: number
-  readonly journal: Journal
-  readonly enabled: boolean
-  /** How the main process last ended: `code=exited, status=1/FAILURE`. */
-  readonly ended: string | undefined
-  readonly restarts: number
-  /** The main process's PID at a time; 0 if that is no longer known. */
-  readonly pidAt: (time: number) => number
-}
-
-interface Unit {
-  readonly declaration: UnitDeclaration
-  readonly journal: Journal
-  process: RunningProcess | undefined
-  state: ActiveState
-  subState: string
-  since: number
-  mainPid: number
-  /** Whether systemd restarts the unit when it exits. */
-  wanted: boolean
-  timer: { cancel(): void } | undefined
-  ended: string | undefined
-  restarts: number
-  readonly launches: { readonly time: number; readonly pid: number }[]
-}
-
-const launchesMax = 500
-const exitNames: Readonly<Record<number, string>> = { 0: 'SUCCESS', 1: 'FAILURE', 2: 'INVALIDARGUMENT', 203: 'EXEC' }
-
-/**
- * Starts a node's services at boot, restarts them when they exit (Restart=always), and stops them on request. Not
- * modelled: unit dependencies, start limits and cgroups.
- */
+/** A machine's service manager: loads units, and starts and stops them with their dependencies. */
 export class Systemd {
   /** Boot times, oldest first. */
   readonly boots: number[] = []
+  readonly files: UnitFiles
   readonly #machine: Machine
-  readonly #units = new Map<string, Unit>()
-  readonly #links: BootLinks
+  readonly #host: SystemdHost | undefined
+  readonly #manager: Manager
+  readonly #services = new Map<string, Service>()
+  readonly #jobs = new StartJobs()
   #nextPid = 612
 
-  constructor(machine: Machine, units: readonly UnitDeclaration[], links: BootLinks = linksInMemory(units)) {
+  constructor(machine: Machine, preinstalled: readonly UnitDeclaration[], host?: SystemdHost) {
     this.#machine = machine
-    this.#links = links
-    for (const declaration of units) {
-      const journal = new Journal(() => machine.kernel.now())
-      this.#units.set(declaration.name, {
-        declaration,
-        journal,
-        process: undefined,
-        state: 'inactive',
-        subState: 'dead',
-        since: machine.kernel.now(),
-        mainPid: 0,
-        wanted: false,
-        timer: undefined,
-        ended: undefined,
-        restarts: 0,
-        launches: [],
-      })
+    this.#host = host
+    this.files = host?.files ?? new UnitFiles()
+    this.#manager = {
+      machine,
+      files: this.files,
+      nextPid: () => (this.#nextPid += 7),
+      isAsInstalled: (executable) => host?.isAsInstalled(executable) ?? true,
+      controlGroup: ({ name, journal }) => host!.controlGroup(name, journal),
+      onAutoRestart: (service) => void this.#restart(this.#withDependents(service).slice(1)),
     }
-    machine.onEvent((event) => {
-      if (event.type !== 'process-ended') return
-      for (const unit of this.#units.values()) if (unit.process === event.process) this.#ended(unit)
-    })
+    for (const unit of preinstalled) this.#add(unit.name, this.#read(unit.name, unit)!, unit)
+    onNotifyReady(machine.stack, (pid) => this.#ownerOf(pid)?.notifyReady(pid))
   }
 
-  /** Starts the enabled units at boot, except those in `without`, which the caller starts later. */
+  /** Starts the enabled units, except those in `without`, which the caller starts later. */
   boot(without: readonly string[] = []): void {
-    this.boots.push(this.#machine.kernel.now())
-    for (const name of this.#units.keys()) if (this.#links.has(name) && !without.includes(name)) this.start(name)
+    if (this.boots.push(this.#machine.kernel.now()) > 1) this.reload()
+    this.#machine.uptime.onClose(() => {
+      this.#jobs.clear()
+      for (const service of this.#services.values()) service.powerOff()
+    })
+    const linked = this.files.list(adminFolder).flatMap((name) => (bootTargets.test(name) ? this.files.entries(name) : []))
+    const wanted = new Set(linked.map((name) => this.#services.get(name.replace(/\.service$/, '')) ?? this.load(name)))
+    const enabled = this.services().filter((service) => (this.#host ? wanted.has(service) : service.preinstalled?.enabled))
+    this.#startAll(enabled.filter(({ name }) => !without.includes(name)))
+  }
+
+  /** The loaded units. */
+  services(): Service[] {
+    return [...this.#services.values()]
   }
 
   names(): string[] {
-    return [...this.#units.keys()]
+    return [...this.#services.keys()]
   }
 
-  /** Throws systemd's error if the unit does not exist. */
+  /** The status of a loaded unit. It loads nothing, so an observer may call it. */
+  find(name: string): UnitStatus | undefined {
+    const service = this.#services.get(name.replace(/\.service$/, ''))
+    return service && statusOf(service, this.#isEnabled(service))
+  }
+
+  /** Throws systemd's error if the unit is not loaded. */
   status(name: string): UnitStatus {
-    const { declaration, state, subState, since, mainPid, journal, ended, restarts, launches } = this.#unit(name)
-    const enabled = this.#links.has(name)
-    const pidAt = (time: number): number => launches.findLast((launch) => launch.time <= time)?.pid ?? 0
-    return { declaration, state, subState, since, mainPid, journal, enabled, ended, restarts, pidAt }
+    const status = this.find(name)
+    if (!status) throw new Error(`Unit ${fullName(name)} could not be found.`)
+    return status
   }
 
-  /** Sets whether the unit starts at boot. Returns whether that changed. */
-  enable(name: string, enabled: boolean): boolean {
-    const { declaration } = this.#unit(name)
-    const changed = this.#links.has(name) !== enabled
-    if (changed) this.#links.set(declaration, enabled)
-    return changed
+  /** The unit whose main command is this program, whatever its state. */
+  running(program: string): UnitStatus | undefined {
+    const units = this.names().map((name) => this.status(name)).filter(({ declaration }) => processOf(declaration) === program)
+    return units.find(({ mainPid }) => mainPid) ?? units[0]
   }
 
+  /** The name of the unit that started a process, which may have ended. */
+  unitOf({ pid, image }: { readonly pid: number; readonly image: string }): string | undefined {
+    const started = ({ launches }: Service): boolean => launches.some((launch) => launch.pid === pid)
+    return image === '' ? (this.#ownerOf(pid) ?? this.services().find(started))?.name : undefined
+  }
+
+  /** Finds a unit. As systemd forgets one that is neither in use nor enabled, such a unit's files are read again. */
+  load(unit: string): Service | undefined {
+    const name = /^([\w:.\\-]{1,200}(?:@[\w:.\\-]{0,200})?)\.service$/.exec(fullName(unit))?.[1]
+    if (name === undefined) return undefined
+    const known = this.#services.get(name)
+    if (!known) {
+      const loaded = this.#services.size < unitsMax ? this.#read(name) : undefined
+      return loaded && this.#add(name, loaded)
+    }
+    const isGone = (): boolean => known.settings.loadState === 'not-found' && known.state === 'inactive'
+    if (isGone() || (known.state === 'inactive' && !this.#isEnabled(known))) this.#refresh(known)
+    return isGone() ? undefined : known
+  }
+
+  /** `systemctl daemon-reload`. */
+  reload(): void {
+    for (const service of this.#services.values()) this.#refresh(service)
+    for (const name of this.files.entries()) this.load(name)
+  }
+
+  sourcesOnDisk({ name, preinstalled }: Service): LoadedUnit['sources'] {
+    return this.#read(name, preinstalled)?.sources ?? []
+  }
+
+  needsReload(service: Service): boolean {
+    const { preinstalled, loaded } = service
+    // A package's file that has replaced its stand-in is no change by the user.
+    const from = preinstalled && loaded.sources[0]?.text === declaredSource(preinstalled).text ? 1 : 0
+    return !haveSameSources(loaded.sources.slice(from), this.sourcesOnDisk(service).slice(from))
+  }
+
+  /** Creates or removes the links of a unit's [Install] section, and returns their paths. */
+  enable(name: string, enabled: boolean): string[] {
+    const service = this.#require(name)
+    this.#refresh(service)
+    const { WantedBy, RequiredBy } = service.settings
+    const links = enabled
+      ? [...new Set([...WantedBy.map((unit) => `${unit}.wants`), ...RequiredBy.map((unit) => `${unit}.requires`)])]
+          .filter((folder) => !folder.includes('/'))
+          .map((folder) => `${adminFolder}/${folder}/${service.name}.service`)
+          .filter((path) => !this.files.find(path, false))
+      : this.files.linksTo(service.name)
+    for (const path of links)
+      if (enabled) this.files.link(path, service.loaded.sources[0]!.path)
+      else this.files.unlink(path)
+    return links
+  }
+
+  /** Starts a unit without waiting. A failure is only logged. */
   start(name: string): void {
-    const unit = this.#unit(name)
-    unit.wanted = true
-    unit.timer?.cancel()
-    if (unit.process) return
-    unit.restarts = 0
-    unit.ended = undefined
-    this.#launch(unit)
+    const service = this.load(name)
+    if (service?.preinstalled) this.#refresh(service)
+    if (service) this.#startAll([service])
   }
 
+  /** Resolves when the job is done. Throws CommandError if the unit, or a unit that it requires, cannot be loaded. */
+  async startUnit(name: string, restart = false): Promise<JobResult> {
+    const service = this.#require(name)
+    // Lessons that were written for earlier releases edit these units without a daemon-reload.
+    if (service.preinstalled) this.#refresh(service)
+    const transaction = this.#transaction(service)
+    const stopped = restart ? this.#withDependents(service) : []
+    if (restart) await this.#stopAll(stopped)
+    return new Promise((resolve) => {
+      this.#jobs.add(transaction, resolve)
+      this.#startAll(stopped.slice(1))
+    })
+  }
+
+  /** Also stops the units that require this one, or are part of it. */
   async stop(name: string): Promise<void> {
-    const unit = this.#unit(name)
-    unit.wanted = false
-    unit.timer?.cancel()
-    if (!unit.process) return this.#enter(unit, 'inactive', 'dead')
-    this.#enter(unit, 'deactivating', 'stop-sigterm')
-    unit.journal.info(`Stopping ${unit.declaration.name}.service - ${unit.declaration.description}...`)
-    await unit.process.stop()
+    const service = this.load(name)
+    if (service) await this.#stopAll(this.#withDependents(service))
   }
 
   async restart(name: string): Promise<void> {
-    await this.stop(name)
-    this.start(name)
+    await this.startUnit(name, true)
   }
 
-  #launch(unit: Unit): void {
-    const { declaration, journal } = unit
-    unit.mainPid = this.#nextPid += 7
-    if (unit.launches.push({ time: this.#machine.kernel.now(), pid: unit.mainPid }) > launchesMax) unit.launches.shift()
-    journal.info(`Started ${declaration.name}.service - ${declaration.description}.`)
-    unit.process = this.#machine.start(processOf(declaration), declaration.program, { journal })
-    this.#enter(unit, 'active', 'running')
+  async #restart(services: readonly Service[]): Promise<void> {
+    await this.#stopAll(services)
+    this.#startAll(services)
   }
 
-  #ended(unit: Unit): void {
-    const exitCode = unit.process && exitCodes.get(unit.process)
-    const { name, description } = unit.declaration
-    unit.process = undefined
-    unit.mainPid = 0
-    if (!this.#machine.poweredOn) return this.#enter(unit, 'inactive', 'dead')
-    if (!unit.wanted) {
-      unit.ended = 'code=exited, status=0/SUCCESS'
-      unit.journal.info(`${name}.service: Deactivated successfully.`)
-      unit.journal.info(`Stopped ${name}.service - ${description}.`)
-      return this.#enter(unit, 'inactive', 'dead')
+  async #stopAll(services: readonly Service[]): Promise<void> {
+    const left = [...services]
+    while (left.length > 0) {
+      const last = left.findIndex((each) => !left.some((other) => other !== each && isAfter(other, each)))
+      const [service] = left.splice(last, 1) as [Service]
+      this.#jobs.cancel(service)
+      await new Promise<void>((resolve) => service.stop(resolve))
     }
-    this.#enter(unit, 'activating', 'auto-restart')
-    unit.ended =
-      exitCode === undefined
-        ? 'code=killed, status=9/KILL'
-        : `code=exited, status=${exitCode}/${exitNames[exitCode] ?? 'n/a'}`
-    unit.journal.warning(`${name}.service: Main process exited, ${unit.ended}`)
-    unit.journal.warning(`${name}.service: Failed with result '${exitCode === undefined ? 'signal' : 'exit-code'}'.`)
-    unit.timer = this.#machine.kernel.schedule(
-      unit.declaration.restartMs,
-      () => {
-        if (!unit.wanted || unit.process || !this.#machine.poweredOn) return
-        unit.restarts++
-        unit.journal.info(`${name}.service: Scheduled restart job, restart counter is at ${unit.restarts}.`)
-        this.#launch(unit)
-      },
-      0,
-    )
   }
 
-  #enter(unit: Unit, state: ActiveState, subState: string): void {
-    unit.state = state
-    unit.subState = subState
-    unit.since = this.#machine.kernel.now()
+  #startAll(services: readonly Service[]): void {
+    const all = new Map<Service, Service[]>()
+    for (const service of services) this.#want(service, all)
+    if (this.#machine.poweredOn) this.#jobs.add(all)
   }
 
-  #unit(name: string): Unit {
-    const unit = this.#units.get(name.replace(/\.service$/, ''))
-    if (!unit) throw new Error(`Unit ${name.includes('.') ? name : `${name}.service`} could not be found.`)
-    return unit
+  /** Adds a unit to a transaction, unless it cannot start. */
+  #want(service: Service, transaction: Map<Service, Service[]>): void {
+    try {
+      this.#transaction(service, transaction)
+    } catch (error) {
+      if (!(error instanceof CommandError || error instanceof NotSimulatedError)) throw error
+      logAsSystemd(service.journal, `${service.name}.service: Cannot add dependency job, ignoring: ${error.message}`, 'error')
+    }
+  }
+
+  /** The services that start with this one, each with those that it requires. */
+  #transaction(first: Service, all = new Map<Service, Service[]>()): Map<Service, Service[]> {
+    const added = new Map<Service, Service[]>(all.has(first) ? [] : [[first, []]])
+    for (const [service, requires] of added) {
+      const { loadState, refused } = service.settings
+      if (loadState !== 'loaded') throw new CommandError(`Unit ${service.name}.service ${loadErrors[loadState]}`)
+      if (refused) throw new NotSimulatedError(refused, 'the service does not start', { manual })
+      for (const name of this.#dependencies(service, 'Requires')) {
+        if (isDebianUnit(name) && !this.load(name)) continue
+        const required = this.#require(name)
+        requires.push(required)
+        if (!all.has(required) && !added.has(required)) added.set(required, [])
+      }
+    }
+    for (const entry of added) all.set(...entry)
+    for (const service of added.keys())
+      for (const wanted of this.#dependencies(service, 'Wants').flatMap((name) => this.load(name) ?? [])) this.#want(wanted, all)
+    return all
+  }
+
+  #dependencies({ name, settings }: Service, kind: 'Requires' | 'Wants'): string[] {
+    return [...settings[kind], ...this.files.list(`${adminFolder}/${name}.service.${kind.toLowerCase()}`)]
+  }
+
+  #withDependents(first: Service): Service[] {
+    const found = new Set([first])
+    const needs = this.services()
+      .filter((each) => !each.isDown)
+      .map((each) => [each, [...this.#dependencies(each, 'Requires'), ...each.settings.PartOf]] as const)
+    for (const { name } of found) for (const [other, units] of needs) if (units.includes(`${name}.service`)) found.add(other)
+    return [...found]
+  }
+
+  #require(name: string): Service {
+    const service = this.load(name)
+    if (service) return service
+    this.refuseIfInstalled(name)
+    throw new CommandError(`Unit ${fullName(name)} not found.`, 5)
+  }
+
+  /** For a unit that `load` did not find: throws NotSimulatedError if a real machine would have found it. */
+  refuseIfInstalled(name: string): void {
+    const unit = fullName(name)
+    if (isDebianUnit(unit) || this.files.entries().includes(unit))
+      throw new NotSimulatedError(`the unit ${unit}`, `only services with a unit file run, at most ${unitsMax}`, { manual })
+  }
+
+  #isEnabled({ name, preinstalled }: Service): boolean {
+    if (!this.#host) return preinstalled?.enabled ?? false
+    return this.files.find(bootLinkPath(name), false) !== undefined || this.files.linksTo(name).length > 0
+  }
+
+  #ownerOf(pid: number): Service | undefined {
+    return this.services().find(({ group }) => group?.members().some((member) => member.pid === pid))
+  }
+
+  #read(name: string, preinstalled?: UnitDeclaration): LoadedUnit | undefined {
+    const hostname = (): string => this.#host?.hostname() ?? this.#machine.name
+    return this.files.load(name, hostname, preinstalled && declaredSource(preinstalled))
+  }
+
+  #add(name: string, loaded: LoadedUnit, preinstalled?: UnitDeclaration): Service {
+    const service = new Service(this.#manager, name, loaded, preinstalled)
+    this.#services.set(name, service)
+    this.#report(service)
+    return service
+  }
+
+  #refresh(service: Service): void {
+    const before = service.loaded.sources
+    service.loaded = this.#read(service.name, service.preinstalled) ?? { sources: [], settings: defaultSettings('not-found') }
+    if (!haveSameSources(before, service.loaded.sources)) this.#report(service)
+  }
+
+  #report({ journal, settings }: Service): void {
+    for (const warning of settings.warnings) logAsSystemd(journal, warning, settings.loadState === 'loaded' ? 'warning' : 'error')
+    for (const feature of settings.ignored) {
+      const note = { feature, instead: 'it is ignored', manual }
+      this.#machine.kernel.notes.record(note, `node ${this.#machine.name}`)
+      logAsSystemd(journal, noteText(note), 'warning')
+    }
   }
 }

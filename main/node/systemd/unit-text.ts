@@ -1,112 +1,80 @@
 import type { Machine } from '../../kernel/machine.ts'
 import { entryOf, humanSpan, longTime, type Entry } from './journal-format.ts'
+import type { Service } from './service.ts'
 import { processOf, type UnitStatus } from './systemd.ts'
 
-/** Access to unit files and drop-ins that users can edit. */
-export interface UnitFiles {
-  exists(path: string): boolean
-  list(path: string): string[]
-  readText(path: string): string
+export function unitFileState({ settings }: Service, { enabled }: UnitStatus): string {
+  if (settings.loadState === 'masked') return 'masked'
+  return enabled ? 'enabled' : settings.WantedBy.length + settings.RequiredBy.length > 0 ? 'disabled' : 'static'
 }
 
-export function statusText(
-  machine: Machine,
-  status: UnitStatus,
-  files: UnitFiles | undefined,
-  logLines: number,
-  print: (entry: Entry) => string,
-): string {
-  const { declaration, state, subState, since, mainPid, journal } = status
-  const now = machine.kernel.now()
+export function statusText(machine: Machine, service: Service, status: UnitStatus, logLines: number, print: (entry: Entry) => string): string {
+  const { declaration, state, subState, since, mainPid, journal, ended } = status
+  const { name, result, settings, lastExit } = service
   const mark = { active: '●', inactive: '○', failed: '×', activating: '●', deactivating: '●' }[state]
-  const lines = [
-    `${mark} ${declaration.name}.service - ${declaration.description}`,
-    `     Loaded: loaded (${declaration.path}; ${status.enabled ? 'enabled' : 'disabled'}; preset: enabled)`,
-    ...dropInLines(status, files),
-    `     Active: ${state} (${subState})${status.ended !== undefined && state !== 'active' && state !== 'inactive' ? ` (Result: ${status.ended.startsWith('code=killed') ? 'signal' : 'exit-code'})` : ''} since ${longTime(since)}; ${humanSpan(now - since)} ago`,
-    ...(declaration.documentation ? [`       Docs: ${declaration.documentation}`] : []),
-    ...(mainPid
-      ? [`   Main PID: ${mainPid} (${processOf(declaration)})`]
-      : status.ended !== undefined
-        ? [`    Process: ExecStart=${declaration.command} (${status.ended})`]
-        : []),
-    ...(mainPid
-      ? [`     CGroup: /system.slice/${declaration.name}.service`, `             └─${mainPid} ${declaration.command}`]
-      : []),
-  ]
+  const fileState = unitFileState(service, status)
+  const origin = declaration.path && ` (${declaration.path}; ${fileState}${fileState.endsWith('abled') ? '; preset: enabled' : ''})`
+  const detail = `${state === subState ? '' : ` (${subState})`}${result === 'success' ? '' : ` (Result: ${result})`}`
+  const members = [...(service.isDaemon && mainPid ? [{ pid: mainPid, argv: status.argv }] : []), ...(service.group?.members() ?? [])]
+  const tree = members.map(({ pid, argv }, at) => `${at < members.length - 1 ? '├' : '└'}─${pid} ${argv.join(' ')}`)
+  const rows = {
+    Loaded: [settings.loadState + origin],
+    'Drop-In': dropInLines(status.dropIns),
+    Active: [`${state}${detail} since ${longTime(since)}; ${humanSpan(machine.kernel.now() - since)} ago`],
+    Docs: settings.Documentation,
+    Process: lastExit && !mainPid ? [`${lastExit.command} (${ended})`] : [],
+    'Main PID': mainPid ? [`${mainPid} (${processOf(declaration)})`] : [],
+    CGroup: tree.length > 0 ? [`/system.slice/${name}.service`, ...tree] : [],
+  }
+  const lines = Object.entries(rows).flatMap(([label, texts]) => texts.map((text, at) => `${(at ? '' : `${label}:`).padStart(12)} ${text}\n`))
   const log = journal
     .lines()
     .slice(Math.max(0, journal.lines().length - logLines))
     .map((line) => print(entryOf(machine.name, declaration, status.pidAt(line.time), line)))
-  return `${lines.join('\n')}\n${log.length > 0 ? `\n${log.join('\n')}\n` : ''}`
+  return `${mark} ${service.title}\n${lines.join('')}${log.length > 0 ? `\n${log.join('\n')}\n` : ''}`
 }
 
-function dropIns(status: UnitStatus, files: UnitFiles | undefined): string[] {
-  return [`${status.declaration.path}.d`, `/etc/systemd/system/${status.declaration.name}.service.d`]
-    .flatMap((folder) => (files?.exists(folder) ? files.list(folder).map((name) => `${folder}/${name}`) : []))
-    .filter((path) => path.endsWith('.conf'))
+function dropInLines(paths: readonly string[]): string[] {
+  const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
+  return [...new Set(paths.map(folderOf))].flatMap((folder) => {
+    const names = paths.filter((path) => folderOf(path) === folder).map((path) => path.slice(folder.length + 1))
+    return [folder, `└─${names.join(', ')}`]
+  })
 }
 
-function dropInLines(status: UnitStatus, files: UnitFiles | undefined): string[] {
-  const paths = dropIns(status, files)
-  return paths.length === 0
-    ? []
-    : [
-        `    Drop-In: ${paths[0]!.slice(0, paths[0]!.lastIndexOf('/'))}`,
-        `             └─${paths.map((path) => path.split('/').at(-1)).join(', ')}`,
-      ]
-}
-
-export function properties(status: UnitStatus, files: UnitFiles | undefined): Record<string, string | number> {
-  const { declaration, state, subState, mainPid, ended, since } = status
+export function properties(service: Service, status: UnitStatus): Record<string, string | number> {
+  const { declaration, state, subState, mainPid, since } = status
+  const { settings } = service
+  const ignoresErrors = settings.ExecStart[0]?.prefixes.includes('-') ? 'yes' : 'no'
+  const assignments = [...settings.Environment].map((pair) => pair.join('='))
   return {
-    Type: 'simple',
-    Restart: 'always',
-    RestartUSec: humanSpan(declaration.restartMs),
+    Type: settings.Type,
+    Restart: settings.Restart,
+    RestartUSec: humanSpan(settings.restartMs),
+    RemainAfterExit: settings.RemainAfterExit ? 'yes' : 'no',
     MainPID: mainPid,
-    Result: !ended || ended.endsWith('SUCCESS') ? 'success' : ended.startsWith('code=killed') ? 'signal' : 'exit-code',
+    Result: service.result,
     NRestarts: status.restarts,
     ExecMainPID: mainPid,
-    ExecMainStatus: /status=(\d+)/.exec(ended ?? '')?.[1] ?? 0,
-    ExecStart: `{ path=${declaration.command.split(' ')[0]} ; argv[]=${declaration.command} ; ignore_errors=no }`,
+    ExecMainStatus: service.lastExit?.status ?? 0,
+    ExecStart: `{ path=${status.argv[0] ?? ''} ; argv[]=${declaration.command} ; ignore_errors=${ignoresErrors} }`,
     ControlGroup: mainPid ? `/system.slice/${declaration.name}.service` : '',
+    Environment: assignments.map((each) => (/\s/.test(each) ? JSON.stringify(each) : each)).join(' '),
+    User: settings.User,
+    KillMode: settings.KillMode,
     Id: `${declaration.name}.service`,
+    Requires: settings.Requires.join(' '),
+    Wants: settings.Wants.join(' '),
+    Before: settings.Before.join(' '),
+    After: settings.After.join(' '),
     Description: declaration.description,
-    LoadState: 'loaded',
+    LoadState: settings.loadState,
     ActiveState: state,
     SubState: subState,
     FragmentPath: declaration.path,
-    DropInPaths: dropIns(status, files).join(' '),
-    UnitFileState: status.enabled ? 'enabled' : 'disabled',
+    DropInPaths: status.dropIns.join(' '),
+    UnitFileState: unitFileState(service, status),
     StateChangeTimestamp: longTime(since),
     ActiveEnterTimestamp: state === 'active' ? longTime(since) : '',
   }
-}
-
-export function unitFile(status: UnitStatus, files: UnitFiles | undefined): string {
-  const { declaration } = status
-  const added = dropIns(status, files)
-    .map((path) => `\n# ${path}\n${files!.readText(path)}`)
-    .join('')
-  return added === '' || !files?.exists(declaration.path)
-    ? `${declaredFile(status)}${added}`
-    : `# ${declaration.path}\n${files.readText(declaration.path)}${added}`
-}
-
-function declaredFile({ declaration }: UnitStatus): string {
-  return [
-    `# ${declaration.path}`,
-    '[Unit]',
-    `Description=${declaration.description}`,
-    ...(declaration.documentation ? [`Documentation=${declaration.documentation}`] : []),
-    '',
-    '[Service]',
-    `ExecStart=${declaration.command}`,
-    'Restart=always',
-    `RestartSec=${declaration.restartMs / 1_000}`,
-    '',
-    '[Install]',
-    'WantedBy=multi-user.target',
-    '',
-  ].join('\n')
 }

@@ -32,7 +32,7 @@ export interface PidNamespaceOptions {
   readonly kernel: Kernel
   readonly stack: NetworkStack
   readonly random: Random
-  readonly hostname: string
+  readonly hostname: string | (() => string)
   /** Names the container or node in "not simulated" notes. */
   readonly place: string
   readonly noteOutput: NoteOutput
@@ -61,7 +61,9 @@ export interface PidNamespaceOptions {
   readonly expectedPorts?: readonly number[]
   /** Other visible processes. A node shell sees all of the node's. */
   readonly beyond?: { entries(): readonly ProcessEntry[]; find(pid: number): ChildProcess | undefined }
-  /** Called when the main process exits, which kills all others. */
+  /** Whether the other processes outlive the main one. */
+  readonly keepsOrphans?: boolean
+  /** Called when the main process exits. */
   readonly onEnd: (code: number, signal: number, outOfMemory: boolean) => void
 }
 
@@ -148,7 +150,8 @@ export class PidNamespace {
     return this.#options.expectedPorts ?? []
   }
   get hostname(): string {
-    return this.#options.hostname
+    const { hostname } = this.#options
+    return typeof hostname === 'string' ? hostname : hostname()
   }
   get image(): string {
     return this.#options.image ?? ''
@@ -446,6 +449,7 @@ export class PidNamespace {
     }
     this.#countMemory()
     if (process.pid !== this.mainPid || this.#over) return
+    if (this.#options.keepsOrphans) return this.#options.onEnd(process.exitCode, process.endSignal, false)
     this.#over = true
     if (!this.isLogin) this.#files?.quota?.close()
     this.killAll()
