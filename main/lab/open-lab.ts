@@ -94,6 +94,6 @@ function terminalsOf(lab: () => Lab, options?: TerminalOptions): Terminals {
       environment: { ORRERY_CONSOLE: lab().consolePath, ORRERY_ETCD: lab().etcdPath },
     }),
     () => lab().bridge,
-    options,
+    { ...options, loginMachine: () => lab().state.nodes[0] },
   )
 }

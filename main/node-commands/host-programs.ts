@@ -20,6 +20,8 @@ import { journalctl, service, systemctl, systemdNotify } from './system/service-
 import { lscpu, lsmod, modprobe } from './system/kernel-commands.ts'
 import { jq } from '../programs/languages/jq/jq.ts'
 import { ssh } from './ssh/ssh.ts'
+import { sshCopyId } from './ssh/ssh-copy-id.ts'
+import { hostnamectl } from './system/hostnamectl.ts'
 import { scp } from './ssh/scp.ts'
 import { su, sudo } from './system/sudo.ts'
 import { aptMark, dpkg } from './packages/package-commands.ts'
@@ -35,7 +37,7 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
   return [
     ['aa-status', apparmorStatus(host)],
     ['apparmor_parser', apparmorParser(host)],
-    ['apt', apt],
+    ['apt', apt(host)],
     ['apt-mark', aptMark],
     ['arp', arp],
     ['cni', networkPlugin],
@@ -45,6 +47,7 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['dpkg', dpkg],
     ['free', free(host)],
     ['gpg', gpg],
+    ['hostnamectl', hostnamectl(host)],
     ['ifconfig', ifconfig(host)],
     ['ip', ip(host)],
     ['iptables', iptables(host)],
@@ -74,6 +77,7 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
     ['shutdown', shutdown(host)],
     ['ss', ss(host)],
     ['ssh', ssh(host)],
+    ['ssh-copy-id', sshCopyId(host)],
     ['ssh-keygen', sshKeygen],
     ['su', su],
     ['sudo', sudo],

@@ -160,7 +160,7 @@ describe('scp', () => {
   test.each([
     ['scp absent worker-1:', 1, 'No such file'],
     ['scp /etc worker-1:', 1, 'not a regular file'],
-    ['scp /etc/hosts /etc/fstab worker-1:one', 1, 'Not a directory'],
+    ['scp /etc/hosts /etc/fstab worker-1:/etc/shells', 1, 'Not a directory'],
     ['scp /etc/hosts worker-9:', 255, 'Could not resolve hostname worker-9'],
     ['mkdir /tmp/s; scp -r /tmp/s controlplane:/tmp/s', 1, 'into itself'],
   ])('refuses %s', async (command, code, text) => {

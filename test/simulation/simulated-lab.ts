@@ -81,7 +81,7 @@ export function createLab(
   })
   let client!: ApiClient
   const settle = <T>(promise: Promise<T>): Promise<T> => cluster.kernel.settle(promise)
-  const controlPlane = cluster.machines.get('controlplane') as Machine
+  const controlPlane = cluster.machines.get(cluster.options.spec.machines[0]!.name) as Machine
   controlPlane.start('tester', (process) => {
     client = restClient(new HttpClient(process, cluster.server, adminCertificate), { userAgent: 'tester' })
     return {}

@@ -22,7 +22,8 @@ import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
 import { machineKubectl } from '../../node-commands/clients/kubectl.ts'
 import { policyAgentCertificate } from '../../node/network/policy/agent-certificate.ts'
-import type { ProgramLookup, ProgramTable } from '../../node/runtime/processes/program.ts'
+import type { Program, ProgramLookup, ProgramTable } from '../../node/runtime/processes/program.ts'
+import { setLabVersion } from '../../node/runtime/processes/release-binary.ts'
 import { lazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './components/lazy-program.ts'
 import { ManifestFolder } from './components/manifest-folder.ts'
@@ -80,9 +81,14 @@ export class ClusterNode {
     this.manifests = new ManifestFolder(
       machine.kernel,
       spec.role === 'control-plane' && !options.spec.bare ? controlPlaneManifests(options.spec, spec) : {},
-      (path, err) => this.systemd.status('kubelet').journal.error('Could not process manifest file', { err, path }),
+      (path, err) =>
+        (machine.process('kubelet') ?? this.systemd.find('kubelet'))?.journal.error('Could not process manifest file', {
+          err,
+          path,
+        }),
     )
     const state = runtimeState(machine, runtimeIdentities[spec.containerRuntime], options.spec.empty)
+    setLabVersion(machine.network, versionOfSpec(options.spec))
     state.diskBytes = spec.storageBytes
     const lacksCredentials = state.kept.system.install(() => {
       if (!state.kept.restored.has('etc/hosts'))
@@ -160,7 +166,7 @@ export class ClusterNode {
         command: '/usr/bin/kubelet',
         enabled: true,
         restartMs: 10_000,
-        program: (process) => this.#daemons.kubelet(process, unitInvocation(process, kubeletCommand(state.files))),
+        program: (process, { argv }) => this.#daemons.kubelet(process, unitInvocation(process, argv)),
       },
       {
         name: 'kube-network-policies',
@@ -211,11 +217,13 @@ export class ClusterNode {
         ['kubectl', machineKubectl(() => this.host, this.#options.publishPort)],
         [
           'kubeadm',
-          lazyProgram(machine.kernel, async () =>
-            (await import('../../node-commands/kubeadm/commands/kubeadm.ts')).kubeadm(
-              kubeadmEnvironment(this.#options, spec, machine, systemd),
-            ),
-          ),
+          this.#options.spec.empty
+            ? withoutKubeadm
+            : lazyProgram(machine.kernel, async () =>
+                (await import('../../node-commands/kubeadm/commands/kubeadm.ts')).kubeadm(
+                  kubeadmEnvironment(this.#options, spec, machine, systemd),
+                ),
+              ),
         ],
       ]),
       wrap: (name, program) => this.#dependencies.history.recorded(spec.name, name, program),
@@ -325,6 +333,11 @@ export class ClusterNode {
     const { machine } = this
     ensureSelfSignedCertificate(runtimeState(machine).files, folder, name, this.#pkiRandom, machine.kernel.now())
   }
+}
+
+const withoutKubeadm: Program = (context) => {
+  context.notSimulated('kubeadm on empty machines', 'create a lab from the "Bare machines" template')
+  return 1
 }
 
 const manifestsFolder = '/etc/kubernetes/manifests'

@@ -13,8 +13,8 @@ export function runtimeUnits(
   runtime: RuntimeIdentityName,
   options: ContainerRuntimeOptions,
 ): readonly UnitDeclaration[] {
-  const program: UnitDeclaration['program'] = (process) =>
-    configuredRuntime(options)(process, unitInvocation(process, [process.name]))
+  const program: UnitDeclaration['program'] = (process, { argv }) =>
+    configuredRuntime(options)(process, unitInvocation(process, argv))
   const engine = { enabled: true, log: 'logrus', program } as const
   switch (runtime) {
     case 'containerd':

@@ -69,7 +69,7 @@ function notRunning(node: ClusterNode, component: string): string {
 }
 
 function lastKubeletError(node: ClusterNode, about = ''): string | undefined {
-  const lines = node.systemd.status('kubelet').journal.lines()
+  const lines = node.systemd.find('kubelet')?.journal.lines() ?? []
   return lines.findLast(({ level, text }) => level === 'error' && text.includes('err=') && text.includes(about))?.text
 }
 

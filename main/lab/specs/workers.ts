@@ -19,7 +19,7 @@ export function withWorker(spec: ClusterSpec): ClusterSpec {
   }
   const worker = {
     ...standardSpec(spec.name, spec.seed, 1).machines[1]!,
-    name: firstFree((index) => `worker-${index}`),
+    name: firstFree((index) => (machines[0]!.jumpBox ? `node-${index - 1}` : `worker-${index}`)),
     address: firstFree(addressOfMachine),
     containerRuntime: machines[0]!.containerRuntime,
   }

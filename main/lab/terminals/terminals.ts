@@ -22,6 +22,8 @@ export interface TerminalOptions {
   readonly directory?: string
   /** Every terminal is a login on the jump host, as in an exam. */
   readonly jumpHost?: boolean
+  /** The name of the machine that logins go to by default. */
+  readonly loginMachine?: () => string | undefined
 }
 
 interface Session {
@@ -86,7 +88,12 @@ export class Terminals {
       const login = this.#options.jumpHost ? ({ kind: 'node', machine: jumpHostLogin } as const) : target
       backend = new SimulatedLogin(login, this.#thread, size, listener, this.#options.directory)
     }
-    const facts: TerminalSession = { id, target, title: titleOf(target), ...hostFacts(backend) }
+    const facts: TerminalSession = {
+      id,
+      target,
+      title: titleOf(target, this.#options.loginMachine?.()),
+      ...hostFacts(backend),
+    }
     this.#sessions.set(id, { facts, backend, output, screen })
     return facts
   }
@@ -159,9 +166,9 @@ function isTarget(target: TerminalTarget | undefined): boolean {
   return Array.isArray(target.command ?? []) && words.every((word) => typeof word === 'string')
 }
 
-function titleOf(target: TerminalTarget): string {
+function titleOf(target: TerminalTarget, loginMachine = 'controlplane'): string {
   if (target.kind === 'container') return `${target.namespace}/${target.pod}`
-  return target.kind === 'node' ? target.machine || 'controlplane' : 'shell'
+  return target.kind === 'node' ? target.machine || loginMachine : 'shell'
 }
 
 function hostFacts({ hostPid }: Backend): Pick<TerminalSession, 'hostPid' | 'windowsBuild'> {

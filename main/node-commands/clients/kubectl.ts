@@ -86,5 +86,6 @@ export function connectorOf(
 /** The kubectl version given by the container image's tag, or undefined if there is none. */
 function imageVersion({ settings }: ProcessContext): string | undefined {
   const { version = '' } = (settings ?? {}) as { readonly version?: string }
+  if (/^v1\.\d+\.\d+$/.test(version)) return version
   return /^1\.\d+$/.test(version) ? `v${version}.0` : /^1\.\d+\.\d+$/.test(version) ? `v${version}` : undefined
 }

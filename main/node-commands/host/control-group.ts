@@ -34,20 +34,30 @@ export function controlGroup(host: Host, unit: string, journal: Journal): Contro
     members: () => [...processes.living()],
     spawn(request) {
       const identifier = request.settings.SyslogIdentifier || baseName(request.argv[0]!)
-      const output = lineWriter((text) => journal.verbatim(parseLogLine(text).level, text, { identifier, pid: process.pid }))
+      const output = lineWriter((text) =>
+        journal.verbatim(parseLogLine(text).level, text, { identifier, pid: process.pid }),
+      )
       const process = processes.create(undefined, request.argv, { ...request, files: [nullFile, output, output] })
       process.parentPid = 1
       const log = (text: string): void => logAsSystemd(journal, `${unit}.service: ${text}`, 'error')
       // A lab boots outside any event.
       machine.kernel.schedule(0, () => process.run((context) => execute(context, request, log)))
-      void process.wait().then((code) => request.onExit({ status: process.endSignal || code, signal: parseSignal(String(process.endSignal)) }))
+      void process
+        .wait()
+        .then((code) =>
+          request.onExit({ status: process.endSignal || code, signal: parseSignal(String(process.endSignal)) }),
+        )
       return process
     },
   }
 }
 
 /** What systemd does between fork and exec. Each step has an exit code of its own. */
-function execute(context: ProcessContext, request: SpawnRequest, log: (text: string) => void): Promise<number> | number {
+function execute(
+  context: ProcessContext,
+  request: SpawnRequest,
+  log: (text: string) => void,
+): Promise<number> | number {
   const { files } = context
   const { argv, settings } = request
   const failed = (step: keyof typeof stepCodes, reason: string): number => {
@@ -55,7 +65,9 @@ function execute(context: ProcessContext, request: SpawnRequest, log: (text: str
     return stepCodes[step]
   }
   if ([...argv, settings.WorkingDirectory].some((word) => word.includes('/root/workspace')))
-    context.notSimulated('the workspace in a service', 'it does not exist there; copy the files to another folder', { manual })
+    context.notSimulated('the workspace in a service', 'it does not exist there; copy the files to another folder', {
+      manual,
+    })
   const user = settings.User ? findUser(files, settings.User) : undefined
   if (settings.User && !user) return failed('USER', 'No such process')
   const gid = settings.Group ? Number(findRow(accountRows(files, '/etc/group'), settings.Group)?.[2]) : (user?.gid ?? 0)
@@ -91,7 +103,11 @@ function execute(context: ProcessContext, request: SpawnRequest, log: (text: str
     const isMissing = error instanceof ExecError && error.reason === 'not-found'
     const reason = isMissing ? 'No such file or directory' : error.message.replace(/^./, (first) => first.toUpperCase())
     if (error instanceof ExecError)
-      log(error.inScript ? `Failed to execute ${argv[0]}: ${reason}` : `Unable to locate executable '${argv[0]}': ${reason}`)
+      log(
+        error.inScript
+          ? `Failed to execute ${argv[0]}: ${reason}`
+          : `Unable to locate executable '${argv[0]}': ${reason}`,
+      )
     return failed(step, reason)
   }
 }

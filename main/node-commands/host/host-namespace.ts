@@ -3,7 +3,11 @@ import type { Host } from './host.ts'
 import { missingTool } from './missing-tools.ts'
 
 /** What the processes of logins and of services have in common. */
-export function hostNamespace({ facts, programs, state }: Host): Omit<PidNamespaceOptions, 'random' | 'noteOutput' | 'files' | 'onEnd'> {
+export function hostNamespace({
+  facts,
+  programs,
+  state,
+}: Host): Omit<PidNamespaceOptions, 'random' | 'noteOutput' | 'files' | 'onEnd'> {
   return {
     kernel: facts.machine.kernel,
     stack: facts.machine.stack,

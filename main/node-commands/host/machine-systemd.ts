@@ -9,7 +9,12 @@ import { controlGroup } from './control-group.ts'
 import type { Host } from './host.ts'
 
 /** A machine's systemd, with the preinstalled units enabled. `host` is called only to run other executables. */
-export function machineSystemd(machine: Machine, units: readonly UnitDeclaration[], host: () => Host, installedAt: number): Systemd {
+export function machineSystemd(
+  machine: Machine,
+  units: readonly UnitDeclaration[],
+  host: () => Host,
+  installedAt: number,
+): Systemd {
   const state = runtimeState(machine)
   const { files, kept } = state
   kept.system.install(() => {

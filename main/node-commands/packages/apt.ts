@@ -2,6 +2,8 @@ import { isNewerVersion } from '../../api/machinery/kubernetes-version.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { prompt } from '../../programs/lib/prompt.ts'
 import { adviceFor } from '../host/missing-tools.ts'
+import type { Host } from '../host/host.ts'
+import { installClusterPackage, isClusterPackage } from './cluster-packages.ts'
 import { providers } from './base-packages.ts'
 import { availableVersions, updateIndex } from './apt-repository.ts'
 import { isHeld, matches, matching, packagesIn, savePackages, statusPath } from './package-commands.ts'
@@ -23,7 +25,11 @@ Options: -a -q -s -y --allow-change-held-packages --allow-downgrades --installed
 `
 
 /** apt, apt-get and apt-cache on a node. */
-export const apt: Program = async (context) => {
+export function apt({ state }: Host): Program {
+  return (context) => run(context, state.isEmpty)
+}
+
+async function run(context: ProcessContext, isEmptyMachine: boolean): Promise<number> {
   const { command, names, options } = await readAptCommand(context, commands)
   if (command === '' || options.includes('-h')) {
     await context.stdout.write(help)
@@ -32,7 +38,7 @@ export const apt: Program = async (context) => {
   if (options.includes('--reinstall')) throw refused('apt-get --reinstall on a node')
   try {
     if (command === 'update') return await updateIndex(context)
-    if (command === 'install') return await install(context, command, names, options)
+    if (command === 'install') return await install(context, command, names, options, isEmptyMachine)
     if (/^(dist-|full-)?upgrade$/.test(command)) return await install(context, 'upgrade', names, options)
     if (command === 'clean' || command === 'autoclean') return 0
     if (command === 'autoremove') {
@@ -96,6 +102,7 @@ async function install(
   command: string,
   requests: readonly string[],
   options: readonly string[],
+  isEmptyMachine = false,
 ): Promise<number> {
   const print = (line: string): Promise<void> => context.stdout.write(`${line}\n`)
   await print('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done')
@@ -103,6 +110,7 @@ async function install(
   const outdated = packages.filter((each) => versionsOf(context, each)[0] !== each.version)
   const implied = command === 'upgrade' ? outdated.filter((each) => !isHeld(each)).map(({ name }) => name) : []
   const targets = new Map<Package, string>()
+  const isForEmptyMachine = (name: string): boolean => isEmptyMachine && isClusterPackage(providers.get(name) ?? name)
   const extras: string[] = []
   for (const request of [...implied, ...requests]) {
     const [name = '', pattern = '*'] = request.split('=')
@@ -111,7 +119,9 @@ async function install(
       await print('etcdctl is already installed in /usr/local/bin.')
       continue
     }
-    if (!found && isExtra(name)) {
+    if (isEmptyMachine && /^(?:kubeadm|kubelet|etcd.*)$/.test(name))
+      throw missingPackage(name, 'download its release, or use the "Bare machines" template for kubeadm', 100)
+    if (!found && (isExtra(name) || isForEmptyMachine(name))) {
       if (!options.includes('--only-upgrade')) extras.push(request)
       continue
     }
@@ -159,7 +169,11 @@ async function install(
     }
   }
   for (const [old, version] of targets) await unpack(context, old, version)
-  for (const request of extras) await installExtra(context, request)
+  for (const request of extras) {
+    const [name = '', pin] = request.split('=')
+    if (isForEmptyMachine(name)) await installClusterPackage(context, providers.get(name) ?? name, pin)
+    else await installExtra(context, request)
+  }
   return 0
 }
 

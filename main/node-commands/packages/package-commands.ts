@@ -64,6 +64,7 @@ export function packagesIn(files: FileSystem): Package[] {
   const recorded = recordedPackages(files)
   const base = basePackages
     .filter(([name]) => !recorded.some((each) => each.name === name))
+    .filter(([name]) => name !== 'runc' || files.exists('/usr/sbin/runc'))
     .map(([name, version, description]) => ({ name, version, description, status: 'install ok installed' }))
   return [...recorded, ...base].sort((a, b) => (a.name < b.name ? -1 : 1))
 }

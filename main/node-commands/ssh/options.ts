@@ -21,6 +21,15 @@ export const scpOptions: OptionTable = {
   error,
 }
 
+export const sshCopyIdOptions: OptionTable = {
+  simulated: '-f -i= -o= -p=',
+  noEffect: '-s',
+  notSimulated: '-n -x -F=',
+  help: '-h',
+  exact: true,
+  error,
+}
+
 export const sshKeygenOptions: OptionTable = {
   simulated: '-q -y -l -v -t= -b= -C= -f= -m= -N= -P= -R= -F= --help',
   noEffect: '-o -a=',

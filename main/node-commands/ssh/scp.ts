@@ -6,6 +6,7 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { printError } from '../../programs/lib/text-input.ts'
 import type { Host } from '../host/host.ts'
 import { scpOptions } from './options.ts'
+import { connect } from './connect.ts'
 import { checkLogin } from './login-settings.ts'
 
 interface Location {
@@ -38,6 +39,9 @@ export function scp(host: Host): Program {
       else sources.push(...(await expand(location)))
     }
     return reportErrors(context, async () => {
+      // Over SFTP, several sources create their remote directory.
+      if (operands.length > 2 && target.remote && !target.files.exists(target.path))
+        target.files.makeDirectory(target.path)
       const into = target.files.find(target.path)?.kind === 'directory'
       const needsDirectory = sources.length > 1 || (operands.at(-1)!.endsWith('/') && !flags.has('r'))
       if (needsDirectory && !into) throw new FileError('ENOTDIR', target.path)
@@ -56,10 +60,8 @@ function locate(context: ProcessContext, host: Host, operand: string, port: stri
   // `dir/.` names a directory's contents.
   const suffix = operand.endsWith('/.') ? '/.' : ''
   if (name === undefined) return { files: context.files, path: context.path(operand) + suffix }
-  const remote =
-    host.facts.resolveSshTarget?.(name) ?? `ssh: Could not resolve hostname ${name}: Name or service not known`
+  const remote = connect(context, host, name, port)
   if (typeof remote === 'string') return remote
-  if (port !== '22') return `ssh: connect to host ${name} port ${port}: Connection refused`
   const absolute = absolutePath('/root', path.replace(/^~(?=\/|$)/, '/root'))
   return { files: remote.filesFor(context), path: absolute + suffix, remote }
 }

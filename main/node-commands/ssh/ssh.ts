@@ -3,6 +3,7 @@ import type { Program } from '../../node/runtime/processes/program.ts'
 import { runSession } from '../host/enter-machine.ts'
 import type { Host } from '../host/host.ts'
 import { readOptions } from '../../programs/lib/options.ts'
+import { connect } from './connect.ts'
 import { checkLogin } from './login-settings.ts'
 import { sshOptions } from './options.ts'
 
@@ -37,13 +38,7 @@ export function ssh(host: Host): Program {
       context.descriptors[0]?.release()
       context.descriptors[0] = nullFile
     }
-    const port = values.get('p') ?? '22'
-    const found =
-      host.facts.resolveSshTarget?.(machine) ?? `ssh: Could not resolve hostname ${machine}: Name or service not known`
-    const other =
-      typeof found === 'string' || port === '22'
-        ? found
-        : `ssh: connect to host ${machine} port ${port}: Connection refused`
+    const other = connect(context, host, machine, values.get('p'))
     if (typeof other === 'string') {
       await context.stderr.write(`${other}\n`)
       return 255

@@ -56,6 +56,7 @@ head: print the start of files
 hexdump: print bytes in hexadecimal
 host: query DNS: NAME [SERVER]
 hostname: show the host's name or addresses
+hostnamectl: show or set the host's name
 id: print user and group IDs
 ifconfig: show network interfaces:
 install: copy files and set their permissions
@@ -130,6 +131,7 @@ sort: sort lines
 split: split a file
 ss: show sockets
 ssh: log in to another node: [-t] [USER@]HOST [COMMAND...]
+ssh-copy-id: add your public key to another machine
 ssh-keygen: make SSH keys
 stat: show a file's details
 su: start a root shell
@@ -137,6 +139,7 @@ sudo: run a command as root
 swapon swapoff: turn swap on or off
 sysctl: read or set kernel parameters
 systemctl: control services
+systemd-notify: tell systemd that a service is ready
 tac: print lines in reverse order: [FILE...]
 tail: print the end of files
 tar: pack or unpack archives

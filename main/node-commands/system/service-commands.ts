@@ -17,7 +17,10 @@ export function systemctl(host: Host): Program {
     const { flags, operands } = await readOptions(context, systemctlOptions)
     const [verb = ''] = flags.has('h') || flags.has('version') ? [] : operands
     if (verb === 'poweroff' || verb === 'reboot') return shutDownMachine(host, context, verb, flags.has('f'))
-    const result = await runSystemctl(machine, systemd, words, { note: (...note) => context.notSimulated(...note), parseSignal })
+    const result = await runSystemctl(machine, systemd, words, {
+      note: (...note) => context.notSimulated(...note),
+      parseSignal,
+    })
     await context.stdout.write(result.stdout)
     await context.stderr.write(result.stderr)
     return result.exitCode

@@ -56,7 +56,13 @@ export function signalDaemon(running: RunningProcess, signal: string): void {
   else if (signal in endingSignals) running.crash()
 }
 
-export function daemonProcess(machine: Machine, declaration: UnitDeclaration, journal: Journal, pid: number, request: SpawnRequest): UnitProcess {
+export function daemonProcess(
+  machine: Machine,
+  declaration: UnitDeclaration,
+  journal: Journal,
+  pid: number,
+  request: SpawnRequest,
+): UnitProcess {
   const running = machine.start(processOf(declaration), (process) => declaration.program(process, request), { journal })
   let killed: Exit = { status: 9, signal: 'KILL' }
   const report = (): void => request.onExit(exitCodes.has(running) ? { status: exitCodes.get(running)! } : killed)

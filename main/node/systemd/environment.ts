@@ -4,7 +4,11 @@ import { environmentAssignments, isVariableName } from './unit-file/syntax.ts'
 import type { UnitFiles } from './unit-file/unit-files.ts'
 
 /** A command's environment. Its files are read for each command, and override Environment=. Throws UnreadableFile. */
-export function environmentOf(settings: UnitSettings, files: UnitFiles, warn: (message: string) => void): Map<string, string> {
+export function environmentOf(
+  settings: UnitSettings,
+  files: UnitFiles,
+  warn: (message: string) => void,
+): Map<string, string> {
   const env = new Map([
     ['LANG', 'C.UTF-8'],
     ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],

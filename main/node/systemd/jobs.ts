@@ -32,7 +32,12 @@ export class StartJobs {
       for (const other of this.#jobs.values()) {
         if (other === job || !isAfter(job.service, other.service)) continue
         if (!awaits(other, job)) job.waitsFor.add(other)
-        else logAsSystemd(job.service.journal, `${job.service.name}.service: Found ordering cycle on ${other.service.name}.service/start`, 'warning')
+        else
+          logAsSystemd(
+            job.service.journal,
+            `${job.service.name}.service: Found ordering cycle on ${other.service.name}.service/start`,
+            'warning',
+          )
       }
     for (const job of added) this.#runIfDue(job)
   }
@@ -55,7 +60,8 @@ export class StartJobs {
   #finish(job: Job, result: JobResult): void {
     if (this.#jobs.get(job.service) !== job) return
     this.#jobs.delete(job.service)
-    if (result === 'dependency') logAsSystemd(job.service.journal, `Dependency failed for ${job.service.title}.`, 'error')
+    if (result === 'dependency')
+      logAsSystemd(job.service.journal, `Dependency failed for ${job.service.title}.`, 'error')
     for (const done of job.done) done(result)
     for (const other of [...this.#jobs.values()]) {
       if (!other.waitsFor.delete(job)) continue

@@ -52,7 +52,9 @@ export const systemdVersion = 'systemd 252 (252.39-1~deb12u1)\n'
 export const manual = 'node-shell.md#services'
 
 export const fullName = (unit: string): string =>
-  /\.(?:service|socket|target|timer|mount|automount|swap|path|slice|scope|device)$/.test(unit) ? unit : `${unit}.service`
+  /\.(?:service|socket|target|timer|mount|automount|swap|path|slice|scope|device)$/.test(unit)
+    ? unit
+    : `${unit}.service`
 
 /** Units that a Debian server has. As dependencies, they count as active. */
 export const isDebianUnit = (unit: string): boolean =>

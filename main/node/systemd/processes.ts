@@ -33,7 +33,23 @@ export interface ControlGroup {
   members(): readonly (UnitProcess & { readonly argv: readonly string[]; wait(): Promise<unknown> })[]
 }
 
-const exitNames: Readonly<Record<number, string>> = { 0: 'SUCCESS', 1: 'FAILURE', 2: 'INVALIDARGUMENT', 3: 'NOTIMPLEMENTED', 4: 'NOPERMISSION', 5: 'NOTINSTALLED', 6: 'NOTCONFIGURED', 7: 'NOTRUNNING', 200: 'CHDIR', 203: 'EXEC', 209: 'STDOUT', 216: 'GROUP', 217: 'USER', 238: 'STATE_DIRECTORY', 255: 'EXCEPTION' }
+const exitNames: Readonly<Record<number, string>> = {
+  0: 'SUCCESS',
+  1: 'FAILURE',
+  2: 'INVALIDARGUMENT',
+  3: 'NOTIMPLEMENTED',
+  4: 'NOPERMISSION',
+  5: 'NOTINSTALLED',
+  6: 'NOTCONFIGURED',
+  7: 'NOTRUNNING',
+  200: 'CHDIR',
+  203: 'EXEC',
+  209: 'STDOUT',
+  216: 'GROUP',
+  217: 'USER',
+  238: 'STATE_DIRECTORY',
+  255: 'EXCEPTION',
+}
 
 export const exitText = ({ status, signal }: Exit): string =>
   `code=${signal ? 'killed' : 'exited'}, status=${status}/${signal ?? exitNames[status] ?? 'n/a'}`

@@ -4,13 +4,21 @@ import type { Timer } from '../../kernel/kernel.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { daemonProcess, processOf, type UnitDeclaration } from './daemon.ts'
 import { environmentOf } from './environment.ts'
-import { exitText, logAsSystemd, type ControlGroup, type Exit, type SpawnRequest, type UnitProcess } from './processes.ts'
+import {
+  exitText,
+  logAsSystemd,
+  type ControlGroup,
+  type Exit,
+  type SpawnRequest,
+  type UnitProcess,
+} from './processes.ts'
 import type { ExecCommand, ExecStep, UnitSettings } from './unit-file/settings.ts'
 import { expandVariables } from './unit-file/syntax.ts'
 import { UnreadableFile, type LoadedUnit, type UnitFiles } from './unit-file/unit-files.ts'
 
 export type ActiveState = 'active' | 'inactive' | 'failed' | 'activating' | 'deactivating'
-export type ServiceResult = 'success' | 'exit-code' | 'signal' | 'timeout' | 'protocol' | 'resources' | 'start-limit-hit'
+export type ServiceResult =
+  'success' | 'exit-code' | 'signal' | 'timeout' | 'protocol' | 'resources' | 'start-limit-hit'
 
 /** What a service needs from systemd. */
 export interface Manager {
@@ -33,7 +41,8 @@ const restartsOn: Readonly<Record<string, RegExp>> = {
   'on-abort': /signal/,
 }
 
-const isListed = (list: readonly string[], { status, signal }: Exit): boolean => list.includes(signal ? `SIG${signal}` : String(status))
+const isListed = (list: readonly string[], { status, signal }: Exit): boolean =>
+  list.includes(signal ? `SIG${signal}` : String(status))
 
 /** One service's state machine, as in systemd.service(5). */
 export class Service {
@@ -136,7 +145,8 @@ export class Service {
   notifyReady(pid: number): void {
     if (this.subState !== 'start' || this.settings.Type !== 'notify') return
     if (pid === this.main?.pid || this.settings.NotifyAccess === 'all') this.#startPost()
-    else this.#log(`Got notification message from PID ${pid}, but reception only permitted for main PID ${this.main?.pid}`)
+    else
+      this.#log(`Got notification message from PID ${pid}, but reception only permitted for main PID ${this.main?.pid}`)
   }
 
   resetFailed(): void {
@@ -157,9 +167,14 @@ export class Service {
 
   #activate(): void {
     const { ConditionPathExists, Type, ExecStartPre, ExecStartPost, startTimeoutMs } = this.settings
-    const unmet = ConditionPathExists.find((path) => !this.#manager.files.find(path.replace(/^!/, '')) !== path.startsWith('!'))
+    const unmet = ConditionPathExists.find(
+      (path) => !this.#manager.files.find(path.replace(/^!/, '')) !== path.startsWith('!'),
+    )
     if (unmet !== undefined) {
-      logAsSystemd(this.journal, `${this.title} was skipped because of an unmet condition check (ConditionPathExists=${unmet}).`)
+      logAsSystemd(
+        this.journal,
+        `${this.title} was skipped because of an unmet condition check (ConditionPathExists=${unmet}).`,
+      )
       this.#enter('inactive', 'dead')
       return this.#finishStart('success')
     }
@@ -172,7 +187,8 @@ export class Service {
     }
     this.#isWanted = true
     this.result = 'success'
-    if (Type !== 'simple' || ExecStartPre.length + ExecStartPost.length > 0) logAsSystemd(this.journal, `Starting ${this.title}...`)
+    if (Type !== 'simple' || ExecStartPre.length + ExecStartPost.length > 0)
+      logAsSystemd(this.journal, `Starting ${this.title}...`)
     const timeoutMs = startTimeoutMs ?? (Type === 'oneshot' ? Infinity : 90_000)
     this.#runStep('ExecStartPre', 'start-pre', timeoutMs, () => this.#startMain(this.settings.ExecStart, timeoutMs))
   }
@@ -207,14 +223,18 @@ export class Service {
     if (this.launches.push({ time: machine.kernel.now(), pid: this.main.pid }) > launchesMax) this.launches.shift()
     if (isStarted) return this.#startPost(isAnnounced)
     this.#timeOutAfter(timeoutMs, () => this.#terminate())
-    this.#afterMainExit = () => (Type === 'oneshot' && this.result === 'success' ? this.#startMain(rest, timeoutMs) : this.#abort('protocol'))
+    this.#afterMainExit = () =>
+      Type === 'oneshot' && this.result === 'success' ? this.#startMain(rest, timeoutMs) : this.#abort('protocol')
   }
 
   #runsDirectly({ argv: [executable = ''], settings }: SpawnRequest): boolean {
     const { User, WorkingDirectory, StandardOutput, StandardError, SyslogIdentifier } = settings
     return (
       this.preinstalled?.command.split(' ')[0] === executable &&
-      User + SyslogIdentifier === '' && WorkingDirectory === '/' && StandardOutput === 'journal' && StandardError === 'inherit' &&
+      User + SyslogIdentifier === '' &&
+      WorkingDirectory === '/' &&
+      StandardOutput === 'journal' &&
+      StandardError === 'inherit' &&
       !this.#manager.machine.process(processOf(this.preinstalled)) &&
       this.#manager.isAsInstalled(executable)
     )
@@ -224,7 +244,8 @@ export class Service {
     const { Type, RemainAfterExit, startTimeoutMs = 90_000 } = this.settings
     this.#runStep('ExecStartPost', 'start-post', startTimeoutMs, () => {
       if (this.result !== 'success') return this.#terminate()
-      const settle = (): void => (RemainAfterExit && this.result === 'success' ? this.#enter('active', 'exited') : this.#deactivate())
+      const settle = (): void =>
+        RemainAfterExit && this.result === 'success' ? this.#enter('active', 'exited') : this.#deactivate()
       this.#enter('active', 'running')
       if (!isAnnounced) logAsSystemd(this.journal, `${Type === 'oneshot' ? 'Finished' : 'Started'} ${this.title}.`)
       if (this.main) this.#afterMainExit = settle
@@ -259,7 +280,8 @@ export class Service {
     }
     const onExit = this.#inThisState((exit: Exit) => {
       this.#control = undefined
-      if (exit.status === 0 || command.prefixes.includes('-')) return this.#runStep(step, subState, timeoutMs, next, index + 1)
+      if (exit.status === 0 || command.prefixes.includes('-'))
+        return this.#runStep(step, subState, timeoutMs, next, index + 1)
       this.lastExit = { ...exit, command: `${step}=${command.words.join(' ')}` }
       this.#log(`Control process exited, ${exitText(exit)}`)
       failed(exit.signal ? 'signal' : 'exit-code')
@@ -303,7 +325,11 @@ export class Service {
     if (result === 'success') this.#log('Deactivated successfully.', 'info')
     else this.#log(`Failed with result '${result}'.`)
     if (!this.#isWanted) logAsSystemd(this.journal, `Stopped ${this.title}.`)
-    if (this.#isWanted && restartsOn[Restart]?.test(result) && !(lastExit && isListed(RestartPreventExitStatus, lastExit))) {
+    if (
+      this.#isWanted &&
+      restartsOn[Restart]?.test(result) &&
+      !(lastExit && isListed(RestartPreventExitStatus, lastExit))
+    ) {
       this.#enter('activating', 'auto-restart')
       this.#after(Math.max(restartMs, restartMsMin), () => {
         this.#log(`Scheduled restart job, restart counter is at ${++this.restarts}.`, 'info')
@@ -339,7 +365,14 @@ export class Service {
     const rest = prefixes.includes(':') ? words.slice(1) : expandVariables(words.slice(1), env)
     if (!rest) return void this.#log(`Failed to execute ${words[0]}: Argument list too long`, 'error')
     const argv = [words[0]!, ...rest]
-    return { argv, env, cwd: '/', settings, asRoot: /[+!]/.test(prefixes), onExit: (exit) => void (uptime.closed || onExit(exit)) }
+    return {
+      argv,
+      env,
+      cwd: '/',
+      settings,
+      asRoot: /[+!]/.test(prefixes),
+      onExit: (exit) => void (uptime.closed || onExit(exit)),
+    }
   }
 
   #spawn(request: SpawnRequest): UnitProcess {
@@ -354,7 +387,11 @@ export class Service {
   #timeOutAfter(delayMs: number, act: () => void): void {
     this.#after(delayMs, () => {
       const { state, subState } = this
-      this.#log(state === 'activating' ? `${subState} operation timed out. Terminating.` : `State '${subState}' timed out. Killing.`)
+      this.#log(
+        state === 'activating'
+          ? `${subState} operation timed out. Terminating.`
+          : `State '${subState}' timed out. Killing.`,
+      )
       this.#fail('timeout')
       act()
     })

@@ -40,7 +40,15 @@ export function statusOf(service: Service, enabled: boolean): UnitStatus {
     restartMs: settings.restartMs,
   }
   return {
-    declaration, argv, dropIns, state, subState, since, journal, enabled, restarts,
+    declaration,
+    argv,
+    dropIns,
+    state,
+    subState,
+    since,
+    journal,
+    enabled,
+    restarts,
     environmentFiles: settings.EnvironmentFile.map((each) => each.replace(/^-/, '')),
     mainPid: service.main?.pid ?? 0,
     ended: lastExit && exitText(lastExit),

@@ -99,7 +99,9 @@ async function run(invocation: Invocation): Promise<void> {
   const [verb = 'list-units', ...patterns] = operands
   if (verb.startsWith('list-unit')) for (const name of systemd.files.entries()) systemd.load(name)
   const matching = (pattern: string): Service[] =>
-    (pattern.includes('*') ? systemd.names().filter((name) => namesUnit(pattern, name)) : [pattern]).flatMap((name) => systemd.load(name) ?? [])
+    (pattern.includes('*') ? systemd.names().filter((name) => namesUnit(pattern, name)) : [pattern]).flatMap(
+      (name) => systemd.load(name) ?? [],
+    )
   const units = (patterns.length > 0 ? patterns : ['*']).flatMap(matching)
   if (options.has('help') || options.has('version')) output.stdout = options.has('help') ? help : systemdVersion
   else if (verb === 'list-units' || verb === 'list-unit-files') output.stdout = list(invocation, verb, units)
@@ -128,9 +130,16 @@ function reportMissing({ systemd, options, output, note }: Invocation, verb: str
   const reloads = /^(?:restart|reload)$/.test(verb)
   // It holds no state that a restart would renew.
   if (reloads && unit === 'systemd-hostnamed.service') return
-  if (reloads && /^sshd?\.service$/.test(unit)) return note("sshd's configuration", 'root can always log in', { manual })
-  if (/^(?:docker|podman)\.(?:service|socket)$/.test(unit) && systemd.files.find('/usr/bin/docker') && !systemd.find('docker'))
-    throw new NotSimulatedError(`the unit ${unit}`, 'docker and podman work without a daemon or its settings', { manual })
+  if (reloads && /^sshd?\.service$/.test(unit))
+    return note("sshd's configuration", 'root can always log in', { manual })
+  if (
+    /^(?:docker|podman)\.(?:service|socket)$/.test(unit) &&
+    systemd.files.find('/usr/bin/docker') &&
+    !systemd.find('docker')
+  )
+    throw new NotSimulatedError(`the unit ${unit}`, 'docker and podman work without a daemon or its settings', {
+      manual,
+    })
   systemd.refuseIfInstalled(unit)
   const needsFile = verb === 'enable' || verb === 'disable'
   if (verb === 'is-active' || verb === 'is-failed') output.stdout += options.has('quiet') ? '' : 'inactive\n'
@@ -161,19 +170,19 @@ function inspect(invocation: Invocation, verb: string, service: Service): boolea
     const wanted = listOf(invocation, 'property')
     const all = { ...properties(service, status), NeedDaemonReload: systemd.needsReload(service) ? 'yes' : 'no' }
     const unknown = wanted.filter((name) => !Object.hasOwn(all, name))
-    for (const name of unknown)
-      invocation.note(`systemctl show -p ${name}`, 'the property is left out', { manual })
+    for (const name of unknown) invocation.note(`systemctl show -p ${name}`, 'the property is left out', { manual })
     const shown = Object.entries(all).filter(([name, value]) =>
       wanted.length > 0 ? wanted.includes(name) : value !== '' || options.has('all'),
     )
     section(shown.map(([name, value]) => `${options.has('value') ? '' : `${name}=`}${value}\n`).join(''))
-  } else if (verb === 'cat') for (const { path, text } of systemd.sourcesOnDisk(service)) section(`# ${path}\n${text.replace(/\n?$/, '\n')}`)
+  } else if (verb === 'cat')
+    for (const { path, text } of systemd.sourcesOnDisk(service)) section(`# ${path}\n${text.replace(/\n?$/, '\n')}`)
   else if (verb === 'is-active') answer(status.state, status.state === 'active', 3)
   else if (verb === 'is-failed') answer(status.state, status.state === 'failed', 1)
   else if (verb === 'is-enabled') {
- const state = unitFileState(service, status)
- answer(state, state === 'enabled' || state === 'static', 1)
-} else return false
+    const state = unitFileState(service, status)
+    answer(state, state === 'enabled' || state === 'static', 1)
+  } else return false
   return true
 }
 
@@ -182,10 +191,8 @@ function list(invocation: Invocation, verb: string, units: readonly Service[]): 
   const states = [...listOf(invocation, 'state'), ...(options.has('failed') ? ['failed'] : [])]
   const isFiles = verb === 'list-unit-files'
   const otherType = listOf(invocation, 'type').find((type) => type !== 'service')
-  if (otherType !== undefined)
-    invocation.note(`the unit type ${otherType}`, 'the only units are services', { manual })
-  if (options.has('output'))
-    invocation.note(`systemctl ${verb} --output`, 'the option is ignored', { manual })
+  if (otherType !== undefined) invocation.note(`the unit type ${otherType}`, 'the only units are services', { manual })
+  if (options.has('output')) invocation.note(`systemctl ${verb} --output`, 'the option is ignored', { manual })
   const rows = (options.has('type') && !listOf(invocation, 'type').includes('service') ? [] : units)
     .map((service) => {
       const status = invocation.systemd.status(service.name)

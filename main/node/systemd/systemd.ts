@@ -70,9 +70,13 @@ export class Systemd {
       this.#jobs.clear()
       for (const service of this.#services.values()) service.powerOff()
     })
-    const linked = this.files.list(adminFolder).flatMap((name) => (bootTargets.test(name) ? this.files.entries(name) : []))
+    const linked = this.files
+      .list(adminFolder)
+      .flatMap((name) => (bootTargets.test(name) ? this.files.entries(name) : []))
     const wanted = new Set(linked.map((name) => this.#services.get(name.replace(/\.service$/, '')) ?? this.load(name)))
-    const enabled = this.services().filter((service) => (this.#host ? wanted.has(service) : service.preinstalled?.enabled))
+    const enabled = this.services().filter((service) =>
+      this.#host ? wanted.has(service) : service.preinstalled?.enabled,
+    )
     this.#startAll(enabled.filter(({ name }) => !without.includes(name)))
   }
 
@@ -100,7 +104,9 @@ export class Systemd {
 
   /** The unit whose main command is this program, whatever its state. */
   running(program: string): UnitStatus | undefined {
-    const units = this.names().map((name) => this.status(name)).filter(({ declaration }) => processOf(declaration) === program)
+    const units = this.names()
+      .map((name) => this.status(name))
+      .filter(({ declaration }) => processOf(declaration) === program)
     return units.find(({ mainPid }) => mainPid) ?? units[0]
   }
 
@@ -216,7 +222,11 @@ export class Systemd {
       this.#transaction(service, transaction)
     } catch (error) {
       if (!(error instanceof CommandError || error instanceof NotSimulatedError)) throw error
-      logAsSystemd(service.journal, `${service.name}.service: Cannot add dependency job, ignoring: ${error.message}`, 'error')
+      logAsSystemd(
+        service.journal,
+        `${service.name}.service: Cannot add dependency job, ignoring: ${error.message}`,
+        'error',
+      )
     }
   }
 
@@ -236,7 +246,8 @@ export class Systemd {
     }
     for (const entry of added) all.set(...entry)
     for (const service of added.keys())
-      for (const wanted of this.#dependencies(service, 'Wants').flatMap((name) => this.load(name) ?? [])) this.#want(wanted, all)
+      for (const wanted of this.#dependencies(service, 'Wants').flatMap((name) => this.load(name) ?? []))
+        this.#want(wanted, all)
     return all
   }
 
@@ -249,7 +260,8 @@ export class Systemd {
     const needs = this.services()
       .filter((each) => !each.isDown)
       .map((each) => [each, [...this.#dependencies(each, 'Requires'), ...each.settings.PartOf]] as const)
-    for (const { name } of found) for (const [other, units] of needs) if (units.includes(`${name}.service`)) found.add(other)
+    for (const { name } of found)
+      for (const [other, units] of needs) if (units.includes(`${name}.service`)) found.add(other)
     return [...found]
   }
 
@@ -264,7 +276,9 @@ export class Systemd {
   refuseIfInstalled(name: string): void {
     const unit = fullName(name)
     if (isDebianUnit(unit) || this.files.entries().includes(unit))
-      throw new NotSimulatedError(`the unit ${unit}`, `only services with a unit file run, at most ${unitsMax}`, { manual })
+      throw new NotSimulatedError(`the unit ${unit}`, `only services with a unit file run, at most ${unitsMax}`, {
+        manual,
+      })
   }
 
   #isEnabled({ name, preinstalled }: Service): boolean {
@@ -290,12 +304,16 @@ export class Systemd {
 
   #refresh(service: Service): void {
     const before = service.loaded.sources
-    service.loaded = this.#read(service.name, service.preinstalled) ?? { sources: [], settings: defaultSettings('not-found') }
+    service.loaded = this.#read(service.name, service.preinstalled) ?? {
+      sources: [],
+      settings: defaultSettings('not-found'),
+    }
     if (!haveSameSources(before, service.loaded.sources)) this.#report(service)
   }
 
   #report({ journal, settings }: Service): void {
-    for (const warning of settings.warnings) logAsSystemd(journal, warning, settings.loadState === 'loaded' ? 'warning' : 'error')
+    for (const warning of settings.warnings)
+      logAsSystemd(journal, warning, settings.loadState === 'loaded' ? 'warning' : 'error')
     for (const feature of settings.ignored) {
       const note = { feature, instead: 'it is ignored', manual }
       this.#machine.kernel.notes.record(note, `node ${this.#machine.name}`)

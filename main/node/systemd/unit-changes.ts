@@ -38,7 +38,8 @@ export async function change(invocation: Invocation, verb: string, service: Serv
     if (!changesLinks) return await runJob(invocation, verb, service)
     if (verb === 'reenable') changeLinks(invocation, 'disable', service)
     changeLinks(invocation, verb.replace(/^re/, ''), service)
-    if (options.has('now') && verb !== 'unmask') await change(invocation, verb.endsWith('enable') ? 'start' : 'stop', service)
+    if (options.has('now') && verb !== 'unmask')
+      await change(invocation, verb.endsWith('enable') ? 'start' : 'stop', service)
   } catch (error) {
     if (!(error instanceof CommandError || error instanceof FileError)) throw error
     const unit = `${service.name}.service`
@@ -91,7 +92,8 @@ async function runJob(invocation: Invocation, verb: string, service: Service): P
   if (verb === 'reload' && service.state !== 'active') throw new CommandError(`${unit} is not active, cannot reload.`)
   let job: Promise<JobResult>
   if (verb === 'stop') job = systemd.stop(unit).then(() => 'success')
-  else if (verb.startsWith('reload') && canReload && service.state === 'active') job = service.reload().then((isDone) => (isDone ? 'success' : 'exit-code'))
+  else if (verb.startsWith('reload') && canReload && service.state === 'active')
+    job = service.reload().then((isDone) => (isDone ? 'success' : 'exit-code'))
   else {
     job = systemd.startUnit(unit, verb !== 'start')
     noteIgnored(invocation, service)

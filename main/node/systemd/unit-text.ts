@@ -8,14 +8,24 @@ export function unitFileState({ settings }: Service, { enabled }: UnitStatus): s
   return enabled ? 'enabled' : settings.WantedBy.length + settings.RequiredBy.length > 0 ? 'disabled' : 'static'
 }
 
-export function statusText(machine: Machine, service: Service, status: UnitStatus, logLines: number, print: (entry: Entry) => string): string {
+export function statusText(
+  machine: Machine,
+  service: Service,
+  status: UnitStatus,
+  logLines: number,
+  print: (entry: Entry) => string,
+): string {
   const { declaration, state, subState, since, mainPid, journal, ended } = status
   const { name, result, settings, lastExit } = service
   const mark = { active: '●', inactive: '○', failed: '×', activating: '●', deactivating: '●' }[state]
   const fileState = unitFileState(service, status)
-  const origin = declaration.path && ` (${declaration.path}; ${fileState}${fileState.endsWith('abled') ? '; preset: enabled' : ''})`
+  const origin =
+    declaration.path && ` (${declaration.path}; ${fileState}${fileState.endsWith('abled') ? '; preset: enabled' : ''})`
   const detail = `${state === subState ? '' : ` (${subState})`}${result === 'success' ? '' : ` (Result: ${result})`}`
-  const members = [...(service.isDaemon && mainPid ? [{ pid: mainPid, argv: status.argv }] : []), ...(service.group?.members() ?? [])]
+  const members = [
+    ...(service.isDaemon && mainPid ? [{ pid: mainPid, argv: status.argv }] : []),
+    ...(service.group?.members() ?? []),
+  ]
   const tree = members.map(({ pid, argv }, at) => `${at < members.length - 1 ? '├' : '└'}─${pid} ${argv.join(' ')}`)
   const rows = {
     Loaded: [settings.loadState + origin],
@@ -26,7 +36,9 @@ export function statusText(machine: Machine, service: Service, status: UnitStatu
     'Main PID': mainPid ? [`${mainPid} (${processOf(declaration)})`] : [],
     CGroup: tree.length > 0 ? [`/system.slice/${name}.service`, ...tree] : [],
   }
-  const lines = Object.entries(rows).flatMap(([label, texts]) => texts.map((text, at) => `${(at ? '' : `${label}:`).padStart(12)} ${text}\n`))
+  const lines = Object.entries(rows).flatMap(([label, texts]) =>
+    texts.map((text, at) => `${(at ? '' : `${label}:`).padStart(12)} ${text}\n`),
+  )
   const log = journal
     .lines()
     .slice(Math.max(0, journal.lines().length - logLines))

@@ -5,6 +5,7 @@
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
 import { refusalLine, type DownloadRefusal, type DownloadResult } from '../../kernel/downloads.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { releaseDownload } from './release-downloads.ts'
 import type { WebAddress, WebFailure, WebOptions, WebRequest, WebResult } from './http-client.ts'
 
 /**
@@ -73,7 +74,9 @@ export async function fetchInternet(
   const isPublic = kind === 'public' || (kind === 'ambiguous' && (scheme === 'https' || options.referrer !== undefined))
   const endpoint = { address: isLiteral ? host : internetAddress, port }
   const result =
-    unsupported(address, request, options) ?? (await download(context, address, request, options, isPublic))
+    unsupported(address, request, options) ??
+    builtInRelease(context, address, request) ??
+    (await download(context, address, request, options, isPublic))
   if (!result.ok) {
     const isUnknown = !isPublic && ['no-consent', 'unsupported', 'private-address'].includes(result.reason)
     const failure = failureOf(result, host, endpoint)
@@ -87,6 +90,24 @@ export async function fetchInternet(
   if (body.length > 0) options.onData?.(body)
   const kept = options.onData ? new Uint8Array() : body
   return { ok: true, response: { status, headers, body }, body: kept, address: endpoint, downloaded: true }
+}
+
+function builtInRelease(
+  context: ProcessContext,
+  address: WebAddress,
+  { method }: WebRequest,
+): DownloadResult | undefined {
+  const body = releaseDownload(context, authorityOf(address) + address.path)
+  if (!body) return undefined
+  const headers = { 'content-type': 'application/octet-stream', 'content-length': String(body.length) }
+  return {
+    ok: true,
+    status: 200,
+    headers,
+    body: method === 'HEAD' ? new Uint8Array() : body,
+    url: urlOf(address),
+    cached: false,
+  }
 }
 
 function download(

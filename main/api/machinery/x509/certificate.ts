@@ -64,6 +64,8 @@ export const extensionId = {
   basicConstraints: '2.5.29.19',
   authorityKeyId: '2.5.29.35',
   extendedKeyUsage: '2.5.29.37',
+  netscapeType: '2.16.840.1.113730.1.1',
+  netscapeComment: '2.16.840.1.113730.1.13',
 } as const
 export const keyUsageBit = {
   digitalSignature: 0x8000,

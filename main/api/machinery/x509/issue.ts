@@ -4,7 +4,7 @@ import { parseIp } from '../ip.ts'
 import { extensionId, keyUsageBit, type AlternativeNames } from './certificate.ts'
 import { bitStringBytes, derElements, derElement, derTag } from './der.ts'
 import { bits, element, integer, objectIdentifier, octets, sequence, text, time, yes } from './der-writer.ts'
-import { publicKeyInfo, signWith, type PrivateKey } from './keys.ts'
+import { publicKeyInfo, signatureAlgorithmId, signWith, type DigestBits, type PrivateKey } from './keys.ts'
 import { nameBytes, type DistinguishedName } from './name.ts'
 import { bytesOf } from './numbers.ts'
 import { pemText } from './pem.ts'
@@ -22,29 +22,34 @@ export interface CertificateTemplate {
   readonly notBefore: number
   readonly notAfter: number
   readonly extensions: readonly ExtensionToWrite[]
+  /** Only without extensions. */
+  readonly isVersion1?: boolean
 }
 
 /** A signing key: a simulated one, or a real one outside the simulation. */
 export interface Signer {
   readonly type: PrivateKey['type']
-  /** Signs with SHA-256, and returns the signature in certificate encoding. */
+  /** Default 256. */
+  readonly digestBits?: DigestBits | undefined
+  /** Returns the signature in certificate encoding. */
   sign(bytes: Uint8Array): Uint8Array
 }
 
-export const signerOf = (key: PrivateKey): Signer => ({
+export const signerOf = (key: PrivateKey, digestBits?: DigestBits): Signer => ({
+  digestBits,
   type: key.type,
-  sign: (bytes) => signWith(key, bytes).signature,
+  sign: (bytes) => signWith(key, bytes, digestBits).signature,
 })
 
 /** Returns a PEM certificate. Without `issuer`, it is self-issued. */
 export function issueCertificate(
-  { subject, publicKeyInfo: key, serial, notBefore, notAfter, extensions }: CertificateTemplate,
+  { subject, publicKeyInfo: key, serial, notBefore, notAfter, extensions, isVersion1 }: CertificateTemplate,
   signer: Signer,
   issuer: DistinguishedName = subject,
 ): string {
   const algorithm = algorithmOf(signer)
   const body = sequence(
-    element(0xa0, integer(Uint8Array.of(2))),
+    ...(isVersion1 ? [] : [element(0xa0, integer(Uint8Array.of(2)))]),
     integer(serial),
     algorithm,
     nameBytes(issuer),
@@ -61,7 +66,9 @@ export function requestCertificate(
   subject: DistinguishedName,
   key: PrivateKey,
   extensions: readonly ExtensionToWrite[] = [],
+  digestBits?: DigestBits,
 ): string {
+  const signer = signerOf(key, digestBits)
   const asked = sequence(
     objectIdentifier('1.2.840.113549.1.9.14'),
     element(0x31, sequence(...extensions.map(extensionBytes))),
@@ -72,13 +79,11 @@ export function requestCertificate(
     publicKeyInfo(key),
     element(derTag.attributes, ...(extensions.length > 0 ? [asked] : [])),
   )
-  return pemText('CERTIFICATE REQUEST', sequence(body, algorithmOf(key), bits(signWith(key, body).signature)))
+  return pemText('CERTIFICATE REQUEST', sequence(body, algorithmOf(signer), bits(signer.sign(body))))
 }
 
-const algorithmOf = ({ type }: Pick<Signer, 'type'>): Uint8Array =>
-  type === 'rsa'
-    ? sequence(objectIdentifier('1.2.840.113549.1.1.11'), element(0x05))
-    : sequence(objectIdentifier('1.2.840.10045.4.3.2'))
+const algorithmOf = ({ type, digestBits }: Signer): Uint8Array =>
+  sequence(objectIdentifier(signatureAlgorithmId(type, digestBits)), ...(type === 'rsa' ? [element(0x05)] : []))
 
 const extensionBytes = ({ id, critical, value }: ExtensionToWrite): Uint8Array =>
   sequence(objectIdentifier(id), ...(critical ? [yes] : []), octets(value))

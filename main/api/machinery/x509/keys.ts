@@ -136,18 +136,24 @@ export function generateKey(
 const ownSignatures = new Map<bigint, { key: PublicKey & { type: 'ec' }; s: bigint; digest: bigint }>()
 const ownSignaturesMax = 500
 
-/** A signature with SHA-256, and the identifier of its algorithm. */
+export type DigestBits = keyof typeof sha2
+
+export const signatureAlgorithmId = (type: PublicKey['type'], bits: DigestBits = 256): string =>
+  Object.keys(algorithms).find((id) => algorithms[id]!.type === type && algorithms[id]!.hash === sha2[bits].hash)!
+
+/** A signature with SHA-2, and the identifier of its algorithm. */
 export function signWith(
   key: PrivateKey,
   bytes: Uint8Array,
+  digestBits: DigestBits = 256,
 ): { readonly algorithm: string; readonly signature: Uint8Array } {
-  const digest = sha256Bytes(bytes)
-  if (key.type === 'rsa')
-    return { algorithm: '1.2.840.113549.1.1.11', signature: signRsa(key, sha2[256].digestId, digest) }
+  const digest = sha2[digestBits].digest(bytes)
+  const algorithm = signatureAlgorithmId(key.type, digestBits)
+  if (key.type === 'rsa') return { algorithm, signature: signRsa(key, sha2[digestBits].digestId, digest) }
   const { r, s } = signEcdsa(key.curve, key.secret, digest)
   if (ownSignatures.size >= ownSignaturesMax) ownSignatures.clear()
   ownSignatures.set(r, { key, s, digest: bigEndian(digest) })
-  return { algorithm: '1.2.840.10045.4.3.2', signature: sequence(number(r), number(s)) }
+  return { algorithm, signature: sequence(number(r), number(s)) }
 }
 
 /** Whether the signature is valid. False for unsupported algorithms. */

@@ -1,5 +1,4 @@
 import type { Process } from '../../../kernel/machine.ts'
-import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 
@@ -9,7 +8,6 @@ export type Invocation = Pick<ProcessContext, 'argv' | 'clock' | 'cwd' | 'files'
 
 /** For a preinstalled unit, which starts without the cost of the machine's login environment. */
 export function unitInvocation({ machine, clock }: Process, argv: readonly string[]): Invocation {
-  const { files } = runtimeState(machine)
-  const hostname = ifReadable(() => files.readText('/etc/hostname').trim()) || machine.name
+  const { files, hostname } = runtimeState(machine)
   return { argv, clock, cwd: '/', files, hostname, settings: undefined }
 }

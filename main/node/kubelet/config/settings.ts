@@ -18,7 +18,7 @@ import { managerProblems, readLimits } from './managers.ts'
 import { rateLimitProblems } from './rate-limits.ts'
 import { readReservations, reservedCpusProblems } from './reservations.ts'
 import { overlayAccessFlags, portProblems, readServerAccess, type ServerAccess } from './server-access.ts'
-import { certificatesFolder, kubeletDropInPath } from './paths.ts'
+import { certificatesFolder } from './paths.ts'
 import { flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import { readPair } from '../certificates/certificate-store.ts'
@@ -60,21 +60,6 @@ export interface KubeletStartFailure {
   readonly containerManager?: string
   /** The error of a port that cannot be opened. */
   readonly listen?: string
-}
-
-/** The command line of the kubelet's systemd unit. */
-export function kubeletCommand(files: ConfigFiles): string[] {
-  const dropIn = textOf(files, kubeletDropInPath) ?? ''
-  const command = [...dropIn.matchAll(/^ExecStart=(.+)$/gm)].at(-1)?.[1]?.trim() ?? '/usr/bin/kubelet'
-  const environment = new Map<string, string>()
-  for (const [, pair] of dropIn.matchAll(/^Environment="?([^"\n]*)"?$/gm)) assign(environment, pair!)
-  for (const [, path] of dropIn.matchAll(/^EnvironmentFile=-?(\S+)$/gm))
-    for (const line of (textOf(files, path!) ?? '').split('\n')) assign(environment, line)
-  return command
-    .replace(/^[-@:+!]+/, '')
-    .replace(/\$\{?(\w+)\}?/g, (_, name: string) => environment.get(name) ?? '')
-    .split(/\s+/)
-    .filter((word) => word !== '')
 }
 
 export interface KubeletCommand {
@@ -186,9 +171,4 @@ function readServingPair(files: ConfigFiles, config: Record<string, unknown>): S
   } catch (error) {
     return (error as Error).message
   }
-}
-
-function assign(environment: Map<string, string>, line: string): void {
-  const match = /^\s*([A-Za-z_]\w*)=(.*?)\s*$/.exec(line)
-  if (match) environment.set(match[1]!, match[2]!.replace(/^(["'])(.*)\1$/, '$2'))
 }

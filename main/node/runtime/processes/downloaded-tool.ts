@@ -2,8 +2,10 @@
 import { FileInode, type Inode } from '../files/inode.ts'
 import { baseName } from '../files/path.ts'
 import type { ProcessContext, Program, ProgramLookup } from './program.ts'
+import { readReleaseBinary } from './release-binary.ts'
 
-const tools = 'containerd crictl ctr etcdctl etcdutl helm jq kubeadm kubectl kubelet mongosh runc yq'.split(' ')
+const tools = `containerd crictl ctr etcd etcdctl etcdutl helm jq kube-apiserver kube-controller-manager kube-proxy
+  kube-scheduler kubeadm kubectl kubelet mongosh runc yq`.split(/\s+/)
 const elfMagic = [0x7f, 0x45, 0x4c, 0x46]
 
 /** The binaries whose note has been shown. Later runs only count it. */
@@ -11,7 +13,7 @@ const noted = new WeakSet<Inode>()
 
 function toolOf(inode: Inode, path: string): string | undefined {
   const name = baseName(path).replace(/[-_]linux[-_]?(?:amd)?64$/, '')
-  if (inode.kind !== 'file' || !tools.includes(name)) return undefined
+  if (inode.kind !== 'file' || !tools.includes(name) || readReleaseBinary(inode)) return undefined
   const head = inode.slice(0, elfMagic.length)
   return elfMagic.every((byte, at) => head[at] === byte) ? name : undefined
 }

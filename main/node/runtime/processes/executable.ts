@@ -3,6 +3,7 @@ import type { FileSystem } from '../files/file-system.ts'
 import type { DirectoryInode, FileInode } from '../files/inode.ts'
 import { absolutePath, joinPath } from '../files/path.ts'
 import { ExecError, type Program, type ProgramLookup } from './program.ts'
+import { readReleaseBinary } from './release-binary.ts'
 import { downloadedTool } from './downloaded-tool.ts'
 
 export interface FoundExecutable {
@@ -107,6 +108,9 @@ export function loadExecutable(
     const { settings } = executable.inode
     return { program: withVersionNote(program, settings), argv, settings }
   }
+  const release = readReleaseBinary(executable.inode)
+  const builtIn = release && programs.get(release.program)
+  if (builtIn) return { program: builtIn, argv, settings: { version: release.version } }
   const tool = downloadedTool(executable.inode, executable.path, programs)
   if (tool) return { program: tool, argv, settings: undefined }
   // Only blanks separate words here, so a carriage return is part of the last one. A byte order mark hides the `#!`.

@@ -1,10 +1,10 @@
 /** Every directive of a service in systemd 252. Those without effect tune resources that no simulated process runs out of. */
 const directives = {
   Unit: {
- simulated: `Description Documentation Requires Wants PartOf Before After StartLimitIntervalSec
+    simulated: `Description Documentation Requires Wants PartOf Before After StartLimitIntervalSec
       StartLimitInterval StartLimitBurst ConditionPathExists`,
- noEffect: `SourcePath RequiresMountsFor DefaultDependencies`,
- notSimulated: `Requisite BindsTo BindTo Upholds Conflicts OnSuccess OnFailure PropagatesReloadTo
+    noEffect: `SourcePath RequiresMountsFor DefaultDependencies`,
+    notSimulated: `Requisite BindsTo BindTo Upholds Conflicts OnSuccess OnFailure PropagatesReloadTo
       PropagateReloadTo ReloadPropagatedFrom PropagateReloadFrom PropagatesStopTo StopPropagatedFrom
       JoinsNamespaceOf RequiresOverridable RequisiteOverridable StopWhenUnneeded RefuseManualStart
       RefuseManualStop AllowIsolate OnSuccessJobMode OnFailureJobMode OnFailureIsolate IgnoreOnIsolate
@@ -25,17 +25,17 @@ const directives = {
       AssertSecurity AssertCapability AssertACPower AssertMemory AssertCPUFeature AssertCPUs
       AssertEnvironment AssertUser AssertGroup AssertControlGroupController AssertOSRelease
       AssertMemoryPressure AssertCPUPressure AssertIOPressure CollectMode`,
-},
+  },
   Service: {
- simulated: `Type ExecStartPre ExecStart ExecStartPost ExecReload ExecStop ExecStopPost Restart RestartSec
+    simulated: `Type ExecStartPre ExecStart ExecStartPost ExecReload ExecStop ExecStopPost Restart RestartSec
       TimeoutSec TimeoutStartSec TimeoutStopSec StartLimitInterval StartLimitBurst RemainAfterExit
       SuccessExitStatus RestartPreventExitStatus NotifyAccess WorkingDirectory User Group Environment
       EnvironmentFile StandardOutput StandardError SyslogIdentifier KillMode KillSignal StateDirectory
       LogsDirectory`,
- noEffect: `Nice OOMScoreAdjust IOSchedulingClass IOSchedulingPriority SyslogFacility LimitCORE LimitNOFILE
+    noEffect: `Nice OOMScoreAdjust IOSchedulingClass IOSchedulingPriority SyslogFacility LimitCORE LimitNOFILE
       LimitNPROC LimitMEMLOCK Slice CPUAccounting MemoryAccounting IOAccounting BlockIOAccounting
       TasksAccounting TasksMax Delegate IPAccounting`,
- notSimulated: `PIDFile ExecCondition TimeoutAbortSec TimeoutStartFailureMode TimeoutStopFailureMode RuntimeMaxSec
+    notSimulated: `PIDFile ExecCondition TimeoutAbortSec TimeoutStartFailureMode TimeoutStopFailureMode RuntimeMaxSec
       RuntimeRandomizedExtraSec WatchdogSec StartLimitAction FailureAction RebootArgument ExitType
       PermissionsStartOnly RootDirectoryStartOnly GuessMainPID RestartForceExitStatus NonBlocking
       BusName FileDescriptorStoreMax Sockets USBFunctionDescriptors USBFunctionStrings OOMPolicy
@@ -69,12 +69,12 @@ const directives = {
       ManagedOOMSwap ManagedOOMMemoryPressure ManagedOOMMemoryPressureLimit ManagedOOMPreference
       BPFProgram SocketBindAllow SocketBindDeny RestrictNetworkInterfaces SendSIGKILL SendSIGHUP
       RestartKillSignal FinalKillSignal WatchdogSignal`,
-},
+  },
   Install: {
- simulated: `WantedBy RequiredBy`,
- noEffect: ``,
- notSimulated: `Alias Also DefaultInstance`,
-},
+    simulated: `WantedBy RequiredBy`,
+    noEffect: ``,
+    notSimulated: `Alias Also DefaultInstance`,
+  },
 }
 
 export type Section = keyof typeof directives

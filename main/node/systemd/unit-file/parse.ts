@@ -1,6 +1,15 @@
 import { isSection, supportOf } from './directives.ts'
-import { defaultSettings, defaultText, execSteps, pathLists, wordLists, type ExecCommand, type TextDirective, type UnitSettings } from './settings.ts'
-import { isVariableName, logicalLines, splitWords, timeSpanMs } from './syntax.ts'
+import {
+  defaultSettings,
+  defaultText,
+  execSteps,
+  pathLists,
+  wordLists,
+  type ExecCommand,
+  type TextDirective,
+  type UnitSettings,
+} from './settings.ts'
+import { hasUnknownEscape, isVariableName, logicalLines, splitWords, timeSpanMs } from './syntax.ts'
 
 export interface UnitSource {
   readonly path: string
@@ -19,7 +28,8 @@ interface Assignment {
   readonly ignore: () => void
 }
 
-const isOneOf = <Name extends string>(names: readonly Name[], name: string): name is Name => (names as readonly string[]).includes(name)
+const isOneOf = <Name extends string>(names: readonly Name[], name: string): name is Name =>
+  (names as readonly string[]).includes(name)
 
 /** Reads a unit file and its drop-ins, in order. `unit` has no suffix. */
 export function parseUnit(unit: string, sources: readonly UnitSource[], hostname: string): UnitSettings {
@@ -28,7 +38,8 @@ export function parseUnit(unit: string, sources: readonly UnitSource[], hostname
   const resolve = (text: string): string =>
     text.replace(/%([%a-zA-Z\d])/g, (whole, letter: string) => {
       if ('AbBdfjJmMoqvwWyY'.includes(letter)) settings.refused = `the specifier ${whole} in ${unit}.service`
-      else if (!(letter in specifiers)) throw new InvalidValue(`Failed to resolve unit specifiers in ${text}: Invalid slot`)
+      else if (!(letter in specifiers))
+        throw new InvalidValue(`Failed to resolve unit specifiers in ${text}: Invalid slot`)
       return specifiers[letter] ?? whole
     })
   for (const source of sources) readSource(settings, source, resolve)
@@ -114,9 +125,11 @@ function assign(settings: UnitSettings, assignment: Assignment): void {
   else assignText(settings, name as TextDirective, assignment)
 }
 
-function commandsOf(settings: UnitSettings, { name, value, resolve }: Assignment): ExecCommand[] {
+function commandsOf(settings: UnitSettings, { name, value, resolve, warn }: Assignment): ExecCommand[] {
   const { words, isBalanced } = splitWords(value)
-  if (!isBalanced) throw new InvalidValue(`Unbalanced quoting, ignoring: "${words.at(-1)!.written}"`)
+  if (!isBalanced) throw new InvalidValue(`Unbalanced quoting, ignoring: "${value}"`)
+  for (const { text, written } of words)
+    if (written !== '\\;' && hasUnknownEscape(written)) warn(`Ignoring unknown escape sequences: "${text}"`)
   const commands: string[][] = [[]]
   for (const { text, written } of words)
     if (written === ';') commands.push([])

@@ -4,10 +4,30 @@ export interface ExecCommand {
   readonly prefixes: string
 }
 
-export const execSteps = ['ExecStartPre', 'ExecStart', 'ExecStartPost', 'ExecReload', 'ExecStop', 'ExecStopPost'] as const
+export const execSteps = [
+  'ExecStartPre',
+  'ExecStart',
+  'ExecStartPost',
+  'ExecReload',
+  'ExecStop',
+  'ExecStopPost',
+] as const
 export type ExecStep = (typeof execSteps)[number]
 
-export const wordLists = ['Documentation', 'Requires', 'Wants', 'PartOf', 'Before', 'After', 'WantedBy', 'RequiredBy', 'SuccessExitStatus', 'RestartPreventExitStatus', 'StateDirectory', 'LogsDirectory'] as const
+export const wordLists = [
+  'Documentation',
+  'Requires',
+  'Wants',
+  'PartOf',
+  'Before',
+  'After',
+  'WantedBy',
+  'RequiredBy',
+  'SuccessExitStatus',
+  'RestartPreventExitStatus',
+  'StateDirectory',
+  'LogsDirectory',
+] as const
 export const pathLists = ['EnvironmentFile', 'ConditionPathExists'] as const
 
 const defaultTexts = {
@@ -29,7 +49,10 @@ export const defaultText = (name: TextDirective): string => defaultTexts[name]
 
 /** A service's directives, from its unit file and drop-ins. */
 export interface UnitSettings
-  extends Record<TextDirective, string>, Record<ExecStep, ExecCommand[]>, Record<(typeof wordLists)[number] | (typeof pathLists)[number], string[]> {
+  extends
+    Record<TextDirective, string>,
+    Record<ExecStep, ExecCommand[]>,
+    Record<(typeof wordLists)[number] | (typeof pathLists)[number], string[]> {
   Environment: Map<string, string>
   RemainAfterExit: boolean
   StartLimitBurst: number

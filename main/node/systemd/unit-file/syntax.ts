@@ -17,12 +17,27 @@ export function logicalLines(text: string): { readonly number: number; readonly 
   return lines
 }
 
-const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', s: ' ', '\\': '\\', '"': '"', "'": "'" }
+const escapes: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  s: ' ',
+  '\\': '\\',
+  '"': '"',
+  "'": "'",
+}
 
 function unescaped(sequence: string): string {
   if (sequence.length <= 2) return escapes[sequence.slice(1)] ?? sequence
   return String.fromCharCode(/\d/.test(sequence[1]!) ? parseInt(sequence.slice(1), 8) : parseInt(sequence.slice(2), 16))
 }
+
+export const hasUnknownEscape = (written: string): boolean =>
+  written.replace(/\\[abfnrtvsxu0-7\\"']/g, '').includes('\\')
 
 export interface Word {
   text: string

@@ -6,7 +6,12 @@ import { defaultSettings, type UnitSettings } from './settings.ts'
 
 export const adminFolder = '/etc/systemd/system'
 /** By falling precedence. */
-export const unitFolders = [adminFolder, '/run/systemd/system', '/usr/local/lib/systemd/system', '/usr/lib/systemd/system']
+export const unitFolders = [
+  adminFolder,
+  '/run/systemd/system',
+  '/usr/local/lib/systemd/system',
+  '/usr/lib/systemd/system',
+]
 const fileBytesMax = 262_144
 
 export interface LoadedUnit {
@@ -55,8 +60,10 @@ export class UnitFiles {
   readText(path: string): string {
     const file = this.find(path)
     if (file?.kind === 'device') return ''
-    if (file?.kind !== 'file') throw new UnreadableFile(`${path}: ${file ? 'Not a regular file' : 'No such file or directory'}`)
-    if ((file.size ?? 0) > fileBytesMax) throw new UnreadableFile(`${path}: File too large (the simulation's limit is 256 KiB)`)
+    if (file?.kind !== 'file')
+      throw new UnreadableFile(`${path}: ${file ? 'Not a regular file' : 'No such file or directory'}`)
+    if ((file.size ?? 0) > fileBytesMax)
+      throw new UnreadableFile(`${path}: File too large (the simulation's limit is 256 KiB)`)
     const bytes = this.#files!.read(path)
     try {
       if (bytes[0]! >= 0xfe) throw new EncodingError('systemd does not read UTF-16')

@@ -1,4 +1,4 @@
-import type { PrivateKey, PublicKey } from '../../../api/machinery/x509/keys.ts'
+import type { DigestBits, PrivateKey, PublicKey } from '../../../api/machinery/x509/keys.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
@@ -40,6 +40,17 @@ export const isAlgorithm = (name: string): boolean =>
   /^((aes|aria|camellia)-?(128|192|256)|bf|blake2[bs]\d+|cast5?|chacha20|des[3x]?|md[45]|rc[24]|ripemd160|rmd160|seed|sha(1|224|256|384|512|3|ke\d+)|sm[34])(-[\w-]+)?$/.test(
     name,
   )
+
+/** The digest to sign with: that of an option such as `-sha512`, or else the configured one. */
+export function signingDigest(given: OpenSslArguments, key: PrivateKey, configured = 'default'): DigestBits {
+  const name = ['sha512', 'sha384', 'sha256'].find(given.has) ?? configured.toLowerCase().replace('default', 'sha256')
+  if (!/^sha(?:256|384|512)$/.test(name))
+    throw new NotSimulatedError(`signing with ${name}`, 'use sha256, sha384 or sha512')
+  const bits = Number(name.slice(3)) as DigestBits
+  if (key.type === 'rsa' && key.modulus.toString(2).length < bits + 240)
+    throw new OpenSslError('digest too big for rsa key')
+  return bits
+}
 
 /** The line of `-modulus`. */
 export const modulusLine = (key: PublicKey | PrivateKey | undefined): string =>

@@ -118,7 +118,10 @@ const titles: Readonly<Record<string, string>> = {
   [extensionId.basicConstraints]: 'X509v3 Basic Constraints',
   [extensionId.authorityKeyId]: 'X509v3 Authority Key Identifier',
   [extensionId.extendedKeyUsage]: 'X509v3 Extended Key Usage',
+  [extensionId.netscapeType]: 'Netscape Cert Type',
+  [extensionId.netscapeComment]: 'Netscape Comment',
 }
+const netscapeTypes = 'SSL Client,SSL Server,S/MIME,Object Signing,Unused,SSL CA,S/MIME CA,Object Signing CA'.split(',')
 const usages = [
   'Digital Signature',
   'Non Repudiation',
@@ -135,6 +138,8 @@ const purposes: Readonly<Record<string, string>> = {
   '1.3.6.1.5.5.7.3.2': 'TLS Web Client Authentication',
   '1.3.6.1.5.5.7.3.3': 'Code Signing',
   '1.3.6.1.5.5.7.3.4': 'E-mail Protection',
+  '1.3.6.1.5.5.7.3.8': 'Time Stamping',
+  '1.3.6.1.5.5.7.3.9': 'OCSP Signing',
   '2.5.29.37.0': 'Any Extended Key Usage',
 }
 
@@ -161,9 +166,14 @@ function valueText({ id, value }: CertificateExtension): string {
       const length = parts().find(({ tag }) => tag === derTag.integer)
       return `CA:${parts().some(({ tag, content }) => tag === 1 && content[0] !== 0) ? 'TRUE' : 'FALSE'}${length ? `, pathlen:${length.content[0]}` : ''}`
     }
+    case extensionId.netscapeComment:
+      return new TextDecoder().decode(derElements(value)[0]?.content)
+    case extensionId.netscapeType:
     case extensionId.keyUsage: {
       const bytes = derElement(value, derTag.bitString).content.subarray(1)
-      return usages.filter((_, bit) => ((bytes[bit >> 3] ?? 0) >> (7 - (bit & 7))) & 1).join(', ')
+      return (id === extensionId.keyUsage ? usages : netscapeTypes)
+        .filter((_, bit) => ((bytes[bit >> 3] ?? 0) >> (7 - (bit & 7))) & 1)
+        .join(', ')
     }
     case extensionId.extendedKeyUsage:
       return derElements(derElement(value, derTag.sequence).content)

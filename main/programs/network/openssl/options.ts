@@ -8,9 +8,10 @@ const error: OptionTable['error'] = (problem, name, command) => {
 
 export const reqOptions: OptionTable = {
   simulated: `-new -newkey= -key= -keyout= -out= -in= -subj= -days= -addext= -config= -extensions= -reqexts= -pkeyopt=
-    -set_serial= -x509 -nodes,-noenc -text -noout -subject -verify -pubkey`,
-  noEffect: '-batch -quiet -sha256 -utf8',
-  notSimulated: `-engine= -keygen_engine= -inform= -section= -nameopt= -reqopt= -CA= -CAkey= -multivalue-rdn
+    -set_serial= -x509 -nodes,-noenc -text -noout -subject -verify -pubkey -section= -batch -sha256 -sha384 -sha512
+    -CA= -CAkey=`,
+  noEffect: '-quiet -utf8',
+  notSimulated: `-engine= -keygen_engine= -inform= -nameopt= -reqopt= -multivalue-rdn
     -copy_extensions= -precert -keyform= -passin= -passout= -sigopt= -vfyopt= -outform= -verbose -newhdr -modulus -rand=
     -writerand= -provider-path= -provider= -propquery=`,
   help: '-help',
@@ -21,8 +22,8 @@ export const reqOptions: OptionTable = {
 export const x509Options: OptionTable = {
   simulated: `-in= -out= -CA= -CAkey= -days= -extfile= -extensions= -set_serial= -signkey= -key= -checkend= -checkhost=
     -checkip= -ext= -inform= -outform= -copy_extensions= -req -noout -text -subject -issuer -dates -startdate -enddate
-    -serial -fingerprint -sha256 -pubkey -modulus`,
-  noEffect: '-CAcreateserial -CAserial= -sha1',
+    -serial -fingerprint -sha256 -sha384 -sha512 -CAcreateserial -CAserial= -pubkey -modulus`,
+  noEffect: '-sha1',
   notSimulated: `-passin= -new -x509toreq -vfyopt= -keyform= -nocert -dateopt= -certopt= -alias -nameopt= -email -hash
     -subject_hash -subject_hash_old -issuer_hash -issuer_hash_old -ocspid -ocsp_uri -purpose -checkemail= -next_serial
     -preserve_dates -subj= -force_pubkey= -clrext -sigopt= -badsig -CAform= -CAkeyform= -trustout -setalias= -clrtrust

@@ -1,19 +1,31 @@
 import { curves, p256 } from '../../../api/machinery/x509/ecdsa.ts'
-import { issueCertificate, keyIdOf, requestCertificate, signerOf } from '../../../api/machinery/x509/issue.ts'
+import { issueCertificate, requestCertificate, signerOf } from '../../../api/machinery/x509/issue.ts'
 import {
   generateKey,
   parsePrivateKey,
+  isKeyPair,
   privateKeyPem,
   publicKeyInfo,
   traditionalKeyPem,
   type PrivateKey,
 } from '../../../api/machinery/x509/keys.ts'
-import { openSslName } from '../../../api/machinery/x509/name.ts'
+import { isNameType, openSslName } from '../../../api/machinery/x509/name.ts'
 import { pemText } from '../../../api/machinery/x509/pem.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { OpenSslError, output, readArguments, serialOf, textInput, type OpenSslArguments } from './arguments.ts'
+import {
+  OpenSslError,
+  output,
+  readArguments,
+  serialOf,
+  signingDigest,
+  textInput,
+  type OpenSslArguments,
+} from './arguments.ts'
 import { requestText } from './certificate-text.ts'
-import { extensionOf, parseSections, subjectOf, type Sections } from './extensions.ts'
+import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
+import { rsaGeneration } from '../../../api/machinery/x509/rsa.ts'
+import { readConfig, settingOf, type Sections } from './config.ts'
+import { certificateExtensions, extensionOf, extensionSection, subjectOf } from './extensions.ts'
 import { parseRequest } from './signing-request.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { refusal } from '../../lib/option-scan.ts'
@@ -37,7 +49,12 @@ async function newKey(context: ProcessContext, kind: string, options: readonly s
     if (!(bits >= 512 && bits <= 8192))
       throw new OpenSslError(`Error initializing RSA context: ${bits} is not a valid key size`)
     await context.work(rsaWorkMs(bits), 1)
-    return generateKey(context.random, { rsaBits: bits })
+    for (const generation = rsaGeneration(context.random, bits); ;) {
+      const step = generation.next()
+      if (step.done) return { type: 'rsa', ...step.value }
+      // A large key takes long enough to make the lab unresponsive.
+      if (bits > 2048) await context.sleep(1)
+    }
   }
   const wanted = option('ec_paramgen_curve') ?? p256.name
   const curve = curves.find(({ name, openSslName: other }) => name === wanted || other === wanted)
@@ -59,6 +76,28 @@ export async function loadKey(
   const key = parsePrivateKey(await textInput(context, path, what))
   if (!key) throw new OpenSslError(`Could not read ${what} from ${path ?? '<stdin>'}`)
   return key
+}
+
+export async function loadCertificate(
+  context: ProcessContext,
+  path: string | undefined,
+  what = 'certificate',
+): Promise<Certificate> {
+  const [first] = certificatesOf(await textInput(context, path, what))
+  if (!first) throw new OpenSslError(`Could not read ${what} from ${path ?? '<stdin>'}\nUnable to load ${what}`)
+  return first
+}
+
+/** The CA of -CA and -CAkey, if there is one. */
+export async function loadAuthority(
+  context: ProcessContext,
+  given: OpenSslArguments,
+): Promise<{ readonly issuer?: Certificate; readonly key?: PrivateKey }> {
+  if (!given.has('CA')) return {}
+  const issuer = await loadCertificate(context, given.value('CA'), 'CA certificate')
+  const key = await loadKey(context, given.value('CAkey') ?? given.value('CA'), 'CA private key')
+  if (!isKeyPair(key, issuer.publicKey)) throw new OpenSslError('CA certificate and CA private key do not match')
+  return { issuer, key }
 }
 
 /** `openssl genrsa`, `openssl genpkey` and `openssl ecparam -genkey`. */
@@ -93,44 +132,39 @@ export async function makeKey(context: ProcessContext, command: string, words: r
 /** `openssl req`: creates certificate requests, or self-signed certificates with -x509. */
 export async function request(context: ProcessContext, words: readonly string[]): Promise<number> {
   const given = await readArguments(context, 'req', reqOptions, words)
-  if (!given.has('new') && !given.has('newkey') && !given.has('x509'))
-    return showRequest(context, given.value('in'), given)
+  const isCertificate = given.has('x509') || given.has('CA')
+  if (!given.has('new') && !given.has('newkey') && !isCertificate) return showRequest(context, given.value('in'), given)
   for (const name of ['text', 'noout', 'subject', 'pubkey'])
     if (given.has(name)) throw refusal(context, `req -${name} for a new request`)
-  const sections = parseSections(
-    given.value('config') === undefined ? '' : await textInput(context, given.value('config'), 'config'),
-  )
-  const own = sections.get('req')
-  const subject = given.value('subj') === undefined ? configuredSubject(sections) : subjectOf(given.value('subj')!)
+  const sections = await readConfig(context, given.value('config'))
+  const setting = (name: string): string | undefined => settingOf(sections, given.value('section') ?? 'req', name)
+  const subject = given.has('subj')
+    ? subjectOf(given.value('subj')!)
+    : configuredSubject(context, given, sections, setting)
   const keyPath = given.value('key')
   const key =
     keyPath === undefined
-      ? await newKey(context, given.value('newkey') ?? 'rsa:2048', given.all('pkeyopt'))
+      ? await newKey(context, given.value('newkey') ?? `rsa:${setting('default_bits') ?? 2048}`, given.all('pkeyopt'))
       : await loadKey(context, keyPath)
   if (keyPath === undefined) {
-    const file = given.value('keyout') ?? own?.get('default_keyfile') ?? 'privkey.pem'
+    const file = given.value('keyout') ?? setting('default_keyfile') ?? 'privkey.pem'
     await output(context, file, privateKeyPem(key), 0o600)
     await context.stderr.write('-----\n')
-    if (!given.has('nodes') && own?.get('encrypt_key') !== 'no')
+    if (!given.has('nodes') && setting('encrypt_key') !== 'no')
       context.notSimulated('a pass phrase for a key', 'the key is not encrypted, as with -nodes')
   }
   const info = publicKeyInfo(key)
-  const isCertificate = given.has('x509')
   const section =
     given.value(isCertificate ? 'extensions' : 'reqexts') ??
-    own?.get(isCertificate ? 'x509_extensions' : 'req_extensions')
-  const wanted = [
-    ...(section === undefined
-      ? isCertificate && given.value('config') === undefined
-        ? standardExtensions
-        : []
-      : [...(sections.get(section) ?? [])]),
-    ...given.all('addext').map((text) => splitOnce(text)),
-  ]
-  const byName = new Map(wanted)
-  const extensions = [...byName].flatMap(
-    ([name, text]) => extensionOf(name, text, { sections, publicKeyInfo: info, issuerKeyId: keyIdOf(info) }) ?? [],
-  )
+    setting(isCertificate ? 'x509_extensions' : 'req_extensions')
+  const standard = section === 'v3_req' ? requestExtensions : isCertificate ? standardExtensions : []
+  const wanted = new Map([
+    ...(given.has('config') ? extensionSection(sections, section) : standard),
+    ...given.all('addext').map(splitOnce),
+  ])
+  const { issuer, key: signingKey = key } = await loadAuthority(context, given)
+  const facts = { sections, publicKeyInfo: info, issuer }
+  const digestBits = signingDigest(given, signingKey, setting('default_md'))
   const now = context.clock.now()
   const made = isCertificate
     ? issueCertificate(
@@ -140,11 +174,17 @@ export async function request(context: ProcessContext, words: readonly string[])
           serial: given.has('set_serial') ? serialOf(given.value('set_serial')!) : serialNumber(context),
           notBefore: now,
           notAfter: now + Number(given.value('days') ?? 30) * dayMs,
-          extensions,
+          ...certificateExtensions(wanted, facts),
         },
-        signerOf(key),
+        signerOf(signingKey, digestBits),
+        issuer?.subject,
       )
-    : requestCertificate(subject, key, extensions)
+    : requestCertificate(
+        subject,
+        key,
+        [...wanted].flatMap(([name, text]) => extensionOf(name, text, facts) ?? []),
+        digestBits,
+      )
   await output(context, given.value('out'), made)
   return 0
 }
@@ -156,14 +196,30 @@ const standardExtensions: readonly (readonly [string, string])[] = [
   ['basicConstraints', 'critical,CA:true'],
 ]
 
+/** Its section v3_req. */
+const requestExtensions: typeof standardExtensions = [
+  ['basicConstraints', 'CA:FALSE'],
+  ['keyUsage', 'nonRepudiation,digitalSignature,keyEncipherment'],
+]
+
 function splitOnce(text: string): readonly [string, string] {
   const at = text.indexOf('=')
   return [text.slice(0, at).trim(), text.slice(at + 1).trim()]
 }
 
 /** Without -subj, the subject comes from the configuration file. Interactive prompts are not simulated. */
-function configuredSubject(sections: Sections): ReturnType<typeof subjectOf> {
-  const names = sections.get(sections.get('req')?.get('distinguished_name') ?? '')
+function configuredSubject(
+  context: ProcessContext,
+  given: OpenSslArguments,
+  sections: Sections,
+  setting: (name: string) => string | undefined,
+): ReturnType<typeof subjectOf> {
+  const section = setting('distinguished_name')
+  const names = sections.get(section ?? '')
+  if (!names && given.has('config'))
+    throw new OpenSslError(
+      `${section === undefined ? "unable to find 'distinguished_name' in config" : `unable to get '${section}' section`}\nError making certificate request`,
+    )
   if (!names || names.size === 0)
     throw new NotSimulatedError(
       "openssl req's prompt for a subject",
@@ -178,9 +234,17 @@ function configuredSubject(sections: Sections): ReturnType<typeof subjectOf> {
     organizationalUnitName: 'OU',
     commonName: 'CN',
   }
-  return [...names].flatMap(([name, value]) =>
-    /_(default|min|max)$/.test(name) ? [] : [{ type: long[name] ?? name, value }],
-  )
+  const prompts = setting('prompt') !== 'no'
+  const hasDefaults = prompts && [...names.keys()].some((name) => name.endsWith('_default'))
+  if (prompts && !given.has('batch'))
+    context.notSimulated("openssl req's prompt for a subject", "the file's values are used")
+  return [...names].flatMap(([name, text]) => {
+    // A prefix such as `0.` allows a type to repeat.
+    const written = name.replace(/^[^.,:]*[.,:]/, '')
+    const type = long[written] ?? written
+    const value = hasDefaults ? names.get(`${name}_default`) : text
+    return isNameType(type) && value ? [{ type, value }] : []
+  })
 }
 
 async function showRequest(

@@ -1,10 +1,10 @@
 import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
 import { issueCertificate, signerOf } from '../../../api/machinery/x509/issue.ts'
-import { isKeyPair } from '../../../api/machinery/x509/keys.ts'
 import { openSslName } from '../../../api/machinery/x509/name.ts'
 import { pemText } from '../../../api/machinery/x509/pem.ts'
 import { matchesHostname, openSslTrustError, trustProblems } from '../../../api/machinery/x509/trust.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
+import { sha384Bytes, sha512Bytes } from '../../../api/machinery/sha512.ts'
 import { sha1 } from '../../lib/digest.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { systemAuthorities } from '../tls/peers.ts'
@@ -14,27 +14,19 @@ import {
   readArguments,
   modulusLine,
   serialOf,
+  signingDigest,
   textInput,
   type OpenSslArguments,
 } from './arguments.ts'
 import { certificateText, dateText, extensionLines, fingerprintText } from './certificate-text.ts'
-import { extensionOf, parseSections } from './extensions.ts'
-import { loadKey, serialNumber } from './request.ts'
+import { readConfig, settingOf } from './config.ts'
+import { certificateExtensions, extensionSection } from './extensions.ts'
+import { loadAuthority, loadCertificate, loadKey, serialNumber } from './request.ts'
 import { parseRequest } from './signing-request.ts'
 import { refusal } from '../../lib/option-scan.ts'
 import { x509Options, verifyOptions } from './options.ts'
 
 const dayMs = 86_400_000
-
-async function loadCertificate(
-  context: ProcessContext,
-  path: string | undefined,
-  what = 'certificate',
-): Promise<Certificate> {
-  const [first] = certificatesOf(await textInput(context, path, what))
-  if (!first) throw new OpenSslError(`Could not read ${what} from ${path ?? '<stdin>'}\nUnable to load ${what}`)
-  return first
-}
 
 /** `openssl x509`: shows certificates, and signs requests. */
 export async function x509(context: ProcessContext, words: readonly string[]): Promise<number> {
@@ -76,10 +68,13 @@ function described(certificate: Certificate, { has, value }: OpenSslArguments): 
   if (has('dates') || has('startdate')) lines.push(`notBefore=${dateText(notBefore)}`)
   if (has('dates') || has('enddate')) lines.push(`notAfter=${dateText(notAfter)}`)
   if (has('modulus')) lines.push(modulusLine(certificate.publicKey))
+  const digest = Object.entries({ sha256: sha256Bytes, sha384: sha384Bytes, sha512: sha512Bytes }).find(([name]) =>
+    has(name),
+  )
   if (has('fingerprint'))
     lines.push(
-      has('sha256')
-        ? `sha256 Fingerprint=${fingerprintText(sha256Bytes(der))}`
+      digest
+        ? `${digest[0]} Fingerprint=${fingerprintText(digest[1](der))}`
         : `SHA1 Fingerprint=${sha1(der).match(/../g)!.join(':').toUpperCase()}`,
     )
   const wanted = value('ext')?.split(',')
@@ -103,42 +98,46 @@ async function signRequest(context: ProcessContext, given: OpenSslArguments): Pr
   const asked = parseRequest(await textInput(context, given.value('in'), 'certificate request'))
   if (!asked) throw new OpenSslError('Unable to load X509 request')
   await context.stderr.write(`Certificate request self-signature ok\nsubject=${openSslName(asked.subject)}\n`)
-  const authorityPath = given.value('CA')
-  const authority =
-    authorityPath === undefined ? undefined : await loadCertificate(context, authorityPath, 'CA certificate')
-  const keyPath = given.value('CAkey') ?? given.value('signkey') ?? given.value('key') ?? authorityPath
-  if (keyPath === undefined) throw new OpenSslError('We need a private key to sign with')
-  const key = await loadKey(context, keyPath, authority ? 'CA private key' : 'private key')
-  if (authority && !isKeyPair(key, authority.publicKey))
-    throw new OpenSslError('CA certificate and CA private key do not match')
-  const sections = parseSections(
-    given.value('extfile') === undefined ? '' : await textInput(context, given.value('extfile'), 'extensions'),
-  )
-  const section =
-    sections.get(given.value('extensions') ?? sections.get('')?.get('extensions') ?? '') ?? new Map<string, string>()
-  const facts = { sections, publicKeyInfo: asked.publicKeyInfo, issuerKeyId: authority?.subjectKeyId }
-  const written = [...section]
-    .filter(([name]) => name !== 'extensions')
-    .flatMap(([name, text]) => extensionOf(name, text, facts) ?? [])
-  const copied = /^copy/.test(given.value('copy_extensions') ?? '')
-    ? asked.extensions.filter(({ id }) => !written.some((each) => each.id === id))
-    : []
+  const keyPath = given.value('signkey') ?? given.value('key')
+  if (keyPath === undefined && !given.has('CA')) throw new OpenSslError('We need a private key to sign with')
+  const { issuer, key = await loadKey(context, keyPath) } = await loadAuthority(context, given)
+  const sections = await readConfig(context, given.value('extfile'))
+  const section = given.value('extensions') ?? settingOf(sections, 'default', 'extensions') ?? 'default'
+  const wanted = new Map(given.has('extfile') ? extensionSection(sections, section) : [])
+  const copied = /^copy/.test(given.value('copy_extensions') ?? '') ? asked.extensions : []
+  if (given.has('sha1')) context.notSimulated('signing with sha1', 'sha256 is used')
   const now = context.clock.now()
   const serial = given.value('set_serial')
   const made = issueCertificate(
     {
       subject: asked.subject,
       publicKeyInfo: asked.publicKeyInfo,
-      serial: serial === undefined ? serialNumber(context) : serialOf(serial),
+      serial: serial === undefined ? await nextSerial(context, given) : serialOf(serial),
       notBefore: now,
       notAfter: now + Number(given.value('days') ?? 30) * dayMs,
-      extensions: [...copied, ...written],
+      ...certificateExtensions(wanted, { sections, publicKeyInfo: asked.publicKeyInfo, issuer }, copied),
     },
-    signerOf(key),
-    authority?.subject ?? asked.subject,
+    signerOf(key, signingDigest(given, key)),
+    issuer?.subject ?? asked.subject,
   )
   await output(context, given.value('out'), made)
   return 0
+}
+
+/** Counts up in the CA's serial file, if it has one or is to get one. */
+async function nextSerial(context: ProcessContext, given: OpenSslArguments): Promise<Uint8Array> {
+  const path = given.value('CAserial') ?? given.value('CA')?.replace(/(?:\.[^./]*)?$/, '.srl')
+  if (path === undefined) return serialNumber(context)
+  const exists = context.files.exists(context.path(path))
+  const last = exists ? (await textInput(context, path, 'serial number')).trim() : undefined
+  if (last !== undefined && !/^[\da-f]{1,64}$/i.test(last)) throw new OpenSslError(`Unable to load number from ${path}`)
+  const serial = last === undefined ? serialNumber(context) : serialOf(String(BigInt(`0x${last}`) + 1n))
+  // A read-only directory, such as a mounted Secret, does not stop the signing.
+  if (exists || given.has('CAcreateserial'))
+    await output(context, path, `${fingerprintText(serial).replaceAll(':', '')}\n`).catch((error: Error) =>
+      context.stderr.write(`${error.message}\n`),
+    )
+  return serial
 }
 
 /** `openssl verify`: checks certificates against trusted CAs. */
