@@ -2,6 +2,7 @@ import { parseLogLine } from '../../api/machinery/logs/format.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ClusterNode } from '../nodes/cluster-node.ts'
 import type { StartingCluster } from './starting-cluster.ts'
+import { etcdTimeoutMessage } from '../nodes/components/apiserver-etcd.ts'
 
 export interface StartupStatus {
   readonly progress: string
@@ -73,12 +74,13 @@ function lastKubeletError(node: ClusterNode, about = ''): string | undefined {
   return lines.findLast(({ level, text }) => level === 'error' && text.includes('err=') && text.includes(about))?.text
 }
 
+/** The API server's exit message does not say why etcd failed. The line before it does. */
 function lastLogLine(node: ClusterNode, component: string): string | undefined {
   return [...runtimeState(node.machine).logs]
     .filter(([path]) => path.startsWith(`/var/log/pods/kube-system_${component}-`))
-    .flatMap(([, log]) => log.lines().slice(-1))
+    .flatMap(([, log]) => log.lines().slice(-2))
     .map(({ bytes }) => parseLogLine(new TextDecoder().decode(bytes)).text)
-    .at(-1)
+    .findLast((text) => text !== etcdTimeoutMessage)
 }
 
 function explain(fault: string, detail: string | undefined): string {

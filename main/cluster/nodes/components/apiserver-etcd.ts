@@ -9,13 +9,14 @@ import { ComponentFiles } from './component-files.ts'
 
 /** How long the API server waits for its first connection before it exits. */
 const dialTimeoutMs = 20_000
+export const etcdTimeoutMessage = 'Error creating leases: error creating storage factory: context deadline exceeded'
 const warningIntervalMs = 1_000
 
 /** The API server's etcd client, for the URLs of --etcd-servers. */
 export function connectToEtcd(process: Process, context: ProcessContext, urls: readonly string[]): EtcdClient {
   const { clock, journal } = process
   const deadline = clock.after(dialTimeoutMs, () => {
-    journal.fatalf('Error creating leases: error creating storage factory: context deadline exceeded')
+    journal.fatalf(etcdTimeoutMessage)
     process.scope.close()
   })
   let warnedAt = -Infinity
