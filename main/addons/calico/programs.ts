@@ -29,7 +29,7 @@ export function calicoNode({ network, spec }: AddonNode): Program {
     journal.info('Calico node started successfully')
     context.notSimulated(
       "Calico's data plane",
-      'BGP, encapsulation, IPPools and its own policy kinds have no effect; Kubernetes NetworkPolicies apply',
+      `BGP, encapsulation, IPPools and its own policy kinds have no effect; Kubernetes NetworkPolicies ${network.builtIn ? 'apply' : 'are not enforced on empty machines'}`,
       { manual: 'addons.md' },
     )
     await context.untilSignal('TERM', 'INT')

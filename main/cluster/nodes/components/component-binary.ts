@@ -17,6 +17,7 @@ import { warnNotSimulated } from './setting-warnings.ts'
 import { ComponentFiles } from './component-files.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
+import { kubeletFlags } from '../../../node/kubelet/config/flag-names.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
 import { launchFailed, recordLaunch } from '../../../node/launches.ts'
@@ -30,6 +31,7 @@ const knownFlags = {
   'kube-scheduler': schedulerFlags,
   'cloud-controller-manager': cloudManagerFlags,
   'kube-proxy': proxyFlags,
+  kubelet: kubeletFlags,
 }
 type Binary = keyof typeof knownFlags
 
@@ -125,7 +127,7 @@ function versionOf(name: Binary, version: string): string {
     : `Kubernetes ${version}\n`
 }
 
-function helpOf(name: Binary, version: string): string {
+export function helpOf(name: Binary, version: string): string {
   const fixed = entriesOf(settingsTable[name].fixed)
   const release = name === 'etcd' ? releaseOfEtcd(version) : nearestRelease(version)
   const flags = [...knownFlags[name].values()]

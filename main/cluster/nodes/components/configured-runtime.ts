@@ -1,5 +1,6 @@
 import { csiService } from '../../../api/contracts/csi.ts'
 import type { ContainerNetwork } from '../../../node/cni.ts'
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import { SocketInode } from '../../../node/runtime/files/inode.ts'
 import { socketAddress } from '../../../node/runtime/socket.ts'
 import type { Invocation } from './invocation.ts'
@@ -46,14 +47,14 @@ export function configuredRuntime(
     const runtime = containerRuntime({ ...options, network, socketPath, taskProblem })(process)
     if (state.identity.name !== 'containerd') return runtime
     const address = socketAddress(socketPath ?? state.identity.socketPath)
-    if (address.startsWith('/run/') && !state.files.exists(address))
+    if (address.startsWith('/run/') && ifReadable(() => state.files.exists(address)) === false)
       state.files.root.plant(address.slice(1), new SocketInode(csiService({})))
     if (!settings.criDisabled) {
       journal.info('loading plugin', { id: 'io.containerd.grpc.v1.cri', type: 'io.containerd.grpc.v1' })
       network.load()
     }
     journal.info('serving...', { address })
-    journal.info('containerd successfully booted in 0.000000s')
+    journal.info('containerd successfully booted')
     return runtime
   }
 }

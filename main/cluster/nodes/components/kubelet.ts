@@ -2,6 +2,8 @@ import type { Program as Component, Machine, Process } from '../../../kernel/mac
 import { uninitializedTaint } from '../../../control-plane/cloud/node/cloud-node-controller.ts'
 import { kubelet } from '../../../node/kubelet/kubelet.ts'
 import { bindProblem } from '../../../kernel/network/bind.ts'
+import { FileError } from '../../../node/file-error.ts'
+import { deprecationNotices } from '../../../node/kubelet/config/flags.ts'
 import { socketAddress } from '../../../node/runtime/socket.ts'
 import type { Invocation } from './invocation.ts'
 import { manifestsAt } from './manifest-path.ts'
@@ -49,8 +51,25 @@ export const kubeletVersion = ({ settings, files }: Invocation): string =>
 /** Reads the kubelet's flags and files, then starts it or exits with the reason. */
 export function startKubelet(process: Process, invocation: Invocation, node: KubeletNode): Component {
   setRunningVersion(process, kubeletVersion(invocation))
+  return refusingFileErrors(process, () => configureKubelet(process, invocation, node))
+}
+
+/** Any path in a flag or field may lead through a file, or in a circle. */
+function refusingFileErrors(process: Process, start: () => Component): Component {
+  try {
+    return start()
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    return refuseToStart(process, {
+      command: `failed to run Kubelet: stat ${error.path}: ${error.message.toLowerCase()}`,
+    })
+  }
+}
+
+function configureKubelet(process: Process, invocation: Invocation, node: KubeletNode): Component {
   const settings = readKubeletSettings(invocation, process.clock.now(), runningRelease(process))
   if (!('access' in settings)) return refuseToStart(process, settings)
+  for (const notice of deprecationNotices(settings.given)) process.journal.infof(notice)
   try {
     const given = settingsOfRelease(settings.given, runningRelease(process))
     warnNotSimulated(process, notSimulated('kubelet', given))
@@ -66,7 +85,9 @@ export function startKubelet(process: Process, invocation: Invocation, node: Kub
   if (isServed(node, settings.runtimeEndpoint)) return runKubelet(process, invocation, node, settings)
   // A runtime that starts at the same time is up before a real kubelet dials it.
   process.clock.after(refusalMs, () => {
-    node.machine.process(process.name)!.program = runKubelet(process, invocation, node, settings)
+    node.machine.process(process.name)!.program = refusingFileErrors(process, () =>
+      runKubelet(process, invocation, node, settings),
+    )
   })
   return {}
 }

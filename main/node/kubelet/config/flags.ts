@@ -1,25 +1,27 @@
 import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
 import { existsIn, type Release } from '../../../api/machinery/releases.ts'
-import { parseBool } from '../../../api/machinery/go-strconv.ts'
+import type { Setting } from '../../../api/machinery/settings/settings.ts'
 import { kubeletFlags } from './flag-names.ts'
 
-/** systemd removes these quotes before the kubelet sees them. */
-export const unquoted = (word: string): string => word.replace(/^(--[\w-]+=)?(["'])(.*)\2$/, '$1$3')
-
-/** The last value of each flag in the words of the kubelet's unit, or the kubelet's error. */
+/** The last value of each flag, or the kubelet's error. */
 export function readKubeletFlags(words: readonly string[], release: Release): ReadonlyMap<string, string> | string {
   try {
     const { values, args } = parseFlags(
       [...kubeletFlags.values()].filter((flag) => existsIn(flag, release)),
-      words.map(unquoted),
+      words,
       { underscores: true },
     )
-    // `--fail-swap-on false` must not pass as true. Other stray words may be parts of a quoted value.
-    const stray = args.find((word) => parseBool(word) !== undefined)
-    if (stray !== undefined) return `unknown command ${stray}`
+    if (args.length > 0) return `unknown command ${args[0]}`
     return new Map(values.typed.map(({ flag, value }) => [flag.name, value]))
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
     return `failed to parse kubelet flag: ${error.message}`
   }
+}
+
+export function deprecationNotices(given: readonly Setting[]): string[] {
+  return given.flatMap(({ name }) => {
+    const reason = name.startsWith('--') && kubeletFlags.get(name.slice(2))?.deprecated
+    return reason ? `Flag ${name} has been deprecated, ${reason}` : []
+  })
 }

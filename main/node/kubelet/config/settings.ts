@@ -4,7 +4,7 @@ import { folderOf, resolved, textOf, type ConfigFiles } from './files.ts'
 import { readRegistration, type Registration } from './registration.ts'
 import type { Release } from '../../../api/machinery/releases.ts'
 import { parseDuration } from '../../../api/machinery/time.ts'
-import { readKubeletFlags, unquoted } from './flags.ts'
+import { readKubeletFlags } from './flags.ts'
 import type { KubeletLimits } from '../kubelet.ts'
 import type { NodeReservation } from '../managers/node-reservation.ts'
 import {
@@ -85,7 +85,7 @@ export function readKubeletSettings(
   const read = readConfigFiles(files, pathOf('config'), pathOf('config-dir'))
   if (typeof read === 'string') return { command: read }
   const { config } = read
-  const given = [...flagSettings(flags.map(unquoted)), ...read.given]
+  const given = [...flagSettings(flags), ...read.given]
   const flagProblem = overlayFlags(config, values, cwd)
   if (flagProblem !== undefined) return { command: `failed to parse kubelet flag: ${flagProblem}` }
   overlayAccessFlags(config, values)
