@@ -31,7 +31,10 @@ afterEach(async () => {
 
 test('a format 1 lab opens with all its data, and again after a write', slow, async () => {
   const stored = () => JSON.parse(readFileSync(path('kept', 'lab.json'), 'utf8'))
-  const { ca } = stored().pki
+  const {
+    pki: { ca },
+    spec,
+  } = stored()
   const psql = 'exec db -- psql -U postgres -Atc'
   await open('kept')
   await poll(psql, 'select name from moons').toBe('Phobos\nDeimos\n')
@@ -50,7 +53,12 @@ test('a format 1 lab opens with all its data, and again after a write', slow, as
   const hosts = await orrery(['ssh', 'worker-1', 'cat /etc/hosts'], { ORRERY_CONSOLE: path('kept', 'console.json') })
   expect(hosts.stdout).toContain('kept.example')
   expect(readFileSync(path('kept', 'workspace', 'notes.txt'), 'utf8')).toBe('mine\n')
-  expect(stored()).toMatchObject({ format: 2, pki: { ca } })
+  expect(stored()).toMatchObject({ format: 2, pki: { ca }, spec })
+  expect(readFileSync(lab!.facts.kubeconfig, 'utf8')).toContain(btoa(ca.certificate))
+  await poll('get nodes -o', 'jsonpath={..addresses[0].address}').toBe(
+    spec.machines.map(({ address }: { address: string }) => address).join(' '),
+  )
+  await poll('get servicecidr -o', 'jsonpath={..cidrs[*]}').toBe(spec.serviceCidr)
   if (process.platform !== 'win32') expect(statSync(path('kept')).mode & 0o077).toBe(0)
 })
 

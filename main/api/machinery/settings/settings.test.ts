@@ -1,15 +1,14 @@
 import { expect, it } from 'vitest'
 import { fieldSettings, flagSettings, notSimulated } from './settings.ts'
 
-it('warns about unlisted flags, unsupported values of fixed flags, and omitted always-on flags', () => {
+it('warns about unlisted flags and unsupported values of fixed flags', () => {
   const flags = flagSettings(
-    '--oidc-client-id=a --event_ttl 2h --profiling --bind-address=::1 --allow-privileged'.split(' '),
+    '--oidc-client-id=a --event_ttl 2h --profiling --audit-log-format=legacy --allow-privileged'.split(' '),
   )
   expect(notSimulated('kube-apiserver', flags)).toEqual([
     '--event-ttl=2h',
     '--profiling=true',
-    '--bind-address=::1',
-    '--enable-bootstrap-token-auth=false',
+    '--audit-log-format=legacy',
   ])
 })
 
@@ -17,10 +16,10 @@ it('covers nested fields and ignores empty ones', () => {
   const fields = fieldSettings({
     evictionHard: { 'memory.available': '1Gi' },
     syncFrequency: '0s',
-    enableServer: false,
+    enableProfilingHandler: false,
     maxPodsx: 1,
   })
-  expect(notSimulated('kubelet', fields)).toEqual(['enableServer=false', 'maxPodsx=1'])
+  expect(notSimulated('kubelet', fields)).toEqual(['enableProfilingHandler=false', 'maxPodsx=1'])
 })
 
 it("compares with the lab's values", () => {

@@ -15,7 +15,7 @@ import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isPodReady, targetPortOf } from '../../../api/machinery/pod.ts'
-import { hasCause, isForbidden, isNotFound } from '../../../api/machinery/status-error.ts'
+import { hasCause, isAlreadyExists, isForbidden, isNotFound } from '../../../api/machinery/status-error.ts'
 import { textOf } from '../framework/pod-control.ts'
 import { belongsInEndpoints, followPods, hasHostnameIn, isHeadless, podsOf } from '../framework/service-pods.ts'
 import { lastChangeAnnotation, TriggerTimes } from '../framework/trigger-time.ts'
@@ -79,6 +79,8 @@ export const endpointsController = defineController({
         else await client.create(endpointsKind, wanted)
       } catch (error) {
         if (!present && isForbidden(error) && hasCause(error, 'NamespaceTerminating')) return undefined
+        // The cache has yet to see this controller's own write.
+        if (isAlreadyExists(error)) return { requeueAfterMs: 100 }
         events.event(
           wanted,
           'Warning',
