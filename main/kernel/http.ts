@@ -17,6 +17,7 @@ import {
   type TlsSession,
 } from './tls.ts'
 import type { Trace } from './trace.ts'
+import { urlError } from './url-error.ts'
 
 /**
  * HTTP inside the simulation. Requests and responses are values, multiplexed on one connection as in HTTP/2. Bodies are
@@ -372,6 +373,8 @@ const defaultTimeoutMs = 30_000
 
 /** A client of one server, on one connection that is dialed when first needed and again after it broke. */
 export class HttpClient implements HttpTransport {
+  /** If set, such as to `https://server:6443`, a failed connection's error names the request as client-go's does. */
+  origin: string | undefined
   readonly #host: ClientHost
   readonly #server: () => Endpoint
   readonly #certificate: ClientCertificate | undefined
@@ -458,7 +461,7 @@ export class HttpClient implements HttpTransport {
       }
       if (this.#established) return transmit(this.#established)
       const dialing = this.#connect()
-      dialing.then(transmit, (error: Error) => this.#fail(id, error))
+      dialing.then(transmit, (error: Error) => this.#fail(id, error, options.timeoutMs))
       if (!options.connectTimeoutMs) return
       const limit = clock.after(options.connectTimeoutMs, () =>
         this.#fail(id, new DialError('timeout', this.#server())),
@@ -468,13 +471,16 @@ export class HttpClient implements HttpTransport {
     })
   }
 
-  #fail(id: number, error: Error): void {
+  #fail(id: number, error: Error, timeoutMs?: number): void {
     const pending = this.#pending.get(id)
     if (!pending) return
     this.#pending.delete(id)
     pending.timer?.cancel()
     this.#report(pending.request, error)
-    pending.reject(error)
+    if (this.origin === undefined || error instanceof HttpTimeout) return pending.reject(error)
+    const { method, path } = pending.request
+    const timeout = timeoutMs ? `${path.includes('?') ? '&' : '?'}timeout=${timeoutMs / 1_000}s` : ''
+    pending.reject(urlError(error, method, this.origin + path + timeout))
   }
 
   #report({ path }: HttpRequest, outcome: Error | HttpResponse): void {

@@ -1,4 +1,5 @@
 import type { Clock } from '../../kernel/clock.ts'
+import { withoutUrl } from '../../kernel/url-error.ts'
 import { StatusError } from '../machinery/status-error.ts'
 
 interface Caller {
@@ -37,7 +38,7 @@ export function callFailed(caller: Caller, key: unknown, error: unknown): void {
   const now = caller.clock.now()
   calls.set(key, {
     caller,
-    message: error instanceof Error ? error.message : String(error),
+    message: error instanceof Error ? withoutUrl(error.message) : String(error),
     code: error instanceof StatusError ? error.code : undefined,
     since: before?.since ?? now,
     previousAt: before?.lastAt ?? now,

@@ -76,11 +76,13 @@ export class Reflector<T extends KubeObject> {
   async #list(): Promise<void> {
     if (this.#isStopped()) return
     try {
-      const list = await this.#client.list(this.#kind, {
-        ...this.#options,
-        resourceVersion: this.#resourceVersion,
-        forInformer: true,
-      })
+      const options = { ...this.#options, resourceVersion: this.#resourceVersion, forInformer: true }
+      // client-go sends a limit, which the watch cache ignores. A server without one is asked again for everything.
+      let list = await this.#client.list(
+        this.#kind,
+        options.resourceVersion === '0' ? { ...options, limit: 500 } : options,
+      )
+      if (list.metadata.continue) list = await this.#client.list(this.#kind, options)
       if (this.#isStopped()) return
       this.#resourceVersion = list.metadata.resourceVersion ?? ''
       this.#lists++

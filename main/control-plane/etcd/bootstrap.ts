@@ -25,7 +25,7 @@ export function initialMembers(text: string, token: string, self: Pick<Member, '
     throw new Error(`couldn't find local name ${JSON.stringify(self.name)} in the initial cluster configuration`)
   if (sorted(own) !== sorted(self.peerUrls))
     throw new Error(
-      `--initial-cluster has ${self.name}=${own.join()} but --initial-advertise-peer-urls=${self.peerUrls.join()}`,
+      `--initial-cluster has ${self.name}=${own.join()} but missing from --initial-advertise-peer-urls=${self.peerUrls.join()} (resolved urls: "${self.peerUrls.join()}" != "${own.join()}")`,
     )
   return [...urls]
     .map(([name, peerUrls]) => ({ id: idOf(`${sorted(peerUrls)} ${token}`), name, peerUrls, clientUrls: [] }))

@@ -18,18 +18,29 @@ const current = flagTable({
     downgrade-check-time grpc-keepalive-interval grpc-keepalive-min-time grpc-keepalive-timeout
     raft-read-timeout raft-write-timeout warning-apply-duration warning-unary-request-duration
     watch-progress-notify-interval`,
-  text: `advertise-client-urls auth-token auto-compaction-mode auto-compaction-retention
+  text: `auth-token auto-compaction-mode auto-compaction-retention
     backend-bbolt-freelist-type cert-file cipher-suites client-cert-allowed-hostname client-cert-file
     client-crl-file client-key-file config-file cors data-dir discovery-cacert discovery-cert
     discovery-endpoints discovery-fallback discovery-key discovery-password discovery-srv discovery-srv-name
     discovery-token discovery-user distributed-tracing-address distributed-tracing-instance-id
-    distributed-tracing-service-name feature-gates host-whitelist initial-advertise-peer-urls
-    initial-cluster initial-cluster-state initial-cluster-token key-file listen-client-http-urls
-    listen-client-urls listen-metrics-urls listen-peer-urls log-format log-level log-outputs
+    distributed-tracing-service-name feature-gates host-whitelist
+    initial-cluster initial-cluster-state initial-cluster-token key-file
+    log-format log-level log-outputs
     log-rotation-config-json logger metrics name peer-cert-allowed-cn peer-cert-allowed-hostname
     peer-cert-file peer-client-cert-file peer-client-key-file peer-crl-file peer-key-file
     peer-trusted-ca-file tls-max-version tls-min-version trusted-ca-file v2-deprecation wal-dir`,
 })
+
+const urlLists = flagTable({
+  text: `advertise-client-urls initial-advertise-peer-urls listen-client-http-urls listen-client-urls
+    listen-metrics-urls listen-peer-urls`,
+})
+
+function urlProblem(url: string): string | undefined {
+  if (/^\d[^/]*:/.test(url)) return `parse ${quote(url)}: first path segment in URL cannot contain colon`
+  if (!/^(?:https?|unixs?):/.test(url)) return `URL scheme must be http, https, unix, or unixs: ${url}`
+  return /^unix|:\d+(?:\/|$)/.test(url) ? undefined : `URL address does not have the form "host:port": ${url}`
+}
 
 const removedIn37 = flagTable({
   bool: `experimental-compact-hash-check-enabled experimental-enable-distributed-tracing
@@ -55,6 +66,13 @@ const ignored = flagTable({
 /** A lifetime names the Kubernetes release whose kubeadm installs that etcd. */
 export const etcdFlags: FlagTable = new Map([
   ...current,
+  ...flagGroup(urlLists, {
+    check: (text) =>
+      text
+        .match(/[^\s,]+/g)
+        ?.map(urlProblem)
+        .find(Boolean),
+  }),
   ...flagGroup(removedIn37, { until: '1.36' }),
   ...flagGroup(ignored, { bare: '0' }),
 ])
@@ -84,7 +102,10 @@ export function readEtcdCommandLine(
       values.set(flag, parseFlags([flag], [`--${flag.name}=${text}`]).values.text(flag.name))
     } catch (cause) {
       if (!(cause instanceof FlagError)) throw cause
-      throw new Error(`invalid value ${quote(text)} for ${variableOf(flag.name)}: parse error`, { cause })
+      throw new Error(
+        `invalid value ${quote(text)} for ${variableOf(flag.name)}: ${flag.check?.(text) ?? 'parse error'}`,
+        { cause },
+      )
     }
   }
   return CommandLine.of(values)

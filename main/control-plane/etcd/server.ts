@@ -80,7 +80,7 @@ class EtcdServer implements Program {
       peerUrls: options.peerUrls ?? [`https://${process.stack.address}:2380`],
       clientUrls: options.clientUrls ?? [`https://${process.stack.address}:2379`],
     }
-    this.#start().catch((error: unknown) => this.#die('failed to start etcd', error))
+    this.#start().catch((error: unknown) => this.#die('discovery failed', error))
   }
 
   /** A leader transfers leadership first, so that the others need not wait for an election timeout. */

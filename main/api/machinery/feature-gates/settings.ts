@@ -1,4 +1,5 @@
 /** Checks a component's `--feature-gates` flag and `featureGates` field against its release. */
+import { FlagError } from '../flags/parse.ts'
 import { numberError, parseBool } from '../go-strconv.ts'
 import type { Release } from '../releases.ts'
 import type { Setting } from '../settings/settings.ts'
@@ -30,7 +31,9 @@ export function withoutDefaultGates(settings: readonly Setting[], release: Relea
         .map((pair) => ({ name, value: pair }))
     } catch (error) {
       const { message } = error as Error
-      throw new Error(`invalid argument ${JSON.stringify(value)} for "${flag}" flag: ${message}`, { cause: error })
+      const invalid = new FlagError(`invalid argument ${JSON.stringify(value)} for "${flag}" flag: ${message}`)
+      invalid.cause = error
+      throw invalid
     }
   })
 }

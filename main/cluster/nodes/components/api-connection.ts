@@ -60,6 +60,7 @@ export function connectionOf(
     authority: textOfData(config.cluster['certificate-authority-data'] as string | undefined) ?? '',
     transport(process) {
       const client = new HttpClient(process, server, undefined, trust === 'plain' ? trust : { ...trust, chain })
+      client.origin = config.server.replace(/\/$/, '')
       return hasToken ? new BearerTransport(client, readToken) : client
     },
     anonymousTransport: (process) => new HttpClient(process, server, undefined, trust),

@@ -2,7 +2,7 @@ import { readFlags } from '../../../api/machinery/command-line.ts'
 import { FlagError } from '../../../api/machinery/flags/parse.ts'
 import { kubernetesVersion, setRunningVersion } from '../../../api/machinery/kubernetes-version.ts'
 import { formatLogLine } from '../../../api/machinery/logs/format.ts'
-import { entriesOf, fileFlags, notSimulated } from '../../../api/machinery/settings/settings.ts'
+import { entriesOf, notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { settingsTable } from '../../../api/machinery/settings/table.ts'
 import { admissionHelp } from '../../../control-plane/apiserver/configuration/admission.ts'
 import { apiServerFlags } from '../../../control-plane/apiserver/configuration/flag-names.ts'
@@ -13,10 +13,10 @@ import { schedulerFlags } from '../../../control-plane/scheduler/configuration/f
 import { proxyFlags } from '../../../node/proxy/flag-names.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { commandFailed, startFailureMs } from './component-programs.ts'
+import { checkFiles } from './file-checks.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import { ComponentFiles } from './component-files.ts'
 import type { NodeContext, ProgramEntry } from './node-context.ts'
-import { loadKubeconfig } from '../../../node/kubelet/config/credentials.ts'
 import { kubeletFlags } from '../../../node/kubelet/config/flag-names.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
@@ -34,17 +34,6 @@ const knownFlags = {
   kubelet: kubeletFlags,
 }
 type Binary = keyof typeof knownFlags
-
-const keyPairFlags = [
-  ['--cert-file', '--key-file'],
-  ['--peer-cert-file', '--peer-key-file'],
-  ['--tls-cert-file', '--tls-private-key-file'],
-] as const
-
-const configKinds: Readonly<Record<string, string>> = {
-  '--egress-selector-config-file': 'EgressSelectorConfiguration',
-  '--tracing-config-file': 'TracingConfiguration',
-}
 
 /** Adds what all component binaries share: flag errors, `--version`, `--help`, file checks and "not simulated" warnings. */
 export function asComponentBinary(node: NodeContext, [name, program]: ProgramEntry): ProgramEntry {
@@ -72,12 +61,14 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
   }
   let warnings: string[]
   try {
-    checkFiles(name, files, context)
+    checkFiles(name, files)
     const settings = [...files.flags, ...files.fields()]
     const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version))
     warnings = notSimulated(name, given)
   } catch (error) {
-    return commandFailed(context, error, name)
+    // These binaries validate feature gates after parsing, so the error does not name the flag.
+    const reason = error instanceof FlagError && name !== 'kube-proxy' ? (error.cause ?? error) : error
+    return commandFailed(context, reason, name, 'listener failed')
   }
   const stopWatching = node.machine.onEvent(({ type, process }) => {
     if (
@@ -105,20 +96,6 @@ async function rejectCommandLine(name: Binary, context: ProcessContext, error: E
     await context.stderr.write(`${formatLogLine('zap', { time: context.clock.now(), level: 'warning', text }, 0)}\n`)
   }
   return name === 'etcd' && error instanceof FlagError ? 2 : 1
-}
-
-function checkFiles(name: Binary, files: ComponentFiles, context: ProcessContext): void {
-  for (const flag of fileFlags(name, files.flags)) {
-    if (/ca-?file$/.test(flag.name)) files.authorities(flag.name)
-    else if (/^--cluster-signing-.+-(cert|key)-file$/.test(flag.name))
-      files.keyPair(flag.name.replace('-key-', '-cert-'), flag.name.replace('-cert-', '-key-'))
-    else if (flag.name.endsWith('-kubeconfig')) {
-      files.read(flag.value)
-      loadKubeconfig(context.files, context.path(flag.value))
-    } else if (configKinds[flag.name]) files.requireKind(flag.value, configKinds[flag.name]!)
-    else files.read(flag.value)
-  }
-  for (const [certificate, key] of keyPairFlags) files.keyPair(certificate, key)
 }
 
 function versionOf(name: Binary, version: string): string {

@@ -10,6 +10,11 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import type { ServerFiles } from '../../../control-plane/apiserver/audit/log-file.ts'
 
+const bundlePurposes: Readonly<Record<string, string>> = {
+  '--client-ca-file': 'client-ca-bundle',
+  '--requestheader-client-ca-file': 'request-header',
+}
+
 /**
  * A component's flags and the files they name, as its process sees them. Methods throw the error that the
  * component exits with, and return undefined for an unset flag.
@@ -71,9 +76,10 @@ export class ComponentFiles {
   /** A bundle of CA certificates, as PEM. */
   authorities(flag: string): string | undefined {
     const text = this.text(flag)
-    if (text !== undefined && certificatesOf(text).length === 0)
-      throw new Error(`error reading ${this.flag(flag)}: data does not contain any valid RSA or ECDSA certificates`)
-    return text
+    if (text === undefined || certificatesOf(text).length > 0) return text
+    const [path, purpose] = [this.flag(flag), bundlePurposes[flag]]
+    const failure = purpose ? `error loading CA bundle for "${purpose}::${path}"` : `error reading ${path}`
+    throw new Error(`${failure}: data does not contain any valid RSA or ECDSA certificates`)
   }
 
   keyPair(certificateFlag: string, keyFlag: string): CertificateFiles | undefined {
@@ -81,11 +87,7 @@ export class ComponentFiles {
     if (certificate === undefined && key === undefined) return undefined
     if (certificate === undefined || key === undefined)
       throw new Error(`${certificateFlag} and ${keyFlag} must be set together`)
-    try {
-      readPair(certificate, key)
-    } catch (error) {
-      throw new Error(`failed to load ${certificateFlag} and ${keyFlag}: ${(error as Error).message}`, { cause: error })
-    }
+    readPair(certificate, key)
     return { certificate, key }
   }
 
@@ -94,7 +96,9 @@ export class ComponentFiles {
     if (text === undefined) return undefined
     const key = parsePrivateKey(text)
     if (!key)
-      throw new Error(`error reading ${this.flag(flag)}: data does not contain a valid RSA or ECDSA private key`)
+      throw new Error(
+        `error reading private key file ${this.flag(flag)}: data does not contain a valid RSA or ECDSA private key`,
+      )
     return key
   }
 }

@@ -119,7 +119,12 @@ function runComponent(
 export const startFailureMs = 120
 
 /** Logs why a component does not start, and resolves with its exit code. */
-export async function commandFailed(context: ProcessContext, error: unknown, name = ''): Promise<number> {
+export async function commandFailed(
+  context: ProcessContext,
+  error: unknown,
+  name = '',
+  etcdMessage = 'discovery failed',
+): Promise<number> {
   const message = error instanceof Error ? error.message : String(error)
   launchFailed(context, message)
   await context.clock.sleep(startFailureMs)
@@ -132,7 +137,7 @@ export async function commandFailed(context: ProcessContext, error: unknown, nam
     if (cause instanceof NotSimulatedError)
       context.notSimulated(cause.feature, cause.instead, { manual: cause.manual, silent: true })
   const journal = new Journal(() => context.clock.now())
-  if (name === 'etcd') journal.fatal('discovery failed', { error: message })
+  if (name === 'etcd') journal.fatal(etcdMessage, { error: message })
   else journal.error('command failed', { err: message })
   await context.stderr.write(`${formatLogLine(logFormatOf(name), journal.lines()[0]!, context.pid)}\n`)
   return 1

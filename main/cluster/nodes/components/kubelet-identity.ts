@@ -80,13 +80,16 @@ function managedIdentity(
       isStored || bootstraps ? undefined : kubeconfigPem(invocation.files, kubeconfig, 'client-certificate')
     const identity = new ClientIdentity({
       process,
-      connect: (chain) =>
-        new HttpClient(
+      connect(chain) {
+        const client = new HttpClient(
           process,
           () => ({ address: resolveHost(invocation, server.address), port: server.port }),
           undefined,
           trust === 'plain' ? trust : { ...trust, chain },
-        ),
+        )
+        client.origin = kubeconfig.server.replace(/\/$/, '')
+        return client
+      },
       files,
       nodeName,
       userAgent,

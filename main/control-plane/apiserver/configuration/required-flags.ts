@@ -26,6 +26,7 @@ export function serviceCidrsOf(line: CommandLine): string[] {
 export function checkRequiredFlags(line: CommandLine): void {
   const port = line.number('secure-port', 6443)
   const issuer = line.text('service-account-issuer')
+  const signingKey = line.text('service-account-signing-key-file')
   const problems = [
     !line.list('etcd-servers')?.length && '--etcd-servers must be specified',
     (port < 1 || port > 65_535) &&
@@ -33,8 +34,10 @@ export function checkRequiredFlags(line: CommandLine): void {
     !issuer && 'service-account-issuer is a required flag',
     !line.text('service-account-key-file') &&
       'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
-    !(issuer && line.text('service-account-signing-key-file')) &&
-      '--service-account-signing-key-file and --service-account-issuer are required flags',
+    !(issuer && signingKey) &&
+      (issuer || signingKey || line.has('api-audiences')
+        ? '--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together'
+        : '--service-account-signing-key-file and --service-account-issuer are required flags'),
   ].filter((problem): problem is string => Boolean(problem))
   if (problems.length > 0) throw new Error(aggregateText(problems))
 }

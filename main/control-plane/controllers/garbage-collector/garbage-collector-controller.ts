@@ -89,7 +89,7 @@ class GarbageCollector {
       try {
         const { resources, failures } = await discover(this.#client)
         for (const { groupVersion, message } of failures)
-          journal.warning('Failed to discover group', { groupVersion, err: message })
+          journal.info('failed to discover some groups', { groups: `map[${groupVersion}:${message}]` })
         const failed = new Set(failures.map(({ groupVersion }) => parseGroupVersion(groupVersion).group))
         const present = new Set<string>()
         for (const { kind, verbs } of resources) {

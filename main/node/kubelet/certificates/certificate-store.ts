@@ -18,8 +18,14 @@ const readKey = memoize(parsePrivateKey, 8)
 export function readPair(certificateText: string, keyText: string): KeyedCertificate {
   const chain = certificateText.replace(/-----BEGIN [A-Z ]*KEY-----[^-]*-----END [A-Z ]*KEY-----\s*/g, '')
   const [certificate] = certificatesOf(chain)
+  if (!certificate && chain !== certificateText)
+    throw new Error(
+      'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched',
+    )
   if (!certificate) throw new Error('tls: failed to find any PEM data in certificate input')
   const key = readKey(keyText)
+  if (!key && certificatesOf(keyText).length > 0)
+    throw new Error('tls: found a certificate rather than a key in the PEM for the private key')
   if (!key) throw new Error('tls: failed to find any PEM data in key input')
   if (!isKeyPair(key, certificate.publicKey)) throw new Error('tls: private key does not match public key')
   return { certificate, key, chain }

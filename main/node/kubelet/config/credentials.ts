@@ -32,6 +32,8 @@ export interface Kubeconfig {
   readonly server: string
   readonly cluster: Readonly<Record<string, unknown>>
   readonly user: User
+  /** The names of the cluster and the user, for errors. */
+  readonly names?: { readonly cluster?: string; readonly user?: string } | undefined
 }
 
 /** An invalid kubeconfig, with client-go's error message. */
@@ -105,6 +107,10 @@ export function loadKubeconfig(files: Pick<ConfigFiles, 'exists' | 'readText'>, 
     throw new KubeconfigError(`error loading config file "${path}": ${(error as Error).message}`)
   }
   const context = value?.contexts?.find(({ name }) => name === value['current-context'])?.context
+  if (!context && value?.['current-context'])
+    throw new KubeconfigError(
+      `invalid configuration: [context was not found for specified context: ${value['current-context']}, cluster has no server defined]`,
+    )
   const cluster = value?.clusters?.find(({ name }) => name === context?.cluster)?.cluster
   if (typeof cluster?.server !== 'string' || cluster.server === '')
     throw new KubeconfigError(
@@ -114,6 +120,7 @@ export function loadKubeconfig(files: Pick<ConfigFiles, 'exists' | 'readText'>, 
     )
   return {
     path,
+    names: context,
     server: cluster.server,
     cluster,
     user: value?.users?.find(({ name }) => name === context?.user)?.user ?? {},
@@ -135,7 +142,17 @@ export function kubeconfigPem(
     return text
   }
   if (typeof path !== 'string' || path === '') return undefined
-  return readFile(files, path.startsWith('/') ? path : config.path.replace(/[^/]*$/, '') + path)
+  const file = path.startsWith('/') ? path : config.path.replace(/[^/]*$/, '') + path
+  try {
+    return files.readText(file)
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    const owner = config.names?.[field === 'certificate-authority' ? 'cluster' : 'user'] ?? ''
+    const subject = `${field === 'client-certificate' ? 'client-cert' : field} ${file} for ${owner}`
+    throw new KubeconfigError(
+      `invalid configuration: unable to read ${subject} due to open ${file}: ${error.message.toLowerCase()}`,
+    )
+  }
 }
 
 /** How a kubeconfig's client verifies the API server. */
@@ -156,15 +173,6 @@ export function endpointOf(server: string): Endpoint {
 export function textOfData(data: string | undefined): string | undefined {
   const bytes = data ? base64Bytes(data) : undefined
   return bytes && new TextDecoder().decode(bytes)
-}
-
-function readFile(files: ConfigFiles, path: string): string {
-  try {
-    return files.readText(path)
-  } catch (error) {
-    if (error instanceof FileError) throw new KubeconfigError(`open ${path}: no such file or directory`)
-    throw error
-  }
 }
 
 /** The kubeconfig that TLS bootstrapping writes. */
