@@ -35,6 +35,8 @@ type OpenFlow = { -readonly [K in keyof MessageFlow]: MessageFlow[K] }
  * listener.
  */
 export class MessageFeed {
+  /** Whether the user has called an API server from outside the lab. */
+  hasOutsideUser = false
   readonly #kernel: Kernel
   readonly #network: Network
   readonly #listeners = new Set<(batch: MessageBatch) => void>()
@@ -62,6 +64,7 @@ export class MessageFeed {
 
   /** Adds a request from outside the simulated network, such as from the host's kubectl or the window. */
   addOutside(agent: string, machine: string, kind: TrafficKind, label: string, user: boolean): void {
+    this.hasOutsideUser ||= user
     if (this.#listeners.size === 0) return
     this.#merge({
       from: { machine: '', process: agent },

@@ -6,6 +6,7 @@ import type { Network } from '../kernel/network/network.ts'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { JournalLine, MachineryView, NoteList, SpanView, TraceSummary } from '../../preload/contract/observe.ts'
 import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
+import { Contacts } from './contacts.ts'
 import { hasStarted, LastKnownTopics } from './last-known.ts'
 import { MessageFeed } from './message-feed.ts'
 import { TraceFeed } from './trace-feed.ts'
@@ -23,6 +24,7 @@ type WarningsOf = (machine: Machine) => { onChange: (() => void) | undefined; li
  */
 export class Observer {
   readonly messages: MessageFeed
+  readonly contacts: Contacts
   readonly traces: TraceFeed
   readonly writes: WriteLog
   readonly requests: RequestFeed
@@ -46,6 +48,7 @@ export class Observer {
     this.#network = network
     this.#machines = machines
     this.messages = new MessageFeed(kernel, network)
+    this.contacts = new Contacts(network)
     this.traces = new TraceFeed(kernel.trace)
     this.writes = new WriteLog(kernel.trace)
     this.requests = new RequestFeed(kernel.trace)

@@ -86,6 +86,8 @@ const dropped = (retry: () => Route): Route => ({
 export class Network {
   readonly kernel: Kernel
   onCall: CallObserver | undefined
+  /** Sees each attempt of a pod to reach an address in the lab. It must only read. */
+  onPodDial: ((from: NetworkStack, to: NetworkStack, obstacle: Obstacle | undefined) => void) | undefined
   /** Downloads from the real internet. */
   readonly downloads: Downloads
   readonly #random: Random
@@ -169,10 +171,14 @@ export class Network {
   /** The stack that answers a ping. */
   echo(source: NetworkStack, address: string): NetworkStack | undefined {
     const target = isLocal(address) ? source : routeTo(source, address)
+    const owner = source.parent && this.stackAt(address, source)
+    if (owner && target === 'no-route') this.onPodDial?.(source, owner, target)
     if (typeof target === 'string' || isDown(target) || this.isPartitioned(source.machine, target.machine))
       return undefined
     const seenAs = source.masqueradeToward?.(address) ?? source.sourceAddressFor(address)
-    return this.#canReply(target, seenAs, source, source) ? target : undefined
+    const replies = this.#canReply(target, seenAs, source, source)
+    if (owner) this.onPodDial?.(source, target, replies ? undefined : 'no-route')
+    return replies ? target : undefined
   }
 
   /**
@@ -239,6 +245,8 @@ export class Network {
         const obstacle = 'failure' in route ? route.obstacle : undefined
         observer?.routed(flow.destination, obstacle)
         flow.onRouted?.(obstacle)
+        const target = source.parent && this.stackAt(flow.destination.address, source)
+        if (target) this.onPodDial?.(source, target, obstacle)
         if ('failure' in route) {
           const { failure, afterMs, retry } = route
           const delayMs = waitedMs + synRetryMs

@@ -3,13 +3,12 @@ import type { Deployment, Pod } from '../../api/generated/types.ts'
 import { daemonSetKind } from '../../api/kinds/apps/daemon-set.ts'
 import { deploymentKind } from '../../api/kinds/apps/deployment.ts'
 import type { Setting } from '../../api/machinery/settings/settings.ts'
-import { kubeletDropInPath } from '../../node/kubelet/config/paths.ts'
 import { defaultCniPaths } from '../../node/runtime/cni-configuration.ts'
 import { manifestsFolder, systemNamespace, type ObservedCluster, type ObservedNode } from './facts/cluster.ts'
 import { kubectl, onNode } from './facts/commands.ts'
 import { findFile, listFolder, readFile } from './facts/files.ts'
 import { apiIdentityOf, certificatesOfInstance } from './facts/identity.ts'
-import { isPlaced, type Instance } from './facts/instances.ts'
+import { isOnHost, isPlaced, supervisorOf, type Instance } from './facts/instances.ts'
 import { corefilePlugins, mountedFile, settingsOf } from './facts/settings.ts'
 
 const settingsMax = 300
@@ -35,13 +34,14 @@ export function setupOf(cluster: ObservedCluster, found: Instance): InstanceSetu
   const files = new Map<string, FileView>()
   for (const setting of named)
     if (
-      setting.value.startsWith('/') &&
+      (setting.value.startsWith('/') || (instance.launch && /^--.*=.*[./]/.test(`${setting.name}=${setting.value}`))) &&
       namesFile.test(setting.name) &&
       (!files.has(setting.value) || setting.name === '--kubeconfig')
     )
       files.set(setting.value, namedFile(cluster, instance, setting))
-  const certificates = isPlaced(instance) && (found.pod || found.unit) ? certificatesOfInstance(cluster, instance) : []
+  const certificates = isPlaced(instance) && (found.pod || isOnHost(found)) ? certificatesOfInstance(cluster, instance) : []
   return {
+    supervisor: supervisorOf(found),
     settings: [...named, ...more].slice(0, settingsMax),
     // kubeadm deletes the bootstrap kubeconfig once the node has joined.
     files: [...own, ...files.values()].filter(({ role, problem }) => !(role === '--bootstrap-kubeconfig' && problem)),
@@ -60,7 +60,7 @@ function templateOf({ objects }: ObservedCluster, { component, process }: Instan
   return workload?.spec?.template as Pod | undefined
 }
 
-function ownFiles({ node, manifest, unit }: Instance): FileView[] {
+function ownFiles({ node, manifest, unit, component, process }: Instance): FileView[] {
   if (!node) return []
   const file = (role: string, path: string): FileView => {
     const text = readFile(node, path)
@@ -77,17 +77,18 @@ function ownFiles({ node, manifest, unit }: Instance): FileView[] {
         ...file('manifest', `${manifestsFolder}/${manifest}`),
       },
     ]
-  if (!unit) return []
-  const unitFile = present('unit', [node.systemd.status(unit).declaration.path])
-  if (unit === 'kubelet')
-    return [
-      ...unitFile,
-      file('drop-in', kubeletDropInPath),
-      ...present('environment', ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet']),
-    ]
+  const status = unit ? node.systemd.status(unit) : undefined
+  const unitFiles = status
+    ? [
+        ...present('unit', [status.declaration.path]),
+        ...present('drop-in', status.dropIns),
+        ...present('environment', status.environmentFiles),
+      ]
+    : []
+  if (component !== 'runtime') return unitFiles
   return [
-    ...unitFile,
-    ...present('runtime', runtimeFiles(node, unit)),
+    ...unitFiles,
+    ...present('runtime', runtimeFiles(node, unit ?? process)),
     ...present('cni', listFolder(node, defaultCniPaths.confDir)),
   ]
 }

@@ -1,4 +1,5 @@
 import type {
+  Assembly,
   ComponentProblem,
   ComponentsView,
   InstanceGroup,
@@ -11,10 +12,11 @@ import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { systemNamespace, type ObservedCluster } from './facts/cluster.ts'
 import { logCommand } from './facts/commands.ts'
-import { findInstances, kubeletInstance, runningProcess, type Instance } from './facts/instances.ts'
+import { findInstances, kubeletInstance, runningProcess, supervisorOf, type Instance } from './facts/instances.ts'
 import { logOf } from './facts/logs.ts'
 import { diagnose } from './faults/diagnose.ts'
 import { faultOf, type Context, type Verdict } from './faults/fault.ts'
+import { linksOf } from './faults/links.ts'
 
 const problemsMax = 20
 const objectsMax = 50
@@ -89,6 +91,8 @@ export class Survey implements Context {
     return {
       instances: Object.fromEntries(groups) as Record<ComponentName, InstanceGroup[]>,
       problems: this.#problems(),
+      links: linksOf(this),
+      assembly: this.#assembly(),
     }
   }
 
@@ -96,11 +100,22 @@ export class Survey implements Context {
     const instance = this.find(key)
     if (!instance) return { log: [] }
     return {
+      supervisor: supervisorOf(instance),
       fault: faultOf(this.verdictOf(instance)),
       log: logOf(this.cluster, instance)
         .slice(-tail)
         .map((line) => (line.text.length > lineMax ? { ...line, text: `${line.text.slice(0, lineMax)}…` } : line)),
       logCommand: logCommand(instance, this.#canUseKubectl(instance)),
+    }
+  }
+
+  #assembly(): Assembly | undefined {
+    if (!this.cluster.isBare) return undefined
+    const specs = [...this.cluster.nodes.values()].map(({ spec }) => spec)
+    return {
+      byHand: this.cluster.isByHand,
+      servers: specs.filter(({ role }) => role === 'control-plane').map(({ name }) => name),
+      jumpBox: specs.find(({ jumpBox }) => jumpBox)?.name,
     }
   }
 
@@ -126,12 +141,12 @@ export class Survey implements Context {
     for (const instance of Object.values(this.instances).flat()) {
       const fault = faultOf(this.verdictOf(instance))
       if (!fault) continue
-      const { component, name, podName, process, unit } = instance
+      const { component, name, podName, process } = instance
       if (!fault.dependency && !byCause.has(fault.cause) && byCause.size < problemsMax)
         byCause.set(fault.cause, { component, name, fault, objects: [] })
       const objects = byCause.get(fault.cause)?.objects
       if (!objects || objects.length >= objectsMax) continue
-      if (unit) objects.push(`Node/${name}`)
+      if (component === 'kubelet' || component === 'runtime') objects.push(`Node/${name}`)
       if (podName) objects.push(`Pod/${podName}`)
       if (component === 'dns') objects.push('Service/kube-dns')
       if (componentDeclarations[component].electsLeader) objects.push(`Lease/${process}`)

@@ -41,7 +41,7 @@ import NodeFinder from './NodeFinder.vue'
 import NodeOverview from './NodeOverview.vue'
 import type { PathId } from './paths.ts'
 import { useRevisions } from './revisions.ts'
-import { joined } from './route.ts'
+import { joined, type Route } from './route.ts'
 import { RoutineTraffic } from './routine-traffic.ts'
 import { ensureTabStop, setTabStop, moveFocus } from './spatial-focus.ts'
 import { trafficGroups, type TrafficGroup } from '../../shared/stores/traffic-groups.ts'
@@ -127,6 +127,8 @@ const wires = computed(() =>
     (machine) => podsByNode.value.has(machine),
   ),
 )
+const isOnWire = ({ points }: Route): boolean =>
+  wires.value.some(({ route }) => route.points[0] === points[0] || route.points[0] === points.at(-1))
 const revisionOf = useRevisions(() => props.pods)
 const selectedService = useSelectedEndpoints()
 const lit = computed(() => {
@@ -175,8 +177,8 @@ onMounted(() => {
   const element = scroller.value!
   painter = new FlowPainter(canvas.value!, {
     route: (flow) => {
-      if (components.awaitsApiServer && flow.from.process !== 'etcd' && flow.kind !== 'cri') return undefined
       const legs = wiring.value.legs(flow.from, flow.to)
+      if (components.assembly && !legs.every(isOnWire)) return undefined
       return legs.length > 1 ? joined(legs) : legs[0]
     },
     colour: (group) => colours[group] ?? '#888',

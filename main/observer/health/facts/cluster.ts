@@ -4,10 +4,11 @@ import type { Machine } from '../../../kernel/machine.ts'
 import type { Network } from '../../../kernel/network/network.ts'
 import type { Systemd } from '../../../node/systemd/systemd.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
+import type { Contacts } from '../../contacts.ts'
 
 export interface ObservedNode {
   readonly machine: Machine
-  readonly spec: { readonly name: string; readonly address: string; readonly role: string }
+  readonly spec: { readonly name: string; readonly address: string; readonly role: string; readonly jumpBox?: boolean | undefined }
   readonly systemd: Systemd
   /** Whether the lab has yet to join it to the cluster. */
   readonly joins: boolean
@@ -31,6 +32,10 @@ export interface ObservedCluster {
   readonly nodes: ReadonlyMap<string, ObservedNode>
   readonly cloud: Machine | undefined
   readonly isBare: boolean
+  /** Its machines started empty, so no path or name of kubeadm can be assumed. */
+  readonly isByHand: boolean
+  readonly contacts: Pick<Contacts, 'get'>
+  hasOutsideUser(): boolean
   readonly clusterDomain: string
   /** The objects as an API server last saw them. */
   readonly objects: {

@@ -1,11 +1,18 @@
 import type { ShellCommand } from '../../../../preload/contract/component-health.ts'
-import { systemNamespace, type ObservedNode } from './cluster.ts'
-import { containersOf, runningProcess, runtimeInstance, type Instance } from './instances.ts'
+import { manifestsFolder, systemNamespace, type ObservedNode } from './cluster.ts'
+import { containersOf, runningProcess, runtimeInstance, type Instance, type PlacedInstance } from './instances.ts'
 
 export const onNode = (node: ObservedNode, ...words: string[]): ShellCommand => ({ node: node.spec.name, words })
 export const kubectl = (...words: string[]): ShellCommand => ({ words: ['kubectl', '-n', systemNamespace, ...words] })
 export const journalctl = (node: ObservedNode, unit: string): ShellCommand =>
   onNode(node, 'journalctl', '-u', unit, '-n', '20')
+
+/** Prints the place where the instance gets its flags. */
+export function flagsCommand({ node, unit, manifest, process, launch }: PlacedInstance, word: string): ShellCommand {
+  if (manifest) return onNode(node, 'grep', word, `${manifestsFolder}/${manifest}`)
+  if (unit) return onNode(node, 'systemctl', 'cat', unit)
+  return launch?.context.ended ? onNode(node, launch.context.which(launch.context.argv[0]!) ?? process, '--help') : onNode(node, 'pgrep', '-af', process)
+}
 
 /** The kubelet's last log lines that contain a fixed word. */
 export const kubeletLogAbout = (node: ObservedNode, word: string): ShellCommand => ({

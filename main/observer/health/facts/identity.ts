@@ -9,7 +9,7 @@ import { tokenPath } from '../../../node/network/in-cluster.ts'
 import { systemNamespace, type ObservedCluster } from './cluster.ts'
 import { onNode } from './commands.ts'
 import { readFile } from './files.ts'
-import type { Instance, PlacedInstance } from './instances.ts'
+import { findInstances, type Instance, type PlacedInstance } from './instances.ts'
 import { mountedFile, settingsOf, valueOf } from './settings.ts'
 
 /** How a certificate is used, and the CA file with which kubeadm's other side verifies it. */
@@ -75,7 +75,7 @@ export function certificatesOfInstance(cluster: ObservedCluster, instance: Place
   const inFile = (setting: string, purpose: string, path: string, check?: Check): FoundCertificate => {
     const { text, hostPath = path } = mountedFile(cluster, instance, path)
     const command = onNode(node, 'openssl', 'x509', '-noout', '-issuer', '-enddate', '-in', hostPath)
-    return { setting, purpose, path, command, ...examine(instance, text, check) }
+    return { setting, purpose, path, command, ...examine(instance, text, verifierOf(cluster, instance, setting, check)) }
   }
   const config = kubeconfigOf(cluster, instance)
   const inKubeconfig = (field: string, purpose: string, check?: Check): FoundCertificate[] => {
@@ -88,7 +88,7 @@ export function certificatesOfInstance(cluster: ObservedCluster, instance: Place
         mountedFile(cluster, instance, config.path).hostPath ?? config.path,
       )
       return [
-        { setting: field, purpose, path: config.path, command, ...examine(instance, textOfData(data) ?? '', check) },
+        { setting: field, purpose, path: config.path, command, ...examine(instance, textOfData(data) ?? '', verifierOf(cluster, instance, field, check)) },
       ]
     }
     if (typeof path !== 'string') return []
@@ -122,10 +122,38 @@ function embeddedCommand({ node }: PlacedInstance, field: string, path: string):
   return { node: node.spec.name, script }
 }
 
+interface Verifier {
+  readonly use: Check[0]
+  /** The CA certificates, as PEM. */
+  readonly authorities: string
+  readonly signer: string
+}
+
+/** For each client certificate, the server that verifies it and the settings that name its CA. */
+const verifiers: Readonly<Record<string, readonly [ComponentName, ...string[]]>> = {
+  'client-certificate': ['api-server', '--client-ca-file'],
+  '--etcd-certfile': ['etcd', '--trusted-ca-file'],
+  '--kubelet-client-certificate': ['kubelet', '--client-ca-file', 'authentication.x509.clientCAFile'],
+}
+
+function verifierOf(cluster: ObservedCluster, { node }: PlacedInstance, setting: string, check?: Check): Verifier | undefined {
+  if (!check) return undefined
+  const [use, usual] = check
+  if (!cluster.isByHand) {
+    const signer = usual === etcdCa ? 'etcd’s CA' : usual === clusterCa ? 'the cluster’s CA' : 'the front proxy’s CA'
+    return { use, authorities: readFile(node, usual) ?? '', signer }
+  }
+  const [component, ...names] = verifiers[setting] ?? []
+  const server = component && findInstances(cluster)[component][0]
+  const path = server && settingsOf(cluster, server).find(({ name }) => names.includes(name))?.value
+  if (!path) return undefined
+  return { use, authorities: mountedFile(cluster, server, path).text ?? '', signer: `the CA that ${server.process} trusts` }
+}
+
 function examine(
   { node }: PlacedInstance,
   pem: string | undefined,
-  check?: Check,
+  verifier: Verifier | undefined,
 ): Pick<CertificateView, 'problem' | 'details'> {
   if (pem === undefined) return { problem: 'is missing' }
   const chain = certificatesOf(pem)
@@ -140,15 +168,13 @@ function examine(
   }
   const now = node.machine.kernel.now()
   if (now > notAfter) return { details, problem: 'has expired' }
-  const authorities = certificatesOf((check && readFile(node, check[1])) ?? '')
+  const authorities = certificatesOf(verifier?.authorities ?? '')
   const error =
-    check && authorities.length > 0 && goTrustError(trustProblems({ chain, authorities, now, use: check[0] }))
+    verifier && authorities.length > 0 && goTrustError(trustProblems({ chain, authorities, now, use: verifier.use }))
   if (!error) return { details }
-  const signer =
-    check[1] === etcdCa ? 'etcd’s CA' : check[1] === clusterCa ? 'the cluster’s CA' : 'the front proxy’s CA'
   return {
     details,
-    problem: error.includes('unknown authority') ? `is not signed by ${signer}` : `is rejected (${error})`,
+    problem: error.includes('unknown authority') ? `is not signed by ${verifier.signer}` : `is rejected (${error})`,
   }
 }
 

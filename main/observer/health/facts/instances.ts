@@ -1,12 +1,13 @@
-import type { InstanceKey } from '../../../../preload/contract/component-health.ts'
+import type { InstanceKey, Supervisor } from '../../../../preload/contract/component-health.ts'
 import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
-import type { Pod } from '../../../api/generated/types.ts'
+import type { Node, Pod } from '../../../api/generated/types.ts'
 import { daemonSetKind } from '../../../api/kinds/apps/daemon-set.ts'
 import { deploymentKind } from '../../../api/kinds/apps/deployment.ts'
 import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { RunningProcess } from '../../../kernel/machine.ts'
+import { launchOf, type Launch } from '../../../node/launches.ts'
 import type { Container } from '../../../node/runtime/container.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { processOf } from '../../../node/systemd/systemd.ts'
@@ -19,6 +20,8 @@ export interface Instance extends InstanceKey {
   readonly node?: ObservedNode | undefined
   /** Set for a systemd service. */
   readonly unit?: string
+  /** Set for a program that the user has started, from a unit or else from a shell. */
+  readonly launch?: Launch | undefined
   /** Set for a static pod: its manifest's file name. */
   readonly manifest?: string
   readonly pod?: Pod | undefined
@@ -31,6 +34,9 @@ export const isPlaced = (instance: Instance): instance is PlacedInstance => inst
 export const processIdOf = ({ process, node }: Instance): string => `${process}@${node?.spec.name ?? ''}`
 export const runningProcess = ({ process, node }: Instance): RunningProcess | undefined =>
   node?.machine.process(process)
+
+export const supervisorOf = ({ unit, launch }: Instance): Supervisor => (unit ? 'unit' : launch ? 'shell' : 'pod')
+export const isOnHost = (instance: Instance): boolean => supervisorOf(instance) !== 'pod'
 
 /** The files that show that kubeadm has installed a component on a bare machine. */
 const installedFiles: Partial<Record<ComponentName, string>> = {
@@ -50,16 +56,20 @@ export function findInstances(cluster: ObservedCluster): Record<ComponentName, I
     pods.filter(
       ({ metadata, status }) => metadata.labels?.['k8s-app'] === app && !/Failed|Succeeded/.test(status?.phase ?? ''),
     )
-  const hosts = members.filter(({ spec }) => cluster.isBare || spec.role === 'control-plane')
-  const staticPods = (component: ComponentName): Instance[] =>
-    hosts.flatMap((node) => staticPodInstance(cluster, component, node) ?? [])
+  const hosts = nodes.filter(({ spec }) => cluster.isBare || spec.role === 'control-plane')
+  const controlPlane = (component: ComponentName): Instance[] =>
+    hosts.flatMap((node) => {
+      const inPod = members.includes(node) ? staticPodInstance(cluster, component, node) : undefined
+      const onHost = hostInstance(component, node)
+      return (inPod?.pod && !onHost?.launch ? inPod : (onHost ?? inPod)) ?? []
+    })
   return {
-    etcd: staticPods('etcd'),
-    'api-server': staticPods('api-server'),
-    scheduler: staticPods('scheduler'),
-    controllers: staticPods('controllers'),
-    cloud: cluster.cloud ? staticPods('cloud') : [],
-    runtime: nodes.map(runtimeInstance),
+    etcd: controlPlane('etcd'),
+    'api-server': controlPlane('api-server'),
+    scheduler: controlPlane('scheduler'),
+    controllers: controlPlane('controllers'),
+    cloud: cluster.cloud ? controlPlane('cloud') : [],
+    runtime: cluster.isByHand ? nodes.flatMap((node) => hostInstance('runtime', node) ?? []) : nodes.map(runtimeInstance),
     kubelet: members.map(kubeletInstance),
     'kube-proxy': proxyInstances(cluster, members, labelled('kube-proxy')),
     dns: dnsInstances(cluster, labelled('kube-dns')),
@@ -68,12 +78,45 @@ export function findInstances(cluster: ObservedCluster): Record<ComponentName, I
 
 /** False before `kubeadm init` or `join`, and once the node has been reset and deleted. */
 function isMember(cluster: ObservedCluster, node: ObservedNode): boolean {
+  if (cluster.isByHand) return hostInstance('kubelet', node) !== undefined
   if (node.machine.process('kubelet')?.topics().length || (node.joins && !cluster.isBare)) return true
   if (findFile(node, '/var/lib/kubelet/config.yaml')) return true
   return cluster.objects.get(nodeKind, undefined, node.spec.name) !== undefined
 }
 
+/** A component that the user has started outside a pod, whether or not it still runs. */
+function hostInstance(component: ComponentName, node: ObservedNode): PlacedInstance | undefined {
+  const { process } = componentDeclarations[component]
+  const { machine, systemd, spec } = node
+  const last = launchOf(machine, process)
+  const launch = last?.context.image === '' ? last : undefined
+  const isRunning = machine.process(process) !== undefined
+  if (last && !launch && isRunning) return undefined
+  const instance = { component, name: spec.name, node, process }
+  const status = systemd.running(process)
+  const isFromShell = launch && !systemd.unitOf(launch.context)
+  const isTried = status && (status.state !== 'inactive' || status.ended || (launch && !isFromShell))
+  if (isFromShell && (isRunning || !isTried || status.since <= launch.time)) return { ...instance, launch }
+  return isTried ? { ...instance, unit: status.declaration.name, launch: isFromShell ? undefined : launch } : undefined
+}
+
+/** The Node that a machine's kubelet has registered, which need not have the machine's name. */
+export function nodeObjectOf({ objects, isBare }: ObservedCluster, { spec }: ObservedNode): Node | undefined {
+  const hasAddress = ({ status }: Node): boolean => !!status?.addresses?.some(({ address }) => address === spec.address)
+  return objects.get<Node>(nodeKind, undefined, spec.name) ?? (isBare ? objects.list<Node>(nodeKind).find(hasAddress) : undefined)
+}
+
+/** An agent of a machine that came without it, or one that the user has started in place of the installed service. */
+function ownAgent(component: ComponentName, node: ObservedNode): PlacedInstance | undefined {
+  const { process } = componentDeclarations[component]
+  if (runtimeState(node.machine).isEmpty)
+    return hostInstance(component, node) ?? { component, name: node.spec.name, node, process }
+  return launchOf(node.machine, process)?.context.ended === false ? hostInstance(component, node) : undefined
+}
+
 export function kubeletInstance(node: ObservedNode): PlacedInstance {
+  const own = ownAgent('kubelet', node)
+  if (own) return own
   return { component: 'kubelet', name: node.spec.name, node, process: 'kubelet', unit: 'kubelet' }
 }
 
@@ -81,6 +124,8 @@ export function kubeletInstance(node: ObservedNode): PlacedInstance {
 const processOfUnit = new Map<string, string>()
 
 export function runtimeInstance(node: ObservedNode): PlacedInstance {
+  const own = ownAgent('runtime', node)
+  if (own) return own
   const { unit } = runtimeState(node.machine).identity
   const process = processOfUnit.get(unit) ?? processOf(node.systemd.status(unit).declaration)
   processOfUnit.set(unit, process)
@@ -101,7 +146,7 @@ function staticPodInstance(
     : (names.find((name) => manifests.podOf(name)?.metadata.name === process) ?? usual)
   if (cluster.isBare && !names.includes(manifest)) {
     const installed = installedFiles[component] && findFile(node, installedFiles[component])
-    if (!installed) return undefined
+    if (!installed || cluster.isByHand) return undefined
     const hasRun = (cluster.lastExit(`${process}@${spec.name}`)?.time ?? 0) > installed.mtime
     if (!hasRun && machine.kernel.now() - installed.mtime < installMs) return undefined
   }
@@ -129,10 +174,13 @@ function isInstalled(
 }
 
 function proxyInstances(cluster: ObservedCluster, members: readonly ObservedNode[], pods: readonly Pod[]): Instance[] {
-  if (!isInstalled(cluster, daemonSetKind, 'kube-proxy')) return []
+  if (!isInstalled(cluster, daemonSetKind, 'kube-proxy'))
+    return [...cluster.nodes.values()].flatMap((node) => hostInstance('kube-proxy', node) ?? [])
   const byNode = new Map(pods.map((pod) => [pod.spec?.nodeName ?? targetNodeOf(pod), pod]))
   return members.map((node) => {
     const pod = byNode.get(node.spec.name)
+    const onHost = !pod && hostInstance('kube-proxy', node)
+    if (onHost) return onHost
     return {
       component: 'kube-proxy',
       name: node.spec.name,

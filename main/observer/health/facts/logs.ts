@@ -1,8 +1,9 @@
 import { parseLogLine } from '../../../api/machinery/logs/format.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
+import type { Launch } from '../../../node/launches.ts'
 import type { ContainerLog } from '../../../node/runtime/container-log.ts'
 import type { ObservedCluster } from './cluster.ts'
-import { containersOf, processIdOf, type Instance } from './instances.ts'
+import { containersOf, processIdOf, runningProcess, type Instance } from './instances.ts'
 
 export const logLinesMax = 500
 const decoder = new TextDecoder()
@@ -20,9 +21,19 @@ export function containerLines(log: ContainerLog): readonly LogLine[] {
   return lines
 }
 
+const parsed = (line: LogLine): LogLine => (line.raw ? { time: line.time, ...parseLogLine(line.text) } : line)
+
+/** What a program has written to the shell that started it. */
+function shellLog(cluster: ObservedCluster, instance: Instance, { time, error }: Launch): readonly LogLine[] {
+  const lines = runningProcess(instance)?.journal.lines() ?? cluster.lastExit(processIdOf(instance))?.log ?? []
+  const own = lines.filter((line) => line.time >= time)
+  return own.length === 0 && error ? [{ time, level: 'error', text: error }] : own
+}
+
 /** A unit's journal, or the logs of the last two containers. Once those are removed, the end of the last run's log. */
 export function logOf(cluster: ObservedCluster, instance: Instance): readonly LogLine[] {
-  if (instance.unit) return instance.node!.systemd.status(instance.unit).journal.lines()
+  if (instance.unit) return instance.node!.systemd.status(instance.unit).journal.lines().slice(-logLinesMax).map(parsed)
+  if (instance.launch) return shellLog(cluster, instance, instance.launch)
   const containers = containersOf(instance).slice(0, 2).reverse()
   if (containers.length === 0) return cluster.lastExit(processIdOf(instance))?.log ?? []
   return containers.flatMap(({ log }) => containerLines(log))

@@ -16,8 +16,9 @@ export interface MountedFile {
 /** A static pod's manifest is not validated, so a list can be anything. */
 const itemsOf = <T>(list: readonly T[] | undefined): T[] => (Array.isArray(list) ? (list as T[]).filter(Boolean) : [])
 
-export function flagsOf({ node, unit, pod }: Instance): Setting[] {
-  if (node && unit) return flagSettings(node.systemd.status(unit).declaration.command.split(' '))
+export function flagsOf({ node, unit, pod, launch }: Instance): Setting[] {
+  if (node && unit) return flagSettings(node.systemd.status(unit).argv)
+  if (launch) return flagSettings(launch.context.argv)
   const container = pod?.spec?.containers[0]
   return flagSettings([...itemsOf(container?.command), ...itemsOf(container?.args)].map(String))
 }
@@ -39,9 +40,9 @@ export function settingsOf(cluster: ObservedCluster, instance: Instance): Settin
 }
 
 export function mountedFile(cluster: ObservedCluster, instance: Instance, path: string): MountedFile {
-  const { node, unit, pod } = instance
+  const { node, unit, pod, launch } = instance
   const onHost = (hostPath: string): MountedFile => ({ hostPath, text: node && readFile(node, hostPath) })
-  if (unit) return onHost(path)
+  if (unit ?? launch) return onHost(launch?.context.path(path) ?? path)
   const [mount] = itemsOf(pod?.spec?.containers[0]?.volumeMounts)
     .map(({ name, mountPath, subPath }) => ({ name, subPath, folder: String(mountPath).replace(/\/$/, '') }))
     .filter(({ folder }) => `${path}/`.startsWith(`${folder}/`))

@@ -77,9 +77,8 @@ export function certificateFault(
   )
 }
 
-/** Why a running instance's calls to a working API server keep failing. */
-export function clientFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
-  const { cluster, disturbedAt, now } = context
+/** The oldest of the instance's API calls that have failed for longer than a normal start explains. */
+export function persistentFailure({ disturbedAt, now }: Context, instance: PlacedInstance): FailingCall | undefined {
   const calls = failingCallsOf(instance).filter(({ code: status, message, since, previousAt, lastAt }) => {
     if (lastAt - since < persistentMs) return false
     // A new kubelet is anonymous until its certificate is signed.
@@ -88,8 +87,15 @@ export function clientFault(context: Context, instance: PlacedInstance): Compone
     if (status !== undefined && status !== 400) return false
     return previousAt > Math.max(disturbedAt, bootedAt(instance.node)) + persistentMs
   })
-  if (calls.length === 0) return undefined
-  const { code: status, message, since } = calls.reduce((a, b) => (b.since < a.since ? b : a))
+  return calls.sort((a, b) => a.since - b.since)[0]
+}
+
+/** Why a running instance's calls to a working API server keep failing. */
+export function clientFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+  const { cluster } = context
+  const call = persistentFailure(context, instance)
+  if (!call) return undefined
+  const { code: status, message, since } = call
   const subject = subjectOf(instance)
   const fault = (cause: string, summary?: string): ComponentFault => ({
     ...degraded(since, cause, readLog(context, instance), summary),

@@ -1,6 +1,5 @@
 import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import { flagSettings } from '../../../api/machinery/settings/settings.ts'
-import { manifestsFolder } from '../facts/cluster.ts'
 import { onNode } from '../facts/commands.ts'
 import { findFile, readFile } from '../facts/files.ts'
 import { certificatesOfInstance } from '../facts/identity.ts'
@@ -10,6 +9,7 @@ import { flagsOf, mountedFile, valueOf } from '../facts/settings.ts'
 import { certificateFault, failingCallsOf, partitionFault } from './connection.ts'
 import {
   causedBy,
+  checkFlags,
   code,
   degraded,
   faultOf,
@@ -23,9 +23,6 @@ import {
 
 const electionMs = 10_000
 const noEtcd = 'cannot reach etcd'
-
-const checkFlags = ({ node, manifest }: PlacedInstance, word: string): ComponentFault['next'] =>
-  step('Check its flags', onNode(node, 'grep', word, `${manifestsFolder}/${manifest}`))
 
 /** A bad certificate that the process has loaded. A file that changed later has no effect until a restart. */
 function loadedCertificateFault(
@@ -47,7 +44,7 @@ export function etcdFault(context: Context, instance: PlacedInstance): Verdict {
   const process = runningProcess(instance)!
   const view = process.view('etcd')
   const subject = subjectOf(instance)
-  const health = step('Ask for its health', onNode(instance.node, 'curl', '-s', '127.0.0.1:2381/health'))
+  const health = !instance.manifest ? readLog(context, instance) : step('Ask for its health', onNode(instance.node, 'curl', '-s', '127.0.0.1:2381/health'))
   const hasPeers = context.instances.etcd.length > 1
   const certificate = loadedCertificateFault(
     context,
@@ -84,7 +81,7 @@ export function etcdFault(context: Context, instance: PlacedInstance): Verdict {
   )
 }
 
-function membersUsedBy({ instances }: Context, server: PlacedInstance): Instance[] {
+export function membersUsedBy({ instances }: Context, server: PlacedInstance): Instance[] {
   const urls = valueOf(flagsOf(server), '--etcd-servers') ?? ''
   return instances.etcd.filter(
     ({ node, name }) =>
@@ -105,6 +102,7 @@ export function storageFault(context: Context, instance: PlacedInstance): Verdic
   if (root) return causedBy(members[0]!, root, 'degraded', noEtcd)
   const process = runningProcess(instance)
   if (process && !process.view('health')?.some((check) => check.startsWith('etcd'))) return undefined
+  if (context.cluster.isByHand) return process && 'starting'
   const certificate = loadedCertificateFault(context, instance, ['--etcd-certfile'])
   if (certificate) return { ...certificate, summary: noEtcd }
 
@@ -151,6 +149,8 @@ function authorityFault(
 
 /** Whether an API server and its clients accept each other's certificates. */
 export function apiTlsFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+  // Without kubeadm's CA to compare with, neither side is the wrong one. Each client's path says what it met.
+  if (context.cluster.isByHand) return undefined
   const { scheduler, controllers, kubelet } = context.instances
   const clients = [scheduler, controllers, kubelet].flatMap(
     (all) => all.find(({ node }) => node === instance.node) ?? [],
@@ -175,7 +175,7 @@ export function apiTlsFault(context: Context, instance: PlacedInstance): Compone
 }
 
 export function disabledControllersFault(instance: PlacedInstance): ComponentFault | undefined {
-  const value = valueOf(flagSettings(containersOf(instance)[0]?.command ?? []), '--controllers') ?? '*'
+  const value = valueOf(flagSettings(instance.launch?.context.argv ?? containersOf(instance)[0]?.command ?? []), '--controllers') ?? '*'
   const names = value.split(',')
   const off = names.filter((name) => name.startsWith('-')).map((name) => code(name.slice(1)))
   if (names.includes('*') && off.length === 0) return undefined

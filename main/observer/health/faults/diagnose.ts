@@ -1,10 +1,11 @@
-import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { isOnHost, isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { flagsOf, valueOf } from '../facts/settings.ts'
 import { dnsFault, workloadFault } from './addons.ts'
 import { apiServerOutage, bindingFault, clientFault, credentialFault } from './connection.ts'
 import { apiTlsFault, disabledControllersFault, etcdFault, providerFault, storageFault } from './control-plane.ts'
 import { code, faultOf, type Context, type Verdict } from './fault.ts'
-import { criFault, kubeletFault, podNetworkFault, powerFault, registrationFault, sandboxFault } from './node.ts'
+import { linkFault } from './links.ts'
+import { criFault, isStandalone, kubeletFault, podNetworkFault, powerFault, registrationFault, sandboxFault, unitFault } from './node.ts'
 import { containerFault, probeFault } from './pod.ts'
 import { kubeconfigOf } from '../facts/identity.ts'
 
@@ -15,11 +16,18 @@ export function diagnose(context: Context, instance: Instance): Verdict {
 }
 
 function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
+  const onPath = (): Verdict => (context.cluster.isByHand ? linkFault(context, instance) : undefined)
   const asClient = (): Verdict => {
+    if (isStandalone(instance)) return undefined
     const outage = apiServerOutage(context, instance)
-    return outage ? faultOf(outage) : clientFault(context, instance)
+    return outage ? faultOf(outage) : (onPath() ?? clientFault(context, instance))
   }
-  const inPod = (dependency: () => Verdict): Verdict => containerFault(context, instance, dependency) ?? dependency()
+  const runs = (dependency: () => Verdict): Verdict =>
+    (isOnHost(instance) ? hostFault : containerFault)(context, instance, dependency) ?? dependency()
+  const storage = (): Verdict => {
+    const verdict = storageFault(context, instance)
+    return faultOf(verdict) ?? onPath() ?? verdict
+  }
   const probes = (): Verdict => probeFault(context, instance)
   switch (instance.component) {
     case 'runtime':
@@ -32,22 +40,29 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
         sandboxFault(context, instance)
       )
     case 'etcd':
-      return containerFault(context, instance, () => undefined) ?? etcdFault(context, instance) ?? probes()
+      return runs(() => undefined) ?? etcdFault(context, instance) ?? probes()
     case 'api-server':
-      return inPod(() => storageFault(context, instance)) ?? apiTlsFault(context, instance) ?? probes()
+      return runs(storage) ?? apiTlsFault(context, instance) ?? probes()
     case 'scheduler':
-      return inPod(asClient) ?? bindingFault(context, instance) ?? probes()
+      return runs(asClient) ?? bindingFault(context, instance) ?? probes()
     case 'controllers':
-      return inPod(asClient) ?? probes() ?? disabledControllersFault(instance)
+      return runs(asClient) ?? probes() ?? disabledControllersFault(instance)
     case 'cloud':
-      return inPod(asClient) ?? providerFault(context, instance) ?? probes()
+      return runs(asClient) ?? providerFault(context, instance) ?? probes()
     case 'kube-proxy':
-      return instance.pod?.spec?.nodeName || runningProcess(instance)
-        ? inPod(asClient)
+      return instance.pod?.spec?.nodeName || isOnHost(instance) || runningProcess(instance)
+        ? runs(asClient)
         : workloadFault(context, instance)
     case 'dns':
-      return inPod(asClient) ?? dnsFault(context, instance) ?? probes()
+      return runs(asClient) ?? dnsFault(context, instance) ?? probes()
   }
+}
+
+/** A program that gives up on its server exits with a timeout, which the failing path explains better. */
+function hostFault(context: Context, instance: PlacedInstance, dependencyFault: () => Verdict): Verdict {
+  const own = unitFault(context, instance)
+  const cause = /exits: .*(deadline|timed out|leaderelection)/i.test(faultOf(own)?.cause ?? '') && faultOf(dependencyFault())
+  return cause ? { ...cause, state: 'down', extent: undefined } : own
 }
 
 /** A kubelet without usable credentials exits on the bootstrap kubeconfig, which is not the file to repair. */

@@ -1,7 +1,8 @@
 import type { ComponentFault, ShellCommand } from '../../../../preload/contract/component-health.ts'
 import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
 import { bootedAt, type ObservedCluster } from '../facts/cluster.ts'
-import { processIdOf, type Instance } from '../facts/instances.ts'
+import { flagsCommand } from '../facts/commands.ts'
+import { isPlaced, processIdOf, supervisorOf, type Instance, type PlacedInstance } from '../facts/instances.ts'
 
 /** Undefined for an instance that works. */
 export type Verdict = ComponentFault | 'starting' | undefined
@@ -30,8 +31,8 @@ export function code(value: string | number): string {
 }
 
 /** How a sentence names the instance. Replicas share a name, so that their common fault is one problem. */
-export function subjectOf({ component, process, node, manifest, unit }: Instance): string {
-  if (manifest ?? unit) return `${process} on ${node!.spec.name}`
+export function subjectOf({ component, process, node, manifest, unit, launch }: Instance): string {
+  if (manifest ?? unit ?? launch) return `${process} on ${node!.spec.name}`
   return component === 'dns' ? 'CoreDNS' : componentDeclarations[component].process
 }
 
@@ -71,7 +72,11 @@ export function causedBy(
   return { state, summary, since, cause, next, dependency }
 }
 
+export const checkFlags = (instance: PlacedInstance, word: string): Next =>
+  step('Check its flags', flagsCommand(instance, word))
+
 export function readLog(context: Context, instance: Instance): Next {
+  if (isPlaced(instance) && supervisorOf(instance) === 'shell') return checkFlags(instance, '')
   return step(
     'Read its log',
     context.logCommand(instance) ?? { node: instance.node?.spec.name, words: ['crictl', 'ps', '-a'] },

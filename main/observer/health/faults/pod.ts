@@ -4,7 +4,7 @@ import { bootedAt, manifestsFolder, systemNamespace, timeOf } from '../facts/clu
 import { kubectl, kubeletLogAbout, onNode } from '../facts/commands.ts'
 import { findFile } from '../facts/files.ts'
 import { containersOf, kubeletInstance, runningProcess, type PlacedInstance } from '../facts/instances.ts'
-import { containerLines, errorText } from '../facts/logs.ts'
+import { containerLines, errorText, logOf } from '../facts/logs.ts'
 import { flagsOf, settingsOf, valueOf } from '../facts/settings.ts'
 import {
   causedBy,
@@ -171,7 +171,7 @@ function stuckFault(
     const cause = `The container of ${subject} runs ${code(container.command[0] ?? '')} from ${code(container.config.image)}, but the component has not started.`
     return context.now - container.startedAt < 30_000 ? 'starting' : down(since, cause, readLog(context, instance))
   }
-  const error = loggedError(instance, since) ?? workerError(instance)
+  const error = loggedError(context, instance, since) ?? workerError(instance)
   // After a repair, the time without a container counts from the manifest's change.
   if (manifest && context.now - node.manifests.changedAt < 10_000) return 'starting'
   const cause = `The kubelet has not started ${subject}${error ? `: ${code(error)}` : '.'}`
@@ -179,9 +179,9 @@ function stuckFault(
 }
 
 /** What the kubelet last logged about the pod. Unlike an Event, this needs no API. */
-function loggedError(instance: PlacedInstance, since: number): string | undefined {
+function loggedError({ cluster }: Context, instance: PlacedInstance, since: number): string | undefined {
   const about = `pod="${podKey(instance)}"`
-  const lines = instance.node.systemd.status('kubelet').journal.lines()
+  const lines = logOf(cluster, kubeletInstance(instance.node))
   const line = lines.findLast(
     ({ time, text }) => time >= since && text.includes(about) && /^"(Volume|Pod admission)/.test(text),
   )

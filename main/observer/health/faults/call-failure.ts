@@ -1,0 +1,184 @@
+import type { LinkFailure, ShellCommand } from '../../../../preload/contract/component-health.ts'
+import { hostPort, type Endpoint } from '../../../kernel/network/connection.ts'
+import type { CallFailure } from '../../contacts.ts'
+import type { ObservedNode } from '../facts/cluster.ts'
+import { onNode } from '../facts/commands.ts'
+import { certificatesOfInstance, type FoundCertificate } from '../facts/identity.ts'
+import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { mountedFile, settingsOf } from '../facts/settings.ts'
+import { checkFlags, code, step, subjectOf, type Context } from './fault.ts'
+
+/** For each kind of server, the settings that name its port and the certificates on both sides. */
+const serverKinds = {
+  'api-server': {
+    title: 'the API server',
+    port: [6443, '--secure-port'],
+    serving: '--tls-cert-file',
+    clientCas: ['--client-ca-file'],
+    trusted: 'certificate-authority',
+    presented: 'client-certificate',
+  },
+  etcd: {
+    title: 'etcd',
+    port: [2379, '--listen-client-urls'],
+    serving: '--cert-file',
+    clientCas: ['--trusted-ca-file'],
+    trusted: '--etcd-cafile',
+    presented: '--etcd-certfile',
+  },
+  kubelet: {
+    title: 'the kubelet',
+    port: [10_250, '--port', 'port'],
+    serving: 'serving',
+    clientCas: ['--client-ca-file', 'authentication.x509.clientCAFile'],
+    trusted: '--kubelet-certificate-authority',
+    presented: '--kubelet-client-certificate',
+  },
+} as const
+
+export type ServerKind = keyof typeof serverKinds
+
+export interface FailedCall extends CallFailure {
+  /** Undefined for kubectl. */
+  readonly client: PlacedInstance | undefined
+  readonly from: ObservedNode
+  readonly kind: ServerKind
+  readonly to: Endpoint
+}
+
+type Finding = readonly [reason: string, cause: string, next: LinkFailure['next']]
+
+export const noServer = 'No server'
+export const unreachable = 'No answer'
+
+/** The instance on the machine that a client dialed. */
+export function serverAt({ instances }: Context, kind: ServerKind, from: ObservedNode, { address }: Endpoint): PlacedInstance | undefined {
+  const isLocal = address.startsWith('127.') || address === '::1'
+  return instances[kind].filter(isPlaced).find(({ node }) => (isLocal ? node === from : node.machine.stack.owns(address)))
+}
+
+/** Says why a call failed, from its error and the files of both sides. Undefined if the obstacle has gone since. */
+export function explainFailure(context: Context, call: FailedCall): LinkFailure | undefined {
+  const { message, since, lastAt, kind, from, to } = call
+  const server = serverAt(context, kind, from, to)
+  const hasRestarted = (instance: Instance | undefined): boolean =>
+    !!instance && (runningProcess(instance)?.startedAt ?? instance.launch?.time ?? 0) > lastAt
+  if (hasRestarted(server) || hasRestarted(call.client)) return undefined
+  // Behind a load balancer, the address is that of no server.
+  const likely = server ?? context.instances[kind].find(isPlaced)
+  const finding =
+    rightsFinding(call) ??
+    portFinding(context, call, server) ??
+    (likely && (servingFinding(context, call, likely) ?? credentialFinding(context, call, likely))) ??
+    dialFinding(context, call, server)
+  return finding && { reason: finding[0], cause: finding[1], next: finding[2], error: message, since }
+}
+
+const clientName = ({ client, from }: FailedCall): string => (client ? subjectOf(client) : `kubectl on ${from.spec.name}`)
+const listPorts = (node: ObservedNode): LinkFailure['next'] => step('List the open ports', onNode(node, 'ss', '-ltn'))
+
+function certificateOf({ cluster }: Context, instance: PlacedInstance | undefined, ...settings: string[]): FoundCertificate | undefined {
+  return instance && certificatesOfInstance(cluster, instance).find(({ setting }) => settings.includes(setting))
+}
+
+function rightsFinding(call: FailedCall): Finding | undefined {
+  const [, user, verb, resource, subresource] =
+    /User "(.*?)" cannot (\w+) (?:resource|path) "(.*?)"/.exec(call.message) ??
+    /user=(.*?), verb=(\w+), resource=(\w+), subresource\S*?=\[?(\w*)/.exec(call.message) ??
+    []
+  if (!user || user === 'system:anonymous') return undefined
+  const target = code(subresource ? `${resource}/${subresource}` : resource!)
+  const command: ShellCommand = call.client
+    ? { words: ['kubectl', 'auth', 'can-i', '--list', `--as=${user}`] }
+    : onNode(call.from, 'kubectl', 'auth', 'whoami')
+  return [
+    'No rights',
+    `${clientName(call)} is known as ${code(user)}, and that user is forbidden to ${verb} ${target}.`,
+    step(call.client ? 'List the rights of that user' : 'Show the user and its groups', command),
+  ]
+}
+
+function portFinding({ cluster }: Context, call: FailedCall, server: PlacedInstance | undefined): Finding | undefined {
+  if (!server || !runningProcess(server)) return undefined
+  const { title, port: [usual, ...names] } = serverKinds[call.kind]
+  const value = settingsOf(cluster, server).find(({ name }) => names.some((each) => each === name))?.value
+  const ports = value?.match(/\d+(?=\/?(,|$))/g)?.map(Number) ?? [usual]
+  const open = server.node.machine.stack.listening().filter(({ port }) => ports.includes(port))
+  if (!open[0]) return undefined
+  const calls = `${clientName(call)} calls ${code(hostPort(call.to))}, but ${title} listens`
+  if (!ports.includes(call.to.port)) return ['Wrong port', `${calls} on port ${open[0].port}.`, listPorts(server.node)]
+  if (!call.message.includes('refused') || server.node.machine.stack.listenerOn(call.to, 'tcp')) return undefined
+  return ['Wrong address', `${calls} only on ${code(open[0].address)}.`, listPorts(server.node)]
+}
+
+/** The client rejects the server. */
+function servingFinding(context: Context, call: FailedCall, server: PlacedInstance): Finding | undefined {
+  const { message, client } = call
+  const { title, serving, trusted } = serverKinds[call.kind]
+  const who = clientName(call)
+  const flags = checkFlags(server, 'cert')
+  if (/HTTP request to an HTTPS|server preface: EOF/.test(message))
+    return ['TLS required', `${who} uses ${code('http')}, but ${title} expects TLS.`, flags]
+  if (/HTTP response to HTTPS|not look like a TLS|^EOF$/.test(message))
+    return ['No TLS', `${who} uses ${code('https')}, but ${title} does not answer with TLS.`, flags]
+  if (!message.includes('x509: ')) return undefined
+
+  const certificate = certificateOf(context, server, serving)
+  const path = certificate && mountedFile(context.cluster, server, certificate.path).hostPath
+  const next = path
+    ? step('Read the server’s certificate', onNode(server.node, 'openssl', 'x509', '-noout', '-issuer', '-enddate', '-ext', 'subjectAltName', '-in', path))
+    : flags
+  if (message.includes('unknown authority')) {
+    const issuer = certificate?.details?.issuer
+    const own = certificateOf(context, client, trusted)?.details?.commonName
+    const instead = !own ? '' : own === issuer ? ' It trusts another CA of the same name.' : ` It trusts ${code(own)}.`
+    return ['Unknown CA', `${who} does not trust the CA${issuer ? ` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`, next]
+  }
+  const wanted = /(?:, not|certificate for|wanted to match) ([^\s"]+)/.exec(message)?.[1]
+  if (wanted ?? message.includes('legacy Common Name')) {
+    const names = /is valid for (.*), not /.exec(message)?.[1]
+    const has = names ? `is valid only for ${code(names)}` : 'has no such subject alternative name'
+    return ['Missing name', `${who} calls ${wanted ? code(wanted) : 'a host name'}, but ${title}’s certificate ${has}.`, next]
+  }
+  if (message.includes(' is after ')) return ['Expired', `${who} rejects ${title}’s certificate, which has expired.`, next]
+  return ['Bad certificate', `${who} rejects ${title}’s certificate: ${code(message.replace(/^.*x509: |: current time.*/g, ''))}`, next]
+}
+
+/** The server rejects the client. */
+function credentialFinding(context: Context, call: FailedCall, server: PlacedInstance): Finding | undefined {
+  if (call.status !== 401 && !/remote error: tls|system:anonymous/.test(call.message)) return undefined
+  const { title, presented, clientCas } = serverKinds[call.kind]
+  const who = clientName(call)
+  const certificate = certificateOf(context, call.client, presented)
+  const flags = checkFlags(server, 'ca-file')
+  if (certificate?.problem) {
+    const { problem, details, command } = certificate
+    const next = step('Read the client’s certificate', command)
+    return problem.startsWith('is not signed')
+      ? ['Unknown CA', `${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`, next]
+      : [problem === 'has expired' ? 'Expired' : 'Bad certificate', `The client certificate of ${who} ${problem}.`, next]
+  }
+  if (certificate && !certificateOf(context, server, ...clientCas))
+    return ['Unknown CA', `${who} presents a certificate, but ${title} has no ${code(clientCas[0])} to verify it with.`, flags]
+  const isAnonymous = /anonymous|certificate required/.test(call.message) || (!certificate && call.kind !== 'api-server')
+  return isAnonymous
+    ? ['No identity', `${who} presents no credentials that ${title} can use.`, flags]
+    : ['Unknown user', `${who} presents credentials that ${title} does not accept.`, flags]
+}
+
+function dialFinding({ instances }: Context, call: FailedCall, server: PlacedInstance | undefined): Finding | undefined {
+  const { message, from, to, kind } = call
+  const { title } = serverKinds[kind]
+  const host = /lookup ([^\s:]+)/.exec(message)?.[1]
+  if (host)
+    return ['Unknown host', `${clientName(call)} cannot resolve the name ${code(host)}.`, step('Read the hosts file', onNode(from, 'cat', '/etc/hosts'))]
+  if (!message.includes('dial tcp')) return undefined
+  const calls = `${clientName(call)} calls ${code(hostPort(to))}`
+  const elsewhere = server ? undefined : instances[kind].find(runningProcess)?.node
+  if (elsewhere)
+    return ['Wrong address', `${calls}, but ${title} runs on ${elsewhere.spec.name}, at ${code(elsewhere.spec.address)}.`, listPorts(elsewhere)]
+  if (!message.includes('refused'))
+    return [unreachable, `${calls}, which does not answer.`, step('Test the connection', onNode(from, 'ping', '-c', '1', '-W', '2', to.address))]
+  if (server && runningProcess(server)) return undefined
+  return [noServer, `${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`, listPorts(server?.node ?? from)]
+}
