@@ -1,5 +1,6 @@
 import { systemNamespace, type ObservedCluster } from '../observer/health/facts/cluster.ts'
 import type { Cluster } from './cluster.ts'
+import { observedManifests } from './observed-manifests.ts'
 import { startupStatus } from './startup/status.ts'
 
 /** Gives the observer what it needs to judge the components' health. */
@@ -8,7 +9,7 @@ export function observedCluster(cluster: Cluster): ObservedCluster {
   let hasStarted = false
   void cluster.ready.then(() => (hasStarted = true))
   const changes = new Map<string, { readonly newest: unknown; readonly time: number | undefined }>()
-  return {
+  const observed: ObservedCluster = {
     network,
     nodes,
     cloud: cluster.cloud?.machine,
@@ -30,4 +31,10 @@ export function observedCluster(cluster: Cluster): ObservedCluster {
     },
     lastExit: (processId) => cluster.observer.lastKnown.exitOf(processId),
   }
+  if (!options.spec.empty) return observed
+  const own = [...nodes].map(([name, node]) => {
+    const { machine, spec, systemd } = node
+    return [name, { machine, spec, systemd, joins: false, manifests: observedManifests(observed, node) }] as const
+  })
+  return { ...observed, nodes: new Map(own) }
 }

@@ -4,7 +4,7 @@ import { daemonSetKind } from '../../api/kinds/apps/daemon-set.ts'
 import { deploymentKind } from '../../api/kinds/apps/deployment.ts'
 import type { Setting } from '../../api/machinery/settings/settings.ts'
 import { defaultCniPaths } from '../../node/runtime/cni-configuration.ts'
-import { manifestsFolder, systemNamespace, type ObservedCluster, type ObservedNode } from './facts/cluster.ts'
+import { folderOf, systemNamespace, type ObservedCluster, type ObservedNode } from './facts/cluster.ts'
 import { kubectl, onNode } from './facts/commands.ts'
 import { findFile, listFolder, readFile } from './facts/files.ts'
 import { apiIdentityOf, certificatesOfInstance } from './facts/identity.ts'
@@ -74,7 +74,7 @@ function ownFiles({ node, manifest, unit, component, process }: Instance): FileV
     return [
       {
         ...(node.manifests.problemOf(manifest) && { problem: 'invalid' }),
-        ...file('manifest', `${manifestsFolder}/${manifest}`),
+        ...file('manifest', `${folderOf(node)}/${manifest}`),
       },
     ]
   const status = unit ? node.systemd.status(unit) : undefined

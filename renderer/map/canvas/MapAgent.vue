@@ -1,9 +1,11 @@
 <script setup lang="ts">
+import { Pause } from '@lucide/vue'
 import { computed } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { componentTitles } from './model.ts'
 import ProcessCard from './ProcessCard.vue'
+import { useHold } from './use-hold.ts'
 
 /** The card of a kubelet, a kube-proxy or a runtime. One that the user has set up by hand also shows its health. */
 const props = defineProps<{ name: string; machine: string; down: boolean }>()
@@ -11,15 +13,16 @@ const components = useComponents()
 const instance = computed(() =>
   components.assembly?.byHand ? components.ofProcess(`${props.name}@${props.machine}`)?.instance : undefined,
 )
+const hold = useHold(props)
 const problem = computed(() =>
-  props.down ? 'not running' : instance.value?.state === 'running' ? undefined : instance.value?.summary,
+  props.down ? 'not running' : instance.value?.state === 'running' || instance.value?.extent === 'held' ? undefined : instance.value?.summary,
 )
 </script>
 
 <template>
-  <ProcessCard :name="name" :label="name" :machine="machine" :problem="problem">
-    <span class="agent clip" :class="{ down, built: instance }"
-      ><StateMark v-if="instance" class="health" :mark="problem ? 'failed' : 'running'" :size="9" />{{
+  <ProcessCard :name="name" :label="name" :machine="machine" :problem="problem" :hold="hold">
+    <span class="agent clip" :class="{ down, built: instance || hold }"
+      ><Pause v-if="hold && !problem" :size="10" color="var(--held)" fill="var(--held)" aria-hidden="true" /><StateMark v-else-if="instance" class="health" :mark="problem ? 'failed' : 'running'" :size="9" />{{
         componentTitles[name] ?? name
       }}</span
     >

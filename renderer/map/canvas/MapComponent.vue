@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight } from '@lucide/vue'
+import { ChevronRight, Pause } from '@lucide/vue'
 import { computed, shallowRef, watch } from 'vue'
 import { useActivity } from '../../shared/stores/activity.ts'
 import { useComponents } from '../../shared/stores/components.ts'
@@ -11,6 +11,7 @@ import { useTopic } from '../../shared/stores/topic.ts'
 import { componentSummary, leaderElected, summaryTopics } from './component-summary.ts'
 import { componentOfProcess } from './open-dashboard.ts'
 import ProcessCard from './ProcessCard.vue'
+import { useHold } from './use-hold.ts'
 import VersionTag from './VersionTag.vue'
 import { useVersions } from '../../shared/stores/versions.ts'
 import { healthProblem } from '../../shared/stores/api-server-health.ts'
@@ -34,11 +35,12 @@ const versions = useVersions()
 const version = computed(() => (props.quiet || !versions.differ ? undefined : versions.of(props.name, props.machine)))
 const id = computed(() => `${props.name}@${props.machine}`)
 const process = computed(() => lab.process(id.value))
+const hold = useHold(props)
 const problem = computed(() => {
   if (!process.value) return 'not running'
   const component = props.quiet ? undefined : componentOfProcess(props.name)
   const instance = component && components.instancesOf(component).find(({ machine }) => machine === props.machine)
-  return healthProblem(process.value) ?? (instance?.state === 'running' ? undefined : instance?.summary)
+  return healthProblem(process.value) ?? (instance?.state === 'running' || instance?.extent === 'held' ? undefined : instance?.summary)
 })
 const topic = useTopic(() => (summaryTopics[props.name] ? id.value : undefined), summaryTopics[props.name] ?? 'etcd')
 const election = useTopic(() => (leaderElected.has(props.name) ? id.value : undefined), 'leader-election')
@@ -49,7 +51,7 @@ const sampled = shallowRef(topic.value.value)
 watch([() => activity.tick, topic.state, () => time.paused && topic.value.value], () => {
   sampled.value = topic.value.value
 })
-const role = computed(() => problem.value ?? (isStandby.value ? 'standby' : roles[props.name]))
+const role = computed(() => problem.value ?? (isStandby.value ? 'standby' : (hold.value ?? roles[props.name])))
 const facts = computed(() =>
   props.quiet || problem.value || isStandby.value ? '' : componentSummary(summaryTopics[props.name], sampled.value),
 )
@@ -65,14 +67,15 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
     :name="name"
     :label="title"
     :machine="machine"
-    :problem="problem"
+    :problem="problem" :hold="hold"
   >
     <span class="top">
-      <StateMark :mark="problem ? 'failed' : 'running'" :size="9" />
+      <Pause v-if="hold && !problem" :size="10" color="var(--held)" fill="var(--held)" aria-hidden="true" />
+<StateMark v-else :mark="problem ? 'failed' : 'running'" :size="9" />
       <span class="title clip" :class="{ third: isStandby }">{{ title }}</span>
       <ChevronRight class="third arrow" :size="13" aria-hidden="true" />
       <VersionTag v-if="version" :of="version" />
-      <span v-else-if="height < 36" class="second role clip" :class="{ state: problem || isStandby }">{{ role }}</span>
+      <span v-else-if="height < 36" class="second role clip" :class="{ state: problem || isStandby || hold }">{{ role }}</span>
     </span>
     <span v-if="height >= 36" class="second facts" :class="{ clip: name !== 'kube-apiserver' }">{{ role }}</span>
     <span v-if="facts && height >= 58" class="third facts clip">{{ facts }}</span>

@@ -5,20 +5,20 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { openDashboard } from './open-dashboard.ts'
 
 /** A process on the map. The card opens its dashboard, and the icon in its corner opens the inspector. */
-const props = defineProps<{ name: string; label: string; machine: string; problem: string | undefined }>()
+const props = defineProps<{ name: string; label: string; machine: string; problem: string | undefined; hold?: string | undefined }>()
 const navigation = useNavigation()
 const id = computed(() => `${props.name}@${props.machine}`)
 const chosen = computed(() => navigation.selection?.type === 'process' && navigation.selection.processId === id.value)
 </script>
 
 <template>
-  <div class="process" :class="{ chosen, down: problem }">
+  <div class="process" :class="{ chosen, down: problem, held: hold }">
     <button
       class="open"
       data-map-item
       tabindex="-1"
       :aria-label="`Open the ${label} dashboard for ${machine}`"
-      :title="`Open the ${label} dashboard`"
+      :title="hold ?? `Open the ${label} dashboard`"
       @click="openDashboard(name, machine)"
     >
       <slot />
@@ -27,7 +27,7 @@ const chosen = computed(() => navigation.selection?.type === 'process' && naviga
       class="inspect"
       data-map-item
       tabindex="-1"
-      :aria-label="`${label} on ${machine}${problem ? `, ${problem}` : ''}`"
+      :aria-label="`${label} on ${machine}${problem || hold ? `, ${problem ?? hold}` : ''}`"
       title="Inspect the process"
       @click="navigation.selectProcess(id)"
     >
@@ -48,6 +48,10 @@ const chosen = computed(() => navigation.selection?.type === 'process' && naviga
 .process:hover,
 .chosen {
   border-color: var(--accent);
+}
+.held {
+  border-color: var(--held);
+  background: var(--held-quiet);
 }
 .down {
   border: 1px dashed var(--danger);

@@ -13,6 +13,8 @@ export interface ObservedNode {
   /** Whether the lab has yet to join it to the cluster. */
   readonly joins: boolean
   readonly manifests: {
+    /** Set where the user chooses it. */
+    readonly folder?: string
     readonly directory: { names(): string[] }
     readonly changedAt: number
     podOf(name: string): Pod | undefined
@@ -54,6 +56,7 @@ export interface ObservedCluster {
 
 export const systemNamespace = 'kube-system'
 export const manifestsFolder = '/etc/kubernetes/manifests'
+export const folderOf = ({ manifests }: ObservedNode): string => manifests.folder ?? manifestsFolder
 
 export const bootedAt = (node: ObservedNode): number => node.systemd.boots.at(-1) ?? node.machine.kernel.now()
 

@@ -1,5 +1,5 @@
 import type { ShellCommand } from '../../../../preload/contract/component-health.ts'
-import { manifestsFolder, systemNamespace, type ObservedNode } from './cluster.ts'
+import { folderOf, systemNamespace, type ObservedNode } from './cluster.ts'
 import { containersOf, runningProcess, runtimeInstance, type Instance, type PlacedInstance } from './instances.ts'
 
 export const onNode = (node: ObservedNode, ...words: string[]): ShellCommand => ({ node: node.spec.name, words })
@@ -9,7 +9,7 @@ export const journalctl = (node: ObservedNode, unit: string): ShellCommand =>
 
 /** Prints the place where the instance gets its flags. */
 export function flagsCommand({ node, unit, manifest, process, launch }: PlacedInstance, word: string): ShellCommand {
-  if (manifest) return onNode(node, 'grep', word, `${manifestsFolder}/${manifest}`)
+  if (manifest) return onNode(node, 'grep', word, `${folderOf(node)}/${manifest}`)
   if (unit) return onNode(node, 'systemctl', 'cat', unit)
   return launch?.context.ended ? onNode(node, launch.context.which(launch.context.argv[0]!) ?? process, '--help') : onNode(node, 'pgrep', '-af', process)
 }

@@ -6,9 +6,12 @@ import { manifestsFolder, type ObservedNode } from './cluster.ts'
 const fileBytesMax = 65_536
 const decoder = new TextDecoder()
 
+const isLazy = (machine: ObservedNode['machine'], path: string): boolean =>
+  path.startsWith(`${manifestsFolder}/`) && !runtimeState(machine).isEmpty
+
 export function findFile({ machine }: ObservedNode, path: string): Inode | undefined {
   // Looking up a manifest creates its inode, which would change the run.
-  if (path.startsWith(`${manifestsFolder}/`)) return undefined
+  if (isLazy(machine, path)) return undefined
   try {
     return runtimeState(machine).files.find(path)
   } catch (error) {
@@ -19,7 +22,7 @@ export function findFile({ machine }: ObservedNode, path: string): Inode | undef
 
 /** The start of a regular file. Devices and generated files are not read, because that can change the run. */
 export function readFile(node: ObservedNode, path: string): string | undefined {
-  if (path.startsWith(`${manifestsFolder}/`))
+  if (isLazy(node.machine, path))
     return node.manifests.textOf(path.slice(manifestsFolder.length + 1))?.slice(0, fileBytesMax)
   const inode = findFile(node, path)
   return inode?.kind === 'file' && !inode.generated ? decoder.decode(inode.slice(0, fileBytesMax)) : undefined

@@ -93,10 +93,13 @@ function hostInstance(component: ComponentName, node: ObservedNode): PlacedInsta
   const isRunning = machine.process(process) !== undefined
   if (last && !launch && isRunning) return undefined
   const instance = { component, name: spec.name, node, process }
-  const status = systemd.running(process)
-  const isFromShell = launch && !systemd.unitOf(launch.context)
+  const isFromShell = launch && !launch.context.env.has('INVOCATION_ID')
+  const unit = launch && !isFromShell && systemd.unitOf(launch.context)
+  const status = unit ? systemd.find(unit) : systemd.running(process)
   const isTried = status && (status.state !== 'inactive' || status.ended || (launch && !isFromShell))
   if (isFromShell && (isRunning || !isTried || status.since <= launch.time)) return { ...instance, launch }
+  // A unit's script may have started it.
+  if (launch && !status) return { ...instance, launch }
   return isTried ? { ...instance, unit: status.declaration.name, launch: isFromShell ? undefined : launch } : undefined
 }
 
@@ -132,6 +135,9 @@ export function runtimeInstance(node: ObservedNode): PlacedInstance {
   return { component: 'runtime', name: node.spec.name, node, process, unit }
 }
 
+const runs = (pod: Pod | undefined, program: string): boolean =>
+  String(pod?.spec?.containers[0]?.command?.[0]).split('/').at(-1) === program
+
 function staticPodInstance(
   cluster: ObservedCluster,
   component: ComponentName,
@@ -143,8 +149,8 @@ function staticPodInstance(
   const names = manifests.directory.names().filter((name) => !name.startsWith('.'))
   const manifest = manifests.podOf(usual)
     ? usual
-    : (names.find((name) => manifests.podOf(name)?.metadata.name === process) ?? usual)
-  if (cluster.isBare && !names.includes(manifest)) {
+    : (names.find((name) => manifests.podOf(name)?.metadata.name === process || runs(manifests.podOf(name), process)) ?? usual)
+  if (cluster.isBare && !names.includes(manifest) && !(cluster.isByHand && launchOf(machine, process))) {
     const installed = installedFiles[component] && findFile(node, installedFiles[component])
     if (!installed || cluster.isByHand) return undefined
     const hasRun = (cluster.lastExit(`${process}@${spec.name}`)?.time ?? 0) > installed.mtime
@@ -214,10 +220,10 @@ function dnsInstances(cluster: ObservedCluster, pods: readonly Pod[]): Instance[
 }
 
 /** The attempts of the instance's main container, newest first. A static pod's earlier manifests do not count. */
-export function containersOf({ node, podName, pod }: Instance): Container[] {
+export function containersOf({ node, podName, pod, manifest }: Instance): Container[] {
   if (!node || !podName) return []
   const { containers, sandboxes } = runtimeState(node.machine)
-  const namespace = pod?.metadata.namespace ?? systemNamespace
+  const namespace = pod?.metadata.namespace ?? (manifest && pod ? 'default' : systemNamespace)
   const uid = [...sandboxes.values()].findLast(
     ({ config }) => config.name === podName && config.namespace === namespace,
   )?.config.uid

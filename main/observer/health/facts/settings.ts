@@ -17,8 +17,8 @@ export interface MountedFile {
 const itemsOf = <T>(list: readonly T[] | undefined): T[] => (Array.isArray(list) ? (list as T[]).filter(Boolean) : [])
 
 export function flagsOf({ node, unit, pod, launch }: Instance): Setting[] {
-  if (node && unit) return flagSettings(node.systemd.status(unit).argv)
   if (launch) return flagSettings(launch.context.argv)
+  if (node && unit) return flagSettings(node.systemd.status(unit).argv)
   const container = pod?.spec?.containers[0]
   return flagSettings([...itemsOf(container?.command), ...itemsOf(container?.args)].map(String))
 }
@@ -37,6 +37,13 @@ export function settingsOf(cluster: ObservedCluster, instance: Instance): Settin
     // The component reports a file that does not parse.
     return flags
   }
+}
+
+/** Empty if the kubelet runs no static pods. */
+export function staticPodPathOf(cluster: ObservedCluster, kubelet: Instance): string {
+  const settings = settingsOf(cluster, kubelet)
+  const path = valueOf(settings, '--pod-manifest-path') ?? valueOf(settings, 'staticPodPath')
+  return path ? (kubelet.launch?.context.path(path) ?? path).replace(/\/$/, '') : ''
 }
 
 export function mountedFile(cluster: ObservedCluster, instance: Instance, path: string): MountedFile {

@@ -62,7 +62,7 @@ export function unitFault(context: Context, instance: PlacedInstance): Verdict {
   const subject = subjectOf(instance)
   const status = step('Check the service', onNode(node, 'systemctl', 'status', unit))
   if (state === 'inactive') {
-    if (component === 'kubelet' && node.joins && !context.cluster.isByHand) return 'starting'
+    if (component === 'kubelet' && node.joins) return 'starting'
     const cause = enabled
       ? 'was stopped, so systemd does not restart it'
       : 'is stopped and disabled, so it does not start at boot'

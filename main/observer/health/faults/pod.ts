@@ -1,11 +1,11 @@
 import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import type { Container } from '../../../node/runtime/container.ts'
-import { bootedAt, manifestsFolder, systemNamespace, timeOf } from '../facts/cluster.ts'
+import { bootedAt, folderOf, systemNamespace, timeOf } from '../facts/cluster.ts'
 import { kubectl, kubeletLogAbout, onNode } from '../facts/commands.ts'
 import { findFile } from '../facts/files.ts'
 import { containersOf, kubeletInstance, runningProcess, type PlacedInstance } from '../facts/instances.ts'
 import { containerLines, errorText, logOf } from '../facts/logs.ts'
-import { flagsOf, settingsOf, valueOf } from '../facts/settings.ts'
+import { flagsOf, settingsOf, staticPodPathOf, valueOf } from '../facts/settings.ts'
 import {
   causedBy,
   code,
@@ -25,7 +25,7 @@ import { kubeletFault } from './node.ts'
 /** A container that exits sooner has failed to start. */
 const startMs = 2_000
 
-const podKey = ({ pod, podName }: PlacedInstance): string => `${pod?.metadata.namespace ?? systemNamespace}/${podName}`
+const podKey = ({ pod, podName }: PlacedInstance): string => `${pod?.metadata.namespace ?? (pod ? 'default' : systemNamespace)}/${podName}`
 
 /**
  * Whether the instance's container runs. `dependencyFault` explains a container that ran for a while, since a
@@ -67,7 +67,7 @@ function isCurrent({ node }: PlacedInstance, { log }: Container): boolean {
 
 function manifestFault(instance: PlacedInstance, manifest: string, since: number): ComponentFault {
   const { node } = instance
-  const path = code(`${manifestsFolder}/${manifest}`)
+  const path = code(`${folderOf(node)}/${manifest}`)
   const [, error] = node.manifests.problemOf(manifest)!.split(' is invalid: ')
   return error
     ? down(
@@ -78,7 +78,7 @@ function manifestFault(instance: PlacedInstance, manifest: string, since: number
     : down(
         since,
         `The manifest ${path} is missing on ${node.spec.name}, so the kubelet does not run it.`,
-        step('List the static pods', onNode(node, 'ls', manifestsFolder)),
+        step('List the static pods', onNode(node, 'ls', folderOf(node))),
       )
 }
 
@@ -153,11 +153,11 @@ function stuckFault(
   const kubelet = kubeletInstance(node)
   if (manifest) {
     const settings = settingsOf(context.cluster, kubelet)
-    const folder = valueOf(settings, '--pod-manifest-path') ?? valueOf(settings, 'staticPodPath') ?? ''
-    if (folder.replace(/\/$/, '') !== manifestsFolder)
+    const folder = staticPodPathOf(context.cluster, kubelet)
+    if (folder !== folderOf(node))
       return down(
         since,
-        `The kubelet on ${node.spec.name} does not read ${code(manifestsFolder)}: its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`,
+        `The kubelet on ${node.spec.name} does not read ${code(folderOf(node))}: its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`,
         step(
           'Check the kubelet’s configuration',
           onNode(node, 'grep', 'staticPodPath', valueOf(settings, '--config') ?? '/var/lib/kubelet/config.yaml'),
@@ -202,7 +202,7 @@ export function probeFault(context: Context, instance: PlacedInstance): Componen
   const next = instance.manifest
     ? step(
         'Compare its ports and probes',
-        onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${manifestsFolder}/${instance.manifest}`),
+        onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${folderOf(instance.node)}/${instance.manifest}`),
       )
     : askKubelet(instance)
   const port = valueOf(flagsOf(instance), '--secure-port')

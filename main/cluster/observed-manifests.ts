@@ -1,0 +1,33 @@
+import type { Pod } from '../api/generated/types.ts'
+import type { ObservedCluster, ObservedNode } from '../observer/health/facts/cluster.ts'
+import { findFile, listFolder, readFile } from '../observer/health/facts/files.ts'
+import { kubeletInstance } from '../observer/health/facts/instances.ts'
+import { staticPodPathOf } from '../observer/health/facts/settings.ts'
+import { readPod } from './nodes/components/manifest-folder.ts'
+
+/** The static pods of a machine that started empty, from whichever folder its kubelet reads. */
+export function observedManifests(cluster: ObservedCluster, node: ObservedNode): ObservedNode['manifests'] {
+  const folder = (): string => staticPodPathOf(cluster, kubeletInstance(node))
+  const paths = (): string[] => (folder() ? listFolder(node, folder()) : [])
+  const textOf = (name: string): string | undefined => (folder() ? readFile(node, `${folder()}/${name}`) : undefined)
+  const read = (name: string): { pod?: Pod; problem?: string } => {
+    const text = textOf(name)
+    try {
+      return text === undefined ? { problem: `${name} is missing` } : { pod: readPod(text) }
+    } catch (error) {
+      return { problem: `${name} is invalid: ${(error as Error).message}` }
+    }
+  }
+  return {
+    get folder() {
+      return folder()
+    },
+    get changedAt() {
+      return Math.max(0, ...paths().map((path) => findFile(node, path)?.mtime ?? 0))
+    },
+    directory: { names: () => paths().map((path) => path.split('/').at(-1)!) },
+    textOf,
+    podOf: (name) => read(name).pod,
+    problemOf: (name) => read(name).problem,
+  }
+}
