@@ -81,7 +81,14 @@ export class Contacts {
     }
     network.onPodDial = (from, to, obstacle) => {
       if (!to.parent || from.machine === to.machine) return
-      if (obstacle === 'no-route') this.#record('pods', from.machine, from.machine, { address: to.address, port: 0 }, `no route between ${from.address} on ${from.machine} and ${to.address} on ${to.machine}`)
+      if (obstacle === 'no-route')
+        this.#record(
+          'pods',
+          from.machine,
+          from.machine,
+          { address: to.address, port: 0 },
+          `no route between ${from.address} on ${from.machine} and ${to.address} on ${to.machine}`,
+        )
       else if (!obstacle)
         for (const { machine } of [from, to]) this.#record('pods', machine, machine, { address: to.address, port: 0 })
     }
@@ -102,6 +109,7 @@ export class Contacts {
     contact.hasConnected ||= error === undefined
     const now = this.#network.kernel.now()
     const since = contact.failure && contact.failure.status === status ? contact.failure.since : now
-    contact.failure = error === undefined ? undefined : { message: shortText(error, messageMax), status, since, lastAt: now }
+    contact.failure =
+      error === undefined ? undefined : { message: shortText(error, messageMax), status, since, lastAt: now }
   }
 }

@@ -39,7 +39,8 @@ export function setupOf(cluster: ObservedCluster, found: Instance): InstanceSetu
       (!files.has(setting.value) || setting.name === '--kubeconfig')
     )
       files.set(setting.value, namedFile(cluster, instance, setting))
-  const certificates = isPlaced(instance) && (found.pod || isOnHost(found)) ? certificatesOfInstance(cluster, instance) : []
+  const certificates =
+    isPlaced(instance) && (found.pod || isOnHost(found)) ? certificatesOfInstance(cluster, instance) : []
   return {
     supervisor: supervisorOf(found),
     settings: [...named, ...more].slice(0, settingsMax),

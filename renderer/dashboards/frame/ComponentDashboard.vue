@@ -8,11 +8,13 @@ import StandbyNotice from '../../shared/design/StandbyNotice.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import TabRow from '../../shared/design/TabRow.vue'
 import type { ViewTab } from '../../shared/design/view-content.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ConfigurationTab from '../health/ConfigurationTab.vue'
+import { earlySuggestions } from '../health/early-suggestions.ts'
 import FailurePanel from '../health/FailurePanel.vue'
 import IdentityTab from '../health/IdentityTab.vue'
 import LogTab from '../health/LogTab.vue'
@@ -32,6 +34,7 @@ const props = defineProps<{
   /** Tabs that need only API objects, so they also work in the past and without an instance. */
   objectTabs?: readonly string[]
 }>()
+const components = useComponents()
 const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
@@ -46,6 +49,11 @@ const chosen = computed(() => props.instance.chosen)
 const allTabs = computed(() => [overview, ...props.tabs])
 const tab = computed(() => allTabs.value.find(({ id }) => id === (navigation.place.tab ?? props.routedTab)) ?? overview)
 const isHealthy = computed(() => chosen.value?.state === 'running')
+const early = computed(
+  () =>
+    components.assembly &&
+    earlySuggestions(props.instance.component, chosen.value?.machine ?? '', (name) => !!components.stateOf(name)),
+)
 const isStandby = computed(() => {
   const { leader } = props.instance
   return declaration.value.electsLeader && isHealthy.value && leader !== undefined && leader !== chosen.value
@@ -109,7 +117,9 @@ provide(
       >
       <EmptyState v-else-if="!chosen && !lab.machineryKnown" title="Loading" busy />
       <slot v-else-if="!chosen" name="absent">
-        <EmptyState :title="`${declaration.process} is not installed`">No machine in this lab runs it yet.</EmptyState>
+        <EmptyState :title="`${declaration.process} has not been started`"
+          >No machine in this lab runs it yet.</EmptyState
+        >
       </slot>
       <component
         :is="commonTabs[tab.id]"
@@ -120,7 +130,7 @@ provide(
       <StandbyNotice v-else-if="isStandby" :process="chosen.processId" :leader="instance.leader!.processId" />
       <template v-else-if="tab === overview">
         <slot />
-        <SuggestionRow v-if="isHealthy && !lesson.state" :suggestions="suggestions" />
+        <SuggestionRow v-if="isHealthy && !lesson.state" :suggestions="early ?? suggestions" />
       </template>
       <slot v-else :name="tab.id" />
     </div>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -18,14 +19,20 @@ const { instance, machine, elsewhere } = useNodeInstance('kube-proxy')
 const { value: view } = useLatest('observe.nodeRules', () => (machine.value ? { machine: machine.value } : undefined))
 const choice = useChoice(() => view.value && subjectOf(view.value).id)
 const subject = computed(() => view.value && subjectOf(view.value, choice.value))
-const suggestions: readonly Suggestion[] = [
+const components = useComponents()
+/** Without DNS, the kubelet fills in the address from the Service's variable. */
+const shop = computed(() => (components.assembly && !components.stateOf('dns') ? "'$(SHOP_SERVICE_HOST)'" : 'shop'))
+const suggestions = computed((): Suggestion[] => [
   {
     label: 'Create a Service',
     command: 'kubectl create deploy shop --image=nginx --replicas=3 && kubectl expose deploy shop --port=80',
   },
-  { label: 'Connect to it', command: 'kubectl run visitor --image=busybox --rm -i --restart=Never -- wget -qO- shop' },
+  {
+    label: 'Connect to it',
+    command: `kubectl run visitor --image=busybox --rm -i --restart=Never -- wget -qO- ${shop.value}`,
+  },
   { label: 'Take its pods away', command: 'kubectl scale deploy shop --replicas=0' },
-]
+])
 
 function show(key: string): void {
   choice.value = key

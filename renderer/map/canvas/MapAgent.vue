@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Pause } from '@lucide/vue'
+import { Hand } from '@lucide/vue'
 import { computed } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useComponents } from '../../shared/stores/components.ts'
@@ -15,16 +15,19 @@ const instance = computed(() =>
 )
 const hold = useHold(props)
 const problem = computed(() =>
-  props.down ? 'not running' : instance.value?.state === 'running' || instance.value?.extent === 'held' ? undefined : instance.value?.summary,
+  props.down ? 'not running' : instance.value?.state === 'running' ? undefined : instance.value?.summary,
 )
 </script>
 
 <template>
   <ProcessCard :name="name" :label="name" :machine="machine" :problem="problem" :hold="hold">
     <span class="agent clip" :class="{ down, built: instance || hold }"
-      ><Pause v-if="hold && !problem" :size="10" color="var(--held)" fill="var(--held)" aria-hidden="true" /><StateMark v-else-if="instance" class="health" :mark="problem ? 'failed' : 'running'" :size="9" />{{
-        componentTitles[name] ?? name
-      }}</span
+      ><Hand v-if="hold && !problem" :size="11" color="var(--held)" aria-hidden="true" /><StateMark
+        v-else-if="instance"
+        class="health"
+        :mark="problem ? 'failed' : 'running'"
+        :size="9"
+      />{{ componentTitles[name] ?? name }}</span
     >
   </ProcessCard>
 </template>

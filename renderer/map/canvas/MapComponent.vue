@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, Pause } from '@lucide/vue'
+import { ChevronRight, Hand } from '@lucide/vue'
 import { computed, shallowRef, watch } from 'vue'
 import { useActivity } from '../../shared/stores/activity.ts'
 import { useComponents } from '../../shared/stores/components.ts'
@@ -40,7 +40,7 @@ const problem = computed(() => {
   if (!process.value) return 'not running'
   const component = props.quiet ? undefined : componentOfProcess(props.name)
   const instance = component && components.instancesOf(component).find(({ machine }) => machine === props.machine)
-  return healthProblem(process.value) ?? (instance?.state === 'running' || instance?.extent === 'held' ? undefined : instance?.summary)
+  return healthProblem(process.value) ?? (instance?.state === 'running' ? undefined : instance?.summary)
 })
 const topic = useTopic(() => (summaryTopics[props.name] ? id.value : undefined), summaryTopics[props.name] ?? 'etcd')
 const election = useTopic(() => (leaderElected.has(props.name) ? id.value : undefined), 'leader-election')
@@ -67,15 +67,18 @@ const recent = computed(() => (props.quiet ? [] : activity.recent(id.value).slic
     :name="name"
     :label="title"
     :machine="machine"
-    :problem="problem" :hold="hold"
+    :problem="problem"
+    :hold="hold"
   >
     <span class="top">
-      <Pause v-if="hold && !problem" :size="10" color="var(--held)" fill="var(--held)" aria-hidden="true" />
-<StateMark v-else :mark="problem ? 'failed' : 'running'" :size="9" />
+      <Hand v-if="hold && !problem" :size="11" color="var(--held)" aria-hidden="true" />
+      <StateMark v-else :mark="problem ? 'failed' : 'running'" :size="9" />
       <span class="title clip" :class="{ third: isStandby }">{{ title }}</span>
       <ChevronRight class="third arrow" :size="13" aria-hidden="true" />
       <VersionTag v-if="version" :of="version" />
-      <span v-else-if="height < 36" class="second role clip" :class="{ state: problem || isStandby || hold }">{{ role }}</span>
+      <span v-else-if="height < 36" class="second role clip" :class="{ state: problem || isStandby || hold }">{{
+        role
+      }}</span>
     </span>
     <span v-if="height >= 36" class="second facts" :class="{ clip: name !== 'kube-apiserver' }">{{ role }}</span>
     <span v-if="facts && height >= 58" class="third facts clip">{{ facts }}</span>

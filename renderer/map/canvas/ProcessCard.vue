@@ -5,7 +5,13 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { openDashboard } from './open-dashboard.ts'
 
 /** A process on the map. The card opens its dashboard, and the icon in its corner opens the inspector. */
-const props = defineProps<{ name: string; label: string; machine: string; problem: string | undefined; hold?: string | undefined }>()
+const props = defineProps<{
+  name: string
+  label: string
+  machine: string
+  problem: string | undefined
+  hold?: string | undefined
+}>()
 const navigation = useNavigation()
 const id = computed(() => `${props.name}@${props.machine}`)
 const chosen = computed(() => navigation.selection?.type === 'process' && navigation.selection.processId === id.value)

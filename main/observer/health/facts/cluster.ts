@@ -8,7 +8,12 @@ import type { Contacts } from '../../contacts.ts'
 
 export interface ObservedNode {
   readonly machine: Machine
-  readonly spec: { readonly name: string; readonly address: string; readonly role: string; readonly jumpBox?: boolean | undefined }
+  readonly spec: {
+    readonly name: string
+    readonly address: string
+    readonly role: string
+    readonly jumpBox?: boolean | undefined
+  }
   readonly systemd: Systemd
   /** Whether the lab has yet to join it to the cluster. */
   readonly joins: boolean

@@ -11,7 +11,9 @@ export const journalctl = (node: ObservedNode, unit: string): ShellCommand =>
 export function flagsCommand({ node, unit, manifest, process, launch }: PlacedInstance, word: string): ShellCommand {
   if (manifest) return onNode(node, 'grep', word, `${folderOf(node)}/${manifest}`)
   if (unit) return onNode(node, 'systemctl', 'cat', unit)
-  return launch?.context.ended ? onNode(node, launch.context.which(launch.context.argv[0]!) ?? process, '--help') : onNode(node, 'pgrep', '-af', process)
+  return launch?.context.ended
+    ? onNode(node, launch.context.which(launch.context.argv[0]!) ?? process, '--help')
+    : onNode(node, 'pgrep', '-af', process)
 }
 
 /** The kubelet's last log lines that contain a fixed word. */

@@ -75,7 +75,13 @@ export function certificatesOfInstance(cluster: ObservedCluster, instance: Place
   const inFile = (setting: string, purpose: string, path: string, check?: Check): FoundCertificate => {
     const { text, hostPath = path } = mountedFile(cluster, instance, path)
     const command = onNode(node, 'openssl', 'x509', '-noout', '-issuer', '-enddate', '-in', hostPath)
-    return { setting, purpose, path, command, ...examine(instance, text, verifierOf(cluster, instance, setting, check)) }
+    return {
+      setting,
+      purpose,
+      path,
+      command,
+      ...examine(instance, text, verifierOf(cluster, instance, setting, check)),
+    }
   }
   const config = kubeconfigOf(cluster, instance)
   const inKubeconfig = (field: string, purpose: string, check?: Check): FoundCertificate[] => {
@@ -88,7 +94,13 @@ export function certificatesOfInstance(cluster: ObservedCluster, instance: Place
         mountedFile(cluster, instance, config.path).hostPath ?? config.path,
       )
       return [
-        { setting: field, purpose, path: config.path, command, ...examine(instance, textOfData(data) ?? '', verifierOf(cluster, instance, field, check)) },
+        {
+          setting: field,
+          purpose,
+          path: config.path,
+          command,
+          ...examine(instance, textOfData(data) ?? '', verifierOf(cluster, instance, field, check)),
+        },
       ]
     }
     if (typeof path !== 'string') return []
@@ -136,7 +148,12 @@ const verifiers: Readonly<Record<string, readonly [ComponentName, ...string[]]>>
   '--kubelet-client-certificate': ['kubelet', '--client-ca-file', 'authentication.x509.clientCAFile'],
 }
 
-function verifierOf(cluster: ObservedCluster, { node }: PlacedInstance, setting: string, check?: Check): Verifier | undefined {
+function verifierOf(
+  cluster: ObservedCluster,
+  { node }: PlacedInstance,
+  setting: string,
+  check?: Check,
+): Verifier | undefined {
   if (!check) return undefined
   const [use, usual] = check
   if (!cluster.isByHand) {
@@ -147,7 +164,11 @@ function verifierOf(cluster: ObservedCluster, { node }: PlacedInstance, setting:
   const server = component && findInstances(cluster)[component][0]
   const path = server && settingsOf(cluster, server).find(({ name }) => names.includes(name))?.value
   if (!path) return undefined
-  return { use, authorities: mountedFile(cluster, server, path).text ?? '', signer: `the CA that ${server.process} trusts` }
+  return {
+    use,
+    authorities: mountedFile(cluster, server, path).text ?? '',
+    signer: `the CA that ${server.process} trusts`,
+  }
 }
 
 function examine(

@@ -69,7 +69,9 @@ export function findInstances(cluster: ObservedCluster): Record<ComponentName, I
     scheduler: controlPlane('scheduler'),
     controllers: controlPlane('controllers'),
     cloud: cluster.cloud ? controlPlane('cloud') : [],
-    runtime: cluster.isByHand ? nodes.flatMap((node) => hostInstance('runtime', node) ?? []) : nodes.map(runtimeInstance),
+    runtime: cluster.isByHand
+      ? nodes.flatMap((node) => hostInstance('runtime', node) ?? [])
+      : nodes.map(runtimeInstance),
     kubelet: members.map(kubeletInstance),
     'kube-proxy': proxyInstances(cluster, members, labelled('kube-proxy')),
     dns: dnsInstances(cluster, labelled('kube-dns')),
@@ -106,7 +108,10 @@ function hostInstance(component: ComponentName, node: ObservedNode): PlacedInsta
 /** The Node that a machine's kubelet has registered, which need not have the machine's name. */
 export function nodeObjectOf({ objects, isBare }: ObservedCluster, { spec }: ObservedNode): Node | undefined {
   const hasAddress = ({ status }: Node): boolean => !!status?.addresses?.some(({ address }) => address === spec.address)
-  return objects.get<Node>(nodeKind, undefined, spec.name) ?? (isBare ? objects.list<Node>(nodeKind).find(hasAddress) : undefined)
+  return (
+    objects.get<Node>(nodeKind, undefined, spec.name) ??
+    (isBare ? objects.list<Node>(nodeKind).find(hasAddress) : undefined)
+  )
 }
 
 /** An agent of a machine that came without it, or one that the user has started in place of the installed service. */
@@ -149,7 +154,8 @@ function staticPodInstance(
   const names = manifests.directory.names().filter((name) => !name.startsWith('.'))
   const manifest = manifests.podOf(usual)
     ? usual
-    : (names.find((name) => manifests.podOf(name)?.metadata.name === process || runs(manifests.podOf(name), process)) ?? usual)
+    : (names.find((name) => manifests.podOf(name)?.metadata.name === process || runs(manifests.podOf(name), process)) ??
+      usual)
   if (cluster.isBare && !names.includes(manifest) && !(cluster.isByHand && launchOf(machine, process))) {
     const installed = installedFiles[component] && findFile(node, installedFiles[component])
     if (!installed || cluster.isByHand) return undefined

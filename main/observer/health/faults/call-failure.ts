@@ -52,9 +52,16 @@ export const noServer = 'No server'
 export const unreachable = 'No answer'
 
 /** The instance on the machine that a client dialed. */
-export function serverAt({ instances }: Context, kind: ServerKind, from: ObservedNode, { address }: Endpoint): PlacedInstance | undefined {
+export function serverAt(
+  { instances }: Context,
+  kind: ServerKind,
+  from: ObservedNode,
+  { address }: Endpoint,
+): PlacedInstance | undefined {
   const isLocal = address.startsWith('127.') || address === '::1'
-  return instances[kind].filter(isPlaced).find(({ node }) => (isLocal ? node === from : node.machine.stack.owns(address)))
+  return instances[kind]
+    .filter(isPlaced)
+    .find(({ node }) => (isLocal ? node === from : node.machine.stack.owns(address)))
 }
 
 /** Says why a call failed, from its error and the files of both sides. Undefined if the obstacle has gone since. */
@@ -74,10 +81,15 @@ export function explainFailure(context: Context, call: FailedCall): LinkFailure 
   return finding && { reason: finding[0], cause: finding[1], next: finding[2], error: message, since }
 }
 
-const clientName = ({ client, from }: FailedCall): string => (client ? subjectOf(client) : `kubectl on ${from.spec.name}`)
+const clientName = ({ client, from }: FailedCall): string =>
+  client ? subjectOf(client) : `kubectl on ${from.spec.name}`
 const listPorts = (node: ObservedNode): LinkFailure['next'] => step('List the open ports', onNode(node, 'ss', '-ltn'))
 
-function certificateOf({ cluster }: Context, instance: PlacedInstance | undefined, ...settings: string[]): FoundCertificate | undefined {
+function certificateOf(
+  { cluster }: Context,
+  instance: PlacedInstance | undefined,
+  ...settings: string[]
+): FoundCertificate | undefined {
   return instance && certificatesOfInstance(cluster, instance).find(({ setting }) => settings.includes(setting))
 }
 
@@ -100,7 +112,10 @@ function rightsFinding(call: FailedCall): Finding | undefined {
 
 function portFinding({ cluster }: Context, call: FailedCall, server: PlacedInstance | undefined): Finding | undefined {
   if (!server || !runningProcess(server)) return undefined
-  const { title, port: [usual, ...names] } = serverKinds[call.kind]
+  const {
+    title,
+    port: [usual, ...names],
+  } = serverKinds[call.kind]
   const value = settingsOf(cluster, server).find(({ name }) => names.some((each) => each === name))?.value
   const ports = value?.match(/\d+(?=\/?(,|$))/g)?.map(Number) ?? [usual]
   const open = server.node.machine.stack.listening().filter(({ port }) => ports.includes(port))
@@ -126,22 +141,38 @@ function servingFinding(context: Context, call: FailedCall, server: PlacedInstan
   const certificate = certificateOf(context, server, serving)
   const path = certificate && mountedFile(context.cluster, server, certificate.path).hostPath
   const next = path
-    ? step('Read the server’s certificate', onNode(server.node, 'openssl', 'x509', '-noout', '-issuer', '-enddate', '-ext', 'subjectAltName', '-in', path))
+    ? step(
+        'Read the server’s certificate',
+        onNode(server.node, 'openssl', 'x509', '-noout', '-issuer', '-enddate', '-ext', 'subjectAltName', '-in', path),
+      )
     : flags
   if (message.includes('unknown authority')) {
     const issuer = certificate?.details?.issuer
     const own = certificateOf(context, client, trusted)?.details?.commonName
     const instead = !own ? '' : own === issuer ? ' It trusts another CA of the same name.' : ` It trusts ${code(own)}.`
-    return ['Unknown CA', `${who} does not trust the CA${issuer ? ` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`, next]
+    return [
+      'Unknown CA',
+      `${who} does not trust the CA${issuer ? ` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`,
+      next,
+    ]
   }
   const wanted = /(?:, not|certificate for|wanted to match) ([^\s"]+)/.exec(message)?.[1]
   if (wanted ?? message.includes('legacy Common Name')) {
     const names = /is valid for (.*), not /.exec(message)?.[1]
     const has = names ? `is valid only for ${code(names)}` : 'has no such subject alternative name'
-    return ['Missing name', `${who} calls ${wanted ? code(wanted) : 'a host name'}, but ${title}’s certificate ${has}.`, next]
+    return [
+      'Missing name',
+      `${who} calls ${wanted ? code(wanted) : 'a host name'}, but ${title}’s certificate ${has}.`,
+      next,
+    ]
   }
-  if (message.includes(' is after ')) return ['Expired', `${who} rejects ${title}’s certificate, which has expired.`, next]
-  return ['Bad certificate', `${who} rejects ${title}’s certificate: ${code(message.replace(/^.*x509: |: current time.*/g, ''))}`, next]
+  if (message.includes(' is after '))
+    return ['Expired', `${who} rejects ${title}’s certificate, which has expired.`, next]
+  return [
+    'Bad certificate',
+    `${who} rejects ${title}’s certificate: ${code(message.replace(/^.*x509: |: current time.*/g, ''))}`,
+    next,
+  ]
 }
 
 /** The server rejects the client. */
@@ -155,30 +186,63 @@ function credentialFinding(context: Context, call: FailedCall, server: PlacedIns
     const { problem, details, command } = certificate
     const next = step('Read the client’s certificate', command)
     return problem.startsWith('is not signed')
-      ? ['Unknown CA', `${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`, next]
-      : [problem === 'has expired' ? 'Expired' : 'Bad certificate', `The client certificate of ${who} ${problem}.`, next]
+      ? [
+          'Unknown CA',
+          `${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`,
+          next,
+        ]
+      : [
+          problem === 'has expired' ? 'Expired' : 'Bad certificate',
+          `The client certificate of ${who} ${problem}.`,
+          next,
+        ]
   }
   if (certificate && !certificateOf(context, server, ...clientCas))
-    return ['Unknown CA', `${who} presents a certificate, but ${title} has no ${code(clientCas[0])} to verify it with.`, flags]
-  const isAnonymous = /anonymous|certificate required/.test(call.message) || (!certificate && call.kind !== 'api-server')
+    return [
+      'Unknown CA',
+      `${who} presents a certificate, but ${title} has no ${code(clientCas[0])} to verify it with.`,
+      flags,
+    ]
+  const isAnonymous =
+    /anonymous|certificate required/.test(call.message) || (!certificate && call.kind !== 'api-server')
   return isAnonymous
     ? ['No identity', `${who} presents no credentials that ${title} can use.`, flags]
     : ['Unknown user', `${who} presents credentials that ${title} does not accept.`, flags]
 }
 
-function dialFinding({ instances }: Context, call: FailedCall, server: PlacedInstance | undefined): Finding | undefined {
+function dialFinding(
+  { instances }: Context,
+  call: FailedCall,
+  server: PlacedInstance | undefined,
+): Finding | undefined {
   const { message, from, to, kind } = call
   const { title } = serverKinds[kind]
   const host = /lookup ([^\s:]+)/.exec(message)?.[1]
   if (host)
-    return ['Unknown host', `${clientName(call)} cannot resolve the name ${code(host)}.`, step('Read the hosts file', onNode(from, 'cat', '/etc/hosts'))]
+    return [
+      'Unknown host',
+      `${clientName(call)} cannot resolve the name ${code(host)}.`,
+      step('Read the hosts file', onNode(from, 'cat', '/etc/hosts')),
+    ]
   if (!message.includes('dial tcp')) return undefined
   const calls = `${clientName(call)} calls ${code(hostPort(to))}`
   const elsewhere = server ? undefined : instances[kind].find(runningProcess)?.node
   if (elsewhere)
-    return ['Wrong address', `${calls}, but ${title} runs on ${elsewhere.spec.name}, at ${code(elsewhere.spec.address)}.`, listPorts(elsewhere)]
+    return [
+      'Wrong address',
+      `${calls}, but ${title} runs on ${elsewhere.spec.name}, at ${code(elsewhere.spec.address)}.`,
+      listPorts(elsewhere),
+    ]
   if (!message.includes('refused'))
-    return [unreachable, `${calls}, which does not answer.`, step('Test the connection', onNode(from, 'ping', '-c', '1', '-W', '2', to.address))]
+    return [
+      unreachable,
+      `${calls}, which does not answer.`,
+      step('Test the connection', onNode(from, 'ping', '-c', '1', '-W', '2', to.address)),
+    ]
   if (server && runningProcess(server)) return undefined
-  return [noServer, `${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`, listPorts(server?.node ?? from)]
+  return [
+    noServer,
+    `${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`,
+    listPorts(server?.node ?? from),
+  ]
 }

@@ -44,7 +44,9 @@ export function etcdFault(context: Context, instance: PlacedInstance): Verdict {
   const process = runningProcess(instance)!
   const view = process.view('etcd')
   const subject = subjectOf(instance)
-  const health = !instance.manifest ? readLog(context, instance) : step('Ask for its health', onNode(instance.node, 'curl', '-s', '127.0.0.1:2381/health'))
+  const health = !instance.manifest
+    ? readLog(context, instance)
+    : step('Ask for its health', onNode(instance.node, 'curl', '-s', '127.0.0.1:2381/health'))
   const hasPeers = context.instances.etcd.length > 1
   const certificate = loadedCertificateFault(
     context,
@@ -175,7 +177,9 @@ export function apiTlsFault(context: Context, instance: PlacedInstance): Compone
 }
 
 export function disabledControllersFault(instance: PlacedInstance): ComponentFault | undefined {
-  const value = valueOf(flagSettings(instance.launch?.context.argv ?? containersOf(instance)[0]?.command ?? []), '--controllers') ?? '*'
+  const value =
+    valueOf(flagSettings(instance.launch?.context.argv ?? containersOf(instance)[0]?.command ?? []), '--controllers') ??
+    '*'
   const names = value.split(',')
   const off = names.filter((name) => name.startsWith('-')).map((name) => code(name.slice(1)))
   if (names.includes('*') && off.length === 0) return undefined

@@ -5,7 +5,16 @@ import { apiServerOutage, bindingFault, clientFault, credentialFault } from './c
 import { apiTlsFault, disabledControllersFault, etcdFault, providerFault, storageFault } from './control-plane.ts'
 import { code, faultOf, type Context, type Verdict } from './fault.ts'
 import { linkFault } from './links.ts'
-import { criFault, isStandalone, kubeletFault, podNetworkFault, powerFault, registrationFault, sandboxFault, unitFault } from './node.ts'
+import {
+  criFault,
+  isStandalone,
+  kubeletFault,
+  podNetworkFault,
+  powerFault,
+  registrationFault,
+  sandboxFault,
+  unitFault,
+} from './node.ts'
 import { containerFault, probeFault } from './pod.ts'
 import { kubeconfigOf } from '../facts/identity.ts'
 
@@ -61,7 +70,8 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
 /** A program that gives up on its server exits with a timeout, which the failing path explains better. */
 function hostFault(context: Context, instance: PlacedInstance, dependencyFault: () => Verdict): Verdict {
   const own = unitFault(context, instance)
-  const cause = /exits: .*(deadline|timed out|leaderelection)/i.test(faultOf(own)?.cause ?? '') && faultOf(dependencyFault())
+  const cause =
+    /exits: .*(deadline|timed out|leaderelection)/i.test(faultOf(own)?.cause ?? '') && faultOf(dependencyFault())
   return cause ? { ...cause, state: 'down', extent: undefined } : own
 }
 

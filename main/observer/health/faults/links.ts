@@ -20,7 +20,12 @@ const pathOf: Partial<Record<ComponentName, LinkPath>> = {
   'kube-proxy': 'kube-proxy',
 }
 
-function failureOf(context: Context, contact: Contact, kind: ServerKind, client?: PlacedInstance): LinkFailure | undefined {
+function failureOf(
+  context: Context,
+  contact: Contact,
+  kind: ServerKind,
+  client?: PlacedInstance,
+): LinkFailure | undefined {
   const { failure, to } = contact
   const from = context.cluster.nodes.get(contact.from)
   return failure && from && explainFailure(context, { ...failure, client, from, kind, to })
@@ -53,9 +58,11 @@ function clientLinks(context: Context, client: PlacedInstance): Link[] {
   if (!fault && !isBare) return []
   const path = pathOf[client.component]!
   const contact = contacts.get(path, client.name)
-  const found = fault && !(fault.state === 'down' && fault.summary === 'not running') ? clientFailure(context, client) : undefined
+  const found =
+    fault && !(fault.state === 'down' && fault.summary === 'not running') ? clientFailure(context, client) : undefined
   // The map already shows a server that is down and a partition.
-  const isShown = !found || [noServer, unreachable, 'Wrong address'].includes(found.reason) ? isByHand && !fault?.dependency : true
+  const isShown =
+    !found || [noServer, unreachable, 'Wrong address'].includes(found.reason) ? isByHand && !fault?.dependency : true
   const failure = isShown ? found : undefined
   if (!contact || !(failure ?? contact.hasConnected)) return []
   if (path !== 'etcd') return [{ path, machine: client.name, failure }]
@@ -72,13 +79,19 @@ function nodeLinks(context: Context, kubelet: PlacedInstance): Link[] {
   const called = contacts.get('to-kubelet', node.spec.address) ?? contacts.get('to-kubelet', machine)
   const caller = called && context.instances['api-server'].filter(isPlaced).find(({ name }) => name === called.from)
   const refusal = caller && failureOf(context, called, 'kubelet', caller)
-  if (refusal && ![noServer, unreachable].includes(refusal.reason)) links.push({ path: 'to-kubelet', machine, failure: refusal })
+  if (refusal && ![noServer, unreachable].includes(refusal.reason))
+    links.push({ path: 'to-kubelet', machine, failure: refusal })
   if (!isBare) return links
 
   const fault = faultOf(context.verdictOf(kubelet))
   if (fault && (fault.summary === 'cannot reach the runtime' || fault.cause.includes('CRI')))
-    links.push({ path: 'cri', machine, failure: { since: fault.since, cause: fault.cause, next: fault.next, reason: 'No runtime', error: '' } })
-  else if (runningProcess(kubelet)?.topics().length || contacts.get('kubelet', machine)) links.push({ path: 'cri', machine })
+    links.push({
+      path: 'cri',
+      machine,
+      failure: { since: fault.since, cause: fault.cause, next: fault.next, reason: 'No runtime', error: '' },
+    })
+  else if (runningProcess(kubelet)?.topics().length || contacts.get('kubelet', machine))
+    links.push({ path: 'cri', machine })
 
   const pods = contacts.get('pods', machine)
   const failure = pods?.failure && {
@@ -99,7 +112,11 @@ function kubectlLinks(context: Context): Link[] {
   const found = contact && failureOf(context, contact, 'api-server')
   const failure = found?.reason === noServer ? undefined : found
   if (!failure && !contact?.hasConnected && !cluster.hasOutsideUser()) return []
-  return instances['api-server'].map(({ name }, index) => ({ path: 'kubectl', machine: name, failure: index === 0 ? failure : undefined }))
+  return instances['api-server'].map(({ name }, index) => ({
+    path: 'kubectl',
+    machine: name,
+    failure: index === 0 ? failure : undefined,
+  }))
 }
 
 /** The paths that fail and, where the user installs the cluster, those that have connected. */

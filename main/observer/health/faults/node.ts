@@ -70,7 +70,11 @@ export function unitFault(context: Context, instance: PlacedInstance): Verdict {
   }
   if (!ended) return 'starting'
   if (ended.includes('killed'))
-    return down(since, `${subject} was killed. ${state === 'failed' ? 'Its unit does not restart it' : 'systemd restarts it in a few seconds'}.`, status)
+    return down(
+      since,
+      `${subject} was killed. ${state === 'failed' ? 'Its unit does not restart it' : 'systemd restarts it in a few seconds'}.`,
+      status,
+    )
   const cause = `${subject} exits: ${code(exitError(context, instance) ?? ended)}`
   return down(
     stoppedAt(context, instance),
@@ -102,12 +106,13 @@ export function podNetworkFault(context: Context, instance: PlacedInstance): Ver
   const object = nodeObjectOf(context.cluster, node)
   const ready = object?.status?.conditions?.find(({ type }) => type === 'Ready')
   if (ready?.status !== 'False' || !ready.message?.includes('NetworkPluginNotReady')) return undefined
-  const error = logOf(context.cluster, instance)
-    .findLast(({ text }) => text.includes('cni config load failed'))
+  const error = logOf(context.cluster, instance).findLast(({ text }) => text.includes('cni config load failed'))
   const since = Math.max(timeOf(ready.lastTransitionTime), bootedAt(node))
   const cause = `${subjectOf(instance)} has no working CNI plugin${error ? `: ${code(errorText(error))}` : '.'}`
   const next = step('Check the CNI configuration', onNode(node, 'ls', '-l', '/etc/cni/net.d'))
-  const isNew = context.now - Math.max(timeOf(object!.metadata.creationTimestamp), bootedAt(node)) < (context.cluster.isByHand ? 15_000 : 60_000)
+  const isNew =
+    context.now - Math.max(timeOf(object!.metadata.creationTimestamp), bootedAt(node)) <
+    (context.cluster.isByHand ? 15_000 : 60_000)
   return isNew ? undefined : degraded(since, cause, next, 'cannot start pods')
 }
 

@@ -25,7 +25,8 @@ import { kubeletFault } from './node.ts'
 /** A container that exits sooner has failed to start. */
 const startMs = 2_000
 
-const podKey = ({ pod, podName }: PlacedInstance): string => `${pod?.metadata.namespace ?? (pod ? 'default' : systemNamespace)}/${podName}`
+const podKey = ({ pod, podName }: PlacedInstance): string =>
+  `${pod?.metadata.namespace ?? (pod ? 'default' : systemNamespace)}/${podName}`
 
 /**
  * Whether the instance's container runs. `dependencyFault` explains a container that ran for a while, since a

@@ -91,10 +91,16 @@ export function diagnoseScheduling(pod: Stored<'Pod'>, context: Context): RuleRe
     if (stopped) return stopped
   }
   if (context.snapshot.secondsSince(pod.metadata.creationTimestamp) < 30) return undefined
+  // A cluster that is being built by hand has no system pods, and may not have come to the scheduler yet.
+  const isUnbuilt =
+    context.snapshot.lacks('Lease', 'kube-scheduler', 'kube-system') &&
+    context.snapshot.list('Lease', 'kube-system').length > 0 &&
+    context.snapshot.list('Pod', 'kube-system').length === 0
   return {
+    ...(isUnbuilt && { warning: true }),
     reason: 'Not scheduled',
     cause: `No scheduler named ${code(schedulerName)} has tried to place the pod.`,
     evidence: evidence('spec.schedulerName', schedulerName),
-    next: listStep('pods', 'kube-system', 'Check that this scheduler runs'),
+    next: listStep(isUnbuilt ? 'leases' : 'pods', 'kube-system', 'Check that this scheduler runs'),
   }
 }
