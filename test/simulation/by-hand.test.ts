@@ -133,6 +133,11 @@ test('pods on different nodes reach each other only with routes', async () => {
   expect(await ok(call)).toContain('Welcome to nginx')
 })
 
+test("Docker Hub's CoreDNS image runs the DNS server", async () => {
+  await ok('kubectl run dns --image coredns/coredns:1.11.1')
+  await eventually('kubectl logs dns | grep -x CoreDNS-1.11.1')
+})
+
 test('the cluster works again after a restart of the lab', async () => {
   lab.cluster.saveFiles()
   lab.cluster.stop()

@@ -11,6 +11,7 @@ const components: Readonly<Record<string, string>> = {
   'registry.k8s.io/autoscaling/cluster-autoscaler': 'cluster-autoscaler',
   'registry.k8s.io/kube-proxy': 'kube-proxy',
   'registry.k8s.io/coredns/coredns': 'coredns',
+  'docker.io/coredns/coredns': 'coredns',
   'registry.k8s.io/metrics-server/metrics-server': 'metrics-server',
   'registry.k8s.io/e2e-test-images/sample-apiserver': 'sample-apiserver',
   'docker.io/kindest/local-path-provisioner': 'local-path-provisioner',
