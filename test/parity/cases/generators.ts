@@ -87,6 +87,7 @@ export const generatorCases: readonly ParityCase[] = [
       bare('certificate deny -f $FILES/b.yaml'),
       bare('get csr b-$NS -o jsonpath={.status.conditions[*].reason}{.status.conditions[*].message}'),
       bare('get csr a-$NS b-$NS'),
+      bare('certificate approve certificatesigningrequest.certificates.k8s.io/a-$NS'),
       bare('certificate approve a-$NS none'),
       bare('delete csr a-$NS b-$NS'),
       helpPage('certificate'),

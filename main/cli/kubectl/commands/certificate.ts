@@ -31,7 +31,9 @@ function decision(name: string, word: string, type: 'Approved' | 'Denied', other
       let count = 0
       await visitInfos(
         context,
-        args.length > 0 ? ['certificatesigningrequests', ...args] : [],
+        args.some((name) => name.includes('/')) || args.length === 0
+          ? args.map((name) => (name.includes('/') ? name : `csr/${name}`))
+          : ['certificatesigningrequests', ...args],
         { fetch: true, latest: true },
         async (info) => {
           count++
