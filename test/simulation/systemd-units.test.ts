@@ -26,10 +26,10 @@ describe('on an empty machine', () => {
 
   test('a service gets its environment, user and directory, and a drop-in applies after daemon-reload', async () => {
     await ok(`${write('/etc/default/greet', '# A=no\nB="from file"\nexport C=no')}
-      ${write('/opt/greet', '#!/bin/sh\nprintf "<%s>" "$@" $(id -un) $PWD; echo; sleep 999')} chmod +x /opt/greet
-      ${unit('greet', 'Environment="A=1 2" B=no | EnvironmentFile=/etc/default/greet | User=nobody | WorkingDirectory=/tmp | ExecStart=/opt/greet $A ${B} $C x$A %N')}
+      ${write('/opt/greet', '#!/bin/sh\nprintf "<%s>" "$@" $(id -un) $PWD; echo; sleep 999')} chmod +x /opt/greet; useradd -r greeter
+      ${unit('greet', 'Environment="A=1 2" B=no | EnvironmentFile=/etc/default/greet | User=greeter | WorkingDirectory=/tmp | ExecStart=/opt/greet $A ${B} $C x$A %N')}
       systemctl start greet; sleep 1; pgrep -f ^sleep.999`)
-    expect(await log('greet')).toContain('<1><2><from file><x$A><greet><nobody></tmp>')
+    expect(await log('greet')).toContain('<1><2><from file><x$A><greet><greeter></tmp>')
     const edit = write(`${folder}/greet.service.d/a.conf`, '[Service]\nExecStart=\nExecStart=/opt/greet new')
     expect(await ok(`${edit} systemctl restart greet; sleep 1`)).toContain('changed on disk')
     expect(await log('greet')).not.toContain('<new>')
@@ -125,6 +125,17 @@ describe('on an empty machine', () => {
     lab.cluster.nodes.get('jumpbox')!.host.files.write(`${folder}/${name}.service`, new Uint8Array(bytes))
     await (line === 'one two' ? ok : fails)(`systemctl start ${name}`)
     expect(await log(name)).toContain(line)
+  })
+
+  test('systemctl edit writes a drop-in and reloads', async () => {
+    await ok(
+      `${unit('edited', 'ExecStart=sleep 99')} ${write('/tmp/draft', '[Service]\nRestart=always')} systemctl start edited`,
+    )
+    const login = { command: 'EDITOR="cp /tmp/draft" systemctl edit edited', tty: true, stdin: true }
+    await lab.settle(
+      new Promise((onExit) => lab.cluster.nodes.get('jumpbox')!.host.login(login, { onOutput() {}, onExit })),
+    )
+    expect(await show('edited', 'Restart DropInPaths')).toBe(`always ${folder}/edited.service.d/override.conf`)
   })
 
   test('only a job under nohup outlives its login', async () => {

@@ -55,7 +55,7 @@ export function ctr(host: Host, images: NamespaceImages): Program {
     )
       throw refused('ctr with another socket')
     const quiet = flags.has('q')
-    if (host.facts.systemd.status('containerd').state !== 'active') {
+    if (!host.facts.machine.process('containerd')) {
       await context.stderr.write(
         'ctr: failed to dial "/run/containerd/containerd.sock": connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"\n',
       )

@@ -108,7 +108,8 @@ function execute(
           ? `Failed to execute ${argv[0]}: ${reason}`
           : `Unable to locate executable '${argv[0]}': ${reason}`,
       )
-    return failed(step, reason)
+    const hasCrlf = error instanceof ExecError && error.interpreter?.endsWith('\r')
+    return failed(step, hasCrlf ? `${reason} (its #! line ends in a carriage return)` : reason)
   }
 }
 

@@ -5,12 +5,12 @@ const onComputer = 'run it in a "This computer" tab, where it uses this lab'
 
 /** Commands that a Debian server has, or that kubeadm's installation adds, besides those of a Debian image. */
 const serverCommands = `adduser addgroup arch base32 blkid bridge bzip2 busctl chgrp chroot cksum containerd-shim-runc-v2
-  cpio crontab depmod dhclient ebtables ethtool expand factor fdisk file flock fuser getopt groupadd groupdel halt
+  cpio crontab depmod dhclient ebtables ethtool expand factor fdisk file flock fuser getopt groupdel halt
   insmod ionice ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft iptables-restore
   ipvsadm-restore ipvsadm-save join last link localectl logger loginctl logname logrotate lsb_release lspci modinfo
   mountpoint networkctl nl nstat numfmt pmap pwdx resolvectl rmmod run-parts setsid sftp sha384sum shred ssh-add
   ssh-agent ssh-keyscan sshd stdbuf systemd-analyze systemd-cat systemd-cgls systemd-cgtop
-  systemd-detect-virt systemd-run taskset tc timedatectl tsort unexpand unxz update-ca-certificates update-grub useradd
+  systemd-detect-virt systemd-run taskset tc timedatectl tsort unexpand unxz update-ca-certificates update-grub
   userdel users visudo vmstat w who xz xzcat zcat`
 
 /** Suggested alternatives for tools that tutorials use but nodes do not have. */

@@ -50,6 +50,7 @@ getent: look up hosts, users and groups: hosts|passwd|group [KEY]
 git: clone a repository
 gpg: convert a repository key for apt
 grep egrep fgrep: print lines that match a pattern
+groupadd: create a group
 groups: print a user's groups: [USER]
 gzip gunzip: compress or expand files
 head: print the start of files
@@ -159,6 +160,7 @@ umount: unmount a file system
 uname: describe the system
 uniq: drop repeated lines
 uptime: show how long the node has run:
+useradd: create a user, such as one for a service
 uuidgen: print a new UUID
 vim vi view: text editor: [FILE]
 watch: repeat a command

@@ -4,9 +4,8 @@ const utilLinux = { help: '-h,--help', version: ['-V,--version', '{} from util-l
 
 export const systemctlOptions: OptionTable = {
   simulated: `-h,--help --version -t,--type= --state= --failed -a,--all -p,--property= -P= --value -n,--lines= -o,--output=
-    -s,--signal= --now --no-block -f,--force -q,--quiet --no-legend --plain`,
-  noEffect:
-    '-l,--full --no-pager --system --no-ask-password --no-wall --no-reload -i,--ignore-inhibitors --check-inhibitors=',
+    -s,--signal= --now --no-block -f,--force -q,--quiet --no-legend --plain -l,--full`,
+  noEffect: '--no-pager --system --no-ask-password --no-wall --no-reload -i,--ignore-inhibitors --check-inhibitors=',
   notSimulated: `--user -H,--host= -M,--machine= -r,--recursive --reverse --with-dependencies --job-mode=
     -T,--show-transaction --show-types --kill-whom= --what= --dry-run --wait --legend= --global --runtime
     --preset-mode= --root= --image= --firmware-setup --boot-loader-menu= --boot-loader-entry= --timestamp= --read-only

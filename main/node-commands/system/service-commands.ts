@@ -2,6 +2,7 @@ import { journalctl as runJournalctl } from '../../node/systemd/journalctl.ts'
 import { systemctl as runSystemctl } from '../../node/systemd/systemctl.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
+import { editUnits } from './edit-unit.ts'
 import { shutDownMachine } from './power-commands.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import { checkedWords } from '../../programs/lib/option-scan.ts'
@@ -15,8 +16,9 @@ export function systemctl(host: Host): Program {
     const { machine, systemd } = host.facts
     const words = await checkedWords(context, systemctlOptions)
     const { flags, operands } = await readOptions(context, systemctlOptions)
-    const [verb = ''] = flags.has('h') || flags.has('version') ? [] : operands
+    const [verb = '', ...units] = flags.has('h') || flags.has('version') ? [] : operands
     if (verb === 'poweroff' || verb === 'reboot') return shutDownMachine(host, context, verb, flags.has('f'))
+    if (verb === 'edit') return editUnits(context, systemd, units, flags)
     const result = await runSystemctl(machine, systemd, words, {
       note: (...note) => context.notSimulated(...note),
       parseSignal,

@@ -27,6 +27,7 @@ Commands:
   reload                              Run ExecReload
   enable, disable                     Start at boot, or not
   daemon-reload                       Read the unit files again
+  edit                                Write a drop-in, or with --full the unit file
   mask, unmask                        Forbid starting, or allow it
   reset-failed                        Forget failures and the start limit
   is-system-running                   Show the state of the node
@@ -57,7 +58,6 @@ Options:
 `
 
 const notSimulated: Readonly<Record<string, string>> = {
-  edit: 'write /etc/systemd/system/UNIT.service.d/override.conf, then run "systemctl daemon-reload"',
   'list-dependencies': 'use "systemctl show -p Requires,Wants,After"',
   'list-timers': 'the only units are services',
   'list-sockets': 'the only units are services',
@@ -127,6 +127,10 @@ async function run(invocation: Invocation): Promise<void> {
 }
 
 function reportMissing({ systemd, options, output, note }: Invocation, verb: string, unit: string): void {
+  if (unit.includes('/') && verb === 'enable')
+    throw new NotSimulatedError('enabling a unit by its path', 'put it in /etc/systemd/system, and give its name', {
+      manual,
+    })
   const reloads = /^(?:restart|reload)$/.test(verb)
   // It holds no state that a restart would renew.
   if (reloads && unit === 'systemd-hostnamed.service') return
