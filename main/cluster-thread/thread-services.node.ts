@@ -1,4 +1,5 @@
 import type { ApiCalls, ApiStreams } from '../../preload/contract/api.ts'
+import type { DebuggerCalls, DebuggerStreams } from '../../preload/contract/debugger.ts'
 import type { EtcdCalls } from '../../preload/contract/etcd.ts'
 import type { FaultCalls } from '../../preload/contract/faults.ts'
 import type { ImageCalls, ImageStreams } from '../../preload/contract/images.ts'
@@ -16,12 +17,14 @@ import { logLinesMax } from '../observer/health/facts/logs.ts'
 import { HealthFeed } from '../observer/health/health-feed.node.ts'
 import { bounded } from './bounded.node.ts'
 import { sendOnce, stream, watch } from './api-service.node.ts'
+import { debuggerService } from './debugger-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
 import { listenImages } from './images-service.node.ts'
 import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
 import { listenRouting, listenTraffic, trafficCalls } from './traffic-service.node.ts'
 
 type ThreadCalls = ApiCalls &
+  DebuggerCalls &
   EtcdCalls &
   ObserveCalls &
   TimeCalls &
@@ -30,7 +33,13 @@ type ThreadCalls = ApiCalls &
   PacketCalls &
   TrafficCalls &
   RoutingCalls
-type ThreadStreams = ApiStreams & ImageStreams & ObserveStreams & TimeStreams & TrafficStreams & RoutingStreams
+type ThreadStreams = ApiStreams &
+  DebuggerStreams &
+  ImageStreams &
+  ObserveStreams &
+  TimeStreams &
+  TrafficStreams &
+  RoutingStreams
 
 /** The calls and streams of the window's contract that the cluster thread serves. */
 export interface ThreadServices {
@@ -51,8 +60,10 @@ export interface ThreadServices {
 export function threadServices(cluster: Cluster): ThreadServices {
   const { observer } = cluster
   const health = new HealthFeed(observedCluster(cluster))
+  const debug = debuggerService(cluster)
   return {
     calls: {
+      ...debug.calls,
       'api.request': (request) => sendOnce(cluster, request),
       'etcd.range': (range) => readEtcd(cluster, range),
       'etcd.history': (wanted) => readHistory(cluster, wanted),
@@ -75,9 +86,12 @@ export function threadServices(cluster: Cluster): ThreadServices {
         }),
         null
       ),
+      'faults.freeze': ({ processId }) => (cluster.fault({ type: 'freeze', processId }), null),
+      'faults.thaw': ({ processId }) => (cluster.fault({ type: 'thaw', processId }), null),
       'faults.kill': ({ processId }) => (cluster.fault({ type: 'kill', processId }), null),
     },
     streams: {
+      ...debug.streams,
       'api.watch': ({ path, accept }, emit, end) => watch(cluster, path, accept, emit, end),
       'api.stream': ({ path }, emit, end) => stream(cluster, path, emit, end),
       'observe.machinery': (_, emit) => observer.listenMachinery(emit),

@@ -42,6 +42,7 @@ export interface ThreadOptions {
   readonly disks?: string
   /** Lab time goes on from where it stopped, so that nothing expires while a lesson is left. */
   readonly continuesTime?: boolean
+  readonly exam?: boolean
   /** The host folder that is mounted at ~/workspace on the first control-plane node. */
   readonly workspace: string
   /** The recording's folder and size limit. */

@@ -59,7 +59,10 @@ export function timeCalls(cluster: Cluster): Pick<LabServices['calls'], keyof Ti
   }
 }
 
-async function stepToChange({ kernel, pacer, loadBalancer, timeline: { changes } }: Cluster): Promise<TimelineEntry[]> {
+async function stepToChange(cluster: Cluster): Promise<TimelineEntry[]> {
+  const { kernel, pacer, loadBalancer } = cluster
+  const { changes } = cluster.timeline
+  const { breakpoints } = cluster.debugger
   const last = changes.at(-1)
   const changed = (): boolean => changes.at(-1) !== last
   let cause = 0
@@ -67,12 +70,12 @@ async function stepToChange({ kernel, pacer, loadBalancer, timeline: { changes }
     cause = kernel.trace.current
     return changed()
   })
-  if (changed()) {
+  if (changed() && !breakpoints.hit) {
     let request = kernel.trace.get(cause)
     while (request && !isRequest(request)) request = kernel.trace.get(request.parent)
     // Another API server may respond after this one sees the change. Waiting longer would admit the next write.
     if (loadBalancer) await pacer.stepTo(kernel.now() + replicationMs, () => request?.end !== undefined)
-    await pacer.stepTo(kernel.now() + responseMs)
+    if (!breakpoints.hit) await pacer.stepTo(kernel.now() + responseMs)
   }
   return changes.slice(last ? changes.lastIndexOf(last) + 1 : 0)
 }

@@ -110,6 +110,7 @@ async function run(): Promise<void> {
     epoch,
     randomness: entropy && { entropy: entropyOf(entropy.key), isRestart: entropy.isRestart },
     safe: options.safe,
+    exam: options.exam,
     tokens: es256Tokens(pki.tokenKey),
     verifyRequest: requestSignatureProblem,
     caCertificate: pki.ca.certificate,

@@ -26,6 +26,7 @@ import { runtimeState } from '../node/runtime/state.ts'
 import { awaitApiServer, bootstrapCluster, type InitProgress } from './startup/bootstrap.ts'
 import { randomToken, tokenText } from '../node-commands/kubeadm/bootstrap-token.ts'
 import { LoadBalancer } from '../control-plane/load-balancer/load-balancer.ts'
+import { Debugger } from '../debugger/debugger.ts'
 import { Observer } from '../observer/observer.ts'
 import { faultText } from './fault-text.ts'
 import { Timeline } from '../observer/timeline/timeline.ts'
@@ -43,7 +44,7 @@ import { StoredNotes } from './stored-notes.ts'
 export type Fault =
   | { readonly type: 'powerOff' | 'powerOn'; readonly machine: string }
   | { readonly type: 'partition' | 'heal'; readonly a: string; readonly b: string }
-  | { readonly type: 'kill'; readonly processId: string }
+  | { readonly type: 'kill' | 'freeze' | 'thaw'; readonly processId: string }
   | CloudFault
 
 /** The TTL of the bootstrap token that `kubeadm init` creates. */
@@ -66,6 +67,7 @@ export class Cluster {
   readonly pacer: Pacer
   readonly observer: Observer
   readonly timeline: Timeline
+  readonly debugger: Debugger
   readonly inputs: ExternalInputs
   /** The API servers' calls to webhooks outside the simulation. */
   readonly outsideCalls: RecordingEgress
@@ -209,6 +211,7 @@ export class Cluster {
     this.observer = new Observer(this.kernel, this.network, this.machines, settingWarnings)
     this.inputs = new ExternalInputs(this.kernel, this.pacer, this.observer.messages, this.apiServers)
     this.timeline = new Timeline(this.network, this.machines, () => this.apiServers.machineFor(windowSource))
+    this.debugger = new Debugger(this)
     this.inputs.paused.onChange = () => this.#timeChanged()
     this.pacer.onChange(() => this.#timeChanged())
   }
@@ -234,6 +237,7 @@ export class Cluster {
       stored: this.#stored,
       outbound: this.outsideCalls,
       history: this.#history,
+      debugCommand: async () => (await import('../debugger/command.ts')).debugCommand(this.debugger),
       uidRepair: this.#uidRepair,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       apiServerStarted: (apiServer, scope) => this.apiServers.started(machineSpec.name, apiServer, scope),
@@ -485,12 +489,15 @@ export class Cluster {
         const [a, b] = [machineNamed(fault.a).name, machineNamed(fault.b).name]
         return () => (fault.type === 'heal' ? this.network.heal(a, b) : this.network.partition(a, b))
       }
+      case 'freeze':
+      case 'thaw':
       case 'kill': {
         const at = fault.processId.lastIndexOf('@')
         const on = machineNamed(fault.processId.slice(at + 1))
         const name = fault.processId.slice(0, at)
         if (!on.process(name))
           throw new BridgeError({ code: 'not-found', message: `no process ${fault.processId} is running` })
+        if (fault.type !== 'kill') return () => on.process(name)?.signal(fault.type === 'freeze' ? 'STOP' : 'CONT')
         return () => on.process(name)?.crash()
       }
       case 'terminateInstance':

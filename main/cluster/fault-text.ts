@@ -10,6 +10,10 @@ export function faultText(fault: Fault): string {
       return `Partition ${fault.a} from ${fault.b}`
     case 'heal':
       return `Reconnect ${fault.a} to ${fault.b}`
+    case 'freeze':
+      return `Freeze ${fault.processId}`
+    case 'thaw':
+      return `Thaw ${fault.processId}`
     case 'kill':
       return `Kill ${fault.processId}`
     case 'terminateInstance':

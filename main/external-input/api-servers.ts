@@ -10,6 +10,7 @@ const backlogBytesMin = 256 * 1024
 interface Running {
   readonly machine: string
   readonly server: Pick<ApiServer, 'handler'>
+  readonly scope: Scope
   readonly exchanges: Set<TrackedExchange>
 }
 
@@ -32,7 +33,7 @@ export class ApiServers {
 
   /** Registers an API server until its scope closes. */
   started(machine: string, server: Pick<ApiServer, 'handler'>, scope: Scope): void {
-    const running: Running = { machine, server, exchanges: new Set() }
+    const running: Running = { machine, server, scope, exchanges: new Set() }
     this.#running.set(machine, running)
     scope.onClose(() => {
       if (this.#running.get(machine) === running) this.#running.delete(machine)
@@ -69,8 +70,12 @@ export class ApiServers {
   readonly handler: HttpHandler = (exchange) => {
     const machine = this.machineFor(exchange.source)
     const running = machine === undefined ? undefined : this.#running.get(machine)
-    if (running) running.server.handler(new TrackedExchange(exchange, running.exchanges, this.#readings))
-    else
+    if (running) {
+      const tracked = new TrackedExchange(exchange, running.exchanges, this.#readings)
+      const { freezer } = running.scope
+      if (freezer) freezer.defer(() => running.exchanges.has(tracked) && running.server.handler(tracked))
+      else running.server.handler(tracked)
+    } else
       exchange.respond({
         status: 503,
         headers: { 'content-type': 'application/json' },

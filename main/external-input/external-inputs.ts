@@ -1,5 +1,5 @@
 import type { RecordedInput } from '../kernel/input-log.ts'
-import type { Kernel } from '../kernel/kernel.ts'
+import type { Kernel, Timer } from '../kernel/kernel.ts'
 import type { Pacer } from '../kernel/pacer.ts'
 import type { ClientCertificate, HttpRequest, HttpResponse, ServerExchange } from '../kernel/http.ts'
 import type { Endpoint } from '../kernel/network/connection.ts'
@@ -36,6 +36,8 @@ export class ExternalInputs {
   readonly #messages: RequestListener
   readonly #servers: ApiServers
   readonly #open = new Map<number, ExternalExchange>()
+  /** Inputs that wait for their time on a running clock. */
+  readonly #upcoming = new Map<Timer, readonly [label: string, data: unknown, start: () => void]>()
   #replayOther: ((input: RecordedInput) => void) | undefined
   #nextId = 1
 
@@ -54,8 +56,23 @@ export class ExternalInputs {
       run()
     }
     this.beforeInput?.()
-    if (this.#pacer.suspended) this.paused.enter(label, data, start, this.#pacer.stamp())
-    else this.#kernel.input(label, data, start, this.#pacer.stamp())
+    if (this.#pacer.suspended) return this.paused.enter(label, data, start, this.#pacer.stamp())
+    const due = (): void => {
+      this.#upcoming.delete(timer)
+      start()
+    }
+    const timer = this.#kernel.input(label, data, due, this.#pacer.stamp())
+    this.#upcoming.set(timer, [label, data, start])
+  }
+
+  /** Call when the clock has stopped short of inputs that had arrived, so that later ones do not overtake them. */
+  enterUpcomingAsPaused(): void {
+    const upcoming = [...this.#upcoming]
+    this.#upcoming.clear()
+    for (const [timer, input] of upcoming) {
+      timer.cancel()
+      this.paused.enter(...input, this.#kernel.now())
+    }
   }
 
   /** Like `enter`, for a caller that waits for what `run` returns or throws. */

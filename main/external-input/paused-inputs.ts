@@ -9,6 +9,7 @@ const servedLabels = new Set([
   'etcd',
   'etcd-range',
   'etcd-history',
+  'debugger',
   'download',
   'load',
   'moment',

@@ -1,3 +1,4 @@
+import type { Freezer } from './freezer.ts'
 import type { Kernel, Timer } from './kernel.ts'
 import type { HeldTimer, Scope } from './scope.ts'
 
@@ -81,6 +82,18 @@ class OwnedTimer implements Timer, HeldTimer {
   }
 
   readonly fire = (): void => {
+    const { freezer } = this.#scope
+    if (freezer) this.#defer(freezer)
+    else this.#run()
+  }
+
+  #defer(freezer: Freezer): void {
+    let isCancelled = false
+    this.event = { cancel: () => void (isCancelled = true) }
+    freezer.defer(() => isCancelled || this.#run())
+  }
+
+  #run(): void {
     this.#scope.release(this)
     this.#fn()
   }

@@ -195,6 +195,7 @@ export function serveHttp(
   const stopListening = stack.listen(
     port,
     (connection) => {
+      connection.owner = options.scope
       connections.add(connection)
       serveConnection(connection, handler, options.tls)
       connection.onClose(() => connections.delete(connection))
@@ -525,6 +526,7 @@ export class HttpClient implements HttpTransport {
         this.#established = connection
         this.#dialLog = undefined
       }
+      connection.owner = this.#host.scope
       connection.onMessage((message) => this.#receive(connection, message.body as HttpFrame | TlsAlert, message.kind))
       connection.onClose((reason) => this.#lost(dialing, reason))
       return connection

@@ -225,6 +225,11 @@ export class Kernel {
     return promise
   }
 
+  /** Ends the run in progress after the current event. */
+  interrupt(): void {
+    this.#budget = 0
+  }
+
   /** Runs for `durationMs` of virtual time. */
   runFor(durationMs: number): Promise<void> {
     return this.runUntil(this.#now + durationMs)

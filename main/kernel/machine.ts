@@ -210,6 +210,8 @@ export class RunningProcess implements Process {
   /** Set by the container that it runs in. */
   usage: ProcessUsage | undefined
   program: Program | undefined
+  /** The container's or login's process that runs it, and gets its signals. */
+  wrapper: { kill(signal: 'STOP' | 'CONT'): void } | undefined
   readonly #views = new Map<keyof ProcessTopics, () => unknown>()
   #shownNotes: ShownLines | undefined
 
@@ -271,6 +273,12 @@ export class RunningProcess implements Process {
     return this.#views.get(topic)?.() as ProcessTopics[T] | undefined
   }
 
+  signal(signal: 'STOP' | 'CONT'): void {
+    if (this.wrapper) this.wrapper.kill(signal)
+    else if (signal === 'STOP') this.scope.freeze(this.kernel)
+    else this.scope.thaw()
+  }
+
   /** Kills the process: closes its scope's timers, listeners and connections, without a graceful shutdown. */
   crash(): void {
     this.scope.close()
@@ -279,6 +287,8 @@ export class RunningProcess implements Process {
   /** Stops the program gracefully, then closes its scope. */
   async stop(): Promise<void> {
     if (this.scope instanceof ProcessScope) this.scope.announceExit()
+    // A lab that stops must still flush a frozen etcd.
+    this.scope.thaw()
     await this.program?.stop?.()
     this.scope.close()
   }

@@ -56,6 +56,7 @@ export class Pacer {
   #started = false
   #stopped = false
   #steps = 0
+  #pauseAt: number | undefined
   #stepWaiters: (() => void)[] = []
   #onChange: () => void = () => {}
   #onCrash: (error: unknown) => void = (error) => {
@@ -164,6 +165,12 @@ export class Pacer {
     this.#onChange()
   }
 
+  /** Call inside an event: pauses exactly at `time`, at any speed, and ends any step there. */
+  pauseAt(time: number): void {
+    this.#pauseAt = time
+    if (this.#busy) this.#kernel.interrupt()
+  }
+
   /** While paused: runs the next `events` events. Resolves when they have run, or when the pacer resumes. */
   step(events = 1): Promise<void> {
     if (this.#state !== 'paused' || this.#stopped) return Promise.resolve()
@@ -215,9 +222,16 @@ export class Pacer {
     this.#onCrash = handler
   }
 
-  #advance(time: number, events?: number, stop?: () => boolean): Promise<void> {
+  async #advance(time: number, events?: number, stop?: () => boolean): Promise<void> {
     this.#beforeAdvance(time)
-    return this.#kernel.runUntil(time, events, stop)
+    if (this.#pauseAt === undefined) await this.#kernel.runUntil(time, events, stop)
+    if (this.#pauseAt === undefined || this.#stopped) return
+    this.#beforeAdvance(this.#pauseAt)
+    await this.#kernel.runUntil(this.#pauseAt)
+    this.#pauseAt = undefined
+    this.#steps = this.#stamped = 0
+    this.#state = 'paused'
+    this.#onChange()
   }
 
   /**
@@ -256,9 +270,8 @@ export class Pacer {
         }
         if (this.#state === 'paused') {
           if (this.#steps <= 0) break
-          const steps = this.#steps
-          this.#steps = 0
-          for (let index = 0; index < steps; index++) {
+          while (this.#steps > 0) {
+            this.#steps--
             const next = this.#kernel.nextTime()
             if (next !== undefined) await this.#advance(next, 1)
           }

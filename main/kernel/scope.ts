@@ -1,3 +1,6 @@
+import { Freezer } from './freezer.ts'
+import type { Kernel } from './kernel.ts'
+
 /** A node of a scope's doubly linked list of timers. */
 export interface HeldTimer {
   cancel(): void
@@ -12,6 +15,33 @@ export interface HeldTimer {
 export class Scope {
   #cleanups: Set<() => void> | undefined = new Set()
   #newestTimer: HeldTimer | undefined
+  #freezer: Freezer | undefined
+  #parent: Scope | undefined
+
+  /** Set while timers and messages for this scope must be deferred. */
+  get freezer(): Freezer | undefined {
+    return this.#freezer ?? this.#parent?.freezer
+  }
+
+  /** When its process got SIGSTOP, if it has not continued. */
+  get frozenAt(): number | undefined {
+    return this.freezer?.stoppedAt
+  }
+
+  freeze(kernel: Kernel): void {
+    if (this.closed) return
+    this.#freezer ??= new Freezer(kernel, () => (this.#freezer = undefined))
+    this.#freezer.stoppedAt ??= kernel.now()
+  }
+
+  thaw(): void {
+    this.freezer?.thaw()
+  }
+
+  /** Makes this scope freeze whenever `parent` does. */
+  freezeWith(parent: Scope): void {
+    this.#parent = parent
+  }
 
   get closed(): boolean {
     return this.#cleanups === undefined
@@ -49,6 +79,7 @@ export class Scope {
   /** A scope that closes with this one. */
   child(): Scope {
     const child = new Scope()
+    child.#parent = this
     const forget = this.onClose(() => child.close())
     child.onClose(forget)
     return child
@@ -58,6 +89,8 @@ export class Scope {
     const ends = this.#cleanups
     if (!ends) return
     this.#cleanups = undefined
+    this.#freezer?.discard()
+    this.#freezer = this.#parent = undefined
     for (let timer = this.#newestTimer; timer; timer = this.#newestTimer) {
       this.release(timer)
       timer.cancel()

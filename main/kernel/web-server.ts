@@ -34,6 +34,7 @@ export function serveWeb(
       // It was dialed just before the listener closed.
       if (!listening) return connection.close('reset')
       const open = (connections ??= new Set())
+      connection.owner = options.scope
       open.add(connection)
       connection.onClose(() => open.delete(connection))
       acceptWeb(connection, handler, options.tls)

@@ -40,6 +40,8 @@ export function testFaults(bridge: () => Bridge, hasCloud: boolean, settle: () =
     partition: (machine, from) => link('faults.partition', machine, from),
     heal: (machine, from) => link('faults.heal', machine, from),
     kill: async (machine, process) => inject(bridge().call('faults.kill', { processId: `${process}@${machine}` })),
+    freeze: async (machine, process) => inject(bridge().call('faults.freeze', { processId: `${process}@${machine}` })),
+    thaw: async (machine, process) => inject(bridge().call('faults.thaw', { processId: `${process}@${machine}` })),
     terminateInstance: async (instance) => inject(bridge().call('faults.terminateInstance', { instance })),
     async degradeCloudApi({ latencyMs = 0, errorRate = 0 }) {
       for (const [name, value, max] of [
@@ -56,6 +58,9 @@ export function testFaults(bridge: () => Bridge, hasCloud: boolean, settle: () =
       await inject(
         ...partitions.map(([a, b]) => bridge().call('faults.heal', { a, b })),
         ...machines.filter(({ poweredOn }) => !poweredOn).map(({ name }) => faults.powerOn(name)),
+        ...machines.flatMap(({ name, processes }) =>
+          processes.filter(({ frozen }) => frozen).map((process) => faults.thaw(name, process.name)),
+        ),
         ...(hasCloud ? [faults.restoreCloudApi()] : []),
       )
     },

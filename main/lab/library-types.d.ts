@@ -90,13 +90,98 @@ export interface TestFaults {
   heal(machine: string, from?: string | readonly string[]): Promise<void>
   /** Sends SIGKILL to a process. Its supervisor restarts it. */
   kill(machine: string, process: string): Promise<void>
+  /** Sends SIGSTOP to a process, and `thaw` SIGCONT. */
+  freeze(machine: string, process: string): Promise<void>
+  thaw(machine: string, process: string): Promise<void>
   /** Terminates a cloud instance for good. To have it back, branch from an earlier time. */
   terminateInstance(instance: string): Promise<void>
   /** Delays each call of the cloud's API, by up to 600,000 ms, and fails a share of them, from 0 to 1. */
   degradeCloudApi(fault: { readonly latencyMs?: number; readonly errorRate?: number }): Promise<void>
   restoreCloudApi(): Promise<void>
-  /** Powers every machine on, heals every partition and restores the cloud's API. */
+  /** Powers every machine on, thaws every process, heals every partition and restores the cloud's API. */
   healAll(): Promise<void>
+}
+
+export type ObjectName = Readonly<Record<'group' | 'kind' | 'namespace' | 'name', string>>
+
+export interface QueueItem {
+  readonly key: string
+  readonly object?: ObjectName
+  readonly wokenBy: readonly { readonly type: string; readonly writer?: string; readonly text: string }[]
+}
+
+export interface ObjectWrite {
+  readonly verb: string
+  readonly object: ObjectName
+  readonly subresource: string
+  /** Up to 12 fields of an update, with their values as short JSON. */
+  readonly changes: readonly { readonly path: string; readonly before?: string; readonly after?: string }[]
+}
+
+export interface StepResult {
+  readonly item: QueueItem
+  readonly read: readonly {
+    readonly kind: string
+    readonly count: number
+    readonly objects: readonly (ObjectName & { readonly resourceVersion: string; readonly stale: boolean })[]
+  }[]
+  readonly reason: string
+  readonly wrote: readonly (ObjectWrite & { readonly code: number })[]
+  /** CRI calls and changed rules. */
+  readonly effects: readonly { readonly text: string; readonly error?: string }[]
+  /** `running` if it takes more than ten seconds of the lab's time. */
+  readonly outcome: 'running' | 'done' | 'conflict' | 'failed'
+  readonly error: string
+}
+
+/** A write must match all that is given. It needs `kind` or `writer`. */
+export interface BreakpointOptions extends Partial<ObjectName> {
+  readonly on?: readonly ('created' | 'changed' | 'deleted')[]
+  /** Such as `'spec.replicas'`. */
+  readonly field?: string
+  /** A target. */
+  readonly writer?: string
+}
+
+export interface BreakpointResult extends ObjectWrite {
+  readonly breakpoint: { readonly id: number }
+  readonly writer: string
+  readonly before?: unknown
+  readonly after?: unknown
+  /** Root first. */
+  readonly causes: readonly { readonly actor: string; readonly text: string }[]
+}
+
+/** A target is `scheduler`, a controller such as `job-controller`, `kubelet/NODE` or `kube-proxy/NODE`. */
+export interface TestDebugger {
+  targets(): Promise<readonly string[]>
+  state(): Promise<{
+    readonly holds: readonly {
+      readonly target: { readonly id: string }
+      readonly length: number
+      readonly items: readonly QueueItem[]
+    }[]
+    readonly delays: readonly {
+      readonly target: { readonly id: string }
+      readonly delayMs: number
+      readonly undelivered: number
+    }[]
+    readonly breakpoints: readonly { readonly id: number; readonly title: string; readonly hits: number }[]
+    readonly hit: BreakpointResult | null
+  }>
+  hold(target: string): Promise<void>
+  release(target: string): Promise<void>
+  /** Ends delays too. */
+  releaseAll(): Promise<void>
+  /** Does the first item, or the one with this key or name. Rejects if none comes within five seconds of the lab's time. */
+  step(target: string, key?: string): Promise<StepResult>
+  /** Takes milliseconds or a duration, up to an hour. 0 ends the delay. */
+  delayWatch(target: string, delay: number | string): Promise<void>
+  addBreakpoint(options: BreakpointOptions): Promise<number>
+  removeBreakpoint(id: number): Promise<void>
+  /** Advances until the lab stands at a breakpoint, where it stays until `resume`. Rejects after `limit`: default 5m. */
+  runToBreakpoint(limit?: number | string): Promise<BreakpointResult>
+  resume(): Promise<void>
 }
 
 export interface AddonState {
@@ -307,7 +392,7 @@ export interface TestLab extends AsyncDisposable {
   readonly kubeconfig: string
   /** URL of the API server. */
   readonly server: string
-  /** Runs the cluster ahead by milliseconds or a duration such as `'5m'`, at most 24 hours. */
+  /** Runs the cluster ahead by milliseconds or a duration such as `'5m'`, at most 24 hours. Ends at a breakpoint. */
   advance(duration: number | string): Promise<void>
   /** The lab's time, in milliseconds since 1970. */
   now(): Promise<number>
@@ -319,6 +404,7 @@ export interface TestLab extends AsyncDisposable {
   /** Sends HTTP requests inside the cluster, and tells why some fail. */
   readonly traffic: TestTraffic
   readonly faults: TestFaults
+  readonly debugger: TestDebugger
   readonly addons: TestAddons
   /** Rehearses copies of this lab's workloads, with what they need. This lab is not changed. */
   rehearse(options?: LabRehearseOptions): Promise<RehearseReport>

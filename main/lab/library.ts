@@ -6,6 +6,7 @@ import { branchLab, currentMoment } from './branches/branch.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from './flags.ts'
 import { Lab } from './lifecycle/lab.ts'
 import { testAddons } from './library-addons.ts'
+import { testDebugger } from './library-debugger.ts'
 import { testFaults } from './library-faults.ts'
 import type { RehearseOptions, RehearseReport, StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
 
@@ -93,6 +94,7 @@ function testLab(lab: Lab): TestLab {
     rehearse: async (options = {}) => (await import('./library-rehearse.ts')).rehearseLab(lab, options),
     traffic: testTraffic(lab),
     faults: testFaults(bridge, lab.spec.cloud !== undefined, () => advanceInTurn(1)),
+    debugger: testDebugger(bridge, inTurn, (duration) => advance(lab, duration)),
     addons: testAddons(lab, inTurn, advanceInTurn),
     stop,
     [Symbol.asyncDispose]: stop,
@@ -123,7 +125,11 @@ async function advance(lab: Lab, duration: number | string): Promise<void> {
   if (!bridge) throw new Error('the lab has stopped')
   try {
     await bridge.call('time.pause', null)
-    await bridge.call('time.step', { durationMs }).finally(() => bridge.call('time.resume', null))
+    const isAtBreakpoint = async (): Promise<boolean> => (await bridge.call('debugger.get', null)).hit !== null
+    if (await isAtBreakpoint()) return
+    await bridge
+      .call('time.step', { durationMs })
+      .finally(async () => (await isAtBreakpoint()) || bridge.call('time.resume', null))
   } catch (cause) {
     throw lab.state.phase === 'ready' ? cause : new Error('the lab has stopped', { cause })
   }

@@ -119,6 +119,8 @@ export function labServices(
       'faults.partition': relayCall('faults.partition'),
       'faults.heal': relayCall('faults.heal'),
       'faults.kill': relayCall('faults.kill'),
+      'faults.freeze': relayCall('faults.freeze'),
+      'faults.thaw': relayCall('faults.thaw'),
       'faults.terminateInstance': relayCall('faults.terminateInstance'),
       'faults.cloudTrouble': relayCall('faults.cloudTrouble'),
       'terminal.open': ({ target, columns, rows }) => terminals().open(target, columns, rows),

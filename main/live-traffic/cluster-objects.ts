@@ -1,4 +1,5 @@
 import type { Pod } from '../api/generated/types.ts'
+import type { Kind } from '../api/kinds/kind.ts'
 import type { KubeObject } from '../api/machinery/object.ts'
 import type { CacheChange } from '../control-plane/apiserver/storage/cache-change.ts'
 import { cacheKey } from '../control-plane/apiserver/storage/keys.ts'
@@ -16,6 +17,7 @@ interface KindName {
 export class ClusterObjects {
   /** The most recently changed watch cache, by kind and group. */
   readonly #caches = new Map<string, Map<string, WatchCache>>()
+  readonly #kinds: Kind[] = []
   readonly #formerPods = new Map<string, Pod>()
 
   constructor(kernel: Kernel) {
@@ -24,6 +26,7 @@ export class ClusterObjects {
       const { kind, cache, event } = spanEvent as CacheChange
       let byGroup = this.#caches.get(kind.kind)
       if (!byGroup) this.#caches.set(kind.kind, (byGroup = new Map<string, WatchCache>()))
+      if (!byGroup.has(kind.group)) this.#kinds.push(kind)
       byGroup.set(kind.group, cache)
       if (event && kind.kind === 'Pod' && kind.group === '') this.#podChanged(event)
     })
@@ -37,6 +40,11 @@ export class ClusterObjects {
     const found: T[] = []
     this.#read(kind, (cache) => cache.scan(namespace, (object) => found.push(object as T) > 0))
     return found
+  }
+
+  /** The kinds that have been served. */
+  kinds(): readonly Kind[] {
+    return this.#kinds
   }
 
   /** The last pod that released an address, or is about to. */

@@ -8,7 +8,7 @@ import { kubernetesSourceList } from './packages/apt-repository.ts'
 const userTools =
   '[ apt apt-cache apt-get apt-mark awk base64 basename bash cat chmod chown clear cmp colordiff column comm cp crictl curl cut dash date dd df diff dig dirname dmesg dpkg du echo egrep env envsubst expr fallocate false fgrep find fold free getent git gpg grep groups gunzip gzip head helm hexdump host hostname hostnamectl id install journalctl jq k k9s kill killall kubeadm kubectl kubelet less ln ls lscpu lsns lsof man md5sum mkdir mkfifo mknod mktemp mongosh more mount mv nano nc netstat nice nohup nproc nsenter nslookup od openssl paste perl pgrep pidof ping pkill printenv printf ps pstree pwd readlink realpath renice reset rev rm rmdir scp sed seq sh sha1sum sha256sum sha512sum shuf sleep sort split ss ssh ssh-copy-id ssh-keygen stat stty su sudo sync systemctl systemd-notify tac tail tar tee telnet test time timeout top touch tr traceroute tree true truncate tty umount uname uniq unlink uptime uuidgen vi view vim watch wc wget which whoami xargs xxd yes yq'
 const systemTools =
-  'aa-status apparmor_parser apparmor_status arp conntrack groupadd ifconfig ip iptables iptables-save ipvsadm losetup lsmod mkfs mkfs.ext4 mkfs.xfs mkswap modprobe nft packet-trace poweroff reboot route runc service shutdown swapoff swapon sysctl useradd'
+  'aa-status apparmor_parser apparmor_status arp conntrack groupadd ifconfig ip iptables iptables-save ipvsadm losetup lsmod mkfs mkfs.ext4 mkfs.xfs mkswap modprobe nft orrery-debug packet-trace poweroff reboot route runc service shutdown swapoff swapon sysctl useradd'
 /** Maps command aliases to the program that implements them. */
 const programNames: Readonly<Record<string, string>> = {
   k: 'kubectl',

@@ -93,6 +93,7 @@ export class Observer {
           name: process.name,
           startedAt: process.startedAt,
           topics: process.topics(),
+          ...(process.scope.frozenAt !== undefined && { frozen: true as const }),
           ...(process.name === 'kube-apiserver' && { failingChecks: process.view('health') ?? [] }),
         })),
       })),

@@ -6,6 +6,7 @@ import { downloadLabel } from '../kernel/downloads.ts'
 import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/console-sessions.ts'
+import { debuggerLabel, type DebuggerInput } from '../debugger/debugger.ts'
 import { externalEtcdClient, rangeOfPrefix } from '../external-input/etcd-client.ts'
 import type { PacketRequest } from '../../preload/contract/packet.ts'
 import { packetLabel, packetTraceIn } from '../external-input/packet-trace.ts'
@@ -47,6 +48,7 @@ export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void
       versionsOf(cluster, key, limit, atRevision).catch(() => {})
     } else if (label === trafficLabel) cluster.traffic.apply(data as TrafficInput)
     else if (label === loadLabel) cluster.load.apply(data as LoadInput)
+    else if (label === debuggerLabel) cluster.debugger.replay(data as DebuggerInput)
     else if (label === packetLabel) packetTraceIn(cluster, data as PacketRequest).catch(() => {})
     else if (label === placeholderLabel) cluster.images.apply(data as PlaceholderChoice)
     else if (label === consoleLabel) consoles.apply(data as ConsoleInput)

@@ -12,6 +12,9 @@ export interface FaultCalls {
   'faults.heal': { readonly argument: { readonly a: string; readonly b: string }; readonly result: null }
   /** Sends SIGKILL to a process. Its supervisor restarts it, as on a real machine. */
   'faults.kill': { readonly argument: { readonly processId: string }; readonly result: null }
+  /** Sends SIGSTOP to a process, and `faults.thaw` SIGCONT. */
+  'faults.freeze': { readonly argument: { readonly processId: string }; readonly result: null }
+  'faults.thaw': { readonly argument: { readonly processId: string }; readonly result: null }
   /** Terminates a cloud instance. The cloud controller manager deletes its Node once it notices. */
   'faults.terminateInstance': { readonly argument: { readonly instance: string }; readonly result: null }
   /** Sets the added latency and the error rate (0 to 1) of the cloud's API. Zeros clear the fault. */

@@ -66,6 +66,8 @@ export interface ProcessView {
   readonly startedAt: number
   /** The topics that the process exposes to `observe.topic`, such as `queues` and `decisions`. */
   readonly topics: readonly TopicName[]
+  /** By SIGSTOP. */
+  readonly frozen?: true
   /** An API server's health checks that failed at the last probe. */
   readonly failingChecks?: readonly string[]
 }

@@ -326,6 +326,8 @@ export function fakeLab(
       'faults.partition': unsupported,
       'faults.heal': unsupported,
       'faults.kill': unsupported,
+      'faults.freeze': unsupported,
+      'faults.thaw': unsupported,
       'faults.terminateInstance': unsupported,
       'faults.cloudTrouble': unsupported,
     },

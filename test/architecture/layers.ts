@@ -68,6 +68,7 @@ const cluster = [
   'main/observer',
   'main/external-input',
   'main/live-traffic',
+  'main/debugger',
   'main/cluster',
   'preload/contract',
 ]
@@ -284,6 +285,12 @@ export const layers: readonly Layer[] = [
   {
     path: 'main/observer',
     may: [...simulation, 'main/observer', 'preload/contract'],
+    packages: [],
+    instead: belowCluster,
+  },
+  {
+    path: 'main/debugger',
+    may: [...simulation, 'main/observer', 'main/debugger', 'preload/contract'],
     packages: [],
     instead: belowCluster,
   },
@@ -550,6 +557,7 @@ const pureFolders = [
   'main/disk-storage/',
   'main/lesson-history/',
   'main/observer/',
+  'main/debugger/',
   'main/external-input/',
   'main/live-traffic/',
   'main/rehearsal/',

@@ -131,6 +131,7 @@ export class DnsServer {
   }
 
   #accept(connection: Connection, port: number, protocol: Protocol): void {
+    connection.owner = this.#host.scope
     connection.onMessage((message) => {
       const { question } = message.body as Partial<DnsFrame>
       if (!question) return

@@ -6,6 +6,7 @@ import { MetricSet } from '../machinery/metrics/metric-set.ts'
 import { isConflict } from '../machinery/status-error.ts'
 import type { ReconcileRecord } from './reconcile-record.ts'
 import type { ApiClient, EventRecorder, Informers } from './contract.ts'
+import { Loop } from './loop/loop.ts'
 import { WorkQueue, type WorkQueueOptions } from './work-queue.ts'
 import type { Availability } from '../machinery/feature-gates/gates.ts'
 
@@ -20,6 +21,8 @@ export interface ControllerContext {
   readonly metrics: MetricSet
   /** Reports what the running reconcile of a key compared, for the dashboard. */
   compared(key: string, comparison: Comparison): void
+  /** Takes the reason for a decision, if the debugger is stepping the key: `explain(key)?.('…')`. */
+  explain(key: string): ((sentence: string) => void) | undefined
 }
 
 /** The result of a reconcile: requeue after a delay, or undefined to wait for the next add. Errors are thrown. */
@@ -86,19 +89,25 @@ export interface RunningController {
 
 export function runController(
   definition: ControllerDefinition,
-  context: Omit<ControllerContext, 'metrics' | 'compared'>,
+  context: Omit<ControllerContext, 'metrics' | 'compared' | 'explain'>,
 ): RunningController {
   const { process } = context
   const { name, noun } = definition
   const workers = definition.workers ?? 5
   const topic = `controller/${name}` as const
-  const queue = new WorkQueue(process, { ...definition.queue, name: definition.queueName ?? noun })
+  const loop = new Loop(process, process.name.startsWith('cloud-controller-manager') ? 'cloud' : 'controllers', name)
+  const queue = new WorkQueue(process, {
+    ...definition.queue,
+    name: definition.queueName ?? noun,
+    loop,
+    onHeld: () => process.changed(topic),
+  })
   const metrics = new MetricSet()
   const watches = new Set<string>()
   const informers: Informers = {
     of: (kind, options) => {
       watches.add(kind.kind)
-      return context.informers.of(kind, options)
+      return loop.watch(context.informers.of(kind, options))
     },
     start: () => context.informers.start(),
     whenSynced: () => context.informers.whenSynced(),
@@ -108,7 +117,10 @@ export function runController(
     const record = records.get(key)
     if (record) record.comparison ??= comparison
   }
-  const sync = definition.setUp({ ...context, informers, metrics, compared }, queue)
+  const sync = definition.setUp(
+    { ...context, informers, metrics, compared, explain: (key) => loop.stepOf(key)?.explain },
+    queue,
+  )
   const lastReconciles: Reconcile[] = []
   const lastErrors: Reconcile[] = []
   let running = false
@@ -128,10 +140,14 @@ export function runController(
       const outcome = await sync(key)
       queue.forget(key)
       if (failures > 0) callEnded(process, `${definition.name} ${key}`)
-      if (outcome) queue.addAfter(key, outcome.requeueAfterMs)
+      if (outcome) {
+        loop.stepOf(key)?.requeued(outcome.requeueAfterMs)
+        queue.addAfter(key, outcome.requeueAfterMs)
+      }
     } catch (thrown) {
       if (process.scope.closed) return
       error = thrown instanceof Error ? thrown.message : String(thrown)
+      loop.stepOf(key)?.failed(thrown)
       failures++
       conflict = isConflict(thrown)
       if (conflict) conflicts++
@@ -187,6 +203,12 @@ export function runController(
     view,
     start: () => {
       running = true
+      loop.driver = {
+        noun,
+        keys: () => queue.peek(Infinity),
+        step: (key) => queue.step(key),
+        resume: () => queue.resume(),
+      }
       queue.run(workers, work)
     },
   }

@@ -120,8 +120,11 @@ class LeaseElection implements LeaderElection {
   async #renew(): Promise<void> {
     let renewedAt = this.#host.clock.now()
     for (;;) {
+      const dueAt = this.#host.clock.now() + this.#retryMs
       await this.#sleepUncaused(this.#retryMs)
       if (this.#isStopped()) return
+      // client-go's deadline starts with the attempt, so a process that was frozen still gets to try.
+      renewedAt += Math.max(0, this.#host.clock.now() - dueAt)
       const renewed = await this.#renewedBefore(renewedAt + this.#deadlineMs)
       if (this.#isStopped()) return
       const now = this.#host.clock.now()

@@ -2,6 +2,7 @@ import type { DurationHistogram, WorkQueueMetrics } from '../../../preload/contr
 import type { Clock } from '../../kernel/clock.ts'
 import type { Timer } from '../../kernel/kernel.ts'
 import { ItemBackoff } from './item-backoff.ts'
+import type { Loop } from './loop/loop.ts'
 
 /** A queue's dependencies. Process implements it. */
 export interface QueueHost {
@@ -24,6 +25,10 @@ export interface WorkQueueOptions {
   readonly burst?: number
   /** Queuing more distinct keys than this indicates a bug, and throws. */
   readonly lengthMax?: number
+  /** While it is held, keys wait for `step` or `resume`. */
+  readonly loop?: Loop
+  /** Called when a key has to wait for a hold. */
+  readonly onHeld?: () => void
 }
 
 /** client-go's buckets for queue and work duration: 10 ns to 1000 s. */
@@ -67,6 +72,8 @@ export class WorkQueue {
   readonly #host: QueueHost
   readonly #backoff: ItemBackoff
   readonly #lengthMax: number
+  readonly #loop: Loop | undefined
+  readonly #onHeld: (() => void) | undefined
   /** In order of arrival. */
   readonly #queued = new Map<string, Entry>()
   /** Keys in progress, with their start times. */
@@ -86,6 +93,8 @@ export class WorkQueue {
   constructor(host: QueueHost, options: WorkQueueOptions) {
     this.name = options.name
     this.#host = host
+    this.#loop = options.loop
+    this.#onHeld = options.onHeld
     this.#lengthMax = options.lengthMax ?? 1_000_000
     this.#backoff = new ItemBackoff(
       host.clock,
@@ -115,7 +124,24 @@ export class WorkQueue {
     this.#dispatch()
   }
 
+  /** Processes one queued key now, in the current trace. */
+  step(key: string): Promise<void> | undefined {
+    const entry = this.#queued.get(key)
+    if (!entry) return undefined
+    this.#idleWorkers--
+    return this.#process(key, entry)
+  }
+
+  resume(): void {
+    this.#dispatch()
+  }
+
   add(key: string): void {
+    this.#loop?.woke(key)
+    this.#add(key)
+  }
+
+  #add(key: string): void {
     if (this.#shutDown || this.#queued.has(key) || this.#dirty.has(key)) return
     this.#adds++
     const entry: Entry = { cause: this.#host.kernel.trace.current, addedAt: this.#host.clock.now() }
@@ -128,16 +154,18 @@ export class WorkQueue {
   }
 
   /** Adds the key after `delayMs`. If it has several delayed adds, the earliest wins. */
-  addAfter(key: string, delayMs: number): void {
+  addAfter(key: string, delayMs: number, reason: 'timer' | 'retry' = 'timer'): void {
     if (this.#shutDown) return
     if (delayMs <= 0) return this.add(key)
     const at = this.#host.clock.now() + delayMs
     const known = this.#delayed.get(key)
     if (known && known.at <= at) return
     known?.timer.cancel()
+    const trigger = this.#loop?.trigger(reason)
     const timer = this.#host.clock.after(delayMs, () => {
       this.#delayed.delete(key)
-      this.add(key)
+      this.#loop?.woke(key, typeof trigger?.source === 'object' ? trigger : this.#loop.trigger(reason))
+      this.#add(key)
     })
     this.#delayed.set(key, { at, timer })
   }
@@ -146,7 +174,7 @@ export class WorkQueue {
   addRateLimited(key: string): void {
     if (this.#shutDown) return
     this.#retries++
-    this.addAfter(key, this.#backoff.delayMs(key))
+    this.addAfter(key, this.#backoff.delayMs(key), 'retry')
   }
 
   /** Resets the key's backoff, after it succeeds or is dropped. */
@@ -202,6 +230,7 @@ export class WorkQueue {
    * deduplicated.
    */
   #dispatch(): void {
+    if (this.#loop?.held) return this.#onHeld?.()
     while (this.#work && this.#idleWorkers > 0 && this.#dispatched < this.#queued.size) {
       this.#idleWorkers--
       this.#dispatched++
@@ -219,16 +248,19 @@ export class WorkQueue {
   #take(): void {
     this.#dispatched--
     const next = this.#queued.entries().next()
-    if (next.done || this.#host.scope.closed) {
+    if (next.done || this.#host.scope.closed || this.#loop?.held) {
       this.#idleWorkers++
       return
     }
-    const [key, entry] = next.value
+    void this.#process(...next.value)
+  }
+
+  #process(key: string, entry: Entry): Promise<void> {
     this.#queued.delete(key)
     const startedAt = this.#host.clock.now()
     this.#processing.set(key, startedAt)
     this.#queueDuration.add(startedAt - entry.addedAt)
-    void this.#work!(key).then(() => {
+    return this.#work!(key).then(() => {
       this.#workDuration.add(this.#host.clock.now() - startedAt)
       this.#done(key)
     })

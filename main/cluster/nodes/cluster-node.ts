@@ -207,6 +207,7 @@ export class ClusterNode {
         ...hostComponents(this.#programs),
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
+        ['orrery-debug', lazyProgram(machine.kernel, this.#dependencies.debugCommand)],
         ['git', lazyProgram(machine.kernel, async () => (await import('../../node-commands/git/git.ts')).git)],
         [
           'helm',

@@ -54,6 +54,8 @@ export interface ClusterOptions {
   readonly warn?: (message: string) => void
   /** A safe start: only the cluster's own containers run. */
   readonly safe?: boolean
+  /** Holds an exam task, so the debugger is refused. */
+  readonly exam?: boolean
   /** Freezes shared objects, so that tests catch mutation. */
   readonly freeze?: boolean
 }

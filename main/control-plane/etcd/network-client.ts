@@ -177,6 +177,7 @@ class NetworkCaller implements Caller {
     const { security = this.#options.security } = endpoint
     try {
       const connection = await this.#process.stack.dial(this.#target(), 'tcp', undefined, this.#process.name)
+      connection.owner = this.#process.scope
       if (security === undefined) return connection
       step = 'authentication handshake failed'
       if (security === 'plain') transmit(connection, 'preface', { type: 'preface' })

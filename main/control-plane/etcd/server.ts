@@ -222,7 +222,11 @@ class EtcdServer implements Program {
 
   #listen(endpoints: readonly Endpoint[], accept: (connection: Connection) => void): void {
     const { stack, scope } = this.#process
-    for (const { address, port } of endpoints) scope.onClose(stack.listen(port, accept, 'tcp', address))
+    const own = (connection: Connection): void => {
+      connection.owner = scope
+      accept(connection)
+    }
+    for (const { address, port } of endpoints) scope.onClose(stack.listen(port, own, 'tcp', address))
   }
 
   #die(text: string, error: unknown): void {

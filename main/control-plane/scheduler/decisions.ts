@@ -88,6 +88,19 @@ export class DecisionLog {
   }
 }
 
+/** An attempt that was not made. */
+export function previewOf(facts: Parameters<DecisionLog['add']>[0]): Decision {
+  const { attempts, timestamp, info } = facts.entry
+  return describe(
+    0,
+    facts,
+    attempts + 1,
+    facts.time - timestamp,
+    `${info.namespace}/${info.pod.metadata.name}`,
+    info.uid,
+  )
+}
+
 function describe(
   id: number,
   facts: Parameters<DecisionLog['add']>[0],

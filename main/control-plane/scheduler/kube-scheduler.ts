@@ -2,6 +2,7 @@ import { ClientMetrics, CountedTransport } from '../../api/client/client-metrics
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { HealthChecks, pingCheck } from '../../api/client/health-checks.ts'
 import { InformerSet } from '../../api/client/informer.ts'
+import { Loop } from '../../api/client/loop/loop.ts'
 import { leaderElection, type LeaderElection } from '../../api/client/leader-election.ts'
 import { defaultRateLimits, type RateLimit } from '../../api/client/rate-limit.ts'
 import { RateLimiters } from '../../api/client/rate-limiter.ts'
@@ -130,8 +131,10 @@ function start(process: Process, options: StartOptions): Program {
   const connect = clientFactory(process, options, requests, host)
   const client = connect('scheduler')
   const informers = new InformerSet(process, client)
-  const pods = informers.of(podKind, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' })
-  const scheduler = makeScheduler(process, client, connect('scheduler'), informers, pods, options)
+  const loop = new Loop(process, 'scheduler')
+  const view = loop.view(informers)
+  const pods = view.of(podKind, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' })
+  const scheduler = makeScheduler(process, client, connect('scheduler'), view, pods, loop, options)
   let election: LeaderElection | undefined
   process.expose('queues', () => queuesView(scheduler))
   process.expose('decisions', () => scheduler.decisions.list())
@@ -215,6 +218,7 @@ function makeScheduler(
   eventClient: ApiClient,
   informers: Informers,
   pods: Informer<Pod>,
+  loop: Loop,
   options: StartOptions,
 ): Scheduler {
   const nodes = informers.of(nodeKind)
@@ -229,6 +233,7 @@ function makeScheduler(
   const devices = deviceInformers(informers)
   const budgets = informers.of(podDisruptionBudgetKind)
   const scheduler = new Scheduler({
+    loop,
     process,
     client,
     eventsOf: (schedulerName) => seriesEventRecorder(process, eventClient, schedulerName, process.machine.name),

@@ -1,5 +1,7 @@
 import type { Decision, NodeExplanation, PreemptionTrial } from '../../../preload/contract/topics/scheduler.ts'
 import type { ApiClient, Informer } from '../../api/client/contract.ts'
+import type { Loop } from '../../api/client/loop/loop.ts'
+import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import type { Pod } from '../../api/generated/types.ts'
 import type { Process } from '../../kernel/machine.ts'
 import type { DeviceSources } from './devices/device-sources.ts'
@@ -7,7 +9,7 @@ import { SchedulerCache, type ViewSources } from './cache/cache.ts'
 import { selectNode, type Rotation, type Selection } from './cycle.ts'
 import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { decisionAnnotations } from './annotations.ts'
-import { DecisionLog, nodesShown } from './decisions.ts'
+import { DecisionLog, nodesShown, previewOf } from './decisions.ts'
 import { explainNodes } from './explain.ts'
 import { fitErrorMessage, noNodesMessage } from './framework/diagnosis.ts'
 import { Framework, type EnabledPlugin } from './framework/framework.ts'
@@ -22,6 +24,7 @@ import { PodReports, type PodReportsOptions } from './pod-reports.ts'
 import { PreemptionExecutor } from './preemption-executor.ts'
 import type { QueueEntry } from './queue/queue-entry.ts'
 import { SchedulingQueue } from './queue/scheduling-queue.ts'
+import { placementReason } from './reason.ts'
 import type { VolumeSources } from './volumes/volume-sources.ts'
 
 /** One scheduler name and the plugins that serve it. */
@@ -35,6 +38,7 @@ export interface SchedulerProfile {
 
 export interface SchedulerOptions {
   readonly process: Process
+  readonly loop: Loop
   readonly client: ApiClient
   readonly eventsOf: PodReportsOptions['eventsOf']
   readonly pods: Informer<Pod>
@@ -69,10 +73,12 @@ export class Scheduler {
   readonly #rotation: Rotation = { next: 0 }
   #running = false
   #armed = false
+  /** A preview draws no random numbers. */
+  #isPreview = false
 
   constructor(options: SchedulerOptions) {
     this.#options = options
-    const { process, client, pods, profiles } = options
+    const { process, client, pods, profiles, loop } = options
     const { clock, random, kernel } = process
     this.cache = new SchedulerCache(options.sources)
     this.waitingPods = new WaitingPods(clock)
@@ -83,7 +89,11 @@ export class Scheduler {
       frameworkFor: (pod) => this.#frameworkFor(pod),
       cause: () => kernel.trace.current,
       onReady: () => this.#arm(),
-      onMove: () => process.changed('queues'),
+      onMove: (move) => {
+        if (move?.to === 'gone' || move?.to === 'unschedulable') loop.forget(move.pod)
+        else if (move) loop.woke(move.pod, loop.trigger('retry'))
+        process.changed('queues')
+      },
     })
     this.#reports = new PodReports(options)
     this.preemption = new PreemptionExecutor({
@@ -101,7 +111,7 @@ export class Scheduler {
           view: this.cache,
           now: () => clock.now(),
           below: (bound) => random.below(bound),
-          uuid: () => random.uuid(),
+          uuid: () => (this.#isPreview ? 'preview' : random.uuid()),
           filterWithNominated: (state, pod, node) => framework.filterWithNominated(state, pod, node),
           addPodInTrial: (state, pod, added, node) => framework.addPodInTrial(state, pod, added, node),
           removePodInTrial: (state, pod, removed, node) => framework.removePodInTrial(state, pod, removed, node),
@@ -129,6 +139,13 @@ export class Scheduler {
 
   run(): void {
     this.#running = true
+    this.#options.loop.driver = {
+      noun: 'pod',
+      keys: () => this.queue.poppable().map(({ info }) => named(info)),
+      step: (key) => this.#step(key),
+      resume: () => this.#arm(),
+      preview: (key) => this.#preview(key),
+    }
     this.#arm()
   }
 
@@ -137,18 +154,65 @@ export class Scheduler {
     this.#armed = true
     this.#options.process.clock.after(0, () => {
       this.#armed = false
+      if (this.#options.loop.held) return
       const entry = this.queue.pop()
-      if (entry) this.#scheduleOne(entry)
+      if (entry) void this.#scheduleOne(entry)
       this.#arm()
     })
+  }
+
+  #step(key: string): Promise<void> | void {
+    const { loop, process } = this.#options
+    const entry = this.queue.poppable().find(({ info }) => named(info) === key)
+    if (!entry) return
+    entry.cause = process.kernel.trace.current
+    loop.step?.read(podKind, [entry.info.pod])
+    loop.step?.read(
+      nodeKind,
+      this.cache.nodes.map(({ node }) => node),
+    )
+    return this.#scheduleOne(this.queue.take(entry))
+  }
+
+  #preview(key: string): Decision | undefined {
+    const entry = Object.values(this.queue.entries())
+      .flat()
+      .find(({ info, gatedBy }) => named(info) === key && !gatedBy)
+    const framework = entry && this.#frameworkFor(entry.info.pod)
+    if (!framework) return undefined
+    this.#isPreview = true
+    try {
+      const selection = this.#select(framework, entry.info)
+      const { node, error, preFilterMessage } = selection
+      const nodeCount = this.cache.nodes.length
+      return previewOf({
+        time: this.#options.process.clock.now(),
+        entry,
+        profile: framework.profileName,
+        byUser: true,
+        loads: nodeLoads(selection, this.cache),
+        nodeCount,
+        selection,
+        outcome: node ? 'binding' : error ? 'error' : 'unschedulable',
+        message: node
+          ? ''
+          : error
+            ? messageOf(error)
+            : fitErrorMessage({ ...selection, nodeCount, postFilterMessage: '' }),
+        nominatedNode: '',
+        explained: error || preFilterMessage ? [] : this.#explain(framework, entry.info, selection),
+      })
+    } finally {
+      this.#isPreview = false
+    }
   }
 
   #frameworkFor(pod: Pod): Framework | undefined {
     return this.frameworks.get(pod.spec?.schedulerName ?? 'default-scheduler')
   }
 
-  #scheduleOne(entry: QueueEntry): void {
-    const { process } = this.#options
+  #scheduleOne(entry: QueueEntry): Promise<void> | void {
+    const { process, loop } = this.#options
     const { info } = entry
     const framework = this.#frameworkFor(info.pod)
     const deleting = info.pod.metadata.deletionTimestamp !== undefined
@@ -161,6 +225,7 @@ export class Scheduler {
         `skip schedule deleting pod: ${named(info)}`,
       )
     if (!framework || deleting || this.cache.isAssumed(info.uid)) {
+      loop.step?.explain(`The pod is ${deleting ? 'being deleted' : 'already placed'}, so it is skipped.`)
       this.queue.done(info.uid)
       return
     }
@@ -177,7 +242,8 @@ export class Scheduler {
     )
     process.endSpan(span, { node: selection.node, feasible: selection.feasible.length, evaluated: selection.evaluated })
     if (selection.node === '') return this.#fail(framework, entry, selection)
-    this.#place(framework, entry, selection)
+    loop.step?.explain(placementReason(selection))
+    return this.#place(framework, entry, selection)
   }
 
   #select(framework: Framework, info: PodInfo): Selection {
@@ -186,9 +252,9 @@ export class Scheduler {
     return selectNode(info, {
       framework,
       view: this.cache,
-      rotation: this.#rotation,
+      rotation: this.#isPreview ? { ...this.#rotation } : this.#rotation,
       percentageOfNodesToScore: profile?.percentageOfNodesToScore ?? percentageOfNodesToScore,
-      below: (bound) => process.random.below(bound),
+      below: (bound) => (this.#isPreview ? bound - 1 : process.random.below(bound)),
       nominatedNode: this.queue.nominator.nodeOf(info.uid),
     })
   }
@@ -278,7 +344,11 @@ export class Scheduler {
 
   /** Requeues the pod if it still exists and is unbound, and reports the failure in an event and its status. */
   #returnToQueue(entry: QueueEntry, rejected: boolean, message: string, nominatedNode: string | undefined): void {
-    const { pods } = this.#options
+    const { pods, loop } = this.#options
+    const step = loop.stepOf(named(entry.info))
+    if (rejected) step?.explain(`The pod stays Pending: ${message}`)
+    else step?.failed(message)
+    if (nominatedNode) step?.explain(`It preempts pods of lower priority on ${nominatedNode}.`)
     entry.lastMessage = message
     const { pod } = entry.info
     const current = pods.get(pod.metadata.namespace, pod.metadata.name)
@@ -301,7 +371,7 @@ export class Scheduler {
     )
   }
 
-  #place(framework: Framework, entry: QueueEntry, selection: Selection): void {
+  #place(framework: Framework, entry: QueueEntry, selection: Selection): Promise<void> | void {
     const { process } = this.#options
     const { info } = entry
     const { state, node } = selection
@@ -338,7 +408,7 @@ export class Scheduler {
     if (permit.status) return refuse(permit.status)
     const setOutcome = record(permit.waits.size > 0 ? 'waiting' : 'binding', '')
     process.changed('decisions')
-    void this.#bind(framework, entry, selection, permit.waits, setOutcome)
+    return this.#bind(framework, entry, selection, permit.waits, setOutcome)
   }
 
   async #bind(

@@ -1,3 +1,4 @@
+import type { Scope } from '../scope.ts'
 import type { TrafficKind } from '../traffic-kind.ts'
 
 /** One message on a connection. `body` is passed by reference, and must not change after it is sent. */
@@ -31,6 +32,8 @@ export interface Connection {
   /** The original destination, before DNAT. */
   readonly dialed: Endpoint
   readonly closed: boolean
+  /** The process at this end. While it is frozen, messages wait as in a socket's buffer. */
+  owner?: Scope | undefined
   send(message: Message): void
   /** Messages that arrive before a handler is set are buffered. */
   onMessage(handler: (message: Message) => void): void

@@ -1,3 +1,4 @@
+import type { Scope } from '../scope.ts'
 import type { CloseReason, Connection, Endpoint, Message, Protocol } from './connection.ts'
 import type { Network } from './network.ts'
 import type { NetworkStack } from './stack.ts'
@@ -97,6 +98,7 @@ export class Side implements Connection {
   readonly remote: Endpoint
   readonly dialed: Endpoint
   beforeFirst: (() => void) | undefined
+  owner: Scope | undefined
   lastArrival = 0
   ended = false
   #closing = false
@@ -159,12 +161,24 @@ export class Side implements Connection {
   }
 
   receive(message: Message): void {
+    const freezer = this.owner?.freezer
+    if (freezer) freezer.defer(this.#receive.bind(this, message))
+    else this.#receive(message)
+  }
+
+  #receive(message: Message): void {
     if (this.closed) return
     if (this.#handler) this.#handler(message)
     else this.#early.push(message)
   }
 
   end(reason: CloseReason): void {
+    const freezer = this.owner?.freezer
+    if (freezer) freezer.defer(this.#end.bind(this, reason))
+    else this.#end(reason)
+  }
+
+  #end(reason: CloseReason): void {
     if (this.ended) return
     this.ended = true
     this.#reason = reason

@@ -240,6 +240,7 @@ export class Lab {
       safe: this.safe,
       unknownImages: this.options.unknownImages ?? 'ask',
       untrustedLesson: this.options.untrustedLesson,
+      exam: this.options.exam,
       continuesTime: this.options.keptIn !== undefined,
       isReplay: this.options.replay,
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),

@@ -137,6 +137,7 @@ export class HostProcesses implements PidTable {
           startedAt: since,
           cpuMs: (now - since) * 0.02,
           memoryBytes: serviceMemoryBytes[name] ?? 8 * mebibyte,
+          ...(machine.process(processOf(declaration))?.scope.frozenAt !== undefined && { stopped: true }),
         })
     }
     for (const sandbox of this.#state.sandboxes.values()) {

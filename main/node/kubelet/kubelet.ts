@@ -1,5 +1,6 @@
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
+import { Loop } from '../../api/client/loop/loop.ts'
 import type { Node, Pod, Service, Taint } from '../../api/generated/types.ts'
 import { configMapKind } from '../../api/kinds/core/config/config-map.ts'
 import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
@@ -189,9 +190,11 @@ export class Kubelet implements Program {
       (pod) => this.#quietStart?.covers(pod.metadata.uid) ?? false,
     )
     this.#informers = new InformerSet(process, client)
-    this.#pods = this.#informers.of(podKind, { fieldSelector: `spec.nodeName=${options.nodeName}` })
-    this.#services = this.#informers.of(serviceKind)
-    this.#nodes = this.#informers.of(nodeKind, { fieldSelector: `metadata.name=${options.nodeName}` })
+    const loop = new Loop(process, 'kubelet', options.nodeName)
+    const view = loop.view(this.#informers)
+    this.#pods = view.of(podKind, { fieldSelector: `spec.nodeName=${options.nodeName}` })
+    this.#services = view.of(serviceKind)
+    this.#nodes = view.of(nodeKind, { fieldSelector: `metadata.name=${options.nodeName}` })
 
     const status = new StatusManager({
       metrics,
@@ -275,6 +278,7 @@ export class Kubelet implements Program {
     })
     this.#dependencies = {
       earlierLogs: options.earlierLogs,
+      loop,
       process,
       metrics,
       nodeName: options.nodeName,

@@ -1,6 +1,7 @@
 import type { ProxyView } from '../../../preload/contract/topics/node.ts'
 import { eventRecorder } from '../../api/client/event-recorder.ts'
 import { InformerSet } from '../../api/client/informer.ts'
+import { Loop } from '../../api/client/loop/loop.ts'
 import type { RateLimiter } from '../../api/client/rate-limiter.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
@@ -24,6 +25,7 @@ import { ProxyHealth } from './proxy-health.ts'
 import { ProxyMetrics } from './proxy-metrics.ts'
 import type { ProxySettings } from './proxy-settings.ts'
 import { internalEndpoints, rulesForService } from './service-rules.ts'
+import { reportRules } from './step-report.ts'
 
 /** Upstream's minSyncPeriod of the iptables mode. */
 const syncPeriodMinMs = 1_000
@@ -75,6 +77,7 @@ export class KubeProxy {
   readonly #host: DaemonHost
   readonly #nodeName: string
   readonly #informers: InformerSet
+  readonly #loop: Loop
   readonly #services
   readonly #slices
   readonly #nodes
@@ -101,9 +104,11 @@ export class KubeProxy {
     this.#rules.scheduler = scheduler
     this.#rules.podCidrs = podCidrs
     this.#informers = new InformerSet(host, client)
-    this.#services = this.#informers.of(serviceKind, { labelSelector: selector })
-    this.#slices = this.#informers.of(endpointSliceKind, { labelSelector: selector })
-    this.#nodes = this.#informers.of(nodeKind, { fieldSelector: `metadata.name=${nodeName}` })
+    this.#loop = new Loop(host, 'kube-proxy', nodeName)
+    const view = this.#loop.view(this.#informers)
+    this.#services = view.of(serviceKind, { labelSelector: selector })
+    this.#slices = view.of(endpointSliceKind, { labelSelector: selector })
+    this.#nodes = view.of(nodeKind, { fieldSelector: `metadata.name=${nodeName}` })
     this.#slices.addIndex('service', (slice: EndpointSlice) => [ownerOf(slice)])
     const events = eventRecorder(host, client, 'kube-proxy', nodeName)
     const { journal } = host
@@ -141,7 +146,16 @@ export class KubeProxy {
       for (const service of this.#rules.services()) this.#dirty.add(service)
       for (const service of this.#services.list())
         this.#dirty.add(objectKey(service.metadata.namespace, service.metadata.name))
-      this.#sync()
+      this.#loop.driver = {
+        noun: 'service',
+        keys: () => this.#dirty,
+        step: (key) => this.#sync([key]),
+        resume: () => {
+          for (const key of this.#dirty) host.kernel.trace.current ||= this.#loop.causeOf(key)
+          this.#sync()
+        },
+      }
+      if (!this.#loop.held) this.#sync()
     })
   }
 
@@ -204,32 +218,37 @@ export class KubeProxy {
   }
 
   #changed(service: string): void {
+    this.#loop.woke(service)
     this.#dirty.add(service)
     this.#schedule()
   }
 
   #schedule(): void {
     const { syncedAt } = this.#metrics
-    if (this.#timer || syncedAt === undefined) return
+    if (this.#timer || syncedAt === undefined || this.#loop.held) return
     const now = this.#host.clock.now()
     this.#metrics.queuedAt = now
     const waitMs = Math.max(0, syncedAt + syncPeriodMinMs - now)
     this.#timer = this.#host.clock.after(waitMs, () => {
       this.#timer = undefined
-      this.#sync()
+      // A hold must not fail the health check, which times a queued sync.
+      if (this.#loop.held) this.#metrics.queuedAt = syncedAt
+      else this.#sync()
     })
   }
 
-  #sync(): void {
+  #sync(keys: Iterable<string> = this.#dirty): void {
+    const { step } = this.#loop
     const node = { name: this.#nodeName, zone: this.#zone }
-    for (const key of this.#dirty) {
+    for (const key of keys) {
+      this.#dirty.delete(key)
       const [namespace, name] = key.split('/') as [string, string]
       const service = this.#services.get(namespace, name)
       const rules = service ? rulesForService(service, this.#slices.byIndex('service', key), node) : []
+      if (step) reportRules(step, this.#rules.rulesFor(key), rules)
       this.#rules.replace(key, rules)
       this.#healthChecks.follow(key, rules)
     }
-    this.#dirty.clear()
     this.#metrics.synced(this.#host.clock.now(), this.#changedAt.splice(0))
     this.#syncs++
     this.onSync?.()

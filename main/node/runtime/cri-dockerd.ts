@@ -11,6 +11,7 @@ export function criDockerd(process: Process): Program {
   const stopListening = process.machine.stack.listen(
     0,
     (connection) => {
+      connection.owner = process.scope
       connections.add(connection)
       connection.onClose(() => connections.delete(connection))
       new Relay(process, connection, identity.engineSocketPath!)

@@ -223,6 +223,7 @@ export class RuntimeClient implements ContainerRuntime {
     const dialing = process.machine.stack
       .dial({ address: socketAddress(this.#socketPath), port: 0 }, 'tcp', undefined, process.name)
       .then((connection) => {
+        connection.owner = process.scope
         connection.onMessage((message) => this.#answered(message.body as AnswerFrame))
         connection.onClose(() => {
           if (this.#connection === dialing) this.#connection = undefined

@@ -124,6 +124,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     const stopListening = process.machine.stack.listen(
       0,
       (connection) => {
+        connection.owner = process.scope
         connections.add(connection)
         connection.onClose(() => connections.delete(connection))
         connection.onMessage((message) =>

@@ -52,6 +52,14 @@ const endingSignals: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 
 
 /** Delivers a signal to a component, which shuts down gracefully on HUP, INT and TERM. */
 export function signalDaemon(running: RunningProcess, signal: string): void {
+  const { freezer } = running.scope
+  if (signal === 'STOP' || signal === 'CONT') running.signal(signal)
+  // A stopped process handles signals only once it continues.
+  else if (freezer && signal !== 'KILL') freezer.defer(() => endBy(running, signal))
+  else endBy(running, signal)
+}
+
+function endBy(running: RunningProcess, signal: string): void {
   if (signal === 'TERM' || signal === 'INT' || signal === 'HUP') void running.stop()
   else if (signal in endingSignals) running.crash()
 }

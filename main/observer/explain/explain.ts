@@ -31,14 +31,16 @@ export function explain(traces: readonly RecordedTrace[]): Explanation {
 function actionsOf(trace: RecordedTrace): Action[] {
   if ('step' in trace.root.attributes) return [localStep(trace.root)]
   const index = new TraceIndex(trace)
-  const own = trace.spans.find(isRequest)
-  if (!own) return [unanswered(trace.root)]
+  // A debugger's step sends no request of its own.
+  const { stepped } = trace.root.attributes
+  const own = stepped ? undefined : trace.spans.find(isRequest)
+  if (!own && !stepped) return [unanswered(trace.root)]
   const effects = trace.spans.flatMap((span) => {
     if (span === own) return []
     if (isRequest(span)) return writeActions(index, span)
     return 'webhook' in span.attributes ? [webhookCall(span)] : nodeActions(index, span)
   })
-  return [...effects, ...clientActions(index, own)]
+  return own ? [...effects, ...clientActions(index, own)] : effects
 }
 
 function localStep(root: Span): Action {

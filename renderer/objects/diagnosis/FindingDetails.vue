@@ -10,6 +10,7 @@ import DashboardLink from '../../shared/components/DashboardLink.vue'
 import type { Finding } from './diagnosis.ts'
 import ImageRemedies from './ImageRemedies.vue'
 import { logPath } from './log-path.ts'
+import WaitActions from './WaitActions.vue'
 
 const props = defineProps<{ finding: Finding }>()
 const lab = useLab()
@@ -55,6 +56,7 @@ watch(
     <div>
       <h3>Next step</h3>
       <AddonRemedy v-if="finding.addon && !isPast && lab.can('simulation')" :name="finding.addon" />
+      <WaitActions v-if="finding.waitsFor" v-bind="finding.waitsFor" class="remedies" />
       <ImageRemedies v-if="missing" :missing="missing" class="remedies" />
       <p class="second">{{ missing ? 'If the image name is wrong' : finding.next.purpose }}:</p>
       <CommandHint :command="finding.next.command" wrap class="command" />

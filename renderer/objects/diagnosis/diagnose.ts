@@ -9,6 +9,7 @@ import { diagnoseIngress, diagnoseService } from './rules/network.ts'
 import { diagnosePod } from './rules/pod.ts'
 import { diagnoseRoute, isRoute } from './rules/route.ts'
 import { diagnoseApiService, diagnoseAutoscaler, diagnoseBudget, diagnoseStatus } from './rules/status.ts'
+import { withWait } from './rules/wait.ts'
 import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './rules/workload.ts'
 import { gatewayGroup, isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
 
@@ -47,7 +48,8 @@ export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
     if (!results.has(object)) {
       // Breaks cycles, such as a scheduler whose own pod waits for a scheduler.
       results.set(object, undefined)
-      const result = diagnoseDeletion(object, context) ?? applyRule(object.kind as KindName, object, context)
+      const own = diagnoseDeletion(object, context) ?? applyRule(object.kind as KindName, object, context)
+      const result = withWait(object, own, context)
       results.set(object, result && withComponentCause({ origin: object, ...result }, snapshot.componentProblems()))
     }
     return results.get(object)

@@ -1,5 +1,6 @@
 import type { RemedyAddon } from '../../../preload/contract/addons.ts'
 import type { InstanceKey } from '../../../preload/contract/component-health.ts'
+import type { Wait } from '../../../preload/contract/debugger.ts'
 import { conditionsOf } from '../../shared/api/health.ts'
 import { groupOf, type ApiObject } from '../../shared/api/object.ts'
 import { buildCommand, type Flags } from '../../shared/commands/build-command.ts'
@@ -38,6 +39,8 @@ export interface Finding {
   readonly next: NextStep
   /** The broken component, whose dashboard shows the same cause. */
   readonly instance?: InstanceKey
+  /** The debugger's hold or delay that is the cause. */
+  readonly waitsFor?: Pick<Wait, 'type' | 'target'>
   /** An add-on that would fix it. */
   readonly addon?: RemedyAddon | undefined
   /** An image that failed to pull, for which the lab may offer remedies. */

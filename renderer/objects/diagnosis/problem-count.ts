@@ -79,6 +79,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     live.snapshot.refusalOf,
     () => others.value,
     live.snapshot.componentProblems,
+    live.snapshot.waits,
   )
 
   const effect = new ReactiveEffect(() => {

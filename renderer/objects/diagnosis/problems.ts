@@ -50,8 +50,9 @@ export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snap
     .sort((a, b) => rank(a) - rank(b) || a.id.localeCompare(b.id))
 }
 
-function problemId({ origin, reason, instance }: Diagnosis): string {
+function problemId({ origin, reason, instance, waitsFor }: Diagnosis): string {
   if (instance) return `${instance.component}@${instance.name}`
+  if (waitsFor) return `${waitsFor.type} ${waitsFor.target.id}`
   const owner = origin.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind !== 'Node')
   const reference = referenceTo(origin)
   return owner && origin.kind === 'Pod'

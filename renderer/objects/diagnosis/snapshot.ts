@@ -1,4 +1,5 @@
 import type { ComponentProblem } from '../../../preload/contract/component-health.ts'
+import type { Wait } from '../../../preload/contract/debugger.ts'
 import type * as Api from '../../../main/api/generated/types.ts'
 import type { RouteState } from '../../../preload/contract/routing.ts'
 import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
@@ -87,6 +88,7 @@ export class Snapshot {
   readonly otherKinds: () => OtherKinds
   /** What a lab reads from its machines. A real cluster has none. */
   readonly componentProblems: () => readonly ComponentProblem[]
+  readonly waits: () => readonly Wait[]
 
   constructor(
     source: ListSource,
@@ -94,7 +96,9 @@ export class Snapshot {
     refusalOf: RefusalSource = () => undefined,
     otherKinds: () => OtherKinds = () => new Map(),
     componentProblems: () => readonly ComponentProblem[] = () => [],
+    waits: () => readonly Wait[] = () => [],
   ) {
+    this.waits = waits
     this.componentProblems = componentProblems
     this.otherKinds = otherKinds
     this.refusalOf = refusalOf

@@ -3,7 +3,9 @@ import { ApiError } from '../../shared/api/client.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { resourcePath } from '../../shared/api/discovery.ts'
 import { referenceTo } from '../../shared/api/object.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { Snapshot, snapshotKinds, type KindName } from './snapshot.ts'
@@ -32,6 +34,7 @@ export function useSnapshot(
 ): LiveSnapshot {
   const time = useTime()
   const components = useComponents()
+  const debug = useDebugger()
   const routing = useRouting()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)
   const requested = new Set(preload)
@@ -60,6 +63,7 @@ export function useSnapshot(
       return others.kinds.value
     },
     () => components.problems,
+    () => (isPast.value ? [] : debug.state.waits),
   )
   return {
     snapshot,

@@ -15,8 +15,13 @@ export async function readSnapshot(lab: SimulatedLab, forbidden: string[] = []):
     )
   }
   const now = lab.cluster.kernel.now()
+  const { waits } = lab.cluster.debugger.state()
   return new Snapshot(
     (kind) => lists.get(kind),
     () => now,
+    undefined,
+    undefined,
+    undefined,
+    () => waits,
   )
 }

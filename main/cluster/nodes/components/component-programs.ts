@@ -92,6 +92,10 @@ function runComponent(
   }
   return new Promise((resolve) => {
     running.usage = usage
+    running.wrapper = context
+    running.scope.freezeWith(context.scope)
+    // A stopped program could not exit with its component.
+    running.scope.onClose(() => context.stoppedBy && context.kill('CONT'))
     const print = (line: LogLine): void =>
       void context.stderr.write(`${formatLogLine(logFormatOf(name), line, context.pid)}\n`)
     for (const line of running.journal.lines()) print(line)

@@ -13,6 +13,7 @@ import type { UidRepairListener } from '../../../control-plane/apiserver/uid-rep
 import type { StoredObjects } from '../../../control-plane/apiserver/storage/stored-objects.ts'
 import type { Registries } from '../../../node/runtime/images/registry.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
+import type { Program } from '../../../node/runtime/processes/program.ts'
 
 /** The cluster-wide endpoints and services that a node needs. */
 export interface NodeDependencies {
@@ -30,6 +31,7 @@ export interface NodeDependencies {
   /** The API servers' egress to webhooks outside the simulation. */
   readonly outbound: Egress
   readonly history: History
+  readonly debugCommand: () => Promise<Program>
   readonly uidRepair: UidRepairListener | undefined
   /** Resolves an ssh target to its host, or to an error message. */
   readonly resolveSshTarget: (machine: string) => Host | string

@@ -17,6 +17,14 @@ import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'
 import { claim, recheck } from '../framework/controller-ref-manager.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { PodControl } from '../framework/pod-control.ts'
+import {
+  counted,
+  deletingReason,
+  expectationsReason,
+  goneReason,
+  listed,
+  namesOf,
+} from '../../../api/client/loop/wording.ts'
 import { daemonFits, daemonPod, daemonTemplate } from './daemon-pods.ts'
 import { DaemonSetHistory } from './history.ts'
 import { Ledgers, selects } from './ledgers.ts'
@@ -108,6 +116,7 @@ class DaemonSetController {
     const { namespace, name } = splitKey(key)
     const given = this.#sets.get(namespace, name)
     if (!given) {
+      this.#context.explain(key)?.(goneReason('DaemonSet'))
       this.#expectations.forget(key)
       return undefined
     }
@@ -121,9 +130,12 @@ class DaemonSetController {
       )
       return undefined
     }
-    if (given.metadata.deletionTimestamp) return undefined
+    if (given.metadata.deletionTimestamp) return void this.#context.explain(key)?.(deletingReason('DaemonSet'))
     const { hash, old } = await this.#history.construct(given, () => this.#claimPods(given))
-    if (!this.#expectations.satisfied(key)) return this.#updateStatus(given, await this.#ledgerOf(given, hash), false)
+    if (!this.#expectations.satisfied(key)) {
+      this.#context.explain(key)?.(expectationsReason)
+      return this.#updateStatus(given, await this.#ledgerOf(given, hash), false)
+    }
     let ledger: NodeLedger | undefined
     let failure: unknown
     try {
@@ -142,6 +154,9 @@ class DaemonSetController {
     let ledger = await this.#ledgerOf(set, hash)
     const { desiredNumberScheduled, currentNumberScheduled } = daemonStatus(set, ledger.counts(this.#now()), false)
     this.#context.compared(key, { unit: 'pod', desired: desiredNumberScheduled, actual: currentNumberScheduled })
+    this.#context.explain(key)?.(
+      `The DaemonSet wants a pod on ${counted(desiredNumberScheduled, 'eligible node')} and has one on ${currentNumberScheduled}.`,
+    )
     if (await this.#manage(key, set, ledger)) ledger = await this.#ledgerOf(set, hash)
     if (!this.#expectations.satisfied(key) || set.spec?.updateStrategy?.type !== 'RollingUpdate') return ledger
     return (await this.#rollingUpdate(key, set, ledger)) ? this.#ledgerOf(set, hash) : ledger
@@ -163,10 +178,11 @@ class DaemonSetController {
   async #claimPods(set: DaemonSet): Promise<Pod[]> {
     const { client } = this.#context
     const selector = cachedSelectorOf(set.spec?.selector)
-    return claim({ client, kind: podKind, owner: set, selector, canAdopt: recheck(client, daemonSetKind, set) }, [
-      ...controlledBy(this.#pods, set.metadata.uid!),
-      ...this.#orphansOf(set),
-    ])
+    const explain = this.#context.explain(keyOf(set))
+    return claim(
+      { client, kind: podKind, owner: set, selector, explain, canAdopt: recheck(client, daemonSetKind, set) },
+      [...controlledBy(this.#pods, set.metadata.uid!), ...this.#orphansOf(set)],
+    )
   }
 
   /** Creates missing pods and deletes unwanted ones. Returns whether it changed anything. */
@@ -189,6 +205,11 @@ class DaemonSetController {
     const { hash } = ledger
     const { nodes, pods, omitted } = ledger.view(this.#now())
     const { create, remove } = planUpdate(set, nodes, pods, hash, this.#now(), omitted)
+    this.#context.explain(key)?.(
+      create.length + remove.length > 0
+        ? 'The rolling update has room to replace outdated pods.'
+        : 'No pod can or must be replaced now.',
+    )
     return this.#apply(key, set, create, remove, hash)
   }
 
@@ -244,6 +265,8 @@ class DaemonSetController {
     const nodes = create.slice(0, burstReplicas)
     const gone = remove.slice(0, burstReplicas)
     if (nodes.length === 0 && gone.length === 0) return false
+    if (nodes.length > 0) this.#context.explain(key)?.(`It creates a pod for ${listed(nodes)}.`)
+    if (gone.length > 0) this.#context.explain(key)?.(`It deletes ${namesOf(gone)}.`)
     this.#expectations.expect(key, nodes.length, gone.map(keyOf))
     const template = daemonTemplate(set, hash)
     const creating = slowStart(nodes.length, 1, async (index) => {

@@ -14,6 +14,7 @@ import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'
 import { claim, recheck } from '../framework/controller-ref-manager.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
+import { deletingReason, goneReason } from '../../../api/client/loop/wording.ts'
 import { planCleanUp, planNewReplicaSet, planOldReplicaSets, planScaling, isScalingEvent } from './plan.ts'
 import { activeOf, isRolling, replicasOf, sumOf } from './replicas.ts'
 import { ReplicaSetControl, type Generations } from './replica-set-control.ts'
@@ -26,6 +27,7 @@ import {
   rolloutStatus,
   withDeploymentCondition,
 } from './status.ts'
+import { createdReason, recreateReason, rollingReason, scalingReason } from './reason.ts'
 
 /**
  * Rolls out Deployments by scaling one ReplicaSet per template. Follows pkg/controller/deployment, except for the
@@ -81,7 +83,7 @@ class DeploymentController {
   async sync(key: string): Promise<Outcome> {
     const { namespace, name } = splitKey(key)
     let deployment = this.#deployments.get(namespace, name)
-    if (!deployment) return undefined
+    if (!deployment) return void this.#context.explain(key)?.(goneReason('Deployment'))
     const selector = deployment.spec?.selector
     if (!selector?.matchLabels && !selector?.matchExpressions?.length) {
       this.#context.events.event(
@@ -100,6 +102,7 @@ class DeploymentController {
     }
     const sets = await this.#claimSets(deployment)
     if (deployment.metadata.deletionTimestamp) {
+      this.#context.explain(key)?.(deletingReason('Deployment'))
       const found = await this.#control.generations(deployment, sets, false)
       return this.#syncStatus(found, (current, all, newSet) => countedStatus(current, all, newSet, this.#now()))
     }
@@ -128,6 +131,7 @@ class DeploymentController {
         client,
         kind: replicaSetKind,
         owner: deployment,
+        explain: this.#context.explain(keyOf(deployment)),
         selector,
         canAdopt: recheck(client, deploymentKind, deployment),
       },
@@ -155,7 +159,9 @@ class DeploymentController {
   /** Scales the existing ReplicaSets without advancing the rollout, for a paused or rescaled Deployment. */
   async #scaleOnly(deployment: Deployment, sets: readonly ReplicaSet[], given?: Generations): Promise<Outcome> {
     const found = given ?? (await this.#control.generations(deployment, sets, false))
-    const sized = await this.#control.scaleAll(found, planScaling(found.deployment, found.newSet, found.old))
+    const plan = planScaling(found.deployment, found.newSet, found.old)
+    this.#context.explain(keyOf(deployment))?.(scalingReason(found, plan))
+    const sized = await this.#control.scaleAll(found, plan)
     if (deployment.spec?.paused) await this.#cleanUp(sized)
     return this.#syncStatus(sized, (current, all, newSet) => countedStatus(current, all, newSet, this.#now()))
   }
@@ -164,19 +170,26 @@ class DeploymentController {
     const found = await this.#control.generations(before.deployment, sets, true)
     const newSet = found.newSet!
     const up = planNewReplicaSet(found.deployment, [...found.old, newSet], newSet)
-    if (up) return this.#syncRollout(await this.#control.scaleAll(found, [up]))
-    const down = planOldReplicaSets(found.deployment, newSet, found.old)
-    if (down.length > 0) return this.#syncRollout(await this.#control.scaleAll(found, down))
+    const plan = up ? [up] : planOldReplicaSets(found.deployment, newSet, found.old)
+    const explain = this.#context.explain(keyOf(found.deployment))
+    if (!before.newSet) explain?.(createdReason(found))
+    if (before.newSet || plan.length > 0) explain?.(rollingReason(found, plan))
+    if (plan.length > 0) return this.#syncRollout(await this.#control.scaleAll(found, plan))
     if (isComplete(found.deployment, found.deployment.status ?? {})) await this.#cleanUp(found)
     return this.#syncRollout(found)
   }
 
   async #rolloutRecreate(before: Generations, sets: readonly ReplicaSet[]): Promise<Outcome> {
     const down = activeOf(before.old).map((set) => ({ set, size: 0 }))
-    if (down.length > 0) return this.#syncRollout(await this.#control.scaleAll(before, down))
-    if (this.#oldPodsRunning(before, sets)) return this.#syncRollout(before)
+    const explain = this.#context.explain(keyOf(before.deployment))
+    if (down.length > 0 || this.#oldPodsRunning(before, sets)) {
+      explain?.(recreateReason(down))
+      return this.#syncRollout(down.length > 0 ? await this.#control.scaleAll(before, down) : before)
+    }
     const found = before.newSet ? before : await this.#control.generations(before.deployment, sets, true)
-    const sized = await this.#control.scaleAll(found, [{ set: found.newSet!, size: replicasOf(found.deployment) }])
+    const plan = [{ set: found.newSet!, size: replicasOf(found.deployment) }]
+    explain?.(before.newSet ? scalingReason(found, plan) : createdReason(found))
+    const sized = await this.#control.scaleAll(found, plan)
     if (isComplete(sized.deployment, sized.deployment.status ?? {})) await this.#cleanUp(sized)
     return this.#syncRollout(sized)
   }

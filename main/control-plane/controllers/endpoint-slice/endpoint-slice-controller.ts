@@ -12,6 +12,7 @@ import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'
 import { textOf } from '../framework/pod-control.ts'
 import { followPods, podsOf } from '../framework/service-pods.ts'
 import { lastChangeAnnotation, TriggerTimes } from '../framework/trigger-time.ts'
+import { goneReason } from '../../../api/client/loop/wording.ts'
 import {
   addressTypesOf,
   controllerLabelValue,
@@ -25,6 +26,7 @@ import { planSlices, type SlicePlan } from './plan.ts'
 import { SliceMetrics } from './slice-metrics.ts'
 import { SliceTracker } from './slice-tracker.ts'
 import { cpuShares, isUnbalanced, withoutHints, withTopologyHints, type ByZone } from './topology-hints.ts'
+import { slicesReason } from './reason.ts'
 
 const byService = 'service'
 
@@ -108,6 +110,7 @@ class EndpointSliceController {
     const { namespace, name } = splitKey(key)
     const service = this.#services.get(namespace, name)
     if (!service) {
+      this.#context.explain(key)?.(goneReason('Service'))
       // The garbage collector deletes the Service's slices.
       this.#triggerTimes.forget(key)
       this.#tracker.forget(key)
@@ -118,9 +121,10 @@ class EndpointSliceController {
       !service.spec?.selector ||
       Object.keys(service.spec.selector).length === 0
     )
-      return undefined
+      return void this.#context.explain(key)?.('The Service selects no pods, so its EndpointSlices are not managed.')
     const present = this.#slices.byIndex(byService, key).filter((slice) => !slice.metadata.deletionTimestamp)
     if (this.#tracker.isStale(key, present)) {
+      this.#context.explain(key)?.('The cache does not yet show its own last write, so it tries again later.')
       this.#metrics.synced('stale')
       throw new Error('EndpointSlice informer cache is out of date')
     }
@@ -167,6 +171,7 @@ class EndpointSliceController {
     for (const pod of missing)
       failures.push(`skipping Pod ${pod.metadata.name} for Service ${key}: Node ${pod.spec?.nodeName} Not Found`)
     const plan = this.#hinted(key, service, type, planSlices(service, type, present, groups), present)
+    this.#context.explain(key)?.(slicesReason(pods.length, groups.values(), plan))
     this.#metrics.planned(service, present, plan)
     const stamped = (slice: EndpointSlice): EndpointSlice => {
       const { [lastChangeAnnotation]: _, ...annotations } = slice.metadata.annotations ?? {}

@@ -3,6 +3,7 @@ import type { Kind } from '../../../api/kinds/kind.ts'
 import { matchesSelector, type Selector } from '../../../api/machinery/labels.ts'
 import { controllerOf, controllerReference, isBeingDeleted, type KubeObject } from '../../../api/machinery/object.ts'
 import { isInvalid, isNotFound } from '../../../api/machinery/status-error.ts'
+import { namesOf } from '../../../api/client/loop/wording.ts'
 
 /** The inputs for adopting and releasing an owner's dependents. */
 export interface Claim<T extends KubeObject> {
@@ -14,6 +15,7 @@ export interface Claim<T extends KubeObject> {
   readonly accepts?: (object: T) => boolean
   /** Throws if the owner was replaced or is being deleted. Called at most once, before the first adoption. */
   readonly canAdopt: () => Promise<void>
+  readonly explain?: ((sentence: string) => void) | undefined
 }
 
 /**
@@ -34,6 +36,15 @@ export async function claim<T extends KubeObject>(how: Claim<T>, candidates: rea
     }
   }
   if (failure) throw failure
+  if (how.explain && !isBeingDeleted(how.owner)) {
+    const adopted = claimed.filter((object) => !controllerOf(object))
+    const released = candidates.filter(
+      (object) => controllerOf(object)?.uid === how.owner.metadata.uid && !matchesClaim(how, object),
+    )
+    if (adopted.length > 0)
+      how.explain(`It adopts ${namesOf(adopted)}, which its selector matches and no controller owns.`)
+    if (released.length > 0) how.explain(`It releases ${namesOf(released)}, which its selector no longer matches.`)
+  }
   return claimed
 }
 

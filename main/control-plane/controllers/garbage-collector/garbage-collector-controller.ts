@@ -10,6 +10,7 @@ import type { Counter } from '../../../api/machinery/metrics/metric-set.ts'
 import { objectKey, parseGroupVersion, type KubeObject } from '../../../api/machinery/object.ts'
 import { isConflict, isNotFound } from '../../../api/machinery/status-error.ts'
 import { textOf } from '../framework/pod-control.ts'
+import { counted, goneReason, listed } from '../../../api/client/loop/wording.ts'
 import {
   blockingDependents,
   foregroundFinalizer,
@@ -176,34 +177,43 @@ class GarbageCollector {
 
   async sync(key: string): Promise<Outcome> {
     const node = this.#graph.get(key.slice(key.lastIndexOf(' ') + 1))
-    if (!node) return undefined
-    if (key.startsWith('orphan ')) await this.#orphanDependents(node)
-    else await this.#attemptToDeleteItem(node)
+    if (!node) return void this.#context.explain(key)?.(goneReason('object'))
+    if (key.startsWith('orphan ')) {
+      this.#context.explain(key)?.(
+        `The deletion orphans ${counted(node.dependents.size, 'dependent')}, so it removes the owner references, then the finalizer.`,
+      )
+      await this.#orphanDependents(node)
+    } else await this.#attemptToDeleteItem(node, this.#context.explain(key))
     return undefined
   }
 
-  async #attemptToDeleteItem(node: GraphNode): Promise<void> {
-    if (node.beingDeleted && !node.deletingDependents) return
+  async #attemptToDeleteItem(node: GraphNode, explain?: (sentence: string) => void): Promise<void> {
+    if (node.beingDeleted && !node.deletingDependents) return explain?.('The object is already being deleted.')
     const latest = await this.#latest(node)
     if (!latest) {
+      explain?.('The API server no longer has the object, so it queues any dependents.')
       this.#applyEffects(this.#graph.remove(node.uid))
       return
     }
     if (node.virtual) {
-      // The object exists, but its watch, if any, has not reported it yet.
+      explain?.('The object exists, but no watch has reported it yet.')
       if (this.#watched.has(`${node.kind.group}/${node.kind.plural}`)) this.#queue.addAfter(examineKey(node), 1_000)
       return
     }
-    if (node.deletingDependents) return this.#processDeletingDependents(node)
+    if (node.deletingDependents) return this.#processDeletingDependents(node, explain)
     const references = latest.metadata.ownerReferences ?? []
-    if (references.length === 0) return
+    if (references.length === 0) return explain?.('The object has no owner, so it stays.')
     const classified = await this.#classifyReferences(node, references)
-    if (!classified) return
+    if (!classified) return explain?.('A cluster-scoped object with a namespaced owner is never collected.')
     const { solid, dangling, waiting } = classified
     if (solid.length > 0) {
+      explain?.(`The object is still owned by ${ownersText(solid)}, so it stays.`)
       if (dangling.length > 0 || waiting.length > 0) await this.#dropReferences(node, latest, [...dangling, ...waiting])
       return
     }
+    explain?.(
+      `Every owner (${ownersText(references)}) is ${waiting.length > 0 ? 'being deleted' : 'gone'}, so it deletes the ${node.kind.kind}.`,
+    )
     if (waiting.length > 0 && node.dependents.size > 0) {
       // An ownership cycle would deadlock, so stop this object from blocking its owners.
       if ([...node.dependents].some((dependent) => dependent.deletingDependents))
@@ -272,8 +282,13 @@ class GarbageCollector {
     return 'absent'
   }
 
-  async #processDeletingDependents(node: GraphNode): Promise<void> {
+  async #processDeletingDependents(node: GraphNode, explain?: (sentence: string) => void): Promise<void> {
     const blocking = blockingDependents(node)
+    explain?.(
+      blocking.length === 0
+        ? 'No dependent blocks the foreground deletion, so it removes the finalizer.'
+        : `The foreground deletion waits for ${counted(blocking.length, 'dependent')}.`,
+    )
     if (blocking.length === 0) return this.#removeFinalizer(node, foregroundFinalizer)
     for (const dependent of blocking) if (!dependent.deletingDependents) this.#queue.add(examineKey(dependent))
   }
@@ -372,6 +387,9 @@ class GarbageCollector {
     return { objects: this.#graph.size, virtual, kinds: this.#watched.size, ready: this.#early === undefined }
   }
 }
+
+const ownersText = (owners: readonly OwnerReference[]): string =>
+  listed(owners.map(({ kind, name }) => `${kind} ${name}`))
 
 /** The title makes the key readable; only the UID at its end is used. */
 function examineKey(node: GraphNode): string {

@@ -17,6 +17,8 @@ import { formatTime, parseTime } from '../../../api/machinery/time.ts'
 import { claim, recheck } from '../framework/controller-ref-manager.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { PodControl } from '../framework/pod-control.ts'
+import { deletingReason, expectationsReason, goneReason } from '../../../api/client/loop/wording.ts'
+import { podCountReason } from '../framework/pod-count-reason.ts'
 import type { BackoffRecord } from './backoff.ts'
 import { JobMetrics, type SyncAction } from './job-metrics.ts'
 import { isTracked, trackingFinalizer } from './job-pods.ts'
@@ -52,7 +54,11 @@ export const jobController = defineController({
     unhandled(key.startsWith(orphanPrefix) ? `Error syncing orphan pod: ${error}` : `syncing job: ${error}`),
   setUp: (context, queue) => {
     const jobs = new Jobs(context, queue)
-    return (key) => (key.startsWith(orphanPrefix) ? jobs.releaseOrphan(key.slice(orphanPrefix.length)) : jobs.sync(key))
+    return (key) => {
+      if (!key.startsWith(orphanPrefix)) return jobs.sync(key)
+      context.explain(key)?.('A pod that no running Job counts needs no tracking finalizer.')
+      return jobs.releaseOrphan(key.slice(orphanPrefix.length))
+    }
   },
 })
 
@@ -101,9 +107,14 @@ class Jobs {
   async sync(key: string): Promise<Outcome> {
     const { namespace, name } = splitKey(key)
     const job = this.#jobs.get(namespace, name)
-    if (!job) return this.#forget(key)
-    if (isManagedElsewhere(job)) return undefined
+    const explain = this.#context.explain(key)
+    if (!job) {
+      explain?.(goneReason('Job'))
+      return this.#forget(key)
+    }
+    if (isManagedElsewhere(job)) return void explain?.('spec.managedBy gives the Job to another controller.')
     if (isFinished(job)) {
+      explain?.('The Job has finished, so it gets no more pods.')
       this.#backoffs.delete(key)
       for (const pod of controlledBy(this.#pods, job.metadata.uid!)) if (isTracked(pod)) this.#addOrphan(pod)
       return undefined
@@ -145,7 +156,11 @@ class Jobs {
     let { ready, terminating } = view
     let failure: unknown
     let requeueAfterMs: number | undefined
+    const explain = this.#context.explain(key)
+    if (!satisfied) explain?.(expectationsReason)
+    else if (job.metadata.deletionTimestamp) explain?.(deletingReason('Job'))
     if (end) {
+      explain?.(`The Job ends with ${end.reason}, so none of its pods may keep running.`)
       const removed = satisfied ? await this.#remove(key, job, view.active, false) : { pods: [], failure: undefined }
       failure = removed.failure
       ;({ active, ready, terminating } = without(removed.pods, active, ready, terminating))
@@ -156,6 +171,11 @@ class Jobs {
       if (managed) {
         const plan = planPods(view, now)
         this.#context.compared(key, podComparison(wantedPods(view), view.active))
+        explain?.(
+          plan.requeueAfterMs !== undefined && plan.create.length === 0
+            ? 'A pod failed, so it backs off before creating another.'
+            : `With ${view.succeeded} succeeded and ${view.failed} failed, the ${job.spec?.suspend ? 'suspended ' : ''}Job ${podCountReason(job.spec?.suspend ? 0 : wantedPods(view), view.active.length, plan.create.length, plan.remove)}`,
+        )
         const removed =
           plan.remove.length > 0 ? await this.#remove(key, job, plan.remove, true) : { pods: [], failure: undefined }
         ;({ active, ready, terminating } = without(removed.pods, active, ready, terminating))
@@ -229,6 +249,7 @@ class Jobs {
     const over = failures === undefined && end && active === 0 && !next.terminating && !hasUncounted(next)
     if (over) {
       const last = terminalCondition(end, this.#context.process.clock.now())
+      this.#context.explain(key)?.(`Every pod is counted, so it marks the Job ${last.type}.`)
       next = {
         ...next,
         conditions: [...(next.conditions ?? []), last],

@@ -15,6 +15,7 @@ import type { Counter } from '../../../api/machinery/metrics/metric-set.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { formatTime, timeOr0 } from '../../../api/machinery/time.ts'
 import { indexByNode, podsOnNode } from '../framework/pods-by-node.ts'
+import { goneReason } from '../../../api/client/loop/wording.ts'
 import { readyStatusOf, unknownConditions } from './health.ts'
 import { missingLabels } from './labels.ts'
 import { evictionKeyOf, evictionTaintOf, schedulingTaints, withEvictionTaint } from './taints.ts'
@@ -113,8 +114,11 @@ class NodeLifecycleController {
   async sync(name: string): Promise<Outcome> {
     let node = this.#nodes.get(undefined, name)
     const heartbeat = this.#heartbeats.get(name)
-    if (!node || !heartbeat) return undefined
+    if (!node || !heartbeat) return void this.#context.explain(name)?.(goneReason('Node'))
     const dueMs = this.#dueAt(node, heartbeat) - this.#now()
+    this.#context.explain(name)?.(
+      `The last heartbeat was ${Math.round((this.#now() - heartbeat.at) / 1_000)} s ago, ${dueMs > 0 ? 'within the grace period, so the node’s conditions stand' : 'beyond the grace period, so the node’s conditions are Unknown'}.`,
+    )
     if (dueMs <= 0) node = await this.#markUnknown(node, heartbeat)
     if (heartbeat.lost) await this.#handleUnreachable(node, heartbeat)
     node = await this.#taintForScheduling(node)
@@ -180,7 +184,9 @@ class NodeLifecycleController {
   async #taintForScheduling(node: Node): Promise<Node> {
     const present = node.spec?.taints ?? []
     const wanted = schedulingTaints({ ...node, spec: { ...node.spec, taints: present } }, formatTime(this.#now()))
-    return wanted === present ? node : this.#setTaints(node, wanted)
+    if (wanted === present) return node
+    this.#context.explain(node.metadata.name)?.('It brings the NoSchedule taints in line with the node’s state.')
+    return this.#setTaints(node, wanted)
   }
 
   /** Returns the ms until the next check, or Infinity to wait for a change. */
@@ -190,7 +196,12 @@ class NodeLifecycleController {
     if (present?.key === wanted) return Infinity
     // Only a new taint is rate-limited. Changing or removing one is immediate.
     const waitMs = wanted !== undefined && present === undefined ? this.#zones.take(node) : 0
-    if (waitMs > 0) return waitMs
+    const explain = this.#context.explain(node.metadata.name)
+    if (waitMs > 0) {
+      explain?.('The zone’s eviction rate holds back the NoExecute taint.')
+      return waitMs
+    }
+    explain?.(wanted ? `It adds ${wanted}:NoExecute, which starts evictions.` : 'It removes the NoExecute taint.')
     await this.#setTaints(node, withEvictionTaint(node, wanted, formatTime(this.#now())))
     if (wanted !== undefined && present === undefined) this.#evictions.add({ zone: zoneKeyOf(node.metadata.labels) })
     return Infinity

@@ -21,6 +21,8 @@ import { claim, recheck } from '../framework/controller-ref-manager.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { RejectionBackoff } from '../framework/rejection-backoff.ts'
 import { PodControl, podFromTemplate, textOf } from '../framework/pod-control.ts'
+import { deletingReason, expectationsReason, goneReason } from '../../../api/client/loop/wording.ts'
+import { podCountReason } from '../framework/pod-count-reason.ts'
 import { podFacts } from './pod-facts.ts'
 import { nextAvailabilityMs, planReplicas, statusOf, type ReplicaView } from './plan.ts'
 
@@ -95,7 +97,9 @@ class ReplicaCore<T extends KubeObject> {
   async sync(key: string): Promise<Outcome> {
     const { namespace, name } = splitKey(key)
     const set = this.#sets.get(namespace, name)
+    const explain = this.#context.explain(key)
     if (!set) {
+      explain?.(goneReason(this.#owner.kind.kind))
       this.#expectations.forget(key)
       return undefined
     }
@@ -119,6 +123,7 @@ class ReplicaCore<T extends KubeObject> {
             client: this.#context.client,
             kind: podKind,
             owner: set,
+            explain,
             selector: view.selector,
             canAdopt: recheck(this.#context.client, this.#owner.kind, set),
           },
@@ -132,6 +137,7 @@ class ReplicaCore<T extends KubeObject> {
     this.#context.compared(key, podComparison(view.replicas, active))
     let failure: unknown
     if (needsSync && !set.metadata.deletionTimestamp) failure = await this.#manageReplicas(key, set, view, active)
+    else explain?.(needsSync ? deletingReason(this.#owner.kind.kind) : expectationsReason)
     const status = statusOf(
       view,
       uid,
@@ -152,9 +158,14 @@ class ReplicaCore<T extends KubeObject> {
   /** Creates or deletes pods. Returns the error, if any, instead of throwing, so that the status is still updated. */
   async #manageReplicas(key: string, set: T, view: ReplicaView, active: readonly Pod[]): Promise<unknown> {
     const plan = planReplicas(view, active, () => this.#siblings(set, active), this.#context.process.clock.now())
+    const waitMs = plan.create > 0 ? this.#backoff.remainingMs(set) : 0
+    this.#context.explain(key)?.(
+      waitMs > 0
+        ? 'A kubelet rejected its last pods, so it backs off before creating more.'
+        : `The ${this.#owner.kind.kind} ${podCountReason(view.replicas, active.length, plan.create, plan.remove)}`,
+    )
+    if (waitMs > 0) return this.#queue.addAfter(key, waitMs)
     if (plan.create > 0) {
-      const waitMs = this.#backoff.remainingMs(set)
-      if (waitMs > 0) return this.#queue.addAfter(key, waitMs)
       const count = plan.create
       this.#expectations.expectCreations(key, count)
       const result = await slowStart(count, 1, async () => {

@@ -24,10 +24,12 @@ import { claim, recheck } from '../framework/controller-ref-manager.ts'
 import { deleteRevisions, matchingRevision, revisionOf, sortedRevisions } from '../framework/controller-revisions.ts'
 import { controlledBy, indexByController, orphansIn } from '../framework/owner-index.ts'
 import { RejectionBackoff } from '../framework/rejection-backoff.ts'
+import { goneReason } from '../../../api/client/loop/wording.ts'
 import { planStatefulSet, type Revisions, type Step } from './plan.ts'
 import { StatefulPodControl } from './stateful-pod-control.ts'
 import { ordinalOf, revisionNameOf } from './stateful-pods.ts'
 import { differs, statefulStatus } from './status.ts'
+import { statefulReason } from './reason.ts'
 
 /** Manages pods with stable ordinals, names and storage. Follows pkg/controller/statefulset. */
 export const statefulSetController = defineController({
@@ -83,7 +85,7 @@ class StatefulSetController {
   async sync(key: string): Promise<Outcome> {
     const { namespace, name } = splitKey(key)
     const given = this.#sets.get(namespace, name)
-    if (!given) return undefined
+    if (!given) return void this.#context.explain(key)?.(goneReason('StatefulSet'))
     const pods = await this.#claimPods(given)
     const history = await this.#history(given)
     const { set } = history
@@ -94,6 +96,7 @@ class StatefulSetController {
     const isDue = (step: Step): boolean => waitMs === 0 || step.do !== 'delete' || step.pod.status?.phase !== 'Failed'
     this.#context.compared(key, podComparison(set.spec?.replicas ?? 1, pods))
     const phases = planStatefulSet(set, history, pods, this.#podControl.facts(set), now)
+    this.#context.explain(key)?.(statefulReason(set, pods, phases.flat().filter(isDue), now))
     const failure = await this.#runSteps(
       phases.map((steps) => steps.filter(isDue)),
       history,
@@ -125,9 +128,18 @@ class StatefulSetController {
     const orphans = orphansIn(this.#pods, set.metadata.namespace).filter((pod) =>
       matchesSelector(selector, pod.metadata.labels),
     )
+    const explain = this.#context.explain(keyOf(set))
     const accepts = (pod: Pod): boolean => ordinalOf(set, pod) !== undefined
     return claim(
-      { client, kind: podKind, owner: set, selector, accepts, canAdopt: recheck(client, statefulSetKind, set) },
+      {
+        client,
+        kind: podKind,
+        owner: set,
+        selector,
+        accepts,
+        explain,
+        canAdopt: recheck(client, statefulSetKind, set),
+      },
       [...controlledBy(this.#pods, set.metadata.uid!), ...orphans],
     )
   }

@@ -56,6 +56,10 @@ export class KeyedHeap<T> {
     return this.#items
   }
 
+  sorted(): T[] {
+    return this.#items.toSorted((a, b) => Number(this.#before(b, a)) - Number(this.#before(a, b)))
+  }
+
   #rise(start: number): number {
     let position = start
     while (position > 0) {

@@ -35,7 +35,7 @@ export interface QueueDependencies {
   cause(): number
   /** Called when a pod can be popped. */
   onReady(): void
-  onMove(): void
+  onMove(move?: QueueMove): void
 }
 
 /**
@@ -188,7 +188,22 @@ export class SchedulingQueue {
    */
   pop(): QueueEntry | undefined {
     const entry = this.#active.pop() ?? this.#popEarly()
-    if (!entry) return undefined
+    return entry && this.#begin(entry)
+  }
+
+  /** The pods that `pop` would return, in its order. */
+  poppable(): QueueEntry[] {
+    return [...this.#active.sorted(), ...this.#backoff.sorted()]
+  }
+
+  /** Like `pop`, for one of the `poppable` pods. */
+  take(entry: QueueEntry): QueueEntry {
+    this.#active.delete(entry.info.uid)
+    this.#backoff.delete(entry.info.uid)
+    return this.#begin(entry)
+  }
+
+  #begin(entry: QueueEntry): QueueEntry {
     entry.attempts++
     entry.unschedulablePlugins = entry.pendingPlugins = new Set()
     this.#inFlight.set(entry.info.uid, { since: this.#sequence })
@@ -355,10 +370,11 @@ export class SchedulingQueue {
   #moved(entry: QueueEntry, to: QueueMove['to'], event: string): void {
     if (to === 'active' || to === 'backoff') entry.cause = this.#dependencies.cause() || entry.cause
     const { name, namespace } = entry.info.pod.metadata
-    this.moves.push({ time: this.#dependencies.clock.now(), pod: `${namespace}/${name}`, to, event })
+    const move = { time: this.#dependencies.clock.now(), pod: `${namespace}/${name}`, to, event }
+    this.moves.push(move)
     if (this.moves.length > movesKept * 2) this.moves.splice(0, movesKept)
     const counter = `${to}|${event}`
     this.incoming.set(counter, (this.incoming.get(counter) ?? 0) + 1)
-    this.#dependencies.onMove()
+    this.#dependencies.onMove(move)
   }
 }

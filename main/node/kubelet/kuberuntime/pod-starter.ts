@@ -16,6 +16,7 @@ import { isRestartableInit } from '../container/restart-policy.ts'
 import { containerHash, sandboxConfig } from './sandbox-config.ts'
 import { StartError } from './start-error.ts'
 import type { ContainerType } from '../metrics/kubelet-metrics.ts'
+import { actionsReason } from './reason.ts'
 
 export interface RuntimeSyncResult {
   /** Why containers did not start, by container name. */
@@ -54,6 +55,7 @@ export async function syncPod(
       ...restarted.filter((container) => !isRestartableInit(container)),
     ],
   }
+  dependencies.loop.stepOf(`${pod.metadata.namespace}/${pod.metadata.name}`)?.explain(actionsReason(actions))
   const failures = new Map<string, StartFailure>()
   const started = new Set<string>()
   let error: Error | undefined

@@ -2,6 +2,7 @@ import type { Container, Node, Pod } from '../../../api/generated/types.ts'
 import { matchesRequiredNodeAffinity } from '../../../api/machinery/node-selector.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
 import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
+import { podRequests as requestsByName } from '../../../api/machinery/pod-resources.ts'
 
 export interface Rejection {
   /** OutOfcpu, OutOfpods, NodeAffinity, NodePorts … */
@@ -26,6 +27,8 @@ export function admitPod(
     }
   if ((pod.spec?.os?.name ?? 'linux') !== 'linux')
     return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" }
+  // After a reboot, a pod that has run is not checked against devices whose plugins have yet to register.
+  const isNew = !isStatic && !pod.status?.startTime
   const allocatable = node?.status?.allocatable
   if (allocatable) {
     const podsMax = Number(allocatable['pods'] ?? 110)
@@ -48,6 +51,8 @@ export function admitPod(
     const storage = quantityValue(allocatable['ephemeral-storage'])
     if (wanted.storage > 0 && wanted.storage > storage - used.storage)
       return outOf('ephemeral-storage', wanted.storage, used.storage, storage)
+    const scarce = isNew ? otherShortage(pod, others, allocatable) : undefined
+    if (scarce) return scarce
   }
   if (node && !matchesRequiredNodeAffinity(pod, node))
     return {
@@ -55,7 +60,12 @@ export function admitPod(
       message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
     }
   const ports = hostPorts(pod)
-  if (ports.length > 0 && others.some((other) => hostPorts(other).some((port) => ports.includes(port))))
+  if (
+    ports.length > 0 &&
+    others.some((other) =>
+      hostPorts(other).some((port) => ports.some((own) => (isNew ? overlap(own, port) : own === port))),
+    )
+  )
     return {
       reason: 'NodePorts',
       message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
@@ -72,6 +82,29 @@ export function admitPod(
     }
   }
   return undefined
+}
+
+/** Extended resources, huge pages and pod-level requests. As upstream, an extended resource that the node lacks passes. */
+function otherShortage(
+  pod: Pod,
+  others: readonly Pod[],
+  allocatable: Readonly<Record<string, string>>,
+): Rejection | undefined {
+  const hasPodLevel = pod.spec?.resources ?? others.some(({ spec }) => spec?.resources)
+  for (const [name, quantity] of Object.entries(requestsByName(pod))) {
+    const valueOf = name === 'cpu' ? cpuMillis : quantityValue
+    const [wanted, capacity] = [valueOf(quantity), valueOf(allocatable[name])]
+    if (name.includes('/') ? capacity === 0 : !hasPodLevel && !name.startsWith('hugepages-')) continue
+    const used = others.reduce((sum, other) => sum + valueOf(requestsByName(other)[name]), 0)
+    if (wanted > 0 && wanted > capacity - used) return outOf(name, wanted, used, capacity)
+  }
+  return undefined
+}
+
+/** A port on all addresses conflicts with the same port on any one. */
+function overlap(a: string, b: string): boolean {
+  const withoutAddress = (port: string): string => port.replace(/\/.*\//, '/')
+  return a === b || (withoutAddress(a) === withoutAddress(b) && /\/(0\.0\.0\.0)?\//.test(`${a} ${b}`))
 }
 
 function outOf(resource: string, requested: number, used: number, capacity: number): Rejection {

@@ -1,3 +1,4 @@
+import type { Loop } from '../../../api/client/loop/loop.ts'
 import type { ConfigMap, Container, Pod, Secret, Service } from '../../../api/generated/types.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Process } from '../../../kernel/machine.ts'
@@ -20,6 +21,7 @@ import type { TokenCache } from '../volumes/token-cache.ts'
 /** The dependencies that a kubelet's pod workers share. */
 export interface PodDependencies {
   readonly process: Process
+  readonly loop: Loop
   readonly metrics: KubeletMetrics
   readonly nodeName: string
   readonly runtime: ContainerRuntime

@@ -32,7 +32,8 @@ const allStatuses = (status: PodStatus): ContainerStatus[] => [
 ]
 const hasRun = (status: PodStatus): boolean => allStatuses(status).some(({ containerID }) => containerID)
 
-function admission({ progress: { rejection } }: LaneSource): Result {
+function admission({ progress: { rejection, awaitsAdmission } }: LaneSource): Result {
+  if (awaitsAdmission) return ['active', 'held', 'waiting for the kubelet, which is held']
   return rejection ? ['failed', rejection.reason, rejection.message] : ['done', 'fits', 'the pod fits on this node']
 }
 

@@ -4,6 +4,8 @@ import type { Rejection } from '../lifecycle/admission.ts'
 
 /** What a pod worker knows about its pod's start that the pod's status does not say. Only the dashboard reads it. */
 export interface ProgressFacts {
+  /** A held kubelet has yet to admit the pod. */
+  awaitsAdmission?: boolean
   rejection?: Rejection
   volumesMounted?: boolean
   volumeProblem?: string

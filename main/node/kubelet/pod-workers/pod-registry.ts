@@ -40,6 +40,16 @@ export class PodRegistry {
   constructor(dependencies: PodDependencies, node: () => Node | undefined) {
     this.#dependencies = dependencies
     this.#node = node
+    const parked = (): PodWorker[] => [...this.#workers.values()].filter((worker) => worker.isParked)
+    dependencies.loop.driver = {
+      noun: 'pod',
+      keys: () => new Set(parked().map(({ key }) => key)),
+      step: (key) =>
+        parked()
+          .find((worker) => worker.key === key)
+          ?.syncNow(),
+      resume: () => parked().forEach((worker) => worker.resume()),
+    }
   }
 
   worker(uid: string): PodWorker | undefined {
@@ -119,7 +129,7 @@ export class PodRegistry {
   /** The other active pods, with their allocated resources. */
   othersThan(uid: string): Pod[] {
     return [...this.#workers.values()]
-      .filter((other) => other.uid !== uid && other.state === 'sync')
+      .filter((other) => other.uid !== uid && other.state === 'sync' && other.isAdmitted)
       .map((other) => other.allocated)
   }
 
@@ -144,7 +154,7 @@ export class PodRegistry {
   }
 
   #add(pod: Pod): void {
-    const { status, events, process, cache } = this.#dependencies
+    const { status, loop, process, cache } = this.#dependencies
     const uid = pod.metadata.uid!
     const worker = new PodWorker(pod, this.#dependencies, (ended) => this.#terminated(ended))
     this.#workers.set(uid, worker)
@@ -165,27 +175,36 @@ export class PodRegistry {
       return
     }
     if (pod.metadata.deletionTimestamp === undefined && known.sandboxes.length === 0) {
-      for (const setting of notSimulatedInPod(pod.spec)) {
-        const name = `${pod.metadata.namespace}/${pod.metadata.name}`
-        process.journal.warning(notSimulatedMessage, { pod: name, setting })
-        process.kernel.notes.record(settingNote('pod', setting), `pod ${name}`)
-      }
-      const others = this.othersThan(uid)
-      const rejection = this.#dependencies.extraAdmission(pod) ?? this.#admit(pod, others)
-      if (rejection) {
-        worker.progress.set({ rejection })
-        process.journal.info('Pod admission denied', {
-          err: rejection.message,
-          pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
-        })
-        events.pod(pod, 'Warning', rejection.reason, rejection.message)
-        status.set(pod, rejectedPodStatus(pod, rejection.reason, `Pod was rejected: ${rejection.message}`))
-        worker.markTerminated()
-        status.finish(pod)
-        return
-      }
+      if (loop.held) worker.deferAdmission(() => this.#admitOrReject(worker))
+      else if (!this.#admitOrReject(worker)) return
     }
     worker.update(pod)
+  }
+
+  #admitOrReject(worker: PodWorker): boolean {
+    const { status, events, process, loop } = this.#dependencies
+    const { pod, uid } = worker
+    for (const setting of notSimulatedInPod(pod.spec)) {
+      const name = `${pod.metadata.namespace}/${pod.metadata.name}`
+      process.journal.warning(notSimulatedMessage, { pod: name, setting })
+      process.kernel.notes.record(settingNote('pod', setting), `pod ${name}`)
+    }
+    const others = this.othersThan(uid)
+    const rejection = this.#dependencies.extraAdmission(pod) ?? this.#admit(pod, others)
+    if (rejection) {
+      loop.step?.explain(`The pod fails admission, so it becomes Failed and is not rescheduled. ${rejection.message}.`)
+      worker.progress.set({ rejection })
+      process.journal.info('Pod admission denied', {
+        err: rejection.message,
+        pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
+      })
+      events.pod(pod, 'Warning', rejection.reason, rejection.message)
+      status.set(pod, rejectedPodStatus(pod, rejection.reason, `Pod was rejected: ${rejection.message}`))
+      worker.markTerminated()
+      status.finish(pod)
+      return false
+    }
+    return true
   }
 
   /** Admits a pod. A critical pod that does not fit preempts others. */

@@ -1,6 +1,8 @@
 import type { PodLane } from '../../../../preload/contract/topics/pod-lanes.ts'
 import type { ProbeView, WorkerView } from '../../../../preload/contract/topics/node.ts'
 import type { Pod, PodStatus } from '../../../api/generated/types.ts'
+import { podKind } from '../../../api/kinds/core/pod/pod.ts'
+import { keyOf } from '../../../api/machinery/object.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
 import type { StartFailure } from '../status/container-statuses.ts'
@@ -56,6 +58,9 @@ export interface PodTermination {
 export class PodWorker {
   readonly uid: string
   readonly progress: PodProgress
+  /** A sync is due, but the kubelet is held. */
+  isParked = false
+  #admit: (() => boolean) | undefined
   readonly #adopted: boolean
   readonly #dependencies: PodDependencies
   readonly #onTerminated: (worker: PodWorker) => void
@@ -103,6 +108,14 @@ export class PodWorker {
 
   get pod(): Pod {
     return this.#pod
+  }
+
+  get key(): string {
+    return keyOf(this.#pod)
+  }
+
+  get isAdmitted(): boolean {
+    return this.#admit === undefined
   }
 
   get state(): PodWorkerState {
@@ -162,9 +175,24 @@ export class PodWorker {
     this.#state = 'terminated'
   }
 
+  /** Leaves admission to the first sync. */
+  deferAdmission(admit: () => boolean): void {
+    this.#admit = admit
+    this.progress.set({ awaitsAdmission: true })
+  }
+
+  /** Queues the sync that a hold put off, in the trace that asked for it. */
+  resume(): void {
+    const { process, loop } = this.#dependencies
+    process.kernel.trace.current = loop.causeOf(this.key)
+    this.#schedule(0)
+  }
+
   /** Queues a sync. */
   request(cause: SyncCause): void {
     if (this.#state === 'terminated') return
+    const { loop } = this.#dependencies
+    if (loop.held) loop.woke(this.key, loop.trigger(cause === 'api' ? 'local' : cause))
     if (this.#busy && this.#state === 'terminating' && cause === 'probe') return void this.#showReadiness()
     if (this.#busy) {
       if (this.#pending === undefined || this.#pending === 'runtime') this.#pending = cause
@@ -220,7 +248,8 @@ export class PodWorker {
     const run = (): void => {
       this.#timer = undefined
       this.#nextSyncAt = undefined
-      void this.#step()
+      if (this.#dependencies.loop.held) this.#park()
+      else void this.syncNow()
     }
     this.#timer =
       delayMs > 0
@@ -228,12 +257,32 @@ export class PodWorker {
         : this.#dependencies.process.clock.after(0, run)
   }
 
-  async #step(): Promise<void> {
+  #park(): void {
+    const { loop } = this.#dependencies
+    if (this.#busy || this.#ended) return
+    this.isParked = true
+    if (loop.triggersOf(this.key).length === 0)
+      loop.woke(this.key, loop.trigger(this.#failed ? 'retry' : this.#state === 'sync' ? 'timer' : 'local'))
+  }
+
+  /** Runs a deferred admission. A pod that is already being deleted needs none. */
+  #passesAdmission(): boolean {
+    const admit = this.#admit
+    if (!admit) return true
+    this.#admit = undefined
+    this.progress.set({ awaitsAdmission: false })
+    return this.#state !== 'sync' || admit()
+  }
+
+  async syncNow(): Promise<void> {
+    this.isParked = false
     if (this.#busy || this.#state === 'terminated') return
     this.#busy = true
     this.#pending = undefined
     this.#syncs++
-    const { process } = this.#dependencies
+    const { process, loop } = this.#dependencies
+    const { step } = loop
+    step?.read(podKind, [this.#pod])
     const span = process.span(this.#state === 'sync' ? 'sync pod' : 'terminate pod', {
       pod: `${this.#pod.metadata.namespace}/${this.#pod.metadata.name}`,
     })
@@ -244,8 +293,12 @@ export class PodWorker {
     const state = this.#state
     const from = process.clock.now()
     try {
-      if (state === 'sync') againMs = await this.#sync()
+      if (!this.#passesAdmission()) againMs = 0
+      else if (state === 'sync') againMs = await this.#sync()
       else {
+        step?.explain(
+          'The pod is terminating, so it stops the containers, unmounts the volumes and reports the final status.',
+        )
         await this.#stopAll()
         againMs = 0
       }
@@ -260,6 +313,7 @@ export class PodWorker {
           pod: `${this.#pod.metadata.namespace}/${this.#pod.metadata.name}`,
           podUID: this.uid,
         })
+      if (this.#failed) step?.failed(error)
       againMs = this.#retryMs(error)
     } finally {
       this.#busy = false
@@ -271,7 +325,9 @@ export class PodWorker {
     }
     process.changed('workers')
     process.changed('lanes')
-    if (this.#ended) return
+    if (this.#ended) return loop.forget(this.key)
+    if (this.#state !== state) step?.explain('The pod has finished or must stop, so the next sync terminates it.')
+    if (this.#pending === undefined) step?.requeued(againMs)
     const pending = this.#pending as SyncCause | undefined
     this.#pending = undefined
     if (this.#state !== state && state === 'sync') this.#schedule(0)

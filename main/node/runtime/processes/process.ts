@@ -404,7 +404,10 @@ export class ContainerProcess implements ProcessContext {
   kill(signal: Signal): void {
     if (this.ended) return
     if (signal === 'KILL') return this.end(128 + signalNumbers.KILL, signalNumbers.KILL)
-    if (signal === 'STOP') return this.#stop(signal)
+    if (signal === 'STOP') {
+      this.scope.freeze(this.#namespace.kernel)
+      return this.#stop(signal)
+    }
     if (signal === 'CONT') this.#continue()
     const action = this.#signals?.get(signal) ?? 'default'
     const effect = defaultAction(signal)
@@ -432,6 +435,7 @@ export class ContainerProcess implements ProcessContext {
 
   #continue(): void {
     if (!this.stoppedBy) return
+    this.#scope?.thaw()
     this.#loadSince = this.#namespace.kernel.now()
     for (const signal of this.#signals!.resume()) this.kill(signal)
   }

@@ -17,11 +17,12 @@ import {
 } from './node.ts'
 import { containerFault, probeFault } from './pod.ts'
 import { kubeconfigOf } from '../facts/identity.ts'
+import { frozenFault } from './stopped.ts'
 
 /** Checks in an administrator's order: the machine, the process, what it depends on, then its own work. */
 export function diagnose(context: Context, instance: Instance): Verdict {
   if (!isPlaced(instance)) return workloadFault(context, instance)
-  return powerFault(instance.node) ?? diagnoseOnNode(context, instance)
+  return powerFault(instance.node) ?? frozenFault(instance) ?? diagnoseOnNode(context, instance)
 }
 
 function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {

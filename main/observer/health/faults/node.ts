@@ -20,6 +20,7 @@ import {
   type Context,
   type Verdict,
 } from './fault.ts'
+import { frozenFault } from './stopped.ts'
 
 export function powerFault(node: ObservedNode): ComponentFault | undefined {
   if (node.machine.poweredOn) return undefined
@@ -56,7 +57,7 @@ export function unitFault(context: Context, instance: PlacedInstance): Verdict {
   const { node, unit = '', component } = instance
   const process = runningProcess(instance)
   // One without topics only logs why it cannot start.
-  if (process && (process.topics().length > 0 || context.now - process.startedAt > 1_000)) return undefined
+  if (process && (process.topics().length > 0 || context.now - process.startedAt > 1_000)) return frozenFault(instance)
   if (!unit) return process ? 'starting' : shellFault(context, instance)
   const { state, since, ended, enabled, restarts } = node.systemd.status(unit)
   const subject = subjectOf(instance)

@@ -21,6 +21,7 @@ import {
   type Verdict,
 } from './fault.ts'
 import { kubeletFault } from './node.ts'
+import { heldKubeletFault } from './stopped.ts'
 
 /** A container that exits sooner has failed to start. */
 const startMs = 2_000
@@ -48,7 +49,7 @@ export function containerFault(context: Context, instance: PlacedInstance, depen
   const kubelet = kubeletInstance(node)
   const supervisor = kubeletFault(context, kubelet)
   if (supervisor) return supervisor === 'starting' ? supervisor : causedBy(kubelet, supervisor, 'down', 'not running')
-  const waiting = waitingFault(instance, since)
+  const waiting = heldKubeletFault(instance, since) ?? waitingFault(instance, since)
   if (waiting) return waiting
   if (failedToStart) return exitFault(context, instance, exited, since)
   if (exited && exited === newest && isCurrent(instance, exited)) {
