@@ -5,7 +5,7 @@ import type { FileSystem } from '../node/runtime/files/file-system.ts'
 import { FileInode } from '../node/runtime/files/inode.ts'
 import { ProgramExit, type Program } from '../node/runtime/processes/program.ts'
 import { runtimeState } from '../node/runtime/state.ts'
-import { installedVersion } from '../node-commands/packages/package-commands.ts'
+import { installedVersion } from '../node-commands/packages/package-database.ts'
 import { changeLine, isUserRequest } from './change-line.ts'
 import { commandLine, isRecordedTool } from './command-line.ts'
 

@@ -1,7 +1,7 @@
 import { kubernetesVersion } from '../api/machinery/kubernetes-version.ts'
 import type { RuntimeIdentity } from '../node/runtime/identity.ts'
 import { loginProfile } from './login-profile.ts'
-import { packageStatus } from './packages/package-commands.ts'
+import { packageStatus } from './packages/package-database.ts'
 import { DirectoryInode, FileInode, LinkInode, type Inode } from '../node/runtime/files/inode.ts'
 import { kubernetesSourceList } from './packages/apt-repository.ts'
 

@@ -58,3 +58,8 @@ export interface ContainerNetwork {
   /** Idempotent. */
   remove(sandboxId: string): Promise<void>
 }
+
+/** From the package kubernetes-cni. */
+export const cniPlugins =
+  `bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ptp sbr
+  static tap tuning vlan vrf`.split(/\s+/)

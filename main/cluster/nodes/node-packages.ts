@@ -1,6 +1,6 @@
 import { kubernetesVersion } from '../../api/machinery/kubernetes-version.ts'
 import { kubernetesSourceList, sourceListPath } from '../../node-commands/packages/apt-repository.ts'
-import { packageStatus, statusPath } from '../../node-commands/packages/package-commands.ts'
+import { packageStatus, statusPath } from '../../node-commands/packages/package-database.ts'
 import { FileInode } from '../../node/runtime/files/inode.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
 

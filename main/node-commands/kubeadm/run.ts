@@ -16,7 +16,7 @@ import type { KubeObject } from '../../api/machinery/object.ts'
 import { isNotFound } from '../../api/machinery/status-error.ts'
 import { nullFile } from '../../node/runtime/processes/open-file.ts'
 import { prompt } from '../../programs/lib/prompt.ts'
-import { installedVersion } from '../packages/package-commands.ts'
+import { installedVersion } from '../packages/package-database.ts'
 import { identityOf } from '../../api/machinery/x509/components.ts'
 import type { KubeadmEnvironment } from './environment.ts'
 

@@ -6,11 +6,11 @@ import type { Host } from '../host/host.ts'
 import { installClusterPackage, isClusterPackage } from './cluster-packages.ts'
 import { providers } from './base-packages.ts'
 import { availableVersions, updateIndex } from './apt-repository.ts'
-import { isHeld, matches, matching, packagesIn, savePackages, statusPath } from './package-commands.ts'
+import { isHeld, matches, matching, packagesIn, savePackages, statusPath } from './package-database.ts'
 import { installExtra, isExtra } from './extra-packages.ts'
 import { readAptCommand, refused } from '../../programs/packages/apt-options.ts'
 import { missingPackage, noteOtherVersion } from '../../programs/packages/notes.ts'
-import type { Package } from '../../programs/packages/dpkg.ts'
+import type { Package } from '../../programs/packages/dpkg-status.ts'
 
 class AptError extends Error {}
 

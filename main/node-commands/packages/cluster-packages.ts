@@ -1,13 +1,13 @@
 /** The packages that nodes have from the start, and that an empty machine can install. */
 import { FileInode } from '../../node/runtime/files/inode.ts'
-import { cniPlugins } from '../../node/runtime/host-files.ts'
+import { cniPlugins } from '../../node/cni.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { labVersion } from '../../node/runtime/processes/release-binary.ts'
 import { declaredSource } from '../../node/systemd/daemon.ts'
 import { noteOtherVersion } from '../../programs/packages/notes.ts'
 import { availableVersions } from './apt-repository.ts'
-import { matches, packagesIn, savePackages } from './package-commands.ts'
+import { matches, packagesIn, savePackages } from './package-database.ts'
 
 /** Each executable's program, by path. */
 const packages: Readonly<Record<string, { readonly version?: string; readonly programs: Record<string, string> }>> = {

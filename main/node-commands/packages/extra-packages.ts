@@ -2,7 +2,7 @@ import { debianPackages, withDependencies } from '../../node/runtime/images/pack
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { installOptional, isOptional, unpackPackage } from '../../programs/packages/installed.ts'
 import { noteOtherVersion } from '../../programs/packages/notes.ts'
-import { matches, packagesIn, savePackages } from './package-commands.ts'
+import { matches, packagesIn, savePackages } from './package-database.ts'
 
 /** Whether a node can install this package of the containers' repository. It has no pip and no Python 2. */
 export const isExtra = (name: string): boolean =>

@@ -7,6 +7,7 @@ import { cgroupTree } from './files/cgroup-tree.ts'
 import { devices } from './files/devices.ts'
 import { DirectoryInode, DynamicDirectory, FileInode, LinkInode, SocketInode, type Inode } from './files/inode.ts'
 import type { RuntimeIdentity } from './identity.ts'
+import { cniPlugins } from '../cni.ts'
 import type { Sandbox } from './sandbox.ts'
 import type { NodeKernel } from './node-kernel.ts'
 
@@ -20,11 +21,6 @@ export interface RuntimeFilesState {
   readonly containers: ReadonlyMap<string, Container>
   readonly sandboxes: ReadonlyMap<string, Sandbox>
 }
-
-/** From the package kubernetes-cni. */
-export const cniPlugins =
-  `bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ptp sbr
-  static tap tuning vlan vrf`.split(/\s+/)
 
 /** Builds a node's file system as hostPath volumes see it: the installed system, and container logs. */
 export function nodeFiles(hostname: string, state: RuntimeFilesState, random: Random): DirectoryInode {

@@ -1,6 +1,7 @@
 import { CriError } from '../cri.ts'
 import type { PullRefusal } from './images/registry.ts'
 import { ExecError } from './processes/program.ts'
+import { containerdVersion } from './processes/release-binary.ts'
 
 /** The status of a container that failed to start. */
 export interface FailedStart {
@@ -51,7 +52,7 @@ const containerdPullError = ({ image, resolving, resolved }: PullRefusal): strin
 
 const containerd: RuntimeIdentity = {
   name: 'containerd',
-  version: 'v2.2.1',
+  version: containerdVersion,
   socketPath: '/run/containerd/containerd.sock',
   unit: 'containerd',
   tools: ['containerd', 'ctr'],

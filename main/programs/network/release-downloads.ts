@@ -6,10 +6,9 @@ import { sha512Bytes } from '../../api/machinery/sha512.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { joinBytes } from '../../kernel/bytes.ts'
 import { writeTar } from '../../kernel/tar/writer.ts'
-import { cniPlugins } from '../../node/runtime/host-files.ts'
-import { runtimeIdentities } from '../../node/runtime/identity.ts'
+import { cniPlugins } from '../../node/cni.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { labVersion, releaseBinary } from '../../node/runtime/processes/release-binary.ts'
+import { containerdVersion, labVersion, releaseBinary } from '../../node/runtime/processes/release-binary.ts'
 import { GzipWriter } from '../coreutils/archives/gzip.ts'
 
 interface Project {
@@ -58,7 +57,7 @@ const projects: readonly Project[] = [
   {
     name: 'containerd',
     url: releaseUrl(github('containerd/containerd'), 'containerd-(?:static-)?VERSION[-.]linux-ARCH.tar.gz'),
-    version: runtimeIdentities.containerd.version,
+    version: containerdVersion,
     content: (version) =>
       archive('bin/', ['containerd', 'containerd-shim-runc-v2', 'containerd-stress', 'ctr'], version, (name) =>
         name.includes('-') ? 'not-simulated' : name,

@@ -4,15 +4,8 @@ import { checkOption } from '../lib/option-scan.ts'
 import type { OptionTable } from '../lib/option-table.ts'
 import { readOptions } from '../lib/options.ts'
 import { matchesWildcard } from '../lib/wildcard.ts'
+import { statusText, type Package } from './dpkg-status.ts'
 import { essentialPackages, isInstalled, versionOf } from './installed.ts'
-
-export interface Package {
-  readonly name: string
-  /** `install ok installed`, or `hold ok installed` for a held package. */
-  readonly status: string
-  readonly version: string
-  readonly description: string
-}
 
 export const dpkgOptions: OptionTable = {
   simulated: '-l,--list -s,--status --get-selections --print-architecture --print-foreign-architectures',
@@ -31,9 +24,6 @@ export const dpkgOptions: OptionTable = {
   exact: true,
   error: (_, name) => `dpkg: error: unknown option ${name}\n`,
 }
-
-export const statusText = ({ name, status, version, description }: Package): string =>
-  `Package: ${name}\nStatus: ${status}\nPriority: optional\nSection: admin\nArchitecture: amd64\nVersion: ${version}\nDescription: ${description}\n`
 
 /** dpkg in containers. */
 export const dpkg: Program = (context) =>

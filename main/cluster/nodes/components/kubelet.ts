@@ -29,7 +29,7 @@ import { notSimulated } from '../../../api/machinery/settings/settings.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import { nameserversOf } from '../../../node/network/dns/client.ts'
 import { setRunningVersion, runningVersion, runningRelease } from '../../../api/machinery/kubernetes-version.ts'
-import { installedVersion } from '../../../node-commands/packages/package-commands.ts'
+import { installedVersion } from '../../../node-commands/packages/package-database.ts'
 import { unknownService } from '../../../node/runtime/cri-server.ts'
 import { settingsOfRelease } from './release-settings.ts'
 

@@ -1,5 +1,5 @@
 import { minorSkew } from '../../../api/machinery/releases.ts'
-import { installedVersion } from '../../packages/package-commands.ts'
+import { installedVersion } from '../../packages/package-database.ts'
 import { defaultEtcdDataDir } from '../overrides.ts'
 import type { Run } from '../run.ts'
 import { components, manifestPath } from './control-plane.ts'

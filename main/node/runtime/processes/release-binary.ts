@@ -4,6 +4,8 @@ import { decodeBytes, encodeBytes } from '../../../kernel/byte-text.ts'
 import type { Network } from '../../../kernel/network/network.ts'
 import type { Inode } from '../files/inode.ts'
 
+export const containerdVersion = 'v2.2.1'
+
 const bytesMax = 128
 /** Labs store these files, so this must not change. */
 const header = '\x7fELF\x02\x01\x01\0orrery built-in '
