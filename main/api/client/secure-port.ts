@@ -1,8 +1,8 @@
 import { textResponse, type HttpResponse, type HttpTransport, type ServerExchange } from '../../kernel/http.ts'
 import type { Process } from '../../kernel/machine.ts'
+import { listenerText } from '../../kernel/network/bind.ts'
 import { serveWeb } from '../../kernel/web-server.ts'
 import { quote } from '../machinery/go-text.ts'
-import { logServing } from '../machinery/logs/serving.ts'
 import { failure, internalError, type StatusError } from '../machinery/status-error.ts'
 import { clientIdentity } from '../machinery/x509/components.ts'
 import { componentServer } from '../machinery/x509/self-signed-server.ts'
@@ -114,7 +114,7 @@ function logSetUp({ journal }: Process, { serving, port }: SecurePort): void {
     )
   if (serving && !serving.authorization)
     journal.warningf("No authorization-kubeconfig provided, so SubjectAccessReview of authorization tokens won't work.")
-  logServing(journal, port, serving?.address)
+  journal.infof(`Serving securely on ${listenerText(port, serving?.address)}`)
 }
 
 const statusResponse = (status: StatusError['status']): HttpResponse =>

@@ -1,5 +1,5 @@
 import { cloudManagerFlags } from '../../control-plane/cloud/flag-names.ts'
-import { etcdFlags, releaseOfEtcd } from '../../control-plane/etcd/flag-names.ts'
+import { etcdFlags, releaseOfEtcd } from './etcd/flag-names.ts'
 import { existsIn } from '../../api/machinery/releases.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 

@@ -2,11 +2,11 @@ import type { Node } from '../../api/generated/types.ts'
 import { kindsOf } from '../../api/kinds/registry.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import type { BootstrapPolicy } from '../../api/kinds/rbac/bootstrap.ts'
-import { logServing } from '../../api/machinery/logs/serving.ts'
 import { statusOf } from '../../api/machinery/status-error.ts'
 import { clientIdentity } from '../../api/machinery/x509/components.ts'
 import { selfSignedServer } from '../../api/machinery/x509/self-signed-server.ts'
 import { serveHttp } from '../../kernel/http.ts'
+import { listenerText } from '../../kernel/network/bind.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
 import type { HttpHandler } from '../../kernel/http.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
@@ -258,7 +258,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       isReady = true
       process.changed('health')
       logControllers(parts)
-      logServing(process.journal, settings.port, options.address)
+      process.journal.infof(`Serving securely on ${listenerText(settings.port, options.address)}`)
       for (const go of waiting.splice(0)) go()
       endpoints.start()
       repair.start()

@@ -1,5 +1,5 @@
-import { listenerText } from '../../api/machinery/logs/serving.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
+import { listenerText } from '../../kernel/network/bind.ts'
 import type { Connection, Endpoint } from '../../kernel/network/connection.ts'
 import type { TlsServer } from '../../kernel/tls.ts'
 import { checkNeverStarted, forcedMembership, foundCluster, initialMembers, joinCluster } from './bootstrap.ts'

@@ -14,3 +14,7 @@ export function bindProblem(stack: NetworkStack, { address, port }: Endpoint): s
     .some((other) => other.address === address || isWildcard(other.address) || isWildcard(address))
   return isTaken ? `${failure} address already in use` : undefined
 }
+
+/** A listener's address as Go logs it. Go opens a dual-stack socket for the IPv4 wildcard. */
+export const listenerText = (port: number, address = '*'): string =>
+  hostPort({ address: isWildcard(address) ? '::' : address, port })

@@ -13,7 +13,7 @@ import {
   type NetworkDisk,
 } from '../../../node/runtime/network-disks.ts'
 import { withFlags } from '../../shared/flags.ts'
-import { diskDriverUsage } from '../flags.ts'
+import { diskDriverUsage } from './flags.ts'
 
 /** The latency of each CSI call, in ms. As with real disks, attaching is the slowest. */
 const costs: Readonly<Record<string, number>> = {

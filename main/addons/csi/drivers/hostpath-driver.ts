@@ -10,7 +10,7 @@ import { sizeOf } from '../../../programs/lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { serveDriver } from '../../shared/csi-socket.ts'
 import { withFlags } from '../../shared/flags.ts'
-import { hostPathDriverUsage } from '../flags.ts'
+import { hostPathDriverUsage } from './flags.ts'
 import { HostPathVolumes, type HostPathSnapshot, type HostPathVolume } from './hostpath-volumes.ts'
 
 const topologyKey = 'topology.hostpath.csi/node'

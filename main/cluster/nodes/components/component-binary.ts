@@ -8,7 +8,7 @@ import { admissionHelp } from '../../../control-plane/apiserver/configuration/ad
 import { apiServerFlags } from '../../../control-plane/apiserver/configuration/flag-names.ts'
 import { cloudManagerFlags } from '../../../control-plane/cloud/flag-names.ts'
 import { managerFlags } from '../../../control-plane/controllers/flag-names.ts'
-import { etcdFlags, readEtcdCommandLine, releaseOfEtcd } from '../../../control-plane/etcd/flag-names.ts'
+import { etcdFlags, readEtcdCommandLine, releaseOfEtcd } from '../etcd/flag-names.ts'
 import { schedulerFlags } from '../../../control-plane/scheduler/configuration/flags.ts'
 import { proxyFlags } from '../../../node/proxy/flag-names.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'

@@ -2,7 +2,7 @@ import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import type { CommandLine } from '../../../api/machinery/command-line.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 import { fieldSettings } from '../../../api/machinery/settings/settings.ts'
-import { etcdFlags, readEtcdCommandLine } from '../../../control-plane/etcd/flag-names.ts'
+import { etcdFlags, readEtcdCommandLine } from './flag-names.ts'
 import { readConfigFile } from '../../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 

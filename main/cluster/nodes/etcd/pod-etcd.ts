@@ -1,7 +1,7 @@
 import { etcdServer } from '../../../control-plane/etcd/server.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { readEtcdCommandLine } from '../../../control-plane/etcd/flag-names.ts'
+import { readEtcdCommandLine } from './flag-names.ts'
 
 /** An etcd in a user's pod. Its data is deleted when the container exits. */
 export function podEtcd(process: Process, context: ProcessContext): Program {

@@ -1,7 +1,7 @@
-import { CommandLine, flagGroup, flagTable, type FlagTable } from '../../api/machinery/command-line.ts'
-import { FlagError, parseFlags } from '../../api/machinery/flags/parse.ts'
-import { quote } from '../../api/machinery/go-text.ts'
-import { compareVersions, existsIn, type Release } from '../../api/machinery/releases.ts'
+import { CommandLine, flagGroup, flagTable, type FlagTable } from '../../../api/machinery/command-line.ts'
+import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
+import { quote } from '../../../api/machinery/go-text.ts'
+import { compareVersions, existsIn, type Release } from '../../../api/machinery/releases.ts'
 
 const current = flagTable({
   bool: `auto-tls client-cert-auth discovery-insecure-skip-tls-verify discovery-insecure-transport
