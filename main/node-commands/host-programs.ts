@@ -28,7 +28,7 @@ import { aptMark, dpkg } from './packages/package-commands.ts'
 import { powerCommand, shutdown } from './system/power-commands.ts'
 import { apt } from './packages/apt.ts'
 import { apparmorParser, apparmorStatus } from './system/apparmor-commands.ts'
-import { runc } from './containerd/containerd.ts'
+import { runc } from './containerd/runc.ts'
 import { mkswap, swapoff, swapon } from './system/swap-commands.ts'
 import { arp, ifconfig, route } from './network/net-tools.ts'
 

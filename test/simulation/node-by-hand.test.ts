@@ -64,7 +64,9 @@ it('flags decide the Node, its port and the DNS of its pods', async () => {
   )
   expect(output).toMatch(/a=1\s+b=2[^]*c=3:NoSchedule[^]*default.svc.lab [^]*exit 0/)
   expect(output).toContain('nameserver 10.1.1.1')
-  expect(await withKubelet(flags, `${pod('two')}; kubectl describe pod two`)).toContain('MissingClusterDNS')
+  expect(await withKubelet(flags, `${pod('two')}; kubectl describe pod two`)).toMatch(
+    /nameserver 192.168.64.1\n[^]*MissingClusterDNS/,
+  )
 })
 
 it('with registerNode off, it waits for the Node', async () => {
@@ -94,6 +96,8 @@ it('bootstraps a certificate without rotation, and uses it at the next start', a
     'system:node:joined',
   )
   expect(await withKubelet(flags, ':')).toContain('Node was previously registered')
+  const approve = 'kubectl get csr -o name | xargs kubectl certificate approve; sleep 2; ls new/pki'
+  expect(await withKubelet(`${flags} --rotate-server-certificates`, approve)).toContain('kubelet-server-current.pem')
 })
 
 it('the preinstalled unit unquotes its flags, and survives a bad path', async () => {

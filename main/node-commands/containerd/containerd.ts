@@ -3,7 +3,7 @@ import { containerdConfig } from '../../node/runtime/containerd-config.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { readOptions } from '../../programs/lib/options.ts'
 import type { Host } from '../host/host.ts'
-import { containerdOptions, runcOptions } from './options.ts'
+import { containerdOptions } from './options.ts'
 
 const manual = 'differences.md#node-tools'
 
@@ -19,9 +19,4 @@ export function containerd({ state }: Host, daemon: Program): Program {
       throw new NotSimulatedError(`containerd ${command}`, 'of its commands, only "config default" works', { manual })
     return 0
   }
-}
-
-export const runc: Program = async (context) => {
-  const [command = 'without a command'] = (await readOptions(context, runcOptions, { stop: true })).operands
-  throw new NotSimulatedError(`runc ${command}`, 'only --version works; use crictl', { manual })
 }

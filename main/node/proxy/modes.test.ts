@@ -8,10 +8,16 @@ import { ipvsText } from './ipvs-text.ts'
 import { KubeProxy } from './kube-proxy.ts'
 import { nftText } from './nft-text.ts'
 import { rulesOf, type RulesView } from './node-rules.ts'
-import { proxyModeOf, schedulerOf, type ProxyMode } from './proxy-mode.ts'
+import { parseYaml } from '../../api/machinery/codec/yaml.ts'
+import { fieldSettings } from '../../api/machinery/settings/settings.ts'
+import type { ProxyMode } from './proxy-mode.ts'
+import { readProxySettings, type ProxySettings } from './proxy-settings.ts'
 import type { ServicePortRules } from './service-rules.ts'
 
 const view: RulesView = { family: 'IPv4', podCidr: '10.244.0.0/16', nodeAddress: '192.168.64.11' }
+
+const settingsOf = (text: string): ProxySettings =>
+  readProxySettings([{ name: '--proxy-mode', value: 'ipvs' }], fieldSettings(parseYaml(text)), 'node')
 
 async function bench(
   mode: ProxyMode,
@@ -40,8 +46,11 @@ const lines = (text: string, about: string): string[] =>
 describe("kube-proxy's modes", () => {
   test('are read from its configuration', () => {
     expect(
-      ['mode: ""', 'mode: ipvs', 'kind: X\nmode: "nftables" # new\n', '', 'mode: userspace'].map(proxyModeOf),
-    ).toEqual(['iptables', 'ipvs', 'nftables', 'iptables', undefined])
+      ['mode: ""', 'mode: ipvs', 'kind: X\nmode: "nftables" # new\n', '', '{"mode": "iptables"}'].map(
+        (text) => settingsOf(text).mode,
+      ),
+    ).toEqual([undefined, 'ipvs', 'nftables', undefined, 'iptables'])
+    expect(() => settingsOf('mode: userspace')).toThrow('Mode: Invalid value')
   })
 
   test('name chains by the hash that upstream uses', () => {
@@ -77,7 +86,9 @@ describe("kube-proxy's modes", () => {
 
   test('ipvs hashing schedulers choose by address', async () => {
     expect(
-      ['ipvs:\n  excludeCIDRs: null\n  scheduler: "sh"\n', 'ipvs:\n  scheduler: ""\nmode: ipvs\n', ''].map(schedulerOf),
+      ['ipvs:\n  excludeCIDRs: null\n  scheduler: "sh"\n', 'ipvs:\n  scheduler: ""\nmode: ipvs\n', ''].map(
+        (text) => settingsOf(text).scheduler,
+      ),
     ).toEqual(['sh', 'rr', 'rr'])
     const { b } = await bench('ipvs', {}, ['a', 'b'])
     rulesOf(b.workers[0]!.stack).scheduler = 'sh'

@@ -47,7 +47,7 @@ export function readProxySettings(
       .trim()
       .toLowerCase(),
     mode,
-    scheduler: read('--ipvs-scheduler', 'ipvs.scheduler') || undefined,
+    scheduler: read('--ipvs-scheduler', 'ipvs.scheduler') || 'rr',
     podCidrs,
     healthz: bindAddress('HealthzBindAddress', read('--healthz-bind-address', 'healthzBindAddress'), 10_256),
     metrics: bindAddress('MetricsBindAddress', read('--metrics-bind-address', 'metricsBindAddress'), 10_249),

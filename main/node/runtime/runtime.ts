@@ -99,6 +99,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
   readonly #pulls = new Map<string, Promise<string>>()
   readonly #sessions: ContainerSessions
   readonly #launcher: ContainerLauncher
+  #isStopping = false
 
   constructor(process: Process, options: ContainerRuntimeOptions) {
     this.#process = process
@@ -156,6 +157,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
   async stop(): Promise<void> {
     this.#process.journal.info(`stopping ${this.identity.name}`)
     if (!this.identity.stopsContainersOnExit) return
+    this.#isStopping = true
     await Promise.all([...this.#state.containers.keys()].map((id) => this.stopContainer(id, shutdownGraceMs / 1000)))
   }
 
@@ -349,6 +351,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     container.starting = true
     await this.#spend(costs.startContainer)
     container.starting = false
+    if (this.#isStopping) throw new CriError('Unavailable', 'the daemon is shutting down')
     try {
       this.#launcher.launch(container, sandbox, sandbox.stack)
     } catch (error) {

@@ -216,14 +216,14 @@ function listenProblem(
   return undefined
 }
 
-/** The node's default name server. It represents the internet, which pods cannot reach. */
+/** The node's default name server. It represents the internet, and pods get it only if there is no cluster DNS. */
 const defaultGateway = '192.168.64.1'
 
-function nodeNameservers(node: KubeletNode, { configuration }: KubeletSettings): string[] {
+function nodeNameservers(node: KubeletNode, { configuration, clusterDns }: KubeletSettings): string[] {
   const { files } = runtimeState(node.machine)
   const path = (configuration.resolvConf as string | undefined) ?? '/etc/resolv.conf'
   if (path === '' || files.find(path)?.kind !== 'file') return []
-  return nameserversOf(files.readText(path)).filter((address) => address !== defaultGateway)
+  return nameserversOf(files.readText(path)).filter((address) => address !== defaultGateway || clusterDns.length === 0)
 }
 
 /** The kubelet's serving certificate. It is read at every handshake, because the files can change. */
