@@ -4,7 +4,7 @@
 check() {
   local text=$1 _finding=''
   shift
-  if _attempt "$@"; then echo "ok - $text"; else echo "not ok - $text$_finding"; fi
+  if _attempt "$@"; then echo "ok - $text"; else _unmet=1; echo "not ok - $text$_finding"; fi
 }
 
 # guard TEXT COMMAND...: something that holds from the start and must stay so. Listed only when broken.
@@ -98,6 +98,26 @@ answered() {
   accepted=$(remembered_file "$2" "$answer")
   [ -e "$accepted" ] || grep -Eiqx -- "($1)" <<< "$answer" || found "You answered ${answer:0:60}. $2" || return
   : > "$accepted"
+}
+
+# predicted REGEX ADVICE REASON: a checklist's last line. It judges ~/answer only when the checks before it pass, so
+# that it does not give the result away. A right answer gets the reason.
+predicted() {
+  local text='Your prediction is right'
+  if [ -n "${_unmet-}" ] && [ -s /root/answer ]; then check "$text" found 'It is judged after the experiment'
+  elif answered "$1" "$2, and answer again" >/dev/null 2>&1; then echo "ok - Right. $3."
+  else check "$text" answered "$1" "$2, and answer again"; fi
+}
+
+# experiment STEP: starts a setup that is also the step's resume script. It releases all holds, and clears the last
+# step's answer. If a later step has been set up, it ends the script.
+experiment() {
+  local latest
+  latest=$(cat /opt/orrery/experiment 2>/dev/null) || latest=0
+  (($1 >= latest)) || exit 0
+  (($1 == latest)) || rm -f /root/answer
+  echo "$1" > /opt/orrery/experiment
+  orrery-debug release --all
 }
 
 # field OBJECT JSONPATH [KUBECTL FLAGS]

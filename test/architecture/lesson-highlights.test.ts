@@ -6,6 +6,12 @@ import { viewDeclarations } from '../../preload/contract/views.ts'
 
 function partsOf(view: string): string[] {
   const { folder } = viewDeclarations.find(({ name }) => name === view.split(/[/?]/)[0])!
+  const own = partsIn(folder)
+  const canHold = /^(scheduler|controllers|nodes|kube-proxy)\b/.test(view)
+  return [...own, ...partsIn('dashboards/picture'), ...(canHold ? partsIn('dashboards/debugger') : [])]
+}
+
+function partsIn(folder: string): string[] {
   const path = join(import.meta.dirname, '../../renderer', folder)
   return readdirSync(path)
     .filter((file) => /\.(ts|vue)$/.test(file))

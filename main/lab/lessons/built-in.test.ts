@@ -5,7 +5,7 @@ describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
   test('has the answers, the debrief and the details of its kind', () => {
     const { kind, topics, steps, finish, level, minutes, keywords, prerequisites, weight, parameters } =
       builtInLesson(id)
-    expect(id).toMatch(new RegExp(`^${kind}s?/`))
+    expect(id).toMatch(kind === 'tour' ? /^(tour|internals)\// : new RegExp(`^${kind}s?/`))
     expect(steps.some(({ verify }) => verify)).toBe(true)
 
     const headings = finish.text.replace(/^```[^]*?^```/gm, '').match(/^## .*/gm)

@@ -17,13 +17,15 @@ export const concepts = [
   // Components.
   ...['node', 'api-server', 'static-pod', 'crictl', 'etcd', 'scheduler', 'controller', 'kubelet', 'runtime'],
   ...['kube-proxy', 'kubeadm', 'etcd-backup'],
+  // Internals.
+  ...['watch', 'resource-version', 'reconcile', 'binding', 'owner-reference', 'finalizer', 'leader-election', 'raft'],
   // Security.
   ...['service-account', 'rbac', 'client-certificate', 'security-context', 'pod-security', 'admission'],
   ...['encryption-at-rest', 'audit'],
   // Packaging.
   ...['image-build', 'kustomize', 'helm', 'custom-resource', 'operator'],
   // Orrery's own tools.
-  ...['branch', 'rehearsal'],
+  ...['branch', 'rehearsal', 'hold'],
 ] as const
 
 export type Concept = (typeof concepts)[number]

@@ -11,7 +11,7 @@ export function builtInFolder(): string {
 
 /** In teaching order. */
 export function builtInIds(): string[] {
-  return ['tour', 'tasks', 'repairs', 'incidents'].flatMap((group) => findLessons(builtInFolder(), group))
+  return ['tour', 'tasks', 'repairs', 'incidents', 'internals'].flatMap((group) => findLessons(builtInFolder(), group))
 }
 
 /** The pool that mock exams draw from. These are not listed as lessons. */

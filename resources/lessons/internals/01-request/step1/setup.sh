@@ -1,0 +1,4 @@
+set -e
+. /opt/orrery/lesson.sh
+. /opt/orrery/internals.sh
+experiment 1

@@ -1,0 +1,2 @@
+echo created > ~/answer
+kubectl run first --image=nginx

@@ -1,0 +1,2 @@
+echo refused > ~/answer
+kubectl run first --image=nginx

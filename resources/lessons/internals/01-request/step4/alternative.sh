@@ -1,0 +1,2 @@
+echo '      resources: {requests: {cpu: 50m}}' >> second.yaml
+kubectl apply -f second.yaml

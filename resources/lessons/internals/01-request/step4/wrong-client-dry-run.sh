@@ -1,0 +1,1 @@
+kubectl create -f second.yaml --dry-run=client

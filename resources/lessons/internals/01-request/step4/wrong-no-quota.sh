@@ -1,0 +1,2 @@
+kubectl delete quota budget
+kubectl create -f second.yaml

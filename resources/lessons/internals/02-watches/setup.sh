@@ -1,0 +1,2 @@
+set -e
+kubectl create deployment web --image=nginx

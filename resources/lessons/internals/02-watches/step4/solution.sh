@@ -1,0 +1,1 @@
+kubectl patch configmap settings -p '{"data":{"theme":"dark"}}'

@@ -1,0 +1,1 @@
+grep -v resourceVersion settings.yaml | kubectl replace -f -

@@ -1,0 +1,2 @@
+echo node02 > ~/answer
+orrery-debug step scheduler

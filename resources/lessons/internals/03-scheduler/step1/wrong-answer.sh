@@ -1,0 +1,2 @@
+echo either > ~/answer
+orrery-debug step scheduler

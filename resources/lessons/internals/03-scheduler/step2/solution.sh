@@ -1,0 +1,3 @@
+echo runs > ~/answer
+./bind.sh guest controlplane
+kubectl get pod guest -o wide

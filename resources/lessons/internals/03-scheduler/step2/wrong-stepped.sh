@@ -1,0 +1,2 @@
+echo runs > ~/answer
+orrery-debug step scheduler

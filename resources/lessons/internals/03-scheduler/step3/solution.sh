@@ -1,0 +1,3 @@
+echo fails > ~/answer
+./bind.sh big node01
+kubectl describe pod big

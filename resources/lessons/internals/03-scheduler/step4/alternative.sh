@@ -1,0 +1,2 @@
+./bind.sh api node01
+orrery-debug release scheduler

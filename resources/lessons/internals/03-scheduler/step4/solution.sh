@@ -1,0 +1,3 @@
+./bind.sh db node02
+./bind.sh batch node02
+./bind.sh api node01

@@ -1,0 +1,10 @@
+. /opt/orrery/lesson.sh
+. /opt/orrery/internals.sh
+runs_on_worker() {
+  saying '\(if .spec.nodeName then "It is on " + .spec.nodeName + ": " + (.status.reason // .status.phase) else "It has no node yet" end)' \
+    satisfies "pod/$1" '.status.phase == "Running" and .spec.nodeName != "controlplane"'
+}
+for pod in api batch db; do check "Pod $pod runs on a worker" runs_on_worker $pod; done
+guard 'Pod idle is still there' equals node01 pod/idle .spec.nodeName
+guard 'The requests are unchanged' saying 'They are \([.items[].spec.containers[].resources.requests.cpu] | words)' \
+  satisfies pods 'all(.items[]; .spec.containers[0].resources.requests.cpu == ({batch: "2200m"}[.metadata.name] // "1500m"))' -l lesson=waiting

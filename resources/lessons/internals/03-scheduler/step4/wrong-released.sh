@@ -1,0 +1,2 @@
+# The scheduler gives api the emptier node.
+orrery-debug release scheduler

@@ -1,0 +1,2 @@
+echo 3 > ~/answer
+orrery-debug step replicaset-controller

@@ -1,0 +1,2 @@
+echo 1 > ~/answer
+orrery-debug step replicaset-controller

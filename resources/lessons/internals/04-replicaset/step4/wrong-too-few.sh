@@ -1,0 +1,2 @@
+kubectl run one --image=nginx --labels=app=cache,tier=memory
+orrery-debug release replicaset-controller

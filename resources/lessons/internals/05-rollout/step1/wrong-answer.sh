@@ -1,0 +1,4 @@
+echo pod > ~/answer
+kubectl set image deployment/web nginx=nginx:1.27
+orrery-debug step deployment-controller
+kubectl get replicasets,pods

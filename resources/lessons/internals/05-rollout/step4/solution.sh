@@ -1,0 +1,3 @@
+kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}'
+kubectl set image deployment/web nginx=nginx:1.27
+orrery-debug release deployment-controller

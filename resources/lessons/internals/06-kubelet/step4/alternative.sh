@@ -1,0 +1,1 @@
+ssh node01 'crictl rmp -f $(crictl pods -q --name web)'

@@ -1,0 +1,1 @@
+ssh node01 'crictl stop $(crictl ps -q --name web)'

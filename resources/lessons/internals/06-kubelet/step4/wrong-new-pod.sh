@@ -1,0 +1,2 @@
+kubectl delete pod web
+kubectl run web --image=nginx

@@ -1,0 +1,1 @@
+sed "s/ADDRESS/$(kubectl get pod blue -o jsonpath='{.status.podIP}')/" slice.yaml | kubectl apply -f -

@@ -1,0 +1,1 @@
+kubectl patch service legacy -p '{"spec":{"selector":{"app":"web"}}}'

@@ -1,0 +1,6 @@
+set -e
+. /opt/orrery/lesson.sh
+. /opt/orrery/internals.sh
+experiment 3
+new_web
+orrery-debug hold garbage-collector-controller

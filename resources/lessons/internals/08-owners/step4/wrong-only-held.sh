@@ -1,0 +1,2 @@
+orrery-debug hold garbage-collector-controller
+kubectl delete deployment web

@@ -1,0 +1,2 @@
+set -e
+kubectl taint nodes --all node-role.kubernetes.io/control-plane-

@@ -1,0 +1,5 @@
+set -e
+. /opt/orrery/lesson.sh
+. /opt/orrery/internals.sh
+experiment 4
+settle kube-controller-manager

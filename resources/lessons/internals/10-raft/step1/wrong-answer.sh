@@ -1,0 +1,2 @@
+echo fails > ~/answer
+./member.sh stop controlplane-3; sleep 3; etcdctl put /colour green

@@ -1,0 +1,1 @@
+./member.sh start controlplane-2
