@@ -26,6 +26,12 @@ test('three voting members hold the same keys', async () => {
   expect(hashes).toMatch(/^ *3 +\d+\n$/)
 })
 
+test("etcdctl verifies each endpoint's certificate for that endpoint", async () => {
+  const endpoints = controlPlanes.map((node) => peerUrl(node).replace('2380', '2379')).join()
+  const health = await shell.run(`ETCDCTL_ENDPOINTS=${endpoints} etcdctl endpoint health`)
+  expect(health.match(/is healthy/g)).toHaveLength(3)
+})
+
 test.each(controlPlanes)('a write succeeds while the leader %s dies', async (machine) => {
   await shell.run(`etcdctl move-leader ${shell.view(machine)!.memberId}`, leader())
   expect(leader()).toBe(machine)

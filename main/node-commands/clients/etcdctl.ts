@@ -10,10 +10,9 @@ import { runEtcdctl } from '../../cli/etcdctl/run.ts'
 import type { EtcdMaintenance } from '../../control-plane/etcd/callers.ts'
 import { EtcdError, type EtcdClient } from '../../control-plane/etcd/client.ts'
 import { runCall, WatchStream } from '../../control-plane/etcd/grpc/edge-calls.ts'
-import { etcdClient } from '../../control-plane/etcd/network-client.ts'
+import { type EtcdEndpoint, etcdClient } from '../../control-plane/etcd/network-client.ts'
 import type { ClientHost } from '../../kernel/http.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
-import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { TlsClient } from '../../kernel/tls.ts'
 import { lookUp } from '../../programs/network/name-lookup.ts'
 import { writeWhole } from '../../node/runtime/files/write-whole.ts'
@@ -36,6 +35,8 @@ export function machineEtcdctl(kernel: Kernel): Program {
   }
 }
 
+/** Each endpoint's certificate is verified for its own host. */
+type Security = (host: string) => TlsClient | 'plain'
 type Client = EtcdClient & EtcdMaintenance
 
 /** gRPC's first connection back-off delays. */
@@ -47,7 +48,7 @@ class NetworkConnection implements Connection {
   readonly #process: ClientHost
   readonly #urls: readonly string[]
   readonly #timeoutMs: number
-  readonly #security: TlsClient | 'plain'
+  readonly #security: Security
   readonly #warn: (line: string) => void
   readonly #clients = new Map<string, Promise<Client>>()
 
@@ -129,18 +130,19 @@ class NetworkConnection implements Connection {
       this.#clients.set(
         key,
         (client = Promise.all(urls.map((url) => this.#addressOf(url))).then((endpoints) =>
-          etcdClient(this.#process, endpoints, { timeoutMs: this.#timeoutMs, security: this.#security }),
+          etcdClient(this.#process, endpoints, { timeoutMs: this.#timeoutMs }),
         )),
       )
     return client
   }
 
-  async #addressOf(url: string): Promise<Endpoint> {
-    const [, host = '', port = '2379'] = /^(?:https?:\/\/)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?/.exec(url) ?? []
-    const found = await lookUp(this.#context, host.replace(/^\[|\]$/g, ''))
+  async #addressOf(url: string): Promise<EtcdEndpoint> {
+    const [, bracketed = '', port = '2379'] = /^(?:https?:\/\/)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?/.exec(url) ?? []
+    const host = bracketed.replace(/^\[|\]$/g, '')
+    const found = await lookUp(this.#context, host)
     const address = found.found ? found.addresses[0] : undefined
     if (address === undefined) throw new RpcError(4, 'context deadline exceeded')
-    return { address, port: Number(port) }
+    return { address, port: Number(port), security: this.#security(host) }
   }
 }
 
@@ -148,7 +150,7 @@ class NetworkConnection implements Connection {
  * Reads --cacert, --cert, --key and --insecure-skip-tls-verify. TLS is used for https:// endpoints, and for those
  * without a scheme if one of these flags is set.
  */
-function securityOf(context: ProcessContext, flags: FlagValues, url: string): TlsClient | 'plain' {
+function securityOf(context: ProcessContext, flags: FlagValues, url: string): Security {
   const read = (name: string): string | undefined => {
     const file = flags.text(name)
     if (file === '') return undefined
@@ -166,13 +168,11 @@ function securityOf(context: ProcessContext, flags: FlagValues, url: string): Tl
   const problem = chain === undefined || key === undefined ? undefined : keyPairProblem(chain, key)
   if (problem !== undefined) throw new CliError(problem, exitCodes.badArguments)
   if (url.startsWith('http://') || (!url.startsWith('https://') && authorities === undefined && chain === undefined))
-    return 'plain'
-  const host = url
-    .replace(/^https?:\/\//, '')
-    .replace(/:\d+$/, '')
-    .replace(/^\[|\]$/g, '')
-  const client = flags.bool('insecure-skip-tls-verify')
-    ? insecureClient(host)
-    : verifyingClient({ serverName: host, authorities: authorities ?? '', now: () => context.clock.now() })
-  return { ...client, ...(chain === undefined ? {} : { chain }) }
+    return () => 'plain'
+  return (host) => {
+    const client = flags.bool('insecure-skip-tls-verify')
+      ? insecureClient(host)
+      : verifyingClient({ serverName: host, authorities: authorities ?? '', now: () => context.clock.now() })
+    return { ...client, ...(chain === undefined ? {} : { chain }) }
+  }
 }
