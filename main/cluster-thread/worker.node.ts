@@ -142,6 +142,8 @@ async function run(): Promise<void> {
   if (reached && 'refusal' in reached) {
     recording.close()
     post({ type: 'branch-refused', ...reached })
+    // A lab that cancelled the replay need not wait for the thread to end by itself.
+    post({ type: 'stopped' })
     return port.close()
   }
   if (reached && stored) {
