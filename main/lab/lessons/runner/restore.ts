@@ -73,7 +73,7 @@ export async function restoreCluster(cluster: LessonCluster, outages: Outages | 
   const runner = new LessonRunner(cluster.run)
   await runner.skip(settleSeconds)
   // On a full disk, the stored helpers have to do.
-  await runner.installHelpers().catch(() => {})
+  await runner.installHelpers(cluster.spec).catch(() => {})
   // A learner may have switched off the control plane's node, which runs the command.
   if (outages && (await restoreOutages(cluster, outages))) await runner.skip(settleSeconds).catch(() => {})
 }

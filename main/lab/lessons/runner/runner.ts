@@ -44,9 +44,9 @@ export class LessonRunner {
 
   /** Copies the assets and the shell helpers, and waits for the cluster's DNS and the lesson's add-ons. */
   async install(lesson: Lesson): Promise<void> {
-    await this.installHelpers()
+    await this.installHelpers(lesson.spec)
     for (const asset of lesson.assets) await this.#copy(asset)
-    await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
+    if (!lesson.spec.empty) await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
     if (lesson.assets.some(isAddonAsset)) {
       const { exitCode, output } = await this.script(installAddons)
       if (exitCode !== 0) throw new Error(`details.addons: an add-on did not start\n${output}`)
@@ -57,8 +57,8 @@ export class LessonRunner {
   }
 
   /** Also for a stored cluster: it has the helpers of the release that made it, and today's checks may need more. */
-  async installHelpers(): Promise<void> {
-    for (const name of helperFiles) {
+  async installHelpers({ empty }: Lesson['spec']): Promise<void> {
+    for (const name of empty ? [...helperFiles, 'assemble.sh'] : helperFiles) {
       const content = readFileSync(join(builtInFolder(), name))
       await this.#copy({ machine: '', path: `/opt/orrery/${name}`, content })
     }

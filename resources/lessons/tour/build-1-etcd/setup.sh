@@ -1,0 +1,3 @@
+set -e
+. /opt/orrery/assemble.sh
+build_until etcd

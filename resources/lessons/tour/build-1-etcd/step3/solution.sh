@@ -1,0 +1,2 @@
+etcdctl put /web/replicas 3
+etcdctl put /web/replicas banana

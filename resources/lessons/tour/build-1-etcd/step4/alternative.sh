@@ -1,0 +1,1 @@
+etcdctl get /web/image --rev=4 --print-value-only > first.txt

@@ -1,0 +1,1 @@
+etcdctl get /web/image > first.txt

@@ -1,0 +1,2 @@
+systemctl cat kube-apiserver
+systemctl enable --now kube-apiserver

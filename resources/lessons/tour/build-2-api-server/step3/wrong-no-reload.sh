@@ -1,0 +1,2 @@
+sed -i s/2397/2379/ /etc/systemd/system/kube-apiserver.service
+systemctl restart kube-apiserver

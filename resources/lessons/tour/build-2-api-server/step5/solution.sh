@@ -1,0 +1,2 @@
+new-cert api /CN=api-server DNS:localhost,DNS:controlplane
+systemctl restart kube-apiserver

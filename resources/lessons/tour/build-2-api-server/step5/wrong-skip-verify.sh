@@ -1,0 +1,1 @@
+kubectl config set-cluster lab --insecure-skip-tls-verify

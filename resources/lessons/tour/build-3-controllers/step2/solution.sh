@@ -1,0 +1,2 @@
+systemctl cat kube-controller-manager
+systemctl enable --now kube-controller-manager

@@ -1,0 +1,2 @@
+kubectl scale deployment web --replicas=3
+kubectl get pods -o wide

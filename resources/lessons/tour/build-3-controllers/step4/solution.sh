@@ -1,0 +1,2 @@
+new-kubeconfig controllers
+systemctl restart kube-controller-manager

@@ -1,0 +1,2 @@
+ssh node01 crictl pull nginx
+ssh node01 crictl ps

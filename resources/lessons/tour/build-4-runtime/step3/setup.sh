@@ -1,0 +1,3 @@
+set -e
+. /opt/orrery/assemble.sh
+ssh node01 systemctl enable --now containerd

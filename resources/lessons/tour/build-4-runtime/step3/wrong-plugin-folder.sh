@@ -1,0 +1,1 @@
+ssh node01 cp bridge.conf /opt/cni/bin/

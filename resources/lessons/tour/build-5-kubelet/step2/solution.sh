@@ -1,0 +1,3 @@
+cat pinned.yaml
+kubectl apply -f pinned.yaml
+kubectl get pods -o wide

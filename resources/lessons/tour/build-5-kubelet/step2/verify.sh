@@ -1,0 +1,2 @@
+. /opt/orrery/assemble.sh
+check 'Pod pinned is ready' ready pod/pinned

@@ -1,0 +1,1 @@
+kubectl create clusterrolebinding api-to-kubelet --clusterrole=system:kubelet-api-admin --user=api-server

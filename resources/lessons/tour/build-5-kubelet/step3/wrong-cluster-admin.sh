@@ -1,0 +1,1 @@
+kubectl create clusterrolebinding api-to-kubelet --clusterrole=cluster-admin --user=api-server

@@ -1,0 +1,3 @@
+new-cert scheduler /CN=scheduler
+new-kubeconfig scheduler
+systemctl enable --now kube-scheduler

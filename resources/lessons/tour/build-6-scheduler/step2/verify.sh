@@ -1,0 +1,2 @@
+. /opt/orrery/assemble.sh
+check 'systemd runs the scheduler' runs controlplane kube-scheduler

@@ -1,0 +1,3 @@
+kubectl describe clusterrolebinding system:kube-scheduler
+new-cert scheduler /CN=system:kube-scheduler
+systemctl restart kube-scheduler

@@ -1,0 +1,2 @@
+kubectl apply -f picky.yaml
+kubectl label node node01 disk=ssd

@@ -1,0 +1,1 @@
+kubectl run picky --image=nginx

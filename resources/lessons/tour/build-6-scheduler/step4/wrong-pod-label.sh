@@ -1,0 +1,2 @@
+kubectl apply -f picky.yaml
+kubectl label pod picky disk=ssd

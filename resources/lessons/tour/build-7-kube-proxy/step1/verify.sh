@@ -1,0 +1,2 @@
+. /opt/orrery/assemble.sh
+check 'Service web has endpoints' backs web web

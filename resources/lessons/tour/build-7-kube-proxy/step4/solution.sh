@@ -1,0 +1,2 @@
+kubectl delete service web
+kubectl create service nodeport web --tcp=80 --node-port=30080

@@ -1,0 +1,1 @@
+kubectl expose deployment web --name=outside --port=30080 --target-port=80
