@@ -50,6 +50,9 @@ function pathOfCall(caller: string | undefined, url: string): LinkPath | undefin
   }
 }
 
+const pathOfPodCall = ({ port }: Endpoint, url: string): LinkPath | undefined =>
+  port === 443 && url.startsWith('/api') ? 'proxy' : undefined
+
 /** Undefined for a response that shows a working path, even if the request itself was wrong. */
 function errorOf(outcome: Outcome): string | undefined {
   if (outcome instanceof Error) return outcome.message
@@ -71,7 +74,7 @@ export class Contacts {
   constructor(network: Network) {
     this.#network = network
     network.onCall = ({ name, stack }, to, url, outcome) => {
-      const path = stack.parent ? undefined : pathOfCall(name, url)
+      const path = stack.parent ? pathOfPodCall(to, url) : pathOfCall(name, url)
       if (!path) return
       const error = errorOf(outcome)
       const key = path === 'kubectl' ? '' : path === 'to-kubelet' ? to.address : stack.machine

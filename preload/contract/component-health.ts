@@ -53,7 +53,17 @@ export interface ComponentProblem extends InstanceKey {
 }
 
 export type LinkPath =
-  'kubectl' | 'etcd' | 'scheduler' | 'controllers' | 'cloud' | 'kubelet' | 'to-kubelet' | 'kube-proxy' | 'cri' | 'pods'
+  | 'kubectl'
+  | 'etcd'
+  | 'scheduler'
+  | 'controllers'
+  | 'cloud'
+  | 'kubelet'
+  | 'to-kubelet'
+  | 'kube-proxy'
+  | 'cri'
+  | 'pods'
+  | 'proxy'
 
 export interface LinkFailure extends Pick<ComponentFault, 'since' | 'cause' | 'next'> {
   /** One or two words, such as `Unknown CA`. */

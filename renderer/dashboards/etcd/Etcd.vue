@@ -39,7 +39,8 @@ const suggestions: readonly Suggestion[] = [
     <template #tools
       ><span v-if="shown" class="third fact">{{ shown.version }}</span></template
     >
-    <EtcdPicture :members="members" :known="known" :instance="instance" :quorum-text="quorumText" />
+    <EmptyState v-if="known.size === 0 && instance.chosen?.state === 'running'" title="Loading" busy />
+    <EtcdPicture v-else :members="members" :known="known" :instance="instance" :quorum-text="quorumText" />
     <template #raft>
       <p class="second">{{ quorumText }}</p>
       <RaftPanel v-if="members.length > 0" :members="members" :leader="leader" />

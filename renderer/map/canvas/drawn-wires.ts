@@ -10,7 +10,7 @@ export interface DrawnWire extends Wire {
 }
 
 /** Wires that no single client owns. */
-const sharedRoles = new Set(['uplink', 'raft', 'pod', 'probe', 'cloud-provider'])
+const sharedRoles = new Set(['uplink', 'raft', 'probe', 'cloud-provider'])
 
 /**
  * The wires that exist. Where the user installs the cluster, those are the ones that a client has tried. The past has
@@ -33,7 +33,7 @@ export function drawnWires(
     return role === 'cloud-provider' || (hasPods(machine) && has(machine, 'kubelet'))
   }
   const hasEnds = (role: string, machine: string): boolean =>
-    role === 'network'
+    role === 'network' || role === 'pod'
       ? hasPods(machine)
       : running(hub) > 0 && has(machine, role === 'client' ? hub : role === 'runtime' ? 'kubelet' : role)
 
@@ -56,7 +56,8 @@ export function drawnWires(
 export function labelPlace({ route, role }: DrawnWire): Point & { readonly room: number } {
   const [first, last] = [route.points[0]!, route.points.at(-1)!]
   if (first.y === last.y) return { ...pointAt(route, 0.5), room: lengthOf(route) }
-  if (role === 'network') return { ...first, room: Infinity }
+  // The pod network's wires meet in the middle, or else at the map's left edge.
+  if (role === 'network') return { x: last.x < 20 ? first.x : last.x, y: last.y - 5, room: Infinity }
   if (role === 'client') return { x: last.x, y: last.y - 16, room: Infinity }
   return { ...pointAt(route, Math.min(0.5, 16 / lengthOf(route))), room: Infinity }
 }

@@ -35,6 +35,10 @@ button {
   flex: none;
   align-items: center;
 }
+.track {
+  margin: 0;
+  padding: 0;
+}
 li {
   color: var(--text-third);
   font-size: var(--size-2);

@@ -86,10 +86,10 @@ const highlighted = computed(() => {
     display: none;
   }
 }
-.track:has(+ .strip .button) :deep(span) {
+.track:has(+ .strip .button + .button) :deep(span) {
   display: none;
 }
-@container bar (max-width: 940px) {
+@container bar (max-width: 1060px) {
   .track :deep(span) {
     display: none;
   }

@@ -56,12 +56,12 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   const findings = useFindings()
   const outage = useApiOutage(live)
 
-  // Leases are all that changes in an idle cluster. Only an expiry or a recovery is a reason to count again.
+  // Leases are all that changes in an idle cluster. Only a new one, an expiry or a recovery is a reason to count again.
   const leases = computed<{ expired: string; items: readonly Stored<'Lease'>[] }>((before) => {
     const items = live.snapshot.list('Lease')
     const diagnose = createDiagnoser(live.snapshot)
     const expired = items.flatMap((lease) => (diagnose(lease) ? lease.metadata.name : [])).join()
-    return before?.expired === expired ? before : { expired, items }
+    return before?.expired === expired && before.items.length === items.length ? before : { expired, items }
   })
   const others = computed<OtherKinds>((before) => {
     const diagnose = createDiagnoser(live.snapshot)

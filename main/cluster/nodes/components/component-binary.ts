@@ -20,7 +20,7 @@ import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { kubeletFlags } from '../../../node/kubelet/config/flag-names.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
-import { launchFailed, recordLaunch } from '../../../node/launches.ts'
+import { launchFailed, recordLaunch } from '../../../node/runtime/launches.ts'
 import { etcdArguments, etcdCommandLine } from '../etcd/command-line.ts'
 import { readEtcdFlags } from '../etcd/flags.ts'
 

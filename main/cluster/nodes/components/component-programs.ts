@@ -6,7 +6,7 @@ import type { Machine, Process, ProcessUsage, Program as Component, RunningProce
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { FlagError } from '../../../api/machinery/flags/parse.ts'
-import { launchFailed, recordLaunch } from '../../../node/launches.ts'
+import { launchFailed, recordLaunch } from '../../../node/runtime/launches.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
 const footprints: Readonly<Record<string, IdleUsage>> = {

@@ -7,7 +7,7 @@ import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { RunningProcess } from '../../../kernel/machine.ts'
-import { launchOf, type Launch } from '../../../node/launches.ts'
+import { launchOf, type Launch } from '../../../node/runtime/launches.ts'
 import type { Container } from '../../../node/runtime/container.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { processOf } from '../../../node/systemd/systemd.ts'
@@ -140,6 +140,9 @@ export function runtimeInstance(node: ObservedNode): PlacedInstance {
   return { component: 'runtime', name: node.spec.name, node, process, unit }
 }
 
+const nodeNameOf = ({ machine, spec }: ObservedNode): string =>
+  (machine.process('kubelet')?.program as { nodeName?: string } | undefined)?.nodeName ?? spec.name
+
 const runs = (pod: Pod | undefined, program: string): boolean =>
   String(pod?.spec?.containers[0]?.command?.[0]).split('/').at(-1) === program
 
@@ -170,7 +173,7 @@ function staticPodInstance(
     process,
     manifest,
     pod,
-    podName: `${pod?.metadata.name ?? process}-${spec.name}`,
+    podName: `${pod?.metadata.name ?? process}-${nodeNameOf(node)}`,
   }
 }
 

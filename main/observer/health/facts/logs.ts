@@ -1,6 +1,6 @@
 import { parseLogLine } from '../../../api/machinery/logs/format.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
-import type { Launch } from '../../../node/launches.ts'
+import type { Launch } from '../../../node/runtime/launches.ts'
 import type { ContainerLog } from '../../../node/runtime/container-log.ts'
 import type { ObservedCluster } from './cluster.ts'
 import { containersOf, processIdOf, runningProcess, type Instance } from './instances.ts'

@@ -75,6 +75,7 @@ export function explainFailure(context: Context, call: FailedCall): LinkFailure 
   const likely = server ?? context.instances[kind].find(isPlaced)
   const finding =
     rightsFinding(call) ??
+    kubeconfigFinding(call) ??
     portFinding(context, call, server) ??
     (likely && (servingFinding(context, call, likely) ?? credentialFinding(context, call, likely))) ??
     dialFinding(context, call, server)
@@ -107,6 +108,15 @@ function rightsFinding(call: FailedCall): Finding | undefined {
     'No rights',
     `${clientName(call)} is known as ${code(user)}, and that user is forbidden to ${verb} ${target}.`,
     step(call.client ? 'List the rights of that user' : 'Show the user and its groups', command),
+  ]
+}
+
+function kubeconfigFinding(call: FailedCall): Finding | undefined {
+  if (call.client || call.to.port !== 8080) return undefined
+  return [
+    'No kubeconfig',
+    `${clientName(call)} calls ${code('localhost:8080')}, its default when no kubeconfig names a server.`,
+    step('Show its configuration', onNode(call.from, 'kubectl', 'config', 'view')),
   ]
 }
 
@@ -158,7 +168,7 @@ function servingFinding(context: Context, call: FailedCall, server: PlacedInstan
   }
   const wanted = /(?:, not|certificate for|wanted to match) ([^\s"]+)/.exec(message)?.[1]
   if (wanted ?? message.includes('legacy Common Name')) {
-    const names = /is valid for (.*), not /.exec(message)?.[1]
+    const names = /is valid for (.*), not /.exec(message)?.[1] ?? certificate?.details?.alternativeNames.join(', ')
     const has = names ? `is valid only for ${code(names)}` : 'has no such subject alternative name'
     return [
       'Missing name',

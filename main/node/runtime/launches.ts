@@ -1,5 +1,5 @@
-import type { Machine } from '../kernel/machine.ts'
-import type { ProcessContext } from './runtime/processes/program.ts'
+import type { Machine } from '../../kernel/machine.ts'
+import type { ProcessContext } from './processes/program.ts'
 
 /** A component's last start on a machine. It outlives the process, so that the observer can say how that ended. */
 export interface Launch {
