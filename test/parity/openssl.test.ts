@@ -55,6 +55,9 @@ describe.skipIf(!realShell('openssl version').out.startsWith('OpenSSL 3.0.'))('O
     `openssl req -new -key web.key -config conf -subj /CN=a -CA ca.crt -CAkey ca.key -set_serial 3 | openssl x509 ${stable}`,
     `${sign} -CAcreateserial -out a; wc -l ca.srl; echo 0F >ca.srl; ${sign} | openssl x509 -noout -serial; cat ca.srl`,
     `openssl req -new -key ca.key -subj /CN=v1 | openssl x509 -req -signkey ca.key -out ca.crt; ${sign} -out a; openssl verify -CAfile ca.crt a`,
+    `openssl x509 -new -key ca.key -subj /CN=a/ -set_serial 4 | openssl x509 ${stable}`,
+    `openssl pkey -in web.key -pubout -out pub
+    openssl x509 -new -force_pubkey pub -subj /CN=a/O=b -CA ca.crt -CAkey ca.key -set_serial 4 | openssl x509 ${stable}`,
     'openssl req -new -key web.key -config conf -section absent',
     `${sign} -extfile conf -extensions absent`,
     `echo 'subjectAltName = DNS:$absent' >bad; ${sign} -extfile bad`,

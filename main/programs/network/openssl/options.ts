@@ -22,11 +22,12 @@ export const reqOptions: OptionTable = {
 export const x509Options: OptionTable = {
   simulated: `-in= -out= -CA= -CAkey= -days= -extfile= -extensions= -set_serial= -signkey= -key= -checkend= -checkhost=
     -checkip= -ext= -inform= -outform= -copy_extensions= -req -noout -text -subject -issuer -dates -startdate -enddate
-    -serial -fingerprint -sha256 -sha384 -sha512 -CAcreateserial -CAserial= -pubkey -modulus`,
+    -serial -fingerprint -sha256 -sha384 -sha512 -CAcreateserial -CAserial= -pubkey -modulus
+    -new -subj= -force_pubkey=`,
   noEffect: '-sha1',
-  notSimulated: `-passin= -new -x509toreq -vfyopt= -keyform= -nocert -dateopt= -certopt= -alias -nameopt= -email -hash
+  notSimulated: `-passin= -x509toreq -vfyopt= -keyform= -nocert -dateopt= -certopt= -alias -nameopt= -email -hash
     -subject_hash -subject_hash_old -issuer_hash -issuer_hash_old -ocspid -ocsp_uri -purpose -checkemail= -next_serial
-    -preserve_dates -subj= -force_pubkey= -clrext -sigopt= -badsig -CAform= -CAkeyform= -trustout -setalias= -clrtrust
+    -preserve_dates -clrext -sigopt= -badsig -CAform= -CAkeyform= -trustout -setalias= -clrtrust
     -addtrust= -clrreject -addreject= -rand= -writerand= -engine= -provider-path= -provider= -propquery=`,
   help: '-help',
   syntax: 'words',

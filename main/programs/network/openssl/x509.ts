@@ -1,7 +1,8 @@
 import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
 import { issueCertificate, signerOf } from '../../../api/machinery/x509/issue.ts'
+import { publicKeyInfo as infoOfKey } from '../../../api/machinery/x509/keys.ts'
 import { openSslName } from '../../../api/machinery/x509/name.ts'
-import { pemText } from '../../../api/machinery/x509/pem.ts'
+import { pemBlocks, pemText } from '../../../api/machinery/x509/pem.ts'
 import { matchesHostname, openSslTrustError, trustProblems } from '../../../api/machinery/x509/trust.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
 import { sha384Bytes, sha512Bytes } from '../../../api/machinery/sha512.ts'
@@ -20,7 +21,7 @@ import {
 } from './arguments.ts'
 import { certificateText, dateText, extensionLines, fingerprintText } from './certificate-text.ts'
 import { readConfig, settingOf } from './config.ts'
-import { certificateExtensions, extensionSection } from './extensions.ts'
+import { certificateExtensions, extensionSection, subjectOf } from './extensions.ts'
 import { loadAuthority, loadCertificate, loadKey, serialNumber } from './request.ts'
 import { parseRequest } from './signing-request.ts'
 import { refusal } from '../../lib/option-scan.ts'
@@ -31,8 +32,9 @@ const dayMs = 86_400_000
 /** `openssl x509`: shows certificates, and signs requests. */
 export async function x509(context: ProcessContext, words: readonly string[]): Promise<number> {
   const given = await readArguments(context, 'x509', x509Options, words)
-  if (given.has('req')) return signRequest(context, given)
-  if (['CA', 'signkey', 'key'].some((name) => given.has(name))) throw refusal(context, 'x509 signing without -req')
+  if (given.has('req') || given.has('new')) return signRequest(context, given)
+  if (['CA', 'signkey', 'key', 'subj', 'force_pubkey'].some((name) => given.has(name)))
+    throw refusal(context, 'x509 signing without -req')
   const certificate = await loadCertificate(context, given.value('in'))
   await context.stdout.write(described(certificate, given))
   const { value } = given
@@ -94,12 +96,38 @@ function described(certificate: Certificate, { has, value }: OpenSslArguments): 
   return `${text}${has('text') ? certificateText(certificate) : ''}${has('pubkey') ? pemText('PUBLIC KEY', publicKeyInfo) : ''}`
 }
 
+/** What to certify: a request, or with -new only what the options give. */
+async function requested(
+  context: ProcessContext,
+  { has, value }: OpenSslArguments,
+  keyPath: string | undefined,
+): Promise<Pick<Certificate, 'subject' | 'publicKeyInfo' | 'extensions'>> {
+  const request = has('req') ? parseRequest(await textInput(context, value('in'), 'certificate request')) : undefined
+  if (has('req') && !request) throw new OpenSslError('Unable to load X509 request')
+  if (request)
+    await context.stderr.write(`Certificate request self-signature ok\nsubject=${openSslName(request.subject)}\n`)
+  const subject = has('subj') ? subjectOf(value('subj')!) : request?.subject
+  if (!subject) throw new OpenSslError('The -new option requires a subject to be set using -subj')
+  let info = request?.publicKeyInfo
+  if (has('force_pubkey')) {
+    info = pemBlocks(await textInput(context, value('force_pubkey'), 'public key')).find(
+      ({ type }) => type === 'PUBLIC KEY',
+    )?.bytes
+    if (!info) throw new OpenSslError(`Could not read explicitly set public key from ${value('force_pubkey')}`)
+  }
+  if (!info && keyPath === undefined)
+    throw new OpenSslError('The -new option requires using the -key or -force_pubkey option')
+  return {
+    subject,
+    publicKeyInfo: info ?? infoOfKey(await loadKey(context, keyPath)),
+    extensions: request?.extensions ?? [],
+  }
+}
+
 async function signRequest(context: ProcessContext, given: OpenSslArguments): Promise<number> {
-  const asked = parseRequest(await textInput(context, given.value('in'), 'certificate request'))
-  if (!asked) throw new OpenSslError('Unable to load X509 request')
-  await context.stderr.write(`Certificate request self-signature ok\nsubject=${openSslName(asked.subject)}\n`)
   const keyPath = given.value('signkey') ?? given.value('key')
   if (keyPath === undefined && !given.has('CA')) throw new OpenSslError('We need a private key to sign with')
+  const asked = await requested(context, given, keyPath)
   const { issuer, key = await loadKey(context, keyPath) } = await loadAuthority(context, given)
   const sections = await readConfig(context, given.value('extfile'))
   const section = given.value('extensions') ?? settingOf(sections, 'default', 'extensions') ?? 'default'
