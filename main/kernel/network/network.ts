@@ -231,6 +231,8 @@ export class Network {
   ): Promise<Connection> {
     return new Promise((resolve, reject) => {
       if (isHostName(to.address)) return void this.kernel.schedule(1, () => reject(new DialError('unreachable', to)))
+      // Linux takes the wildcard for this host, which kubeadm's probes of etcd can rely on.
+      if (to.address === '0.0.0.0') to = { ...to, address: '127.0.0.1' }
       const sourceAddress = source.sourceAddressFor(to.address)
       const flow: Flow = {
         protocol,

@@ -72,11 +72,12 @@ export async function join(command: Run): Promise<void> {
     `[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
     "[preflight] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.",
   )
-  const configuration = await client.get(configMapKind, 'kubelet-config', 'kube-system').catch((error: Error) => {
-    throw new Error(
-      `error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: failed to get component configs: ${error.message}`,
-    )
-  })
+  // As upstream, a short retry gets past a load balancer's backend that has just stopped.
+  const configuration = await run.retry(
+    350,
+    'error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: failed to get component configs',
+    () => client.get(configMapKind, 'kubelet-config', 'kube-system'),
+  )
 
   const config = storedConfiguration(run, await client.get(configMapKind, 'kubeadm-config', 'kube-system'))
   try {
