@@ -53,7 +53,7 @@ describe('labs in the window', { timeout: 120_000 }, () => {
     await page.getByRole('spinbutton', { name: 'Workers' }).fill('1')
     await button('Create and open').click()
     await button('2 of 2 nodes are Ready').waitFor()
-    await page.getByRole('heading', { name: 'Instances' }).waitFor()
+    await page.locator('[data-part=provider]').getByText('orbit-1').waitFor()
     expect(lastUsedLab(home)).toBe('cloud')
     expect((await cli('lab', 'list')).stdout).toMatch(/cloud +Running +1 +1 +containerd +cloud\nstandard +Stopped/)
   })

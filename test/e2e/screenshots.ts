@@ -10,6 +10,7 @@ import type { Page } from 'playwright-core'
 import { button, playBranchStory, region, runInPalette, skip, typeCommand } from './branch-story.ts'
 import { connectBridge } from './bridge-client.ts'
 import { launchBrowser } from './browser.ts'
+import { playDebuggerStory } from './debugger-story.ts'
 import { examPage } from './exam-page.ts'
 import { orrery, root, startLab, type LabProcess } from './lab-process.ts'
 
@@ -134,6 +135,12 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
   await page.keyboard.press('Control+Space')
   await page.getByRole('option', { name: 'IfNotPresent' }).waitFor()
   await picture(page, 'editor')
+}
+
+async function stepping(lab: LabProcess, page: Page): Promise<void> {
+  const { skip } = await openWindow(lab, page)
+  await skip(60_000)
+  await animation(page, 'debugger', (frame) => playDebuggerStory(page, frame))
 }
 
 async function dashboards(lab: LabProcess, page: Page): Promise<void> {
@@ -306,6 +313,7 @@ const everyView = (cluster: string) => async (lab: LabProcess, page: Page) => {
 const scenes: Record<string, { play: (lab: LabProcess, page: Page) => Promise<void>; flags?: string[] }> = {
   'first-steps': { play: firstSteps },
   dashboards: { play: dashboards },
+  debugger: { play: stepping, flags: ['--nodes', '1'] },
   diagnosis: { play: diagnosis },
   raft: { play: raft, flags: ['--spec', 'ha'] },
   branch: { play: branch },

@@ -14,6 +14,8 @@ import { useDebugger } from '../../shared/stores/debugger.ts'
 const props = defineProps<{ target: TargetId }>()
 const debug = useDebugger()
 const delays = { '10 seconds': 10_000, '1 minute': 60_000, '10 minutes': 600_000 }
+/** kube-proxy writes rules, and no API objects. */
+const writes = computed(() => !props.target.startsWith('kube-proxy/'))
 const breakpoint = computed(() => debug.state.breakpoints.find(({ writer, kind }) => writer === props.target && !kind))
 </script>
 
@@ -27,10 +29,12 @@ const breakpoint = computed(() => debug.state.breakpoints.find(({ writer, kind }
         <DropdownMenuItem v-if="breakpoint" @select="debug.removeBreakpoint(breakpoint.id)"
           >Stop pausing when it writes</DropdownMenuItem
         >
-        <DropdownMenuItem v-else @select="debug.addBreakpoint({ writer: target })"
+        <DropdownMenuItem v-else-if="writes" @select="debug.addBreakpoint({ writer: target })"
           >Pause when it writes</DropdownMenuItem
         >
-        <DropdownMenuItem @select="debug.editBreakpoints({ writer: target })">Breakpoint…</DropdownMenuItem>
+        <DropdownMenuItem @select="debug.editBreakpoints(writes ? { writer: target } : {})"
+          >Breakpoint…</DropdownMenuItem
+        >
         <DropdownMenuItem v-for="(ms, text) in delays" :key="ms" @select="debug.delayWatch(target, ms)"
           >Delay watch by {{ text }}</DropdownMenuItem
         >
