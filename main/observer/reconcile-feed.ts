@@ -130,7 +130,13 @@ export class ReconcileFeed {
     const isRetried = (each: Reconcile): boolean =>
       hasFailed(each) && each.record.key === key && each.record.controller === controller
     const recovers = (known !== undefined && isRetried(known)) || this.#byUser.some(isRetried)
-    if (known && !recovers && (rank < significance(known) || (rank === 0 && !reconcile.userRoot))) return
+    if (
+      known &&
+      !recovers &&
+      !reconcile.record.stepped &&
+      (rank < significance(known) || (rank === 0 && !reconcile.userRoot))
+    )
+      return
     this.#latest.set(id, reconcile)
     // A retry replaces the attempt that failed.
     if (recovers) this.#byUser = this.#byUser.filter((each) => !isRetried(each))
@@ -193,6 +199,6 @@ function viewOf(reconcile: Reconcile): ObservedReconcile {
     trigger,
     writes,
     writeCount,
-    error: span.attributes.conflict ? '' : shortText(String(span.attributes.error ?? ''), 400),
+    error: span.attributes.conflict && !record.stepped ? '' : shortText(String(span.attributes.error ?? ''), 400),
   }
 }

@@ -60,6 +60,7 @@ test('steps alone take a Deployment to Running, through four components', async 
       await shows('Woken by', /nginx-deployment.*kubectl apply/)
       await shows('Read', /Deployment nginx-deployment/)
       await shows('Decided', /ReplicaSet/)
+      await button(page, 'replicaset-controller held').waitFor()
       expect(await podFields('metadata.name')).toBe('')
     }
     if (stage === 'unscheduled') expect(await podFields('spec.nodeName')).toBe('')
@@ -134,6 +135,7 @@ test('a delayed watch gives a stale read and a conflict', async () => {
   await button(page, 'Step').click()
   await shows('Read', /stale/)
   await shows('Wrote', /conflict.*409/s)
+  await page.getByText('but failed to correct it').waitFor()
   await look('conflict')
   await button(page, 'Release all').click()
   await group('Holds').waitFor({ state: 'detached' })

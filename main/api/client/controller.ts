@@ -131,7 +131,13 @@ export function runController(
   const work = async (key: string): Promise<void> => {
     const span = process.span(`sync ${noun} ${key}`)
     const at = process.clock.now()
-    const record: ReconcileRecord = { name: 'reconcile-record', controller: name, key, comparison: undefined }
+    const record: ReconcileRecord = {
+      name: 'reconcile-record',
+      controller: name,
+      key,
+      stepped: loop?.held ?? false,
+      comparison: undefined,
+    }
     records.set(key, record)
     process.kernel.trace.emit(span.id, record)
     let error: string | undefined

@@ -6,6 +6,8 @@ export interface ReconcileRecord {
   readonly name: 'reconcile-record'
   readonly controller: string
   readonly key: string
+  /** The debugger ran it as a step. */
+  readonly stepped: boolean
   comparison: Comparison | undefined
 }
 

@@ -10,6 +10,7 @@ import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
+import { wokenHolds } from '../debugger/woken-holds.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
@@ -53,6 +54,11 @@ const { value: view } = useTopic(
 )
 const wake = computed(() => hold.value?.items[0]?.wokenBy[0])
 const woken = computed(() => (reconcile.value ? wokenLoops(reconcile.value) : []))
+const heldNext = computed(() =>
+  wokenHolds(debug.state.holds, reconcile.value?.writes ?? [])
+    .filter((each) => each !== hold.value)
+    .slice(0, 2),
+)
 const outage = useOutage('api-server')
 const playback = usePlayback(
   () => reconcile.value?.spanId,
@@ -89,7 +95,7 @@ const wires = computed(() => {
     wire('queue', 'compare', 2, reconcile.value),
     wire('compare', 'write', 3, writeCount),
     wire('write', 'api', 3, writeCount),
-    wire('api', 'next', 4, woken.value.length),
+    wire('api', 'next', 4, woken.value.length + heldNext.value.length),
   ]
 })
 </script>
@@ -160,18 +166,27 @@ const wires = computed(() => {
             :hold="hold"
             :reconcile="reconcile"
             :playback="playback"
-            :rows="Math.min(6, fitting(height - (height > 230 ? 185 : 135) - (width > 900 ? 0 : 42), 27))"
+            :rows="Math.min(6, fitting(height - (height > 230 && !hold ? 185 : 140) - (width > 900 ? 0 : 42), 27))"
             :slots-max="fitting((width > 900 ? width - 420 : width - 90) * 0.385 - 100, 27)"
           />
         </section>
         <div class="side next" :class="{ later: !playback.reached(4) }" data-anchor="next" data-part="next">
           <h2 class="heading">
-            Wakes next <small v-if="woken.length > 3">3 of {{ woken.length }}</small>
+            Wakes next
+            <small v-if="woken.length + heldNext.length > 3">3 of {{ woken.length + heldNext.length }}</small>
           </h2>
-          <button v-for="loop in woken.slice(0, 3)" :key="loop.name" class="tile" @click="follow(loop)">
+          <button v-for="{ target } in heldNext" :key="target.id" class="tile held" @click="debug.show(target)">
+            <b>{{ target.id }}</b> <span class="small">held</span>
+          </button>
+          <button
+            v-for="loop in woken.slice(0, 3 - heldNext.length)"
+            :key="loop.name"
+            class="tile"
+            @click="follow(loop)"
+          >
             <b>{{ loop.name }}</b>
           </button>
-          <span v-if="woken.length === 0" class="tile missing small">No other loop</span>
+          <span v-if="woken.length + heldNext.length === 0" class="tile missing small">No other loop</span>
         </div>
         <button
           class="tile api"
@@ -211,6 +226,12 @@ const wires = computed(() => {
 }
 .side button {
   min-height: 24px;
+}
+.side .tile.held {
+  border-color: var(--held);
+}
+.held span {
+  color: var(--held);
 }
 .cause {
   grid-area: cause;

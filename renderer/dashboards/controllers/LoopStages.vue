@@ -28,7 +28,7 @@ const changedKind = computed(
 )
 const kinds = computed(() => [...new Set([changedKind.value ?? [], props.view?.watches ?? []].flat())])
 const depth = computed(() => props.hold?.length ?? props.view?.queue.depth ?? 0)
-const taken = computed(() => Number(props.reconcile !== undefined))
+const taken = computed(() => Number(props.reconcile !== undefined && !props.hold))
 const queued = computed(() =>
   (props.hold?.items.map(({ key }) => key) ?? props.view?.queued ?? []).slice(0, props.rows - taken.value),
 )
@@ -67,7 +67,7 @@ const writes = computed(() => (props.reconcile ? mainWrites(props.reconcile) : [
         data-anchor="queue"
       >
         <button
-          v-if="reconcile"
+          v-if="reconcile && taken"
           class="tile lit key"
           :class="{ later: !playback.reached(1) }"
           :title="`${reconcile.key}: open the trace`"

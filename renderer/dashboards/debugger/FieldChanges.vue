@@ -26,6 +26,9 @@ del {
   background: var(--danger-quiet);
   color: var(--danger);
 }
+del:has(+ ins) {
+  text-decoration: none;
+}
 ins {
   background: var(--added-quiet);
   color: var(--added);

@@ -49,12 +49,18 @@ const unknown = { Read: 'What will it look at?', Decided: 'What will it find?', 
             </p>
           </div>
         </template>
-        <p v-else>
-          <template v-for="(read, at) in reads" :key="at"
-            >{{ at > 0 ? ' · ' : '' }}{{ readText(read) }}{{ read.source === 'api' ? ' (live)' : ''
-            }}<b v-if="isStale(read)" class="error"> stale</b></template
+        <template v-else>
+          <p
+            v-for="(read, at) in reads.slice(0, reads.length > 3 ? 2 : 3)"
+            :key="at"
+            class="clip"
+            :title="readText(read)"
           >
-        </p>
+            <b v-if="isStale(read)" class="error">stale </b
+            ><span v-if="read.source === 'api'" class="second">live </span>{{ readText(read) }}
+          </p>
+          <p v-if="reads.length > 3" class="second">and {{ reads.length - 2 }} more kinds</p>
+        </template>
       </ReportColumn>
       <ReportColumn title="Decided" :share="6" :note="`for ${item.object?.name ?? item.key}`" tone="lit">
         <p class="reason">{{ decisionText(report) }}</p>
@@ -87,7 +93,8 @@ const unknown = { Read: 'What will it look at?', Decided: 'What will it find?', 
         <template v-else>
           <p v-for="({ text, failed }, at) in summary" :key="at" :class="{ error: failed }">{{ text }}</p>
         </template>
-        <p v-if="report.error">{{ report.error }}</p>
+        <p v-if="report.outcome === 'conflict' && !expanded">The object has changed since the version that it read.</p>
+        <p v-else-if="report.error">{{ report.error }}</p>
       </ReportColumn>
     </template>
     <template v-else>

@@ -7,6 +7,7 @@ import { useDebugger } from '../../shared/stores/debugger.ts'
 import ShortName from '../picture/ShortName.vue'
 import DelayLine from './DelayLine.vue'
 import StepColumns from './StepColumns.vue'
+import { wokenHolds } from './woken-holds.ts'
 
 /** A held loop's queue and last step, at the foot of its picture. The slot replaces the step. */
 const props = defineProps<{ target: TargetId }>()
@@ -25,11 +26,12 @@ watch([() => props.target, () => hold.value?.since], () => {
   isExpanded.value = false
 })
 
-/** Another held loop that has the user's work, preferably work that the last step gave it. */
-const follower = computed(() => {
-  const waiting = debug.state.holds.filter(({ target, items }) => target.id !== props.target && items[0]?.byUser)
-  const order = ['scheduler', 'kubelet', 'kube-proxy']
-  return waiting.sort((a, b) => order.indexOf(b.target.component) - order.indexOf(a.target.component))[0]
+const woken = computed(() => wokenHolds(debug.state.holds, report.value?.wrote ?? []))
+const follower = computed(() => woken.value.find((each) => each !== hold.value))
+/** Without this, an item that returns at once looks like a step that did nothing. */
+const echo = computed(() => {
+  if (!next.value || next.value.key !== report.value?.item.key) return ''
+  return `again: ${next.value.wokenBy[0]?.text}`
 })
 
 async function step(): Promise<void> {
@@ -72,8 +74,14 @@ async function step(): Promise<void> {
         >
           <ShortName :name="item.object?.name ?? item.key" />
         </button>
+        <span v-if="echo && hold.length === 1" class="second small clip echo" :title="echo">{{ echo }}</span>
       </div>
-      <button v-if="follower" class="button" title="It is held too, and has work" @click="debug.show(follower.target)">
+      <button
+        v-if="follower"
+        class="button"
+        title="It is held too, and this step gave it work"
+        @click="debug.show(follower.target)"
+      >
         Go to the {{ follower.target.title }} <ArrowRight :size="12" />
       </button>
       <button
@@ -142,7 +150,16 @@ async function step(): Promise<void> {
   flex: 1;
   min-width: 0;
 }
+.echo {
+  flex: 1 1 0;
+}
+.expanded .queue {
+  align-items: start;
+  line-height: 24px;
+}
 .expanded .items {
+  max-height: 84px;
+  overflow: auto;
   flex-wrap: wrap;
 }
 .items .tile.next {

@@ -22,18 +22,22 @@ const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const debug = useDebugger()
 const target = computed(() => targetId('kubelet', props.machine))
-const isHeld = computed(() => !props.down && debug.holdOf(target.value) !== undefined)
 const topic = useTopic(() => `kubelet@${props.machine}`, 'lanes')
 const { value: heartbeat } = useTopic(() => `kubelet@${props.machine}`, 'heartbeat')
-const latest = computed(() => latestLane(topic.value.value ?? []))
+const lastStep = computed(() => debug.stepsOf(target.value)[0])
+const latest = computed(() => {
+  const all = topic.value.value ?? []
+  const pod = (lastStep.value?.item ?? debug.holdOf(target.value)?.items[0])?.object
+  return all.findLast(({ namespace, name }) => name === pod?.name && namespace === pod.namespace) ?? latestLane(all)
+})
 const lanes = computed(() =>
   (topic.value.value ?? []).filter((lane) => lane.outcome !== 'removed' || lane === latest.value),
 )
-const chosenUid = useChoice(() => latest.value?.action)
-const chosenStage = useChoice(() => latest.value?.action)
+const chosenUid = useChoice(() => lastStep.value?.id ?? latest.value?.action)
+const chosenStage = useChoice(() => lastStep.value?.id ?? latest.value?.action)
 const chosen = computed(() => lanes.value.find(({ uid }) => uid === chosenUid.value) ?? latest.value)
 const unseen = computed(() => {
-  if (!props.down && !heartbeat.value?.apiProblem && !isHeld.value && !debug.delayOf(target.value)) return []
+  if (!props.down && !heartbeat.value?.apiProblem && !debug.delayOf(target.value)) return []
   return (cluster.podsByNode.get(props.machine) ?? [])
     .filter(({ status }) => !(status as { startTime?: string } | undefined)?.startTime)
     .map(keyOf)
@@ -81,7 +85,6 @@ function choose(lane: PodLane, stage?: PodStageName): void {
         :machine="machine"
         :lanes="lanes"
         :unseen="unseen"
-        :held="isHeld"
         :chosen="chosen"
         :step="playback.step"
         :heartbeat="heartbeat"

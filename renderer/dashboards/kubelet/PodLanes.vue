@@ -16,7 +16,6 @@ const props = defineProps<{
   machine: string
   lanes: readonly PodLane[]
   unseen: readonly string[]
-  held: boolean
   chosen: PodLane | undefined
   step: number | undefined
   heartbeat: HeartbeatView | undefined
@@ -80,10 +79,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
     <span class="heading status">Status</span>
     <div v-if="unseen.length > 0" class="unseen">
       <PodChip :pod="unseen[0]!" mark="pending" />
-      <span v-if="held" class="second"
-        >{{ unseen.length > 1 ? `and ${unseen.length - 1} more wait` : 'waits' }} for the held kubelet</span
-      >
-      <span v-else class="error"
+      <span class="error"
         >{{ unseen.length > 1 ? `and ${unseen.length - 1} more are` : 'is' }} assigned here, but the kubelet has not
         seen {{ unseen.length > 1 ? 'them' : 'it' }}</span
       >

@@ -124,6 +124,7 @@ svg {
   right: -4px;
 }
 .count .held {
+  display: block;
   color: var(--held);
 }
 </style>

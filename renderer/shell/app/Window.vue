@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watchEffect } from 'vue'
 import { useDiscovery } from '../../shared/api/discovery.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 import BranchBar from '../../experiments/branch/BranchBar.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
@@ -124,8 +125,8 @@ onBeforeUnmount(() => clearTimeout(settleTimer))
         <BranchBar />
         <LabBanner />
         <SettingWarnings />
-        <TimeBanner />
-        <BreakpointBar v-if="debug.state.hit" :hit="debug.state.hit" />
+        <BreakpointBar v-if="debug.state.hit && !isPast" :hit="debug.state.hit" />
+        <TimeBanner v-else />
         <div v-show="!maximised" class="upper" :style="{ flexBasis: `${viewHeight}px` }">
           <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
             <EmptyState
