@@ -112,7 +112,9 @@ export class Breakpoints {
       type: typesOf(change).find((type) => breakpoint.on!.includes(type))!,
       object: refOf((after ?? before)!),
       ...(before && { before: shortened(before) }),
-      ...(after && { after: shortened(after) }),
+      ...(after && {
+        after: shortened({ ...after, metadata: { ...after.metadata, resourceVersion: String(change.revision) } }),
+      }),
       changes: fieldChanges(before, after),
       causes: causes.chain(spanId),
       traceId: kernel.trace.root(spanId)?.id ?? 0,

@@ -250,6 +250,6 @@ export interface DebuggerCalls {
 }
 
 export interface DebuggerStreams {
-  /** Emits immediately, then on changes, at most ten times a second. */
+  /** Emits immediately and after each call, and polls for other changes. */
   'debugger.state': { readonly argument: null; readonly event: DebuggerState }
 }

@@ -156,6 +156,7 @@ export async function checkBreakpoints(spec: ClusterSpec, speed: number): Promis
   ])
   expect(cluster.kernel.now() - bound.time).toBeLessThan(0.5)
   const [pod] = await pods()
+  expect(bound.after).toMatchObject({ metadata: { resourceVersion: pod.metadata.resourceVersion } })
   expect([pod.spec.nodeName, pod.status.containerStatuses]).toEqual(['worker-1', undefined])
 
   await only({ kind: 'Pod', namespace: 'default', field: 'status.phase' })

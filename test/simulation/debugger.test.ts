@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, expect, test } from 'vitest'
+import { debuggerService } from '../../main/cluster-thread/debugger-service.node.ts'
 import { standardSpec } from '../../main/cluster/spec/spec.ts'
 import type { StepReport } from '../../preload/contract/debugger.ts'
 import { findProblems } from '../../renderer/objects/diagnosis/problems.ts'
@@ -136,6 +137,19 @@ test('a hold outlasts its process, and wrong input changes nothing', async () =>
   expect(await fails('orrery-debug hold scheduler; orrery-debug step scheduler')).toContain('nothing waits')
   await ok('pkill kube-scheduler; kubectl run later --image=nginx; sleep 40')
   expect(await fails('orrery-debug step scheduler other')).toContain('use default/later')
+})
+
+test('an exam refuses the command and the calls', async () => {
+  const refusal = 'not available during an exam'
+  Object.assign(cluster.options, { exam: true })
+  try {
+    expect(await fails('orrery-debug hold scheduler')).toContain(refusal)
+    const { calls } = debuggerService(cluster)
+    expect(() => calls['debugger.hold']({ target: 'scheduler' })).toThrow(refusal)
+    expect(() => calls['debugger.addBreakpoint']({ kind: 'Pod' })).toThrow(refusal)
+  } finally {
+    Object.assign(cluster.options, { exam: false })
+  }
 })
 
 test('a frozen scheduler binds nothing and lets its lease lapse, until SIGCONT', async () => {

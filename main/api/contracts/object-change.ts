@@ -4,6 +4,8 @@ import type { KubeObject } from '../machinery/object.ts'
 export interface ObjectChange {
   readonly name: 'object-change'
   readonly key: string
+  /** The write's resourceVersion, which `after` does not have yet. */
+  readonly revision: number
   /** The combined stored size of the old and new object. */
   readonly bytes: number
   readonly before: KubeObject | undefined

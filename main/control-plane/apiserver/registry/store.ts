@@ -620,7 +620,7 @@ export class Store {
   async #removeKey(context: RequestContext, key: string, current: KeyValue): Promise<Written> {
     const traceChange = this.#changeTracer(context, key, current)
     const outcome = await this.#parts.storage.remove(key, current.modRevision).catch(throwAsStatus)
-    if (outcome.revision !== undefined) traceChange(undefined, 0)
+    if (outcome.revision !== undefined) traceChange(undefined, 0, outcome.revision)
     return outcome
   }
 
@@ -629,12 +629,19 @@ export class Store {
     context: RequestContext,
     key: string,
     old: KeyValue | undefined,
-  ): (after: KubeObject | undefined, size: number) => void {
+  ): (after: KubeObject | undefined, size: number, revision: number) => void {
     const { trace } = this.#parts.process.kernel
     const spanId = trace.current
     const before = old && this.#parts.stored.decode(old)
-    return (after, size) => {
-      const change: ObjectChange = { name: 'object-change', key, before, after, bytes: size + (old?.value.length ?? 0) }
+    return (after, size, revision) => {
+      const change: ObjectChange = {
+        name: 'object-change',
+        key,
+        revision,
+        before,
+        after,
+        bytes: size + (old?.value.length ?? 0),
+      }
       trace.emit(spanId, change)
       this.#parts.onChange?.(context, this.groupResource.resource, change)
     }
@@ -663,7 +670,7 @@ export class Store {
     const traceChange = this.#changeTracer(context, key, current)
     const outcome = await this.#parts.storage.write(key, current?.modRevision ?? 0, value, lease).catch(throwAsStatus)
     if (outcome.revision === undefined) return { current: outcome.current }
-    traceChange(object, value.length)
+    traceChange(object, value.length, outcome.revision)
     return {
       kv: {
         key,

@@ -23,7 +23,8 @@ export function rollingReason(found: Generations, plan: readonly Scaling[]): str
   const { deployment, old } = found
   const newSet = found.newSet!
   const wanted = replicasOf(deployment)
-  const available = sumOf([...old, newSet], availableOf)
+  // A status can still count replicas that were just scaled away.
+  const available = sumOf([...old, newSet], (set) => Math.min(availableOf(set), replicasOf(set)))
   if (sumOf(old, replicasOf) === 0)
     return plan.length > 0
       ? scalingReason(found, plan)

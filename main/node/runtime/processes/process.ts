@@ -404,10 +404,7 @@ export class ContainerProcess implements ProcessContext {
   kill(signal: Signal): void {
     if (this.ended) return
     if (signal === 'KILL') return this.end(128 + signalNumbers.KILL, signalNumbers.KILL)
-    if (signal === 'STOP') {
-      this.scope.freeze(this.#namespace.kernel)
-      return this.#stop(signal)
-    }
+    if (signal === 'STOP') return this.#stop(signal)
     if (signal === 'CONT') this.#continue()
     const action = this.#signals?.get(signal) ?? 'default'
     const effect = defaultAction(signal)
@@ -425,9 +422,10 @@ export class ContainerProcess implements ProcessContext {
     }
   }
 
-  /** The program runs until its next call, which blocks. */
+  /** The program runs until its next call, which blocks. Its timers and connections wait too. */
   #stop(signal: Signal): void {
     if (this.stoppedBy) return
+    this.scope.freeze(this.#namespace.kernel)
     this.#cpuMs = this.cpuMs
     ;(this.#signals ??= new SignalState()).stop(signal)
     for (const waiter of this.#stopWaiters?.splice(0) ?? []) waiter()
