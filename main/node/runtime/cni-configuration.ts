@@ -84,8 +84,7 @@ export class ConfiguredNetwork implements ContainerNetwork {
     const { network, binDirs } = this.#options
     const plugins = this.#load()
     const missing = ['loopback', ...plugins.flatMap(({ type, ipam }) => [type, ipam?.type ?? type])].find(
-      (name) =>
-        !binDirs.some((folder) => ifReadable(() => this.#options.files.get(`${folder}/${name}`))?.kind === 'file'),
+      (name) => !this.#isInstalled(name),
     )
     if (missing !== undefined) throw new Error(`failed to find plugin "${missing}" in path [${binDirs.join(' ')}]`)
     if (plugins.every(({ type }) => ['loopback', 'portmap', 'bandwidth', 'firewall', 'tuning'].includes(type)))
@@ -116,22 +115,30 @@ export class ConfiguredNetwork implements ContainerNetwork {
     return this.#options.network.remove(sandboxId)
   }
 
+  #isInstalled(plugin: string): boolean {
+    const { binDirs, files } = this.#options
+    return binDirs.some((folder) => ifReadable(() => files.get(`${folder}/${plugin}`))?.kind === 'file')
+  }
+
   #load(): CniPlugin[] {
     const { files, confDir, journal, onChange } = this.#options
     let plugins: CniPlugin[] = []
+    let installed: CniPlugin[] = []
     let outcome: string
     try {
       plugins = readCniPlugins(files, confDir)
       if (plugins === this.#loaded) return plugins
-      outcome = JSON.stringify(plugins)
+      // A missing plugin is a real fault, and no limit of the simulation.
+      installed = plugins.filter(({ type }) => this.#isInstalled(type))
+      outcome = JSON.stringify(installed)
     } catch (error) {
       outcome = (error as Error).message
       plugins = []
       if (outcome !== this.#reported) journal.error('cni config load failed', { error: outcome })
     }
-    if (outcome !== this.#reported) onChange(plugins)
+    if (outcome !== this.#reported) onChange(installed)
     this.#reported = outcome
-    this.#loaded = plugins
+    this.#loaded = installed.length === plugins.length ? plugins : undefined
     return plugins
   }
 }
