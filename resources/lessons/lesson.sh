@@ -103,7 +103,7 @@ answered() {
 # predicted REGEX ADVICE REASON: a checklist's last line. It judges ~/answer only when the checks before it pass, so
 # that it does not give the result away. A right answer gets the reason.
 predicted() {
-  local text='Your prediction is right'
+  local text='Your prediction'
   if [ -n "${_unmet-}" ] && [ -s /root/answer ]; then check "$text" found 'It is judged after the experiment'
   elif answered "$1" "$2, and answer again" >/dev/null 2>&1; then echo "ok - Right. $3."
   else check "$text" answered "$1" "$2, and answer again"; fi

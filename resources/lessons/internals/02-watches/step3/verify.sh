@@ -8,5 +8,5 @@ conflicted() {
 }
 check 'A step ended in a conflict' conflicted
 check 'After its release, the controller has caught up' replica_set_wants 4
-predicted 2 'The controller had not heard of your change' \
+predicted 2 'Ask what its cache held' \
   'It acted on its cache, and a later reconcile corrected that'

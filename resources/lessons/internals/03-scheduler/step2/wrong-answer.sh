@@ -1,3 +1,3 @@
-echo refused > ~/answer
+echo evicted > ~/answer
 ./bind.sh guest controlplane
 kubectl get pod guest -o wide

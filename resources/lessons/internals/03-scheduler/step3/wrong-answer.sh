@@ -1,3 +1,3 @@
-echo runs > ~/answer
+echo moves > ~/answer
 ./bind.sh big node01
 kubectl describe pod big

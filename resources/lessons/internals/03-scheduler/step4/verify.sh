@@ -7,4 +7,4 @@ runs_on_worker() {
 for pod in api batch db; do check "Pod $pod runs on a worker" runs_on_worker $pod; done
 guard 'Pod idle is still there' equals node01 pod/idle .spec.nodeName
 guard 'The requests are unchanged' saying 'They are \([.items[].spec.containers[].resources.requests.cpu] | words)' \
-  satisfies pods 'all(.items[]; .spec.containers[0].resources.requests.cpu == ({batch: "2200m"}[.metadata.name] // "1500m"))' -l lesson=waiting
+  satisfies pods 'all(.items[]; .spec.containers[0].resources.requests.cpu == ({batch: "2100m"}[.metadata.name] // "1500m"))' -l lesson=waiting

@@ -1,1 +1,1 @@
-ssh $(./leader.sh kube-controller-manager) 'pkill -STOP kube-controller; sleep 25; pkill -CONT kube-controller'
+ssh $(./leader.sh kube-controller-manager) 'pkill -STOP kube-controller; sleep 30; pkill -CONT kube-controller'
