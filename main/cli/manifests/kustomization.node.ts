@@ -1,7 +1,9 @@
 import { join, relative, resolve, sep } from 'node:path'
+import type { JsonObject } from '../../api/machinery/json-value.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import { nativePaths } from '../host-paths.node.ts'
 import { buildKustomization } from '../kubectl/kustomize/build.ts'
+import { idText, type Identity } from '../kubectl/kustomize/resource.ts'
 import { documentsIn, renderedManifests, textOf } from './documents.ts'
 import { kindOfPath, readFile } from './files.node.ts'
 import { InputError, type Manifest } from './manifest.ts'
@@ -15,7 +17,14 @@ export async function readKustomization(folder: string, name: string): Promise<M
   // With `pace`, the build keeps to its limits on documents and objects.
   const files = { paths: nativePaths, read, kindOf: kindOfPath, pace: () => undefined }
   try {
-    return [...renderedManifests(await buildKustomization(files, root, folder, () => {}), join(folder, name))]
+    const patchNames = new Map<string, Manifest['patchName']>()
+    const remember = (object: JsonObject, id: Identity | undefined): void =>
+      void patchNames.set(idText(object), id && (id.namespace ? id : { name: id.name }))
+    const text = await buildKustomization(files, root, folder, () => {}, remember)
+    return Array.from(renderedManifests(text, join(folder, name)), (manifest) => ({
+      ...manifest,
+      patchName: patchNames.get(idText(manifest.object)),
+    }))
   } catch (error) {
     if (error instanceof InputError) throw error
     if (error instanceof NotSimulatedError)

@@ -9,6 +9,8 @@ export interface Manifest {
   readonly file: string
   /** The document's text and first line, counted from 1. Absent for rendered objects. */
   readonly document?: { readonly text: string; readonly line: number; readonly path: string }
+  /** For a kustomization's object, the name by which that kustomization's patches find it. */
+  readonly patchName?: { readonly name: string; readonly namespace?: string } | undefined
 }
 
 /** The input cannot be used. `problems` are the lines of the message, and name the files. */

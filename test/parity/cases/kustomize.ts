@@ -1,4 +1,5 @@
 import { bare, type ParityCase } from '../parity-case.ts'
+import { transformerCases } from './kustomize-transformers.ts'
 
 const files: Readonly<Record<string, string>> = {
   'base/app.conf': `x=1
@@ -280,6 +281,7 @@ vars:
     'resources: [d.yaml]\nvars: [{name: A, objref: {apiVersion: apps/v1, kind: Deployment, name: web}, fieldref: {fieldPath: spec.x}}]\n',
   ),
   build('fields in another case', 'Resources: [d.yaml]\nnameprefix: a-\n'),
+  ...transformerCases,
   build('missing resource', 'resources: [nope.yaml]\n'),
   build('unknown field', 'foo: [nope.yaml]\n'),
   build('missing patch', 'resources: [d.yaml]\npatches: [{path: nope.yaml}]\n'),

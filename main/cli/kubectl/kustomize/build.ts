@@ -8,17 +8,17 @@ import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { CliError } from '../../common/cli-error.ts'
 import { hashSuffix } from '../commands/create/hash-suffix.ts'
 import { printYaml } from '../printing/go-yaml.ts'
+import { specsOf, type Configuration } from './field-specs.ts'
+import { checkedFields, configurationFields } from './fields.ts'
 import { generate } from './generators.ts'
-import { changeImages } from './images.ts'
 import { parseKustomization, type Kustomization } from './kustomization.ts'
-import { addAnnotations, addLabels } from './labels.ts'
-import { addAffixes, fixReferences, setNamespace } from './names.ts'
+import { fixReferences } from './names.ts'
 import { inLegacyOrder } from './order.ts'
 import { applyPatch } from './patches.ts'
-import { changeAt } from './paths.ts'
 import { readYaml } from './read-yaml.ts'
 import { isRemote } from './remote.ts'
-import { identitiesOf, idText, kindOf, metadataOf, typeText, withMetadata, type Resource } from './resource.ts'
+import { identityOf, idText, kindOf, metadataOf, withMetadata, type Resource } from './resource.ts'
+import { applyFields, applyTransformer, type Transformation } from './transformers.ts'
 import { Vars } from './vars.ts'
 import { fileLines } from '../../common/file-text.ts'
 
@@ -33,13 +33,21 @@ export interface BuildFiles {
   remote?<T>(target: string, build: (folder: string) => Promise<T>): Promise<T>
 }
 
+/** What a kustomization passes on to the one that lists it. */
+interface Accumulated {
+  readonly resources: Resource[]
+  readonly configurations: Configuration[]
+}
+
 /** On a node. Name references and patches are matched against every object, without yielding. */
 const objectsMax = 2_000
 /** Each clone has a new path, so a cycle among repositories shows only as depth. */
 const remoteDepthMax = 5
+/** Marks an object that only supplies values to others. */
+const localConfig = 'config.kubernetes.io/local-config'
 
 /**
- * Builds a folder into one YAML stream, like `kustomize build` in kustomize 5. Replacements, plugins, functions, Helm
+ * Builds a folder into one YAML stream, like `kustomize build` in kustomize 5. Plugins, functions, Helm
  * charts and remote files are not supported.
  */
 export async function buildKustomization(
@@ -47,23 +55,26 @@ export async function buildKustomization(
   folder: string,
   shown: string,
   warn: (line: string) => void,
-  onObject?: (object: JsonObject) => void,
+  onObject?: (object: JsonObject, patchedAs: Resource['patchedAs']) => void,
 ): Promise<string> {
   const documents: string[] = []
-  for (const object of await buildResources(files, folder, shown, warn)) {
-    onObject?.(object)
+  for (const { object, patchedAs } of await build(files, folder, shown, warn)) {
+    onObject?.(object, patchedAs)
     documents.push(printYaml(object))
     await files.pace?.(documents.at(-1)!.length)
   }
   return documents.join('---\n')
 }
 
-export async function buildResources(
+export const buildResources = async (...given: Parameters<typeof build>): Promise<JsonObject[]> =>
+  (await build(...given)).map(({ object }) => object)
+
+async function build(
   files: BuildFiles,
   folder: string,
   shown: string,
   warn: (line: string) => void,
-): Promise<JsonObject[]> {
+): Promise<Resource[]> {
   const kind = files.kindOf(folder)
   if (kind === undefined)
     throw new CliError(
@@ -71,12 +82,19 @@ export async function buildResources(
     )
   if (kind === 'file') throw new CliError(`must build at directory: '${shown}': file is not directory`)
   const resources: Resource[] = []
+  const configurations: Configuration[] = []
   const builder = new Builder(files, warn)
-  const order = await builder.folder(folder, resources, [])
+  const order = await builder.folder(folder, { resources, configurations }, [])
   for (const resource of resources) if (resource.hashed) addHash(resource)
-  fixReferences(resources)
-  builder.vars.apply(resources)
-  return (order === 'fifo' ? resources : inLegacyOrder(resources)).map(({ object }) => object)
+  fixReferences(
+    resources,
+    configurations.flatMap(({ nameReference = [] }) => nameReference),
+  )
+  builder.vars.apply(resources, specsOf(configurations, 'varReference'))
+  const output = resources.filter(
+    ({ object }) => String(metadataOf(object).annotations?.[localConfig] ?? false) === 'false',
+  )
+  return order === 'fifo' ? output : inLegacyOrder(output)
 }
 
 function addHash(resource: Resource): void {
@@ -105,10 +123,11 @@ class Builder {
   }
 
   /**
-   * Adds the output of a folder's kustomization to `resources`; a component also modifies the existing ones. Returns
+   * Adds the output of a folder's kustomization to `into`; a component also modifies the existing ones. Returns
    * the kustomization's sort order.
    */
-  async folder(folder: string, resources: Resource[], within: readonly string[]): Promise<string> {
+  async folder(folder: string, into: Accumulated, within: readonly string[]): Promise<string> {
+    const { resources, configurations } = into
     if (within.includes(folder))
       throw new CliError(
         `cycle detected: candidate root '${folder}' ${within.at(-1) === folder ? 'is the same as' : 'contains'} visited root '${folder}'`,
@@ -125,7 +144,11 @@ class Builder {
     const kustomization = parseKustomization(text, this.#warn)
     await this.#files.pace?.(text.length)
     for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])
-      await this.#resource(folder, path, resources, [...within, folder])
+      await this.#resource(folder, path, into, [...within, folder])
+    for (const path of kustomization.configurations ?? [])
+      configurations.push(
+        checkedFields(this.#readYaml(folder, path), configurationFields, 'configurations.') as Configuration,
+      )
     const read = (path: string): Uint8Array => this.#read(folder, path)
     const shared = kustomization.generatorOptions ?? {}
     try {
@@ -139,17 +162,26 @@ class Builder {
         : error
     }
     for (const path of kustomization.components ?? [])
-      await this.folder(this.#files.paths.resolve(folder, path), resources, [...within, folder])
-    await this.#transform(folder, kustomization, resources)
+      await this.folder(this.#files.paths.resolve(folder, path), into, [...within, folder])
+    await this.#transform(folder, kustomization, into, [...within, folder])
     this.vars.add(kustomization.vars ?? [], resources)
     return kustomization.sortOptions?.order ?? 'legacy'
   }
 
-  async #resource(folder: string, path: string, resources: Resource[], within: readonly string[]): Promise<void> {
+  async #resource(
+    folder: string,
+    path: string,
+    { resources, configurations }: Accumulated,
+    within: readonly string[],
+  ): Promise<void> {
+    const inner: Accumulated = { resources: [], configurations: [] }
+    const merge = async (): Promise<void> => {
+      configurations.push(...inner.configurations)
+      for (const resource of inner.resources) await this.#add(resources, resource)
+    }
     const place = this.#files.paths.resolve(folder, path)
     const kind = this.#files.kindOf(place)
     if (kind === 'folder') {
-      const inner: Resource[] = []
       try {
         await this.folder(place, inner, within)
       } catch (error) {
@@ -159,17 +191,14 @@ class Builder {
             )
           : error
       }
-      for (const resource of inner) await this.#add(resources, resource)
-      return
+      return merge()
     }
     if (kind === undefined && isRemote(path) && !/\.(?:ya?ml|json)(?:\?|$)/.test(path) && this.#files.remote) {
       if (++this.#remoteDepth > remoteDepthMax)
         throw new Error(`remote kustomizations nest more than ${remoteDepthMax} deep, which is Orrery's limit`)
-      const inner: Resource[] = []
       await this.#files.remote(path, (clone) => this.folder(clone, inner, within))
       this.#remoteDepth--
-      for (const resource of inner) await this.#add(resources, resource)
-      return
+      return merge()
     }
     if (kind === undefined && isRemote(path))
       throw new NotSimulatedError(
@@ -219,26 +248,43 @@ class Builder {
     return this.#files.read(place)
   }
 
-  async #transform(folder: string, kustomization: Kustomization, resources: Resource[]): Promise<void> {
-    for (const entry of kustomization.patchesStrategicMerge ?? [])
-      await this.#patch(
-        resources,
-        {},
-        this.#files.kindOf(this.#files.paths.resolve(folder, entry)) !== 'file' && entry.includes(':')
-          ? entry
-          : this.#patchText(folder, { path: entry }),
-      )
-    for (const patch of kustomization.patches ?? []) await this.#patch(resources, patch, this.#patchText(folder, patch))
-    setNamespace(resources, kustomization.namespace ?? '')
-    addAffixes(resources, kustomization.namePrefix ?? '', kustomization.nameSuffix ?? '')
-    for (const { pairs = {}, includeSelectors = false, includeTemplates = false } of kustomization.labels ?? [])
-      addLabels(resources, pairs, { selectors: includeSelectors, templates: includeTemplates })
-    addLabels(resources, kustomization.commonLabels ?? {}, { selectors: true, templates: true })
-    addAnnotations(resources, kustomization.commonAnnotations ?? {})
-    for (const patch of kustomization.patchesJson6902 ?? [])
-      await this.#patch(resources, patch, this.#patchText(folder, patch))
-    for (const { name = '', count } of kustomization.replicas ?? []) setReplicas(resources, name, count ?? 0)
-    changeImages(resources, kustomization.images ?? [])
+  async #transform(
+    folder: string,
+    kustomization: Kustomization,
+    { resources, configurations }: Accumulated,
+    within: readonly string[],
+  ): Promise<void> {
+    const isInline = (entry: string): boolean =>
+      entry.includes(':') && this.#files.kindOf(this.#files.paths.resolve(folder, entry)) === undefined
+    const context: Transformation = {
+      resources,
+      patch: (patch) => this.#patch(resources, patch, this.#patchText(folder, patch)),
+      strategicMerge: (entry) =>
+        this.#patch(resources, {}, isInline(entry) ? entry : this.#patchText(folder, { path: entry })),
+      readYaml: (path) => this.#readYaml(folder, path),
+      pace: async () => this.#files.pace?.(resources.length),
+    }
+    for (const resource of resources) resource.patchedAs = identityOf(resource.object)
+    await applyFields(context, kustomization, configurations)
+    const inline: JsonObject[] = []
+    const listed: Accumulated = { resources: [], configurations: [] }
+    for (const entry of kustomization.transformers ?? [])
+      if (/:\s|":/.test(entry))
+        inline.push(...splitYamlDocuments(entry).flatMap((document) => objectsIn(document, folder, true)))
+      else await this.#resource(folder, entry, listed, within)
+    for (const transformer of [...inline, ...listed.resources.map(({ object }) => object)]) {
+      await applyTransformer(context, transformer)
+      await context.pace()
+    }
+  }
+
+  #readYaml(folder: string, path: string): unknown {
+    try {
+      const documents = splitYamlDocuments(fileLines(this.#read(folder, path), path))
+      return documents.map((document) => readYaml(document)).find(Boolean) ?? null
+    } catch (error) {
+      throw error instanceof FileError || error instanceof DecodeError ? new CliError(error.message) : error
+    }
   }
 
   async #patch(resources: Resource[], patch: Parameters<typeof applyPatch>[1], text: string): Promise<void> {
@@ -266,21 +312,6 @@ class FileError extends Error {
     super(message)
     this.path = path
   }
-}
-
-const scaledKinds = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
-
-function setReplicas(resources: readonly Resource[], name: string, count: number): void {
-  const found = resources.filter(
-    (resource) =>
-      scaledKinds.includes(kindOf(resource.object)) &&
-      identitiesOf(resource).some((identity) => identity.name === name),
-  )
-  if (found.length === 0)
-    throw new CliError(
-      `resource with name ${name} does not match a config with the following GVK [${scaledKinds.map((kind) => typeText({ kind })).join(' ')}]`,
-    )
-  for (const resource of found) resource.object = changeAt(resource.object, 'spec/replicas', () => count, true)
 }
 
 /** Parses the objects in one document of a resource file, flattening Lists. */

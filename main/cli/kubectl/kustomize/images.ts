@@ -1,4 +1,5 @@
 import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
+import { changeFields, existingOnly, type FieldSpec } from './field-specs.ts'
 import type { Resource } from './resource.ts'
 
 export interface ImageChange {
@@ -9,12 +10,20 @@ export interface ImageChange {
   readonly digest?: string
 }
 
-/** Applies the `images` changes to containers at any depth of each object. */
-export function changeImages(resources: readonly Resource[], changes: readonly ImageChange[]): void {
+/** Applies the `images` changes to containers at any depth of each object, and to the fields of `specs`. */
+export function changeImages(
+  resources: readonly Resource[],
+  changes: readonly ImageChange[],
+  specs: readonly FieldSpec[],
+): void {
   if (changes.length === 0) return
   for (const resource of resources)
-    if (resource.object.kind !== 'CustomResourceDefinition')
+    if (resource.object.kind !== 'CustomResourceDefinition') {
       resource.object = walk(resource.object, changes) as JsonObject
+      changeFields(resource, existingOnly(specs), (image) =>
+        typeof image === 'string' ? changes.reduce(changed, image) : image,
+      )
+    }
 }
 
 function walk(value: unknown, changes: readonly ImageChange[]): unknown {

@@ -2,10 +2,12 @@ import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { readYaml } from './read-yaml.ts'
 import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
 import { CliError } from '../../common/cli-error.ts'
+import type { FieldSpec } from './field-specs.ts'
 import { checkedFields } from './fields.ts'
 import type { Generator, GeneratorOptions } from './generators.ts'
 import type { ImageChange } from './images.ts'
 import type { Patch } from './patches.ts'
+import type { Replacement } from './replacements.ts'
 import type { Var } from './vars.ts'
 
 /** The supported fields of a kustomization file. */
@@ -21,6 +23,7 @@ export interface Kustomization {
     readonly pairs?: Readonly<Record<string, string>>
     readonly includeSelectors?: boolean
     readonly includeTemplates?: boolean
+    readonly fields?: readonly FieldSpec[]
   }[]
   readonly commonAnnotations?: Readonly<Record<string, string>>
   readonly images?: readonly ImageChange[]
@@ -31,6 +34,9 @@ export interface Kustomization {
   readonly configMapGenerator?: readonly Generator[]
   readonly secretGenerator?: readonly Generator[]
   readonly generatorOptions?: GeneratorOptions
+  readonly replacements?: readonly Replacement[]
+  readonly transformers?: readonly string[]
+  readonly configurations?: readonly string[]
   readonly vars?: readonly Var[]
   readonly sortOptions?: { readonly order?: string }
 }

@@ -1,3 +1,4 @@
+import { changeFields, type FieldSpec } from './field-specs.ts'
 import { changeAt, templatePaths } from './paths.ts'
 import { kindOf, type Resource } from './resource.ts'
 
@@ -29,6 +30,13 @@ const affinityTerms = ['podAffinity', 'podAntiAffinity'].flatMap((kind) => [
 const merged =
   (pairs: Pairs) =>
   (value: unknown): unknown => ({ ...(value as Pairs | undefined), ...pairs })
+
+/** Adds labels or annotations to the given fields only. */
+export function addPairs(resources: readonly Resource[], pairs: Pairs, specs: readonly FieldSpec[]): void {
+  const texts = Object.entries<unknown>(pairs).map(([key, value]): [string, string] => [key, String(value ?? '')])
+  if (texts.length > 0)
+    for (const resource of resources) changeFields(resource, specs, merged(Object.fromEntries(texts)))
+}
 
 /** Adds labels to every resource, and optionally to selectors and pod templates. */
 export function addLabels(

@@ -1,31 +1,77 @@
 import { isObject } from '../../../api/machinery/json-value.ts'
+import { CliError } from '../../common/cli-error.ts'
+import { changeFields, existingOnly, hasGvk, type FieldSpec, type NameReference } from './field-specs.ts'
 import { changeAt, templatePaths } from './paths.ts'
 import { identitiesOf, identityOf, isNamespaced, kindOf, metadataOf, rename, type Resource } from './resource.ts'
 
 /** Kinds that namePrefix and nameSuffix do not rename. */
 const keptKinds = new Set(['CustomResourceDefinition', 'APIService', 'Namespace'])
 
-export function addAffixes(resources: readonly Resource[], prefix: string, suffix: string): void {
+/** Like `changeFields`, and records the previous name if a field is the name. */
+function changeNames(resource: Resource, specs: readonly FieldSpec[], change: (value: unknown) => unknown): void {
+  const before = identityOf(resource.object)
+  changeFields(resource, specs, change)
+  if (identityOf(resource.object).name !== before.name) resource.before.push(before)
+}
+
+export function addAffixes(
+  resources: readonly Resource[],
+  prefix: string,
+  suffix: string,
+  specs: readonly FieldSpec[],
+): void {
   if (prefix === '' && suffix === '') return
   for (const resource of resources)
     if (!keptKinds.has(kindOf(resource.object)))
-      rename(resource, { name: `${prefix}${metadataOf(resource.object).name ?? ''}${suffix}` })
+      changeNames(resource, specs, (name = '') => `${prefix}${String(name)}${suffix}`)
 }
 
-/** Sets the namespace of every namespaced resource. */
-export function setNamespace(resources: readonly Resource[], namespace: string): void {
+export const namespaceSpecs: readonly FieldSpec[] = [
+  { kind: 'Namespace', path: 'metadata/name' },
+  { kind: 'APIService', path: 'spec/service/namespace', create: true },
+  { kind: 'CustomResourceDefinition', path: 'spec/conversion/webhook/clientConfig/service/namespace' },
+]
+
+export interface NamespaceOptions {
+  readonly unsetOnly?: boolean
+  readonly setRoleBindingSubjects?: string
+}
+
+/** Sets the namespace of every namespaced resource, and the fields of `specs`. */
+export function setNamespace(
+  resources: readonly Resource[],
+  namespace: string,
+  specs: readonly FieldSpec[],
+  { unsetOnly, setRoleBindingSubjects: mode = 'defaultOnly' }: NamespaceOptions = {},
+): void {
+  if (!['defaultOnly', 'none', 'allServiceAccounts'].includes(mode))
+    throw new CliError(
+      `invalid value "${mode}" for setRoleBindingSubjects: must be one of "defaultOnly", "none" or "allServiceAccounts"`,
+    )
   if (namespace === '') return
+  const set = (old: unknown): string => (unsetOnly && typeof old === 'string' && old) || namespace
   for (const resource of resources) {
-    const kind = kindOf(resource.object)
-    if (kind === 'Namespace') rename(resource, { name: namespace })
-    else if (isNamespaced(resource.object)) rename(resource, { namespace })
-    if (kind === 'RoleBinding' || kind === 'ClusterRoleBinding') {
+    const { object } = resource
+    const handled = ['metadata/namespace', ...(object.apiVersion === 'v1' ? [] : ['metadata/name'])]
+    if (isNamespaced(object)) rename(resource, { namespace: set(metadataOf(object).namespace) })
+    if (object.kind === 'RoleBinding' || object.kind === 'ClusterRoleBinding') {
+      handled.push('subjects/namespace')
       resource.object = changeAt(resource.object, 'subjects[]', (subject) =>
-        isObject(subject) && subject.kind === 'ServiceAccount' && subject.name === 'default'
-          ? { ...subject, namespace }
+        isObject(subject) &&
+        mode !== 'none' &&
+        (mode === 'defaultOnly' ? subject.name === 'default' : subject.kind === 'ServiceAccount')
+          ? { ...subject, namespace: set(subject.namespace) }
           : subject,
       )
     }
+    changeNames(
+      resource,
+      specs.filter(({ path = '' }) => !handled.includes(path)),
+      (old) => {
+        if (typeof old === 'object') throw new CliError('namespace field specs must target scalar nodes')
+        return set(old)
+      },
+    )
   }
 }
 
@@ -67,8 +113,6 @@ const references: readonly {
       ['Ingress', 'spec/rules[]/http/paths[]/backend/service/name'],
       ['Ingress', 'spec/defaultBackend/service/name'],
       ['APIService', 'spec/service/name'],
-      ['ValidatingWebhookConfiguration', 'webhooks[]/clientConfig/service/name'],
-      ['MutatingWebhookConfiguration', 'webhooks[]/clientConfig/service/name'],
     ],
   },
   { kinds: ['ServiceAccount'], in: [['pod', 'spec/serviceAccountName']] },
@@ -86,6 +130,11 @@ const references: readonly {
   },
 ]
 
+const webhookServices: NameReference = {
+  kind: 'Service',
+  fieldSpecs: [{ group: 'admissionregistration.k8s.io', path: 'webhooks/clientConfig/service' }],
+}
+
 function containerPaths(path: string): (readonly [string, string])[] {
   return ['containers', 'initContainers', 'ephemeralContainers'].map(
     (list) => ['pod', `spec/${list}[]/${path}`] as const,
@@ -93,7 +142,8 @@ function containerPaths(path: string): (readonly [string, string])[] {
 }
 
 /** Updates name references to the final names of the resources that they refer to. */
-export function fixReferences(resources: readonly Resource[]): void {
+export function fixReferences(resources: readonly Resource[], configured: readonly NameReference[]): void {
+  for (const reference of [webhookServices, ...configured]) fixConfigured(resources, reference)
   for (const referrer of resources) {
     const kind = kindOf(referrer.object)
     for (const { kinds, in: places } of references) {
@@ -108,6 +158,22 @@ export function fixReferences(resources: readonly Resource[]): void {
       }
     }
     fixTyped(resources, referrer)
+  }
+}
+
+/** Such a field is a name, a mapping with a name and a namespace, or a list of either. */
+function fixConfigured(resources: readonly Resource[], reference: NameReference): void {
+  const referents = resources.filter(({ object }) => hasGvk(object, reference))
+  const kinds = [...new Set(referents.map(({ object }) => kindOf(object)))]
+  const specs = existingOnly(reference.fieldSpecs ?? [])
+  for (const referrer of resources) {
+    const fix = (value: unknown): unknown => {
+      if (Array.isArray(value)) return value.map(fix)
+      if (!isObject(value)) return currentIdentity(referents, referrer, kinds, value)?.name ?? value
+      const namespace = typeof value.namespace === 'string' ? value.namespace : undefined
+      return { ...value, ...currentIdentity(referents, referrer, kinds, value.name, namespace) }
+    }
+    changeFields(referrer, specs, fix)
   }
 }
 

@@ -106,7 +106,7 @@ function targetOf(resources: readonly Resource[], patch: JsonObject): Resource {
 }
 
 /** Returns the resources that match a patch target. Its fields are anchored regular expressions. */
-function selected(resources: readonly Resource[], target: Target): Resource[] {
+export function selected(resources: readonly Resource[], target: Target): Resource[] {
   const fits = (pattern: string | undefined, value: string): boolean =>
     !pattern || new LinearRegExp(`^(?:${pattern})$`).test(value)
   return resources.filter((resource) => {

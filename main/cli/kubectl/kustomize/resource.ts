@@ -7,6 +7,8 @@ export interface Resource {
   readonly before: Identity[]
   /** Whether a content hash is appended to its name at the end of the build. */
   hashed: boolean
+  /** Its identity when the last kustomization's patches applied. */
+  patchedAs?: Identity
 }
 
 export interface Identity {

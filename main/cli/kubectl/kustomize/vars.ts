@@ -1,12 +1,15 @@
 import { isObject } from '../../../api/machinery/json-value.ts'
 import { CliError } from '../../common/cli-error.ts'
+import { changeFields, existingOnly, type FieldSpec } from './field-specs.ts'
 import { changeAt, templatePaths } from './paths.ts'
 import { groupVersionOf, identitiesOf, kindOf, typeText, type Resource } from './resource.ts'
 
 /** An entry of `vars`. `$(NAME)` expands to a field of a resource, with its value at the end of the build. */
 export interface Var {
   readonly name?: string
-  readonly objref?: Readonly<Partial<Record<'apiVersion' | 'kind' | 'name' | 'namespace', string>>>
+  readonly objref?: Readonly<
+    Partial<Record<'apiVersion' | 'group' | 'version' | 'kind' | 'name' | 'namespace', string>>
+  >
   readonly fieldref?: { readonly fieldPath?: string }
 }
 
@@ -32,7 +35,9 @@ export class Vars {
   add(vars: readonly Var[], resources: readonly Resource[]): void {
     for (const { name = '', objref = {}, fieldref } of vars) {
       if (this.#sources.has(name)) throw new CliError(`var '${name}' already encountered`)
-      const wanted = groupVersionOf({ apiVersion: objref.apiVersion ?? '' })
+      const wanted = objref.apiVersion
+        ? groupVersionOf(objref)
+        : { group: objref.group ?? '', version: objref.version ?? '' }
       const resource = resources.find((each) => {
         const { group, version } = groupVersionOf(each.object)
         const isNamed = identitiesOf(each).some(
@@ -47,10 +52,11 @@ export class Vars {
   }
 
   /** Expands `$(NAME)` in the same fields as kustomize. Unknown names are left for the kubelet to expand. */
-  apply(resources: readonly Resource[]): void {
+  apply(resources: readonly Resource[], specs: readonly FieldSpec[]): void {
     if (this.#sources.size === 0) return
     const values = new Map([...this.#sources].map(([name, source]) => [name, valueOf(source)]))
     const expand = (value: unknown): unknown => {
+      if (Array.isArray(value)) return value.map(expand)
       if (isObject(value)) return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, expand(each)]))
       if (typeof value !== 'string') return value
       // A value that is only a reference keeps the type of its source field, so that it can be a port number.
@@ -59,8 +65,12 @@ export class Vars {
         name === undefined ? '$' : String(values.get(name) ?? match)
       return whole ?? value.replace(/\$\$|\$\(([^)]*)\)/g, replace)
     }
-    for (const resource of resources)
-      for (const path of pathsOf(kindOf(resource.object))) resource.object = changeAt(resource.object, path, expand)
+    for (const resource of resources) {
+      const paths = pathsOf(kindOf(resource.object))
+      for (const path of paths) resource.object = changeAt(resource.object, path, expand)
+      const further = specs.filter(({ path }) => !paths.some((each) => each.replaceAll('[]', '') === path))
+      changeFields(resource, existingOnly(further), expand)
+    }
   }
 }
 

@@ -175,7 +175,7 @@ describe('kustomizations', () => {
 
   test.each([
     [{ 'base/web.yaml': `${service}---\na: b\n c: d\n` }, /^base\/web.yaml:8: invalid YAML/],
-    [{ 'base/kustomization.yaml': 'transformers: [a.yaml]' }, /transformers is not simulated; .*"orrery rehearse -"/],
+    [{ 'base/kustomization.yaml': 'generators: [a.yaml]' }, /generators is not simulated; .*"orrery rehearse -"/],
     [{ 'base/kustomization.yaml': 'resources: [api.yaml]' }, /^prod\/kustomization.yaml: base\/api.yaml: no such/],
   ])('refuses %j', async (change, message) => {
     await expect(read({ ...files, ...change }, { paths })).rejects.toThrow(message)
