@@ -7,13 +7,24 @@ import { collectObjects } from './rehearsal/collect/collect.ts'
 import { rehearseRequest } from './rehearsal/rehearse-request.ts'
 
 const sourceOptions = ['paths', 'objects', 'values', 'set', 'setString']
-const runOptions = ['scenarios', 'seeds', 'assumptions', 'cluster', 'fixes', 'signal', 'onProgress']
+const runOptions = [
+  'scenarios',
+  'seeds',
+  'assumptions',
+  'cluster',
+  'fixes',
+  'failOn',
+  'waivers',
+  'signal',
+  'onProgress',
+]
 const fileOptions = [
   'from',
   'workloads',
   'releaseName',
   'namespace',
   'assumptionsFile',
+  'waiversFile',
   'skipUnknownKinds',
   'ignoreUnknownFields',
 ]
@@ -23,8 +34,9 @@ function checkOptions(options: unknown, names: readonly string[]): void {
     throw new TypeError(`expected an object with options among ${names.join(', ')}, not ${inspect(options)}`)
   for (const [name, value] of Object.entries(options)) {
     if (!names.includes(name)) throw new TypeError(`unknown option "${name}"; use ${names.join(', ')}`)
-    if (value === undefined || ![...sourceOptions, 'workloads', 'scenarios', 'seeds'].includes(name)) continue
-    const type = name === 'objects' ? 'object' : name === 'seeds' ? 'number' : 'string'
+    if (value === undefined || ![...sourceOptions, 'workloads', 'scenarios', 'seeds', 'waivers'].includes(name))
+      continue
+    const type = name === 'objects' || name === 'waivers' ? 'object' : name === 'seeds' ? 'number' : 'string'
     if (!Array.isArray(value) || value.some((item) => typeof item !== type))
       throw new TypeError(`the option "${name}" must be an array of ${type}s, not ${inspect(value)}`)
   }

@@ -243,7 +243,23 @@ export interface ClusterShape {
   readonly kubernetesVersion?: string
 }
 
+export type Severity = 'critical' | 'major' | 'minor'
+
+/** Accepts the findings that match all of its fields. */
+export interface Waiver {
+  readonly reason: string
+  readonly id?: string
+  readonly workload?: string
+  /** Such as `'Service/web'`. */
+  readonly target?: string
+  readonly scenario?: Scenario
+  readonly kind?: RehearseFinding['kind']
+}
+
 export interface RehearseRunOptions {
+  /** The lowest severity that makes the outcome `findings`. Default `minor`. */
+  readonly failOn?: Severity
+  readonly waivers?: readonly Waiver[]
   /** Default: all, and `upgrade` only with `from`. */
   readonly scenarios?: readonly Scenario[]
   /** Default: 1 to 5. */
@@ -280,6 +296,7 @@ export interface RehearseOptions extends RehearseSource, RehearseRunOptions {
   /** Installs only these, named as in `Assumptions`. */
   readonly workloads?: readonly string[]
   readonly assumptionsFile?: string
+  readonly waiversFile?: string
   readonly skipUnknownKinds?: boolean
   readonly ignoreUnknownFields?: boolean
 }
@@ -311,7 +328,21 @@ export interface RunFigures {
 
 export interface RehearseFinding extends RunFigures {
   readonly id: string
-  readonly kind: 'lost-requests' | 'drain-blocked' | 'rollout-stuck' | 'unschedulable' | 'single-location'
+  readonly kind:
+    | 'lost-requests'
+    | 'drain-blocked'
+    | 'rollout-stuck'
+    | 'unschedulable'
+    | 'single-location'
+    | 'lasting-outage'
+    | 'no-backend'
+    | 'missing-object'
+    | 'undeclared-port'
+    | 'downtime'
+  readonly severity: Severity
+  /** The reason of the waiver that accepts it. */
+  readonly waiver?: string
+  readonly target?: ObjectId & { readonly part: string }
   readonly workload: ObjectId
   readonly scenario: Scenario
   readonly title: string
@@ -338,6 +369,8 @@ export interface RehearseFinding extends RunFigures {
     }[]
     readonly before: RunFigures
     readonly after: RunFigures
+    /** What the change may break that the runs cannot show. */
+    readonly risks?: readonly string[]
   }
 }
 
@@ -353,6 +386,8 @@ export interface RehearseCell {
   readonly lost: number
   /** Lost requests that no manifest can prevent. Not part of `lost`. */
   readonly unavoidable: number
+  /** The most time in one run that a port which gets no requests had no ready endpoint. */
+  readonly downtimeSeconds?: number
   /** Ids of findings. */
   readonly findings: readonly string[]
 }
@@ -380,7 +415,22 @@ export interface RehearseReport {
     readonly notTested?: string
   })[]
   readonly cells: readonly RehearseCell[]
+  /** Worst first. */
   readonly findings: readonly RehearseFinding[]
+  /** Every Service port and route. */
+  readonly targets: readonly (ObjectId & {
+    /** Such as `port 80`. */
+    readonly part: string
+    readonly status: 'measured' | 'finding' | 'not-tested' | 'skipped'
+    readonly by?: 'requests' | 'endpoints'
+    readonly downtimeSeconds?: number
+    readonly reason?: string
+    /** It was not tested and may be broken, so the outcome is not `clean`. */
+    readonly blocksPass?: boolean
+    readonly waiver?: string
+  })[]
+  readonly failOn: Severity
+  readonly waivers: readonly (Waiver & { readonly matches: number })[]
   /** What the runs used that is not simulated. */
   readonly notes: readonly { readonly feature: string; readonly instead: string }[]
   /** Objects and fields of the input that were left out. */

@@ -34,6 +34,7 @@ export const rehearsalLimits = {
   nodesMax: 30,
   /** The limit on each assumed duration. */
   secondsMax: 600,
+  waiversMax: 1_000,
 } as const
 
 /** A rendered Kubernetes object. One without a namespace goes into the input's. Helm hooks keep their annotations. */
@@ -112,6 +113,22 @@ export interface RehearsalInput {
   readonly cluster?: Partial<ClusterShape>
   /** Whether to run again with the usual fixes. Default true. */
   readonly fixes?: boolean
+  /** The release's workloads that are not installed. Their Services are listed as not tested. */
+  readonly unchosen?: readonly RehearsalObject[]
+  /** The lowest severity that fails the rehearsal. Default `minor`. */
+  readonly failOn?: Severity
+  readonly waivers?: readonly Waiver[]
+}
+
+/** Accepts the findings that match all of its fields. Objects are named as in `Assumptions`. */
+export interface Waiver {
+  readonly reason: string
+  readonly id?: string
+  readonly workload?: string
+  /** A Service or route. */
+  readonly target?: string
+  readonly scenario?: ScenarioName
+  readonly kind?: FindingKind
 }
 
 export interface RehearsalProgress {
@@ -152,7 +169,53 @@ export interface ReplayPoint {
   readonly text: string
 }
 
-export type FindingKind = 'lost-requests' | 'drain-blocked' | 'rollout-stuck' | 'unschedulable' | 'single-location'
+/** Worst first, within a severity. */
+export const findingKinds = [
+  'lasting-outage',
+  'no-backend',
+  'missing-object',
+  'rollout-stuck',
+  'drain-blocked',
+  'unschedulable',
+  'undeclared-port',
+  'single-location',
+  'downtime',
+  'lost-requests',
+] as const
+
+export type FindingKind = (typeof findingKinds)[number]
+
+/** `critical` lasts until someone acts, `major` is an outage that ends, and `minor` a loss while other replicas serve. */
+export const severities = ['critical', 'major', 'minor'] as const
+
+export type Severity = (typeof severities)[number]
+
+/** A Service's port, or a route's backend. */
+export interface TargetId extends ObjectId {
+  /** Such as `port 80` or `shop.example/api to api:80`. Empty if the object has none. */
+  readonly part: string
+}
+
+export interface RehearsedTarget extends TargetId {
+  /** `finding`: it leads nowhere, uses an undeclared port, or still fails at the end of a run. */
+  readonly status: 'measured' | 'finding' | 'not-tested' | 'skipped'
+  readonly by?: 'requests' | 'endpoints'
+  /** The most time without a ready endpoint in one run. */
+  readonly downtimeSeconds?: number
+  readonly reason?: string
+  /** It was not tested and may be broken, so the outcome is not `clean`. */
+  readonly blocksPass?: boolean
+  readonly waiver?: string
+}
+
+/** What became of a target, in a sentence or two. */
+export function targetResultText({ status, by, downtimeSeconds, reason, waiver }: RehearsedTarget): string {
+  if (by === 'requests') return 'measured with requests.'
+  if (by)
+    return `measured by its ready endpoints; ${downtimeSeconds ? `up to ${downtimeSeconds} s` : 'never'} without one.`
+  const result = status === 'finding' ? 'a finding' : status === 'skipped' ? 'does not apply' : 'not tested'
+  return `${result}${waiver ? ' (waived)' : ''}. ${reason}`
+}
 
 /** Sums over a scenario's seeds. */
 export interface RunFigures {
@@ -169,6 +232,8 @@ export interface ObjectPatch {
   /** `patch`: `body` is a strategic merge patch of the target. `create`: `body` is a new object. */
   readonly action: 'patch' | 'create'
   readonly body: Readonly<Record<string, unknown>>
+  /** How the rehearsed kustomization names the object, before its own prefix, suffix and namespace apply. */
+  readonly inKustomization?: { readonly name: string; readonly namespace?: string }
 }
 
 /** A change that was run on the same seeds, and helped. */
@@ -178,15 +243,17 @@ export interface RehearsalFix {
   readonly patches: readonly ObjectPatch[]
   readonly before: RunFigures
   readonly after: RunFigures
+  /** What the change may break that a placeholder cannot show. */
+  readonly risks?: readonly string[]
 }
 
 export interface FindingCause {
   readonly cause: TrafficCause
   /** Lost requests, over all runs. */
   readonly count: number
-  /** The first such request: `refused: sent to web-abc after it exited and before kube-proxy on worker-2 removed it`. */
+  /** Such as `refused: sent to a pod before it listened on port 80`. */
   readonly text: string
-  /** What happened to that request, step by step. */
+  /** What happened to the first such request, step by step. */
   readonly trace: readonly string[]
 }
 
@@ -194,7 +261,12 @@ export interface Finding extends RunFigures {
   /** Unique in a report, and safe as a file name: `default.deployment.web.drain.lost-requests`. */
   readonly id: string
   readonly kind: FindingKind
+  readonly severity: Severity
+  /** The reason of the waiver that accepts it. */
+  readonly waiver?: string
+  /** For a target that leads nowhere, the workload that it most likely means. */
   readonly workload: ObjectId
+  readonly target?: TargetId
   readonly scenario: ScenarioName
   /** One line, without the workload and scenario: `Lost 57 of 1,200 requests`. */
   readonly title: string
@@ -219,19 +291,23 @@ export interface RehearsalCell {
   readonly status: CellStatus
   /** Why it was not tested or skipped. */
   readonly reason?: string
+  /** Set if it has findings, and a run could not test it. */
+  readonly notTested?: boolean
   readonly runs: number
   readonly requests: number
   readonly lost: number
   /** Lost requests that no manifest can prevent, as in the first seconds of a node failure. Not part of `lost`. */
   readonly unavoidable: number
-  /** Ids of findings. */
+  /** The most time in one run that a port which gets no requests had no ready endpoint. Absent without such ports. */
+  readonly downtimeSeconds?: number
+  /** Ids of findings. A broken reference is in each cell that it affects. */
   readonly findings: readonly string[]
   /** Absent if nothing ran. */
   readonly replay?: ReplayPoint
 }
 
 export interface RehearsedWorkload extends ObjectId {
-  /** The URLs that received traffic. Without any, only drains, rollouts and placement were tested. */
+  /** The URLs that received traffic. */
   readonly targets: readonly string[]
   readonly assumptions: AppAssumptions
   /** Set if no scenario could test it. */
@@ -245,7 +321,7 @@ export interface RehearsalNote {
 
 /** Has no wall-clock time or host detail: the same input gives the same JSON. */
 export interface RehearsalReport {
-  /** `findings` if there is any, else `not-tested` if any cell is, or if there is an error. */
+  /** `findings` if any reaches `failOn` without a waiver, else `not-tested` for such a cell or target, or an error. */
   readonly outcome: 'clean' | 'findings' | 'not-tested'
   readonly scenarios: readonly ScenarioName[]
   readonly seeds: readonly number[]
@@ -258,7 +334,12 @@ export interface RehearsalReport {
   readonly workloads: readonly RehearsedWorkload[]
   /** By workload, then scenario. */
   readonly cells: readonly RehearsalCell[]
+  /** Worst first. */
   readonly findings: readonly Finding[]
+  /** Every Service port and route. */
+  readonly targets: readonly RehearsedTarget[]
+  readonly failOn: Severity
+  readonly waivers: readonly (Waiver & { readonly matches: number })[]
   /** What the runs used that is not simulated. */
   readonly notes: readonly RehearsalNote[]
 }

@@ -81,6 +81,7 @@ describe('a rolling restart', () => {
   test('loses requests of a bare Deployment, and none with the patch', () => {
     const [finding] = read.findings('bare')
     expect(finding!.causes.map(({ cause }) => cause)).toEqual(expect.arrayContaining(['exited', 'not-listening']))
+    expect(finding!.cause).toContain('sent to a pod')
     expect(finding!.fix).toMatchObject({
       title: 'Add a readiness probe and a preStop sleep of 5 s',
       before: { lost: finding!.lost, affectedRuns: 1 },
@@ -109,7 +110,13 @@ describe('a rolling restart', () => {
 
   test('leaves a hook alone that is long enough', () => {
     expect(read.findings('recreate')).toMatchObject([
-      { fix: { title: 'Start each new pod before an old one stops', after: { lost: 0 } } },
+      {
+        fix: {
+          title: 'Start each new pod before an old one stops',
+          after: { lost: 0 },
+          risks: [expect.stringContaining('corrupt')],
+        },
+      },
     ])
   })
 
@@ -242,4 +249,62 @@ test('a run has the same events with and without a window, and its seed changes 
   const first = await perform(1, false)
   expect(await perform(1, true)).toBe(first)
   expect(await perform(2, false)).not.toBe(first)
+})
+
+const postgres = { ports: [{ name: 'postgres', port: 5432, targetPort: 8080 }] }
+
+test('a Service that is not HTTP is measured by its endpoints, and more replicas come with a warning', async () => {
+  const { cells, findings, targets } = await rehearse({
+    scenarios: ['node-failure'],
+    objects: [1, 3, 0].flatMap((replicas) => soundApp(`db-${replicas}`, { spec: { replicas }, service: postgres })),
+  })
+  expect(cells).toMatchObject([{ status: 'findings' }, { status: 'clear', downtimeSeconds: 0 }, { status: 'skipped' }])
+  expect(targets[0]!.downtimeSeconds).toBeGreaterThan(40)
+  expect(findings).toMatchObject([{ kind: 'downtime', fix: { risks: [expect.stringContaining('corrupt')] } }])
+})
+
+test('nothing excuses a target that still fails after an upgrade', async () => {
+  const claim = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'only' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  }
+  const exclusive = {
+    spec: { replicas: 1 },
+    pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'only' } }] },
+  }
+  const { findings, cells } = await rehearse({
+    scenarios: ['upgrade'],
+    fixes: false,
+    from: [
+      claim,
+      ...soundApp('exclusive', exclusive),
+      ...soundApp('moved'),
+      ...soundApp('db', { service: postgres }),
+      ...soundApp('woken', { spec: { replicas: 0 } }),
+    ],
+    objects: [
+      claim,
+      ...soundApp('exclusive', { ...exclusive, service: { ports: [{ port: 80, targetPort: 9090 }] } }),
+      ...soundApp('moved', { service: { ports: [{ port: 81, targetPort: 8080 }] } }),
+      ...soundApp('db', { service: postgres, spec: { replicas: 0 } }),
+      ...soundApp('woken'),
+    ],
+  })
+  expect(findings.map(({ kind, workload }) => `${workload.name} ${kind}`).sort()).toEqual([
+    'db lasting-outage',
+    'exclusive lasting-outage',
+    'moved lasting-outage',
+  ])
+  expect(cells.at(-1)!.status).toBe('clear')
+})
+
+test('on one node, rollouts are measured, and drains and failures do not apply', async () => {
+  const { outcome, cells } = await rehearse({
+    objects: soundApp('web'),
+    cluster: { nodes: 1 },
+    scenarios: ['rolling-restart', 'drain', 'zone-failure'],
+  })
+  expect([outcome, ...cells.map(({ status }) => status)]).toEqual(['clean', 'clear', 'skipped', 'skipped'])
 })

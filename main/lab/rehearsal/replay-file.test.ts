@@ -66,7 +66,7 @@ test.each([
   [changed((file) => (file.run.seed = 1.5)), 'a seed must be a whole number'],
   [changed((file) => (file.run.objects = {})), 'run.objects must be Array'],
   [changed((file) => (file.run.command = 'x')), 'run.command is not a field of format 1'],
-  [changed((file) => (file.run.cluster.nodes = 5_000)), 'nodes must be a whole number from 2 to 30'],
+  [changed((file) => (file.run.cluster.nodes = 5_000)), 'nodes must be a whole number from 1 to 30'],
   [changed((file) => (file.run.objects[1].spec.replicas = 1e6)), '1000000 replicas, and the limit is 300'],
   [changed((file) => (file.workload.name = 'other')), 'its run has no Deployment default/other'],
   [changed((file) => (file.finding.title = 'x'.repeat(2_001))), 'finding.title is longer than 2000 characters'],

@@ -2,6 +2,7 @@ import { closeSync, fstatSync, mkdirSync, openSync, readFileSync, constants } fr
 import { dirname } from 'node:path'
 import * as v from 'valibot'
 import {
+  findingKinds,
   scenarioNames,
   sigtermBehaviors,
   type Finding,
@@ -44,7 +45,7 @@ const format1 = v.strictObject({
   workload: v.strictObject({ kind: name, namespace: name, name }),
   finding: v.optional(
     v.strictObject({
-      kind: v.picklist(['lost-requests', 'drain-blocked', 'rollout-stuck', 'unschedulable', 'single-location']),
+      kind: v.picklist(findingKinds),
       title: text(replayLimits.textMax),
       cause: text(replayLimits.textMax),
     }),

@@ -25,7 +25,8 @@ export async function findMoment(
   const isOwn = ({ workload }: Finding | RehearsalCell): boolean =>
     workload.kind === kind && workload.namespace === namespace && workload.name === name
   const cell = report.cells.find(isOwn)
-  const finding = report.findings.find((each) => isOwn(each) && each.kind === file.finding?.kind)
+  const alike = report.findings.filter((each) => isOwn(each) && each.kind === file.finding?.kind)
+  const finding = alike.find(({ title }) => title === file.finding?.title) ?? alike[0]
   const point = finding?.replay ?? cell?.replay
   if (!point) throw new Error(`its scenario does not run in Orrery ${release}: ${cell?.reason ?? 'not tested'}`)
   const isGone = file.finding !== undefined && !finding

@@ -17,6 +17,9 @@ test.each([
   [{ objects, assumptions: { sigterm: 'wait' } }, 'sigterm must be one of'],
   [{ objects, assumptions: { propagationSeconds: { min: 3, max: 1 } } }, 'must be at least 3'],
   [{ objects, assumptions: { workloads: { api: {} } } }, 'no workload of the input'],
+  [{ objects, waivers: [{ workload: 'web', reason: ' ' }] }, 'a waiver needs a reason'],
+  [{ objects, waivers: [{ reason: 'all' }] }, 'a waiver needs at least one of'],
+  [{ objects, waivers: [{ kind: 'Service', reason: 'x' }] }, "a waiver's kind must be one of"],
   [{ objects, cluster: { zones: 4 } }, 'zones must be a whole number from 1 to 3'],
 ])('refuses bad input %#', (input, message) => {
   expect(() => checkInput(input as never)).toThrow(RehearsalError)

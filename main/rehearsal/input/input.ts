@@ -1,8 +1,10 @@
 import {
   defaultAssumptions,
   defaultSeeds,
+  findingKinds,
   rehearsalLimits,
   scenarioNames,
+  severities,
   sigtermBehaviors,
   type AppAssumptions,
   type Assumptions,
@@ -12,11 +14,14 @@ import {
   type RehearsalObject,
   type RehearsalRun,
   type ScenarioName,
+  type Severity,
+  type Waiver,
 } from '../../../preload/contract/rehearsal.ts'
 import { SpecError } from '../../cluster/spec/spec-error.ts'
 import { versionNamed } from '../../cluster/spec/version-spec.ts'
 import { shapeFor } from './cluster-shape.ts'
-import { idOf, isWorkload, keyOfId, replicasOf } from './objects.ts'
+import { idOf, isWorkload, keyOfId, namesOf, replicasOf } from './objects.ts'
+import { waiverSelectors } from './waivers.ts'
 
 /** The input cannot be rehearsed. The message is for the user. */
 export class RehearsalError extends Error {}
@@ -26,6 +31,9 @@ export interface CheckedInput extends Omit<RehearsalRun, 'scenario' | 'seed'> {
   readonly scenarios: readonly ScenarioName[]
   readonly seeds: readonly number[]
   readonly fixes: boolean
+  readonly unchosen: readonly RehearsalObject[]
+  readonly failOn: Severity
+  readonly waivers: readonly Waiver[]
 }
 
 const appFields = ['startupSeconds', 'requestSeconds', 'sigterm', 'shutdownSeconds'] as const
@@ -33,8 +41,30 @@ const seedMax = 2 ** 32 - 1
 
 /** Throws RehearsalError. */
 export function checkInput(input: RehearsalInput): CheckedInput {
-  fields(input, 'the input', ['objects', 'from', 'namespace', 'assumptions', 'scenarios', 'seeds', 'cluster', 'fixes'])
-  const { namespace = 'default', seeds = defaultSeeds, fixes = true } = input
+  fields(input, 'the input', [
+    'objects',
+    'from',
+    'namespace',
+    'assumptions',
+    'scenarios',
+    'seeds',
+    'cluster',
+    'fixes',
+    'unchosen',
+    'failOn',
+    'waivers',
+  ])
+  const {
+    namespace = 'default',
+    seeds = defaultSeeds,
+    fixes = true,
+    unchosen = [],
+    failOn = 'minor',
+    waivers = [],
+  } = input
+  oneOf(failOn, 'failOn', severities)
+  if (!isList(waivers) || waivers.length > rehearsalLimits.waiversMax)
+    throw new RehearsalError(`the waivers must be a list of at most ${rehearsalLimits.waiversMax}`)
   if (typeof namespace !== 'string' || !/^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace))
     refuse('the namespace', 'a DNS label', namespace)
   if (typeof fixes !== 'boolean') refuse('fixes', 'true or false', fixes)
@@ -47,8 +77,7 @@ export function checkInput(input: RehearsalInput): CheckedInput {
     throw new RehearsalError(`there must be 1 to ${rehearsalLimits.seedsMax} seeds`)
   const { scenarios = scenarioNames.filter((name) => name !== 'upgrade' || from) } = input
   if (!isList(scenarios) || scenarios.length === 0) throw new RehearsalError('there must be at least one scenario')
-  for (const name of scenarios)
-    if (!scenarioNames.includes(name)) refuse('a scenario', `one of ${scenarioNames.join(', ')}`, name)
+  for (const name of scenarios) oneOf(name, 'a scenario', scenarioNames)
   if (scenarios.includes('upgrade') && !from)
     throw new RehearsalError('the scenario upgrade needs a previous release to upgrade from')
   return {
@@ -60,6 +89,9 @@ export function checkInput(input: RehearsalInput): CheckedInput {
     scenarios: scenarioNames.filter((name) => scenarios.includes(name)),
     seeds: [...new Set(seeds.map((seed) => whole(seed, 'a seed', 0, seedMax)))].sort((a, b) => a - b),
     fixes,
+    unchosen,
+    failOn,
+    waivers: waivers.map(checkWaiver),
   }
 }
 
@@ -80,12 +112,24 @@ export function checkRun(given: unknown): RehearsalRun {
   return runOf(checkInput({ ...rest, scenarios: [scenario], seeds: [seed] }), scenario, seed)
 }
 
-const keysOf = (id: ObjectId): string[] => [id.name, `${id.kind}/${id.name}`, keyOfId(id)]
+export function checkWaiver(waiver: Waiver): Waiver {
+  fields(waiver, 'a waiver', [...waiverSelectors, 'reason'])
+  if (typeof waiver.reason !== 'string' || waiver.reason.trim() === '')
+    throw new RehearsalError('a waiver needs a reason')
+  const given = waiverSelectors.filter((field) => waiver[field] !== undefined)
+  if (given.length === 0) throw new RehearsalError(`a waiver needs at least one of ${waiverSelectors.join(', ')}`)
+  for (const field of given)
+    if (typeof waiver[field] !== 'string' || waiver[field] === '')
+      refuse(`a waiver's ${field}`, 'a name', waiver[field])
+  if (waiver.kind) oneOf(waiver.kind, "a waiver's kind", findingKinds)
+  if (waiver.scenario) oneOf(waiver.scenario, "a waiver's scenario", scenarioNames)
+  return { ...waiver, reason: waiver.reason.trim().replace(/\s+/g, ' ') }
+}
 
 /** A more specific key overrides a less specific one. */
 export function assumptionsFor(assumptions: Assumptions, id: ObjectId | undefined): AppAssumptions {
   const { startupSeconds, requestSeconds, sigterm, shutdownSeconds, workloads } = assumptions
-  return (id ? keysOf(id) : []).reduce<AppAssumptions>(
+  return (id ? namesOf(id) : []).reduce<AppAssumptions>(
     (all, key) => (Object.hasOwn(workloads, key) ? { ...all, ...workloads[key] } : all),
     { startupSeconds, requestSeconds, sigterm, shutdownSeconds },
   )
@@ -131,7 +175,7 @@ export function checkAssumptions(given: Partial<Assumptions>, ids: readonly Obje
   const max = seconds(propagationSeconds.max, 'propagationSeconds.max')
   if (max < min) refuse('propagationSeconds.max', `at least ${min}`, max)
   fields(workloads, 'workloads')
-  const known = new Set(ids.flatMap(keysOf))
+  const known = new Set(ids.flatMap(namesOf))
   const overrides = Object.keys(workloads)
     .sort()
     .map((key): [string, Partial<AppAssumptions>] => {
@@ -149,8 +193,7 @@ export function checkAssumptions(given: Partial<Assumptions>, ids: readonly Obje
 }
 
 function checkApp(given: Partial<AppAssumptions>): Partial<AppAssumptions> {
-  if (given.sigterm !== undefined && !sigtermBehaviors.includes(given.sigterm))
-    refuse('sigterm', `one of ${sigtermBehaviors.join(', ')}`, given.sigterm)
+  if (given.sigterm !== undefined) oneOf(given.sigterm, 'sigterm', sigtermBehaviors)
   return Object.fromEntries(
     appFields
       .filter((field) => given[field] !== undefined)
@@ -162,7 +205,7 @@ function checkShape(given: Partial<ClusterShape>, wanted: ClusterShape, previous
   fields(given, 'the cluster', ['nodes', 'zones', 'cpu', 'memoryGiB', 'kubernetesVersion'])
   const size = (field: 'nodes' | 'cpu' | 'memoryGiB', min: number, max: number): number =>
     whole(given[field] ?? Math.max(wanted[field], previous[field]), field, min, max)
-  const nodes = size('nodes', 2, rehearsalLimits.nodesMax)
+  const nodes = size('nodes', 1, rehearsalLimits.nodesMax)
   try {
     return {
       nodes,
@@ -183,6 +226,10 @@ const shown = (value: unknown): string => String(JSON.stringify(value)).slice(0,
 
 function refuse(what: string, expected: string, value: unknown): never {
   throw new RehearsalError(`${what} must be ${expected}, not ${shown(value)}`)
+}
+
+function oneOf(value: string, what: string, choices: readonly string[]): void {
+  if (!choices.includes(value)) refuse(what, `one of ${choices.join(', ')}`, value)
 }
 
 function fields(value: unknown, what: string, known?: readonly string[]): void {

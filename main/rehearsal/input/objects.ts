@@ -13,11 +13,18 @@ export const idOf = ({ kind, metadata }: RehearsalObject, namespace: string): Ob
 
 export const keyOfId = ({ namespace, kind, name }: ObjectId): string => `${namespace}/${kind}/${name}`
 
+/** The ways in which a user may name an object, least specific first. */
+export const namesOf = (id: ObjectId): string[] => [id.name, `${id.kind}/${id.name}`, keyOfId(id)]
+
 /** The Helm events at which an object is created. Empty for an ordinary object. */
 export function hooksOf({ metadata }: RehearsalObject): string[] {
   const hooks = metadata.annotations?.['helm.sh/hook']
   return typeof hooks === 'string' ? hooks.split(',').map((hook) => hook.trim()) : []
 }
+
+/** Whether Helm leaves the object in place when the next release lacks it. */
+export const outlivesRelease = (object: RehearsalObject): boolean =>
+  hooksOf(object).length > 0 || object.metadata.annotations?.['helm.sh/resource-policy'] === 'keep'
 
 export function isWorkload(object: RehearsalObject): boolean {
   const { apiVersion, kind } = object

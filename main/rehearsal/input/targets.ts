@@ -1,8 +1,9 @@
 import type { RehearsalObject } from '../../../preload/contract/rehearsal.ts'
 import type { TrafficTarget } from '../../../preload/contract/traffic.ts'
-import type { Ingress, IngressBackend, Service, ServicePort } from '../../api/generated/types.ts'
+import type { Service, ServicePort } from '../../api/generated/types.ts'
 import { idOf, listOf } from './objects.ts'
-import { containerOnPort, type Workload } from './workloads.ts'
+import { backendsOf, isHttpRoute, isIngress } from './routes.ts'
+import { containerOnPort, runningContainersOf, type Workload } from './workloads.ts'
 
 /** One stream of requests. */
 export interface Target extends TrafficTarget {
@@ -15,16 +16,8 @@ export interface Target extends TrafficTarget {
   readonly workloads: readonly string[]
 }
 
-export interface HttpRouteSpec {
-  readonly hostnames?: readonly string[]
-  readonly rules?: readonly {
-    readonly matches?: readonly { readonly path?: { readonly value?: string } }[]
-    readonly backendRefs?: readonly { readonly name?: string; readonly port?: number; readonly weight?: number }[]
-  }[]
-}
-
 const httpName = /(?:^|[-/.])(?:https?|http2|h2c|grpc|wss?|web|ui|api|rest)(?:$|-)/i
-const monitoringName = /metric|prom(?:etheus)?$|monitor|telemetry|pprof|health|probe|debug/i
+export const monitoringName = /metric|prom(?:etheus)?$|monitor|telemetry|pprof|health|probe|debug/i
 const otherName =
   /(?:^|-)(?:postgres(?:ql)?|pg|mysql|mariadb|sql|db|redis|valkey|sentinel|mongo(?:db)?|memcached?|amqps?|epmd|kafka|nats|mqtts?|dns|smtps?|imaps?|ldaps?|ssh|ftp|gossip|memberlist|peer|raft|serf(?:lan|wan)?|cluster|replication|cql|syslog|nfs|mountd|rpcbind|portmap(?:per)?|smb|cifs|iscsi|sftp|tftp|pop3s?|submission|ntp|snmp|sip|rtmp|rtsp|stun|turn|vnc|rdp|statsd|carbon|zookeeper|thrift|stomp|bolt|(?:bit)?torrent|wireguard|openvpn)(?:$|-)/i
 const otherPorts = [
@@ -32,10 +25,10 @@ const otherPorts = [
   5672, 6379, 7946, 9042, 9092, 11211, 27017,
 ]
 
-/** 2 for a port that says that it speaks HTTP, 1 for one that may, and 0 for one that serves no users over HTTP. */
-function httpRank({ name, port, targetPort, protocol, appProtocol }: ServicePort): number {
+/** 2 for a port that says that it speaks HTTP, 1 for one that may, and 0 for one that does not. */
+export function httpRank({ name, port, targetPort, protocol, appProtocol }: ServicePort): number {
   const names = [name, targetPort].filter((each) => typeof each === 'string')
-  if ((protocol ?? 'TCP') !== 'TCP' || names.some((each) => monitoringName.test(each))) return 0
+  if ((protocol ?? 'TCP') !== 'TCP') return 0
   if (typeof appProtocol === 'string' && !/^tcp$/i.test(appProtocol)) return httpName.test(appProtocol) ? 2 : 0
   if (names.some((each) => httpName.test(each))) return 2
   return names.some((each) => otherName.test(each)) || otherPorts.includes(port) ? 0 : 1
@@ -43,15 +36,19 @@ function httpRank({ name, port, targetPort, protocol, appProtocol }: ServicePort
 
 export const targetPortOf = ({ port, targetPort }: ServicePort): number | string => targetPort || port
 
-/** The literal start of a path that may be a pattern. */
-export const literalPath = (path: unknown): string =>
-  (typeof path === 'string' && /^\/[\w/.~%-]*/.exec(path.replace(/\.[*+].*$/, ''))?.[0]) || '/'
+/** A pod is an endpoint of a named target port only if it declares that name. */
+export const resolves = (spec: Workload['spec'], port: ServicePort): boolean =>
+  typeof targetPortOf(port) === 'number' ||
+  runningContainersOf(spec)
+    .flatMap(({ ports }) => listOf(ports))
+    .some(({ name, protocol }) => name === port.targetPort && (protocol || 'TCP') === (port.protocol || 'TCP'))
 
-export const isIngress = ({ apiVersion, kind }: RehearsalObject): boolean =>
-  kind === 'Ingress' && apiVersion === 'networking.k8s.io/v1'
+export const isForPeers = ({ spec }: Service): boolean =>
+  spec?.publishNotReadyAddresses === true && spec.clusterIP === 'None'
 
-export const isHttpRoute = ({ apiVersion, kind }: RehearsalObject): boolean =>
-  kind === 'HTTPRoute' && apiVersion.startsWith('gateway.networking.k8s.io/')
+export const isForMonitoring = ({ metadata }: Service, port: ServicePort, workload: Workload | undefined): boolean =>
+  (/-metrics$/.test(metadata.name) && metadata.name !== workload?.id.name) ||
+  [port.name, port.targetPort].some((each) => typeof each === 'string' && monitoringName.test(each))
 
 /** A target for each HTTP Service and container behind it, and for each route and Service behind it. */
 export function targetsOf(
@@ -64,18 +61,14 @@ export function targetsOf(
   const targets = new Map<string, Target>()
   for (const route of objects.filter((object) => isIngress(object) || isHttpRoute(object))) {
     const id = idOf(route, namespace)
-    for (const backend of backendsOf(route)) {
+    for (const backend of backendsOf(route, namespace)) {
       const service = services.find(
         (each) => each.metadata.name === backend.service && behind(each)[0]!.id.namespace === id.namespace,
       )
       const port = listOf(service?.spec?.ports).find(({ name, port }) => port === backend.port || name === backend.port)
-      const key = `${id.namespace}/${id.kind}/${id.name}/${backend.service}`
-      if (!service || !port || targets.has(key)) continue
-      const host = (typeof backend.host === 'string' && backend.host ? backend.host : 'example.com').replace(
-        /^\*/,
-        'www',
-      )
-      const path = literalPath(backend.path)
+      const key = `${id.namespace}/${id.kind}/${id.name}/${backend.service}/${port?.port}`
+      if (!service || !port || backend.namespace !== id.namespace || targets.has(key)) continue
+      const { host, path } = backend
       targets.set(key, {
         ...(id as TrafficTarget),
         url: `http://${host}${path}`,
@@ -89,13 +82,12 @@ export function targetsOf(
   }
   const routed = new Set([...targets.values()].map(({ port }) => port))
   const direct = services.flatMap((service) => {
-    // Such a Service is for finding peers.
-    if (service.spec?.publishNotReadyAddresses && service.spec.clusterIP === 'None') return []
+    if (isForPeers(service)) return []
     const [first] = behind(service) as [Workload]
-    const isForMonitoring = /-metrics$/.test(service.metadata.name) && service.metadata.name !== first.id.name
-    const rank = (port: ServicePort): number => (routed.has(port) ? 3 : isForMonitoring ? 0 : httpRank(port))
+    const rank = (port: ServicePort): number =>
+      routed.has(port) ? 3 : isForMonitoring(service, port, first) ? 0 : httpRank(port)
     const ports = listOf(service.spec?.ports)
-      .filter((port) => rank(port) > 0)
+      .filter((port) => rank(port) > 0 && behind(service).some(({ spec }) => resolves(spec, port)))
       .sort((a, b) => rank(b) - rank(a))
     const servers = ports.map((port) => containerOnPort(first.spec, targetPortOf(port)))
     const { name } = service.metadata
@@ -122,40 +114,4 @@ export function targetsOf(
   const isRedundant = (target: Target): boolean =>
     isHeadless(target) && direct.some((other) => !isHeadless(other) && other.workloads[0] === target.workloads[0])
   return [...direct.filter((target) => !isRedundant(target)), ...targets.values()]
-}
-
-interface RouteBackend {
-  readonly host: unknown
-  readonly path: unknown
-  readonly service: string | undefined
-  readonly port: number | string
-}
-
-function backendsOf(route: RehearsalObject): RouteBackend[] {
-  if (isHttpRoute(route)) {
-    const { hostnames, rules } = (route.spec ?? {}) as HttpRouteSpec
-    return listOf(rules).flatMap(({ matches, backendRefs }) =>
-      listOf(backendRefs)
-        .filter(({ weight }) => weight !== 0)
-        .map(({ name, port = 0 }) => ({
-          host: hostnames?.[0],
-          path: listOf(matches)[0]?.path?.value,
-          service: name,
-          port,
-        })),
-    )
-  }
-  const { rules, defaultBackend } = (route as unknown as Ingress).spec ?? {}
-  const of = (host: unknown, path: unknown, backend: IngressBackend | undefined): RouteBackend => ({
-    host,
-    path,
-    service: backend?.service?.name,
-    port: backend?.service?.port?.name ?? backend?.service?.port?.number ?? 0,
-  })
-  return [
-    ...listOf(rules).flatMap(({ host, http }) =>
-      listOf(http?.paths).map(({ path, backend }) => of(host, path, backend)),
-    ),
-    of(undefined, '/', defaultBackend),
-  ]
 }

@@ -6,8 +6,10 @@ import type {
   RehearsalCell,
   RunFigures,
   ScenarioName,
+  Severity,
 } from '../../../preload/contract/rehearsal.ts'
-import type { WorkloadResult } from './run-result.ts'
+import type { ReferenceFinding } from './reference-findings.ts'
+import type { Problem, WorkloadResult } from './run-result.ts'
 
 /** One workload's result in one run. */
 export interface SeedResult extends WorkloadResult {
@@ -21,9 +23,46 @@ const sum = (results: readonly SeedResult[], field: 'requests' | 'lost' | 'unavo
 const grouped = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 
 export function kindsIn({ problems, lost }: WorkloadResult): FindingKind[] {
-  const kinds = problems.map(({ kind }) => kind)
-  // Replicas in one place are the cause of that run's losses.
-  return lost > 0 && !kinds.includes('single-location') ? [...kinds, 'lost-requests'] : kinds
+  const kinds = [...new Set(problems.map(({ kind }) => kind))]
+  const others = kinds.filter((kind) => kind !== 'downtime')
+  // Either explains that run's losses.
+  if (kinds.includes('single-location') || kinds.includes('lasting-outage')) return others
+  return lost > 0 ? [...others, 'lost-requests'] : kinds
+}
+
+export const secondsOf = (durationMs: number): number => Math.round(durationMs / 100) / 10
+
+export const hadOutage = (result: WorkloadResult): boolean =>
+  (result.hadOutage === true && result.lost > 0) ||
+  result.causes.some(({ cause }) => cause === 'no-endpoints') ||
+  result.problems.some(({ kind }) => kind === 'downtime')
+
+function severityOf(kind: FindingKind, affected: readonly SeedResult[]): Severity {
+  if (kind === 'lost-requests') return affected.some(hadOutage) ? 'major' : 'minor'
+  return kind === 'downtime' || kind === 'single-location' ? 'major' : 'critical'
+}
+
+const findingId = ({ namespace, kind, name }: ObjectId, ...parts: string[]): string =>
+  [namespace, kind.toLowerCase(), name, ...parts].join('.').replace(/[^\w.-]/g, '_')
+
+/** Its id has no scenario, since it is the same in all of them. `results` are those of the one that replays it. */
+export function findingOfReference(
+  workload: ObjectId,
+  { detail, ...finding }: ReferenceFinding,
+  scenario: ScenarioName,
+  results: readonly SeedResult[],
+): Finding {
+  const { seed, startedAtMs = 1 } = results[0]!
+  return {
+    id: findingId(workload, finding.kind, detail.toLowerCase().replace(/[()]/g, '').replaceAll(' ', '-')),
+    ...finding,
+    workload,
+    scenario,
+    causes: [],
+    ...{ runs: results.length, affectedRuns: results.length, requests: 0, lost: 0 },
+    seeds: results.map((result) => result.seed),
+    replay: { scenario, seed, pauseAtMs: justBefore(startedAtMs), text: finding.cause },
+  }
 }
 
 export function figuresOf(results: readonly SeedResult[], kind: FindingKind): RunFigures {
@@ -36,19 +75,27 @@ export function figuresOf(results: readonly SeedResult[], kind: FindingKind): Ru
 }
 
 export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: readonly SeedResult[]): Finding[] {
-  return [...new Set(results.flatMap(kindsIn))].sort().map((kind) => {
-    const affected = results.filter((result) => kindsIn(result).includes(kind))
+  // Each target's lasting outage is a finding, so that a waiver for one cannot hide another.
+  const nameOf = ({ kind, target }: Problem): string =>
+    kind === 'lasting-outage' ? `${target!.kind.toLowerCase()}-${target!.name}` : ''
+  const namesIn = ({ problems }: SeedResult, kind: FindingKind): string[] =>
+    kind === 'lasting-outage' ? problems.map(nameOf).filter(Boolean) : ['']
+  const found = [...new Set(results.flatMap(kindsIn))]
+    .sort()
+    .flatMap((kind) => [...new Set(results.flatMap((result) => namesIn(result, kind)))].map((name) => ({ kind, name })))
+  return found.map(({ kind, name }) => {
+    const affected = results.filter((result) => kindsIn(result).includes(kind) && namesIn(result, kind).includes(name))
     const first = affected[0]!
-    const figures = figuresOf(results, kind)
-    const problem = first.problems.find((each) => each.kind === kind)
+    const figures = { ...figuresOf(results, kind), affectedRuns: affected.length }
+    const problem = first.problems.find((each) => each.kind === kind && nameOf(each) === name)
     const causes = problem && kind !== 'single-location' ? [] : causesOf(affected)
     const hook = !problem && causes.some(isAtStop) ? first.unknownHook : undefined
     return {
-      id: [workload.namespace, workload.kind.toLowerCase(), workload.name, scenario, kind]
-        .join('.')
-        .replace(/[^\w.-]/g, '_'),
+      id: findingId(workload, scenario, name ? `${kind}.${name}` : kind),
       kind,
+      severity: severityOf(kind, affected),
       workload,
+      ...(problem?.target && { target: problem.target }),
       scenario,
       title: problem?.title ?? `Lost ${grouped(figures.lost)} of ${grouped(figures.requests)} requests`,
       cause: problem?.cause ?? explainLoss(scenario, causes[0]!, affected),
@@ -79,7 +126,7 @@ function lossAhead(result: SeedResult): string {
 
 function explainLoss(scenario: ScenarioName, main: FindingCause, results: readonly SeedResult[]): string {
   return [
-    ...(results.some(({ hadOutage }) => hadOutage) ? ['For a time, no replica was Ready.'] : []),
+    ...(results.some((result) => result.hadOutage) ? ['For a time, no replica was Ready.'] : []),
     `${grouped(main.count)} ${main.text}.`,
     ...(scenario === 'upgrade' && isAtStop(main) ? ["The previous release's spec decides how its pods stop."] : []),
   ].join(' ')
@@ -105,10 +152,11 @@ export function cellOf(
 ): RehearsalCell {
   const notTested = results.find((result) => result.notTested)?.notTested
   const skipped = results.every((result) => result.skipped) ? results[0]?.skipped : undefined
+  const downtimes = results.flatMap(({ downtimeMs }) => downtimeMs ?? [])
   const reason = notTested ?? skipped
   const started = results.find(({ startedAtMs }) => startedAtMs !== undefined)
   const replay =
-    findings[0]?.replay ??
+    findings.find((finding) => finding.scenario === scenario)?.replay ??
     (started && {
       scenario,
       seed: started.seed,
@@ -120,10 +168,12 @@ export function cellOf(
     scenario,
     status: findings.length > 0 ? 'findings' : notTested ? 'not-tested' : skipped ? 'skipped' : 'clear',
     ...(reason !== undefined && { reason }),
+    ...(notTested !== undefined && findings.length > 0 && { notTested: true }),
     runs: results.filter((result) => !result.notTested && !result.skipped).length,
     requests: sum(results, 'requests'),
     lost: sum(results, 'lost'),
     unavoidable: sum(results, 'unavoidable'),
+    ...(downtimes.length > 0 && { downtimeSeconds: secondsOf(Math.max(...downtimes)) }),
     findings: findings.map(({ id }) => id),
     ...(replay && { replay }),
   }

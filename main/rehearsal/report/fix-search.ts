@@ -79,7 +79,7 @@ export function bestFix(trials: readonly Trial[], kind: FindingKind): RehearsalF
   const helped = others.filter(({ results }) => {
     const after = figuresOf(results, kind)
     // Lost requests that a blocked drain or rollout used to hide are a better result than that was.
-    const isNew = (each: FindingKind): boolean => !known.has(each) && each !== 'lost-requests'
+    const isNew = (each: FindingKind): boolean => !known.has(each) && each !== 'lost-requests' && each !== 'downtime'
     if (results.some((result) => result.notTested || result.skipped || kindsIn(result).some(isNew))) return false
     // A small difference may be chance.
     return kind === 'lost-requests' ? after.lost <= before.lost / 2 : after.affectedRuns <= before.affectedRuns / 2
@@ -100,10 +100,12 @@ export function bestFix(trials: readonly Trial[], kind: FindingKind): RehearsalF
     .join(', ')
     .replace(/, (?!.*, )/, ' and ')
     .replace(/\b(add .*(?:,| and)) add /g, '$1 ')
+  const risks = best.remedies.flatMap(({ risk }) => risk ?? [])
   return {
     title: title[0]!.toUpperCase() + title.slice(1),
     patches: combined(best.remedies.flatMap(({ patches }) => patches)),
     before,
     after: figuresOf(best.results, kind),
+    ...(risks.length > 0 && { risks }),
   }
 }

@@ -7,11 +7,16 @@ import type {
   ScenarioName,
 } from '../../../preload/contract/rehearsal.ts'
 import { hasOneNodePerZone } from '../input/cluster-shape.ts'
+import { coverageOf } from '../input/coverage.ts'
 import { assumptionsFor, runOf, type CheckedInput } from '../input/input.ts'
+import { waiverFor } from '../input/waivers.ts'
 import { workloadsOf } from '../input/workloads.ts'
-import { cellOf, findingsOf, type SeedResult } from './findings.ts'
+import { cellOf, findingOfReference, findingsOf, type SeedResult } from './findings.ts'
 import { bestFix, searchFixes, type ScenarioResults, type Trial } from './fix-search.ts'
+import { fails, ranked } from './ranking.ts'
+import { checkReferences } from './reference-findings.ts'
 import type { Execute, RunResult } from './run-result.ts'
+import { targetResults } from './target-results.ts'
 
 const unique = <T>(items: readonly T[]): T[] => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()]
 
@@ -74,22 +79,36 @@ function withoutRepeats(results: readonly ScenarioResults[]): ScenarioResults[] 
 }
 
 function reportOf(
-  { objects, namespace, scenarios, seeds, cluster, assumptions }: CheckedInput,
+  input: CheckedInput,
   runs: readonly RunResult[],
   results: readonly ScenarioResults[],
   trials: readonly (ReadonlyMap<string, readonly Trial[]> | undefined)[],
 ): RehearsalReport {
+  const { objects, namespace, scenarios, seeds, cluster, assumptions, failOn, waivers } = input
+  const coverage = coverageOf(objects, namespace, input.unchosen)
+  const assumed = runs.flatMap((run) => run.assumed)
   const cells: RehearsalCell[] = []
-  const findings: Finding[] = []
-  const workloads = workloadsOf(objects, namespace).map(({ id, key }): RehearsedWorkload => {
+  const found: Finding[] = []
+  const workloads = workloadsOf(objects, namespace).map((workload): RehearsedWorkload => {
+    const { id, key } = workload
+    const resultsIn = (scenario: ScenarioName): readonly SeedResult[] => results[scenarios.indexOf(scenario)]!.get(key)!
+    const applicable = scenarios.filter((scenario) => !resultsIn(scenario)[0]!.skipped)
+    const references = checkReferences(input, workload, coverage)
+    const broken = references.found.map((each) => {
+      const scenario = each.kind === 'missing-object' ? 'upgrade' : (applicable[0] ?? scenarios[0]!)
+      return findingOfReference(id, each, scenario, resultsIn(scenario))
+    })
+    assumed.push(...references.assumed)
+    found.push(...broken)
     const own = scenarios.map((scenario, index) => {
-      const [seen, tried] = [results[index]!.get(key)!, trials[index]?.get(key)]
-      const found = findingsOf(id, scenario, seen).map((finding) => {
+      const tried = trials[index]?.get(key)
+      const observed = findingsOf(id, scenario, resultsIn(scenario)).map((finding) => {
         const fix = tried && bestFix(tried, finding.kind)
         return fix ? { ...finding, fix } : finding
       })
-      findings.push(...found)
-      return cellOf(id, scenario, seen, found)
+      found.push(...observed)
+      const affecting = broken.filter((each) => each.scenario === scenario || applicable.includes(scenario))
+      return cellOf(id, scenario, resultsIn(scenario), ranked([...observed, ...affecting]))
     })
     cells.push(...own)
     const all = results.flatMap((each) => each.get(key)!)
@@ -102,19 +121,29 @@ function reportOf(
     }
   })
   const errors = unique(runs.flatMap((run) => run.errors))
+  const findings = ranked(
+    found.map((finding) => {
+      const waiver = waiverFor(waivers, finding)
+      return waiver ? { ...finding, waiver: waiver.reason } : finding
+    }),
+  )
+  const all = runs.flatMap((run) => run.workloads)
+  const targets = targetResults(input, coverage, all, findings)
+  const waived = [...findings, ...targets.filter(({ waiver }) => waiver).map((target) => ({ target }))]
   const isComplete =
     errors.length === 0 &&
-    cells.some(({ status }) => status === 'clear') &&
-    cells.every(({ status }) => status !== 'not-tested')
+    cells.some((cell) => cell.runs > 0) &&
+    !all.some(({ notTested }) => notTested) &&
+    !targets.some(({ blocksPass }) => blocksPass)
   return {
-    outcome: findings.length > 0 ? 'findings' : isComplete ? 'clean' : 'not-tested',
+    outcome: findings.some((finding) => fails(finding, failOn)) ? 'findings' : isComplete ? 'clean' : 'not-tested',
     scenarios,
     seeds,
     cluster,
     assumptions,
     assumed: [
-      ...unique(runs.flatMap((run) => run.assumed)),
-      ...(scenarios.includes('zone-failure') && hasOneNodePerZone(cluster)
+      ...unique(assumed),
+      ...(scenarios.includes('zone-failure') && cluster.nodes > 1 && hasOneNodePerZone(cluster)
         ? ['Each zone has one node, so replicas on different nodes are also in different zones.']
         : []),
     ],
@@ -122,6 +151,12 @@ function reportOf(
     workloads,
     cells,
     findings,
+    targets,
+    failOn,
+    waivers: waivers.map((waiver) => ({
+      ...waiver,
+      matches: waived.filter((each) => waiverFor([waiver], each)).length,
+    })),
     notes: unique(runs.flatMap((run) => run.notes)),
   }
 }

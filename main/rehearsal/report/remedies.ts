@@ -5,13 +5,25 @@ import { assumptionsFor, type CheckedInput } from '../input/input.ts'
 import { autoscalerOf, idOf, listOf, replicasOf, templateOf } from '../input/objects.ts'
 import { targetPortOf, targetsOf } from '../input/targets.ts'
 import { containerOnPort, type Workload } from '../input/workloads.ts'
-import type { SeedResult } from './findings.ts'
+import { hadOutage, type SeedResult } from './findings.ts'
 
 /** One of the usual fixes. */
 export interface Remedy {
   /** A clause such as `add a readiness probe`. */
   readonly title: string
   readonly patches: readonly ObjectPatch[]
+  readonly risk?: string
+}
+
+/** What a placeholder cannot show. Each completes "Not tested:". */
+const risks = {
+  replicas:
+    'whether the application can run as several replicas. If it keeps state, a second one can corrupt or split its data.',
+  overlap:
+    'whether an old and a new pod can run together. Your strategy rules that out, and changing it can corrupt data.',
+  budget: 'whether the application keeps its quorum and data with one replica fewer.',
+  peers: 'whether its pods need this Service to find each other before they are Ready.',
+  hook: 'whether the application stops safely without its own preStop hook.',
 }
 
 type Spec = Partial<DeploymentSpec>
@@ -28,7 +40,6 @@ export function remediesFor(
   const problems = results.flatMap((result) => result.problems)
   const has = (kind: string, cause = /^/): boolean =>
     problems.some((each) => each.kind === kind && cause.test(each.cause))
-  const hadOutage = results.some((result) => result.hadOutage && result.lost > 0) || causes.has('no-endpoints')
   const isRollout = scenario === 'rolling-restart' || scenario === 'upgrade'
   const outage = (): Remedy | undefined => {
     if (isRollout) return fixes.surge() ?? fixes.replicas()
@@ -42,7 +53,7 @@ export function remediesFor(
     causes.has('not-listening') && fixes.readinessProbe(),
     stopsEarly && fixes.preStop(),
     stopsEarly && fixes.gracePeriod(),
-    hadOutage && !has('single-location') && outage(),
+    results.some(hadOutage) && !has('single-location') && !has('lasting-outage') && outage(),
     has('single-location') && fixes.spread(scenario === 'zone-failure' ? zoneLabel : hostnameLabel),
     has('drain-blocked') && (fixes.relaxedBudget() ?? fixes.preferredAntiAffinity()),
     has('rollout-stuck', /anti-affinity|free ports|topology spread|Insufficient|exceeded quota|Multi-Attach/) &&
@@ -88,6 +99,7 @@ class Remedies {
     if (services.length === 0) return undefined
     return {
       title: 'turn off publishNotReadyAddresses',
+      risk: risks.peers,
       patches: services.map((each) =>
         this.#patch(each as unknown as RehearsalObject, { publishNotReadyAddresses: false }),
       ),
@@ -117,12 +129,14 @@ class Remedies {
     const seconds = this.#sleepSeconds()
     const prefix = `sleep ${seconds}; `
     let replaces = false
+    let dropsHook = false as boolean
     const changes = this.#servers().flatMap(([container]) => {
       const { exec, httpGet, sleep } = container.lifecycle?.preStop ?? {}
       const [shell = '', flag = '', script = '', ...rest] = exec?.command ?? []
       const isScript = /(?:^|\/)(?:ba|a|da)?sh$/.test(shell) && /^-[a-z]*c$/.test(flag)
       if (isScript ? script.startsWith(prefix) : (sleep?.seconds ?? 0) >= seconds) return []
       replaces ||= !isScript
+      dropsHook ||= !isScript && !sleep
       const preStop = isScript
         ? { exec: { command: [shell, flag, prefix + script, ...rest] } }
         : { ...(exec && { exec: null }), ...(httpGet && { httpGet: null }), sleep: { seconds } }
@@ -131,6 +145,7 @@ class Remedies {
     if (changes.length === 0) return undefined
     return {
       title: `${replaces ? 'make the preStop hook' : 'start the preStop hook with'} a sleep of ${seconds} s`,
+      ...(dropsHook && { risk: risks.hook }),
       patches: [this.#podPatch(this.#containers(changes))],
     }
   }
@@ -158,7 +173,7 @@ class Remedies {
     const patch = autoscaler
       ? this.#patch(autoscaler, { minReplicas: 2, ...(maxReplicas < 2 && { maxReplicas: 2 }) })
       : this.#patch(object, { replicas: 2 })
-    return { title: 'run 2 replicas', patches: [patch] }
+    return { title: 'run 2 replicas', patches: [patch], risk: risks.replicas }
   }
 
   budget(): Remedy | undefined {
@@ -215,6 +230,7 @@ class Remedies {
     if (budgets.length === 0) return undefined
     return {
       title: `${verb} the disruption budget to maxUnavailable 1`,
+      ...(verb === 'relax' && { risk: risks.budget }),
       patches: budgets.map((budget) =>
         this.#patch(budget as unknown as RehearsalObject, {
           ...(budget.spec?.minAvailable !== undefined && { minAvailable: null }),
@@ -224,9 +240,12 @@ class Remedies {
     }
   }
 
-  #strategy(title: string, rollingUpdate: object): Remedy {
+  #strategy(title: string, rollingUpdate: { maxSurge: number; maxUnavailable: number }): Remedy {
+    const { strategy } = this.#spec
+    const addsSurge = rollingUpdate.maxSurge > 0 && /^0%?$/.test(String(strategy?.rollingUpdate?.maxSurge))
     return {
       title,
+      ...((strategy?.type === 'Recreate' || addsSurge) && { risk: risks.overlap }),
       patches: [this.#patch(this.#workload.object, { strategy: { type: 'RollingUpdate', rollingUpdate } })],
     }
   }

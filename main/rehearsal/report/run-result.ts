@@ -1,4 +1,10 @@
-import type { FindingCause, FindingKind, RehearsalNote, RehearsalRun } from '../../../preload/contract/rehearsal.ts'
+import type {
+  FindingCause,
+  FindingKind,
+  RehearsalNote,
+  RehearsalRun,
+  TargetId,
+} from '../../../preload/contract/rehearsal.ts'
 
 /** Times are virtual ms after the run's start time. */
 export interface Problem {
@@ -6,6 +12,7 @@ export interface Problem {
   readonly title: string
   readonly cause: string
   readonly atMs: number
+  readonly target?: TargetId
 }
 
 /** What happened to one workload in one run. */
@@ -27,6 +34,10 @@ export interface WorkloadResult {
   readonly causes: FindingCause[]
   readonly problems: Problem[]
   readonly targets: string[]
+  /** The targets that were measured, by key, each with its ms without a ready endpoint. 0 if it got requests. */
+  readonly measured: Record<string, number>
+  /** The most of those. Absent if no target was measured by its endpoints. */
+  downtimeMs?: number
 }
 
 export interface RunResult {

@@ -1,12 +1,14 @@
 import type { RehearsalRun, ScenarioName } from '../../../preload/contract/rehearsal.ts'
 import { isPodReady } from '../../api/machinery/pod.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { targetsOf } from '../input/targets.ts'
+import { coverageOf, survivorsOf } from '../input/coverage.ts'
+import { replicasOf } from '../input/objects.ts'
 import { workloadsOf } from '../input/workloads.ts'
 import type { RunResult } from '../report/run-result.ts'
+import { requestRate } from './observe/connect.ts'
 import { Stage } from './observe/stage.ts'
 import { sentence, Subject, whileProgressing } from './observe/subject.ts'
-import { requestRate, Traffic } from './observe/traffic.ts'
+import { Traffic } from './observe/traffic.ts'
 import { deletePod } from './scenarios/delete-pod.ts'
 import { drain } from './scenarios/drain.ts'
 import { nodeFailure, zoneFailure } from './scenarios/failure.ts'
@@ -41,7 +43,7 @@ export const rehearsalLabel = 'rehearsal'
  */
 export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<RunResult> {
   const stage = new Stage(cluster, run)
-  const objects = adapt(run.objects, run.namespace, stage.assume)
+  const objects = adapt(run.objects, run.namespace, stage.assume, run.from)
   const from = run.from && adapt(run.from, run.namespace, stage.assume)
   const all = [...objects, ...(from ?? [])]
   usePlaceholders(stage, all)
@@ -58,23 +60,23 @@ export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<R
   const scenario = run.scenario === 'upgrade' ? upgrade(objects, from!) : scenarios[run.scenario]
   await stage.sleep()
   await Promise.all(subjects.map((subject) => awaitInstall(stage, subject, installer.refused.get(subject.key))))
-  for (const subject of subjects) {
-    const reason = subject.isActive ? scenario.skips?.(subject, stage) : undefined
+  for (const [index, subject] of subjects.entries()) {
+    if (!subject.isActive) continue
+    const isIdle = replicasOf(workloads[index]!.object, objects, run.namespace) === 0 && subject.pods().length === 0
+    const reason = isIdle ? 'It has no replicas.' : scenario.skips?.(subject, stage)
     if (reason) subject.result.skipped = reason
   }
 
-  const before = from && targetsOf(from, run.namespace, workloadsOf(from, run.namespace))
-  const targets = targetsOf(objects, run.namespace, workloads).filter(
-    ({ url, service }) => before?.some((each) => each.url === url && each.service === service) ?? true,
-  )
-  for (const { id, key, services } of workloads)
-    if (!from && services.length > 0 && !targets.some((target) => target.workloads.includes(key)))
-      stage.assume(`${id.kind} ${id.name} gets no requests: none of its Service ports seems to serve HTTP to clients.`)
-  if (targets.length > 0)
+  const coverage = coverageOf(run.objects, run.namespace)
+  const final = coverage.filter(({ gap }) => !gap)
+  const targets = run.from ? survivorsOf(coverageOf(run.from, run.namespace), coverage) : final
+  if (targets.some(({ requests }) => requests))
     stage.assume(`Clients send ${requestRate} requests a second to each target, on new connections, and do not retry.`)
   if (subjects.some(({ isActive }) => isActive)) {
     await stage.sleep(Math.max(stage.propagationMs, stage.listeningAt - stage.elapsedMs))
-    await scenario.perform({ stage, traffic: new Traffic(stage, targets), subjects })
+    const traffic = new Traffic(stage, targets)
+    await scenario.perform({ stage, traffic, subjects })
+    await traffic.expectHealthy(subjects, final)
   }
   return {
     workloads: subjects.map(({ key, result }) =>
@@ -99,6 +101,5 @@ async function awaitInstall(stage: Stage, subject: Subject, refusal: string | un
     if (isUnschedulable && !stage.run.from && subject.pods().some(isPodReady))
       subject.report('unschedulable', 'Not every replica can be scheduled', sentence(text))
     result.notTested ??= `${it} never became ready: ${text}.`
-  } else if (subject.desired === 0)
-    result.notTested = subject.id.kind === 'DaemonSet' ? 'It selects no node.' : `${it} has no replicas.`
+  } else if (subject.desired === 0 && subject.id.kind === 'DaemonSet') result.notTested = 'It selects no node.'
 }

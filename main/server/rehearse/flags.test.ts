@@ -40,6 +40,7 @@ test.each([
   ['a --propagation 3-1', '--propagation must be a range'],
   ['a --sigterm web=', '--sigterm must be one of exit, finish, serve, ignore'],
   ['a --save-replays=', '--save-replays needs a value'],
+  ['a --fail-on bad', '--fail-on must be one of critical, major, minor'],
   ['a -o yaml', '--output must be one of text, json, junit'],
 ])('refuses "%s"', (line, message) => {
   expect(() => parse(line)).toThrow(message)

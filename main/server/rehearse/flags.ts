@@ -4,6 +4,7 @@ import {
   defaultSeeds,
   rehearsalLimits,
   scenarioNames,
+  severities,
   sigtermBehaviors,
   type AppAssumptions,
   type Assumptions,
@@ -55,6 +56,11 @@ Assumptions. A time is seconds, or such as 250ms. Write WORKLOAD=VALUE in the fi
   --propagation MIN-MAX    until proxies learn of an endpoint change (default ${propagationSeconds.min}s-${propagationSeconds.max}s)
   --assumptions FILE       the same from a YAML file; flags override it
 
+Verdict:
+  --fail-on SEVERITY       the lowest that exits with 1: ${severities.join(', ')} (default minor)
+  --waivers FILE           a YAML list of accepted findings, each with a reason and any of workload, target,
+                           scenario, kind and id: - {target: Service/leader, reason: labelled at run time}
+
 Output:
   -o, --output FORMAT      text, json or junit (default text)
   --junit-file FILE        also write the JUnit report to this file
@@ -105,6 +111,8 @@ const options = {
   'shutdown-time': many,
   propagation: one,
   assumptions: one,
+  'fail-on': one,
+  waivers: one,
   output: { ...one, short: 'o' },
   'junit-file': one,
   'save-replays': one,
@@ -139,7 +147,7 @@ export function parseRehearseFlags(argv: readonly string[]): RehearseFlags | 'he
     )
   if ([...paths, ...(values.from ?? [])].filter((path) => path === '-').length > 1)
     refuse('standard input can be read only once')
-  if ([...(values.values ?? []), ...(values['from-values'] ?? []), values.assumptions].includes('-'))
+  if ([...(values.values ?? []), ...(values['from-values'] ?? []), values.assumptions, values.waivers].includes('-'))
     refuse('only manifests can be read from standard input')
   for (const name of ['from-values', 'from-set', 'from-set-string'] as const)
     if (values[name] && !values.from) refuse(`--${name} needs --from`)
@@ -158,7 +166,7 @@ export function parseRehearseFlags(argv: readonly string[]): RehearseFlags | 'he
   }
   const length = whole('seeds', 1, rehearsalLimits.seedsMax) ?? defaultSeeds.length
   const first = whole('first-seed', 0, 2 ** 32 - length) ?? defaultSeeds[0]!
-  const givenNodes = whole('nodes', 2, rehearsalLimits.nodesMax)
+  const givenNodes = whole('nodes', 1, rehearsalLimits.nodesMax)
   const zones = whole('zones', 1, Math.min(givenNodes ?? 26, 26))
   return {
     request: {
@@ -186,6 +194,8 @@ export function parseRehearseFlags(argv: readonly string[]): RehearseFlags | 'he
       },
       assumptions: assumptionsOf(values),
       assumptionsFile: values.assumptions,
+      failOn: oneOf('fail-on', values['fail-on'] ?? 'minor', severities),
+      waiversFile: values.waivers,
     },
     output: oneOf('output', values.output ?? 'text', formats),
     junitFile: values['junit-file'],

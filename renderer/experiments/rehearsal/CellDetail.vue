@@ -62,7 +62,9 @@ defineExpose({ open })
         <template v-if="finding">
           <h3>
             {{ finding.title }}
-            <span class="second">in {{ finding.affectedRuns }} of {{ counted(finding.runs, 'run') }}</span>
+            <span class="second"
+              >in {{ finding.affectedRuns }} of {{ counted(finding.runs, 'run') }} · {{ finding.severity }}</span
+            >
           </h3>
           <p v-if="leadOf(finding)">{{ leadOf(finding) }}</p>
           <details v-for="cause in finding.causes" :key="cause.text">
@@ -76,10 +78,16 @@ defineExpose({ open })
         </template>
         <template v-else-if="cell.status === 'clear'">
           <h3>No finding in {{ counted(cell.runs, 'run') }}</h3>
-          <p v-if="cell.requests === 0">
+          <p v-if="cell.requests === 0 && cell.downtimeSeconds === 0">Its Services always had a ready endpoint.</p>
+          <p v-else-if="cell.requests === 0 && !cell.downtimeSeconds">
             No traffic was sent to it, so only drains, rollouts and placement were tested.
           </p>
-          <p v-else-if="cell.unavoidable === 0">All {{ counted(cell.requests, 'request') }} were answered.</p>
+          <p v-else-if="cell.requests > 0 && cell.unavoidable === 0">
+            All {{ counted(cell.requests, 'request') }} were answered.
+          </p>
+          <p v-if="cell.downtimeSeconds">
+            A Service port had no ready endpoint for up to {{ cell.downtimeSeconds }} s.
+          </p>
         </template>
         <template v-else>
           <h3>{{ cell.status === 'skipped' ? 'Does not apply' : 'Not tested' }}</h3>

@@ -23,7 +23,7 @@ const text = computed(() =>
     .join('---\n'),
 )
 const figures = ({ affectedRuns, runs, lost }: RunFigures): string =>
-  `${affectedRuns} of ${counted(runs, 'run')} affected${props.fix.before.lost > 0 ? `, ${countText(lost)} lost` : ''}`
+  `${affectedRuns === 0 ? 'no run' : `${affectedRuns} of ${counted(runs, 'run')}`} affected${props.fix.before.lost > 0 ? `, ${countText(lost)} lost` : ''}`
 
 function copy(): void {
   navigator.clipboard.writeText(text.value).then(() => toasts.note('Patch copied'), reportFailure('Copy failed'))
@@ -45,6 +45,7 @@ async function edit(): Promise<void> {
       <button class="button" @click="edit().catch(reportFailure('The patch was not opened'))">Open in Editor</button>
     </div>
     <p class="second">Without it: {{ figures(fix.before) }}. With it: {{ figures(fix.after) }}.</p>
+    <p v-for="risk in fix.risks" :key="risk"><strong>Not tested:</strong> {{ risk }}</p>
     <pre class="fact selectable" tabindex="0">{{ text }}</pre>
   </section>
 </template>

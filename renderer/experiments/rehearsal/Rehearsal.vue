@@ -27,7 +27,7 @@ const chosen = computed({
     if (chosenCell.value?.result === id) return chosenCell.value.cell
     return Math.max(
       0,
-      report.cells.findIndex(({ status }) => status === 'findings'),
+      report.cells.findIndex(({ findings }) => findings.includes(report.findings[0]?.id ?? '')),
     )
   },
   set: (cell) => {
@@ -41,7 +41,9 @@ const sentence = computed(() => {
   const untested = report.cells.filter(({ status }) => status === 'not-tested').length
   const found = report.findings.length === 0 ? 'No finding' : counted(report.findings.length, 'finding')
   const rest = untested > 0 ? `; ${untested} of ${report.cells.length} not tested` : ''
-  return `${found} for ${targetText(request.target)}, on ${counted(report.seeds.length, 'seed')}${rest}.`
+  const unmeasured = report.targets.filter(({ status }) => status === 'not-tested').length
+  const ports = unmeasured > 0 ? `; ${unmeasured} of ${report.targets.length} ports and routes not tested` : ''
+  return `${found} for ${targetText(request.target)}, on ${counted(report.seeds.length, 'seed')}${rest}${ports}.`
 })
 const progressText = computed(() => {
   const progress = running.value?.progress

@@ -45,6 +45,7 @@ const offered = scenarioNames.filter((name) => name !== 'upgrade')
 const scenarios = ref([...(last?.scenarios ?? offered)])
 const seedCount = ref(last?.seedCount ?? defaultSeeds.length)
 const shape = reactive({ nodes: 3, zones: 3 })
+const limitZones = (): void => void (shape.zones = Math.min(shape.zones, shape.nodes || 1))
 
 const { propagationSeconds, workloads, ...defaults } = { ...defaultAssumptions, ...last?.assumptions }
 const propagation = reactive({ ...propagationSeconds })
@@ -135,7 +136,12 @@ function start(): void {
         /></label>
         <label
           >Workers
-          <input v-model.number="shape.nodes" class="field" v-bind="whole" min="2" :max="rehearsalLimits.nodesMax"
+          <input
+            v-model.number="shape.nodes"
+            class="field"
+            v-bind="whole"
+            :max="rehearsalLimits.nodesMax"
+            @change="limitZones"
         /></label>
         <label>Zones <input v-model.number="shape.zones" class="field" v-bind="whole" :max="shape.nodes" /></label>
       </div>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { RehearsalReport } from '../../../preload/contract/rehearsal.ts'
+import { targetResultText, type RehearsalReport } from '../../../preload/contract/rehearsal.ts'
 import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../shared/format/number.ts'
 import { applicationText } from './assumptions.ts'
@@ -12,9 +12,10 @@ defineProps<{ report: RehearsalReport }>()
     <ul class="selectable" tabindex="0">
       <li v-for="(workload, at) in report.workloads" :key="at">
         {{ workload.kind }} <span class="fact">{{ workload.name }}</span> {{ applicationText(workload.assumptions) }}.
-        <span class="second">
-          {{ workload.targets.length > 0 ? `Traffic went to ${workload.targets.join(', ')}` : 'It got no traffic.' }}
-        </span>
+      </li>
+      <li v-for="(target, at) in report.targets" :key="`target-${at}`">
+        {{ target.kind }} <span class="fact">{{ target.name }}</span>{{ target.part && `, ${target.part}` }}:
+        {{ targetResultText(target) }}
       </li>
       <li>
         An endpoint change reaches a proxy in {{ report.assumptions.propagationSeconds.min }} to

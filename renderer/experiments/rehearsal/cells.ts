@@ -10,6 +10,11 @@ export interface CellLook {
 }
 
 const kindTexts: Readonly<Record<FindingKind, string>> = {
+  'lasting-outage': 'lasting outage',
+  'no-backend': 'no backend',
+  'missing-object': 'missing object',
+  'undeclared-port': 'undeclared port',
+  downtime: 'downtime',
   'lost-requests': 'lost requests',
   'drain-blocked': 'drain blocked',
   'rollout-stuck': 'rollout stuck',
@@ -33,9 +38,11 @@ export function lookOf(cell: RehearsalCell, report: RehearsalReport): CellLook {
     const details = findingsOf(cell, report).map(({ kind, lost }) =>
       kind === 'lost-requests' ? `${countText(lost)} lost` : kindTexts[kind],
     )
-    return { mark: 'failed', title: 'Finding', detail: details.join(', ') }
+    return { mark: 'failed', title: 'Finding', detail: [...new Set(details)].join(', ') }
   }
   if (cell.unavoidable > 0)
     return { mark: 'pending', title: 'Measured loss', detail: `${countText(cell.unavoidable)} unavoidable` }
-  return { mark: 'completed', title: 'Passed', detail: cell.requests > 0 ? 'none lost' : 'no traffic' }
+  if (cell.downtimeSeconds) return { mark: 'pending', title: 'Measured loss', detail: `${cell.downtimeSeconds} s down` }
+  const quiet = cell.downtimeSeconds === 0 ? 'no downtime' : 'no traffic'
+  return { mark: 'completed', title: 'Passed', detail: cell.requests > 0 ? 'none lost' : quiet }
 }

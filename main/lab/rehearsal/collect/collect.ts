@@ -26,6 +26,7 @@ export async function collectObjects(send: SendRequest, target: RehearsalTarget)
     throw new LabUsageError(`namespace ${target.namespace} belongs to the cluster itself, and cannot be rehearsed`)
   const collection = new Collection(new LabReader(send))
   for (const workload of await workloadsOf(collection.reader, target)) await collection.addWorkload(workload)
+  await collection.addUnconnected(target)
   await collection.addRoutes()
   return collection.objects.map(withoutServerFields)
 }
@@ -104,6 +105,31 @@ class Collection {
       const scaled = scaleTargetRef as ObjectName
       return scaled.kind === workload.kind && scaled.name === name
     })
+  }
+
+  /** The target's Services and routes that lead to none of its workloads, and that the report must account for. */
+  async addUnconnected(target: RehearsalTarget): Promise<void> {
+    const { namespace } = target
+    const services = await this.reader.list(core('Service'), namespace)
+    const owners = (await Promise.all(workloads.map((kind) => this.reader.list(kind, namespace)))).flat()
+    const belongs = ({ metadata: { name, annotations } }: Unstructured): boolean => {
+      if (target.type === 'namespace') return namespace !== 'default' || name !== 'kubernetes'
+      return target.name === (target.type === 'release' ? annotations?.['meta.helm.sh/release-name'] : name)
+    }
+    for (const service of services.filter(belongs)) {
+      const selector = (specOf(service)['selector'] ?? {}) as Labels
+      const selects = (owner: Unstructured): boolean =>
+        matchesLabels(selector, ((specOf(owner)['template'] ?? owner) as PodTemplateSpec).metadata?.labels)
+      if (target.type === 'namespace' || !owners.some(selects)) await this.#add(service)
+    }
+    const isKept = (place: string, name: string): boolean =>
+      this.#objects.has(`Service/${place}/${name}`) ||
+      (place === namespace && name !== '' && !services.some(({ metadata }) => metadata.name === name))
+    for (const kind of routes)
+      for (const route of (await this.reader.list(kind, namespace)).filter(belongs)) {
+        const part = routeTo(route, isKept)
+        if (part) await this.#add(part)
+      }
   }
 
   /** Call last: a route keeps only its rules for the collected Services. */

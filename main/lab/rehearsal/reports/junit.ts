@@ -1,8 +1,11 @@
 import { scenarioTitles, type RehearsalCell } from '../../../../preload/contract/rehearsal.ts'
 import { keyOfId } from '../../../rehearsal/input/objects.ts'
+import { fails } from '../../../rehearsal/report/ranking.ts'
+import { findingLines } from './finding-text.ts'
 import { escapeInvisible } from './printable.ts'
 import type { PublishedReport } from './report.ts'
-import { contextLines, findingLines, workloadName } from './text.ts'
+import { contextLines, isUntested, targetLine } from './text.ts'
+import { workloadName } from './wording.ts'
 
 interface Case {
   readonly name: string
@@ -27,8 +30,9 @@ const body = (lines: readonly string[]): string => lines.map(escaped).join('\n')
 /** One suite for each workload, and one case for each scenario. A scenario that was not tested is an error. */
 export function junitReport(report: PublishedReport): string {
   const output = contextLines(report).slice(1)
+  const errors = [...report.errors, ...report.targets.filter(({ blocksPass }) => blocksPass).map(targetLine)]
   return document([
-    ...(report.errors.length > 0 ? [inputSuite(report.errors)] : []),
+    ...(errors.length > 0 ? [inputSuite(errors)] : []),
     ...report.workloads.map((workload, index) => ({
       name: workloadName(workload),
       cases: report.cells
@@ -47,15 +51,19 @@ const inputSuite = (lines: readonly string[]): Suite => ({
   cases: [{ name: 'Manifests', result: { element: 'error', type: 'invalid-input', message: lines[0]!, lines } }],
 })
 
-function caseOf({ scenario, status, reason = '', findings: ids }: RehearsalCell, report: PublishedReport): Case {
+function caseOf(cell: RehearsalCell, report: PublishedReport): Case {
+  const { scenario, status, reason = '' } = cell
   const name = scenarioTitles[scenario]
   if (status === 'clear') return { name }
-  if (status !== 'findings')
-    return {
-      name,
-      result: { element: status === 'skipped' ? 'skipped' : 'error', type: status, message: reason, lines: [] },
-    }
-  const findings = report.findings.filter(({ id }) => ids.includes(id))
+  const all = report.findings.filter(({ id }) => cell.findings.includes(id))
+  const findings = all.filter((finding) => fails(finding, report.failOn))
+  if (findings.length === 0) {
+    if (isUntested(cell)) return { name, result: { element: 'error', type: 'not-tested', message: reason, lines: [] } }
+    const accepted = all.map(
+      ({ title, waiver }) => `${title} (${waiver ? `waived: ${waiver}` : `below ${report.failOn}`})`,
+    )
+    return { name, result: { element: 'skipped', type: status, message: accepted.join('; ') || reason, lines: [] } }
+  }
   const message = findings.map(({ title }) => title).join('; ')
   const lines = findings.flatMap((finding) => [...findingLines(finding), ''])
   return { name, result: { element: 'failure', type: findings[0]!.kind, message, lines } }

@@ -18,7 +18,7 @@ export interface PublishedReport extends RehearsalReport {
 
 export function publishedReport(
   report: RehearsalReport,
-  { omitted, notes, sources }: Omit<Prepared, 'input'>,
+  { omitted, notes, sources, patchNames }: Omit<Prepared, 'input'>,
   release: string,
 ): PublishedReport {
   return {
@@ -28,6 +28,15 @@ export function publishedReport(
     workloads: report.workloads.map((workload) => {
       const source = sources.get(keyOfId(workload))
       return source === undefined ? workload : { ...workload, source }
+    }),
+    findings: report.findings.map((finding) => {
+      if (!finding.fix) return finding
+      const patches = finding.fix.patches.map((patch) => {
+        // A new object is named after its workload.
+        const inKustomization = patchNames.get(keyOfId(patch.action === 'create' ? finding.workload : patch.target))
+        return inKustomization ? { ...patch, inKustomization } : patch
+      })
+      return { ...finding, fix: { ...finding.fix, patches } }
     }),
     notes: [...notes, ...report.notes],
     omitted,
@@ -41,4 +50,4 @@ export const jsonReport = (report: PublishedReport): string => json(report)
 
 /** For input that could not be rehearsed at all. */
 export const jsonFailure = (errors: readonly string[], release: string): string =>
-  json({ version, release, outcome: 'not-tested', errors, workloads: [], cells: [], findings: [] })
+  json({ version, release, outcome: 'not-tested', errors, workloads: [], cells: [], findings: [], targets: [] })

@@ -16,11 +16,12 @@ function reportWith(name: string) {
   const fix = {
     title: 'Run 2 replicas',
     patches: [patch],
+    risks: ['its data.'],
     before: figures,
     after: { ...figures, affectedRuns: 0, lost: 0 },
   }
   const finding = (scenario: string) => ({
-    ...{ ...figures, id: scenario, kind: 'lost-requests', workload, scenario, seeds: [1, 3], fix },
+    ...{ ...figures, id: scenario, kind: 'lost-requests', severity: 'major', workload, scenario, seeds: [1, 3], fix },
     ...{ title: 'Lost 57 of 1,200 requests', cause: `${name} had exited.` },
     causes: [{ cause: 'refused', count: 57, text: `${name} had exited.`, trace: ['sent', 'refused'] }],
   })
@@ -40,6 +41,9 @@ function reportWith(name: string) {
     scenarios: cells.map(({ scenario }) => scenario),
     cluster: { nodes: 3, zones: 3, cpu: 16, memoryGiB: 64 },
     assumptions: defaultAssumptions,
+    failOn: 'minor',
+    waivers: [{ workload: 'old', reason: name, matches: 0 }],
+    targets: [{ ...workload, kind: 'Service', part: 'port 80', status: 'measured', by: 'requests' }],
     assumed: ['Secret db is assumed to exist.'],
     workloads: [{ ...workload, source: 'web.yaml:1', targets: ['http://web/'], assumptions: defaultAssumptions }],
     findings: [finding('rolling-restart'), finding('delete-pod')],
@@ -54,10 +58,12 @@ test('the text has the grid, each finding, one copy of a patch, and what the res
 Workload        Rolling restart  Deleted pod  Scale-down  Drain       Node failure
 Deployment/web  57 LOST          57 LOST      n/a         NOT TESTED  measured loss
 
-Finding 1: Deployment shop/web (web.yaml:1), rolling restart
+Finding 1: Deployment shop/web (web.yaml:1), rolling restart [major, lost-requests]
   Lost 57 of 1,200 requests, in 2 of 3 runs (seeds 1, 3).
   Cause, for 57 requests: web had exited.
 `)
+  expect(text.split('\n')[1]).toBe('Result: 2 findings (2 major), 1 of 5 checks not tested.')
+  expect(text.match(/# Strategic/g)).toHaveLength(1)
   expect(parse(/^ {4}# Strategic.*?\n\n/ms.exec(text)[0])).toEqual({
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -65,14 +71,16 @@ Finding 1: Deployment shop/web (web.yaml:1), rolling restart
     spec: { replicas: 2 },
   })
   for (const line of [
-    'Fix: Run 2 replicas (the patch of finding 1).',
+    'Fix: Run 2 replicas. With the fix, no request was lost.\n  Not tested: its data.',
+    'The same fix helps with:\n    Finding 2:',
+    'Service shop/web, port 80: measured with requests.',
+    'workload old (matches nothing): web',
     'Deployment shop/web, drain: web never became ready.',
     'Deployment shop/web, node failure: 140 of 1,200 requests',
     'ServiceMonitor web (web.yaml): no CustomResourceDefinition',
     'Each application listens after 5 s',
     'Secret db is assumed to exist.',
     'a feature: it has no effect',
-    'Result: 2 findings, 1 of 5 checks not tested.',
   ])
     expect(text).toContain(line)
 })

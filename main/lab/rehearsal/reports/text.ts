@@ -1,20 +1,26 @@
 import {
   scenarioTitles,
+  severities,
+  targetResultText,
   type AppAssumptions,
-  type Finding,
   type FindingKind,
-  type ObjectId,
-  type ObjectPatch,
   type RehearsalCell,
-  type RunFigures,
+  type RehearsedTarget,
 } from '../../../../preload/contract/rehearsal.ts'
-import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { defaultRelease } from '../../../api/machinery/releases.ts'
 import { keyOfId } from '../../../rehearsal/input/objects.ts'
+import { waiverSelectors } from '../../../rehearsal/input/waivers.ts'
+import { findingSections, summaryLines } from './finding-text.ts'
 import { escapeInvisible, printable } from './printable.ts'
 import type { PublishedReport } from './report.ts'
+import { counted, figure, indented, section, seedsText, workloadName } from './wording.ts'
 
 const marks: Readonly<Record<FindingKind, string>> = {
+  'lasting-outage': 'outage',
+  'no-backend': 'no backend',
+  'missing-object': 'missing',
+  'undeclared-port': 'port',
+  downtime: 'down',
   'lost-requests': 'lost',
   'drain-blocked': 'blocked',
   'rollout-stuck': 'stuck',
@@ -22,33 +28,17 @@ const marks: Readonly<Record<FindingKind, string>> = {
   'single-location': 'one place',
 }
 
-/** The host's locale must not change the report. */
-const figure = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
-const counted = (count: number, noun: string): string => `${figure(count)} ${noun}${count === 1 ? '' : 's'}`
-const indented = (lines: readonly string[], by = '  '): string[] => lines.map((line) => line && by + line)
-const section = (title: string, lines: readonly string[]): string[] =>
-  lines.length > 0 ? ['', title, ...indented(lines)] : []
-
-export const workloadName = ({ kind, namespace, name }: ObjectId): string => `${kind} ${namespace}/${name}`
-
 /** The report for a terminal or a CI log. */
 export function textReport(report: PublishedReport): string {
-  const shownFixes = new Map<string, number>()
   return printable([
     `Rehearsed ${counted(report.workloads.length, 'workload')} in ${counted(report.scenarios.length, 'scenario')}, ` +
       `on ${seedsText(report.seeds)}.`,
+    verdict(report),
+    ...indented(summaryLines(report)),
     '',
     ...grid(report),
     ...section('Refused by the API server', report.errors),
-    ...report.findings.flatMap((finding, index) => {
-      const patches = JSON.stringify(finding.fix?.patches)
-      const earlier = shownFixes.get(patches)
-      if (finding.fix && !earlier) shownFixes.set(patches, index + 1)
-      const source = report.workloads.find((each) => keyOfId(each) === keyOfId(finding.workload))?.source
-      const place = `${workloadName(finding.workload)}${source ? ` (${source})` : ''}`
-      const title = `Finding ${index + 1}: ${place}, ${scenarioTitles[finding.scenario].toLowerCase()}`
-      return section(title, findingLines(finding, earlier))
-    }),
+    ...findingSections(report),
     ...section('Not tested', reasons(report, 'not-tested')),
     ...contextLines(report),
     '',
@@ -56,13 +46,29 @@ export function textReport(report: PublishedReport): string {
   ])
 }
 
+export const targetLine = (target: RehearsedTarget): string =>
+  `${workloadName(target)}${target.part && `, ${target.part}`}: ${targetResultText(target)}`
+
 /** What the results rest on, and what they leave out. */
 export function contextLines(report: PublishedReport): string[] {
-  const silent = report.workloads.filter(({ targets, notTested }) => targets.length === 0 && !notTested)
+  const silent = report.workloads.filter((workload) => {
+    const ran = report.cells.filter((cell) => cell.runs > 0 && keyOfId(cell.workload) === keyOfId(workload))
+    return (
+      ran.length > 0 && ran.every(({ requests, downtimeSeconds }) => requests === 0 && downtimeSeconds === undefined)
+    )
+  })
   return [
+    ...section('Service ports and routes', report.targets.map(targetLine)),
+    ...section(
+      'Waivers',
+      report.waivers.map((waiver) => {
+        const scope = waiverSelectors.flatMap((field) => (waiver[field] ? `${field} ${waiver[field]}` : [])).join(', ')
+        return `${scope} (matches ${waiver.matches || 'nothing'}): ${waiver.reason}`
+      }),
+    ),
     ...section('Does not apply', reasons(report, 'skipped')),
     ...section(
-      'No HTTP traffic, so only drains, rollouts and placement were tested',
+      'No Service was measured, so only drains, rollouts and placement were tested',
       silent.map((each) => workloadName(each)),
     ),
     ...section(
@@ -87,20 +93,15 @@ export function contextLines(report: PublishedReport): string[] {
   ]
 }
 
-function seedsText(seeds: readonly number[]): string {
-  if (seeds.length === 1) return `seed ${seeds[0]}`
-  const isRange = seeds.length > 2 && seeds.at(-1)! - seeds[0]! === seeds.length - 1
-  return `seeds ${isRange ? `${seeds[0]} to ${seeds.at(-1)}` : seeds.join(', ')}`
-}
-
 function grid({ workloads, scenarios, cells, findings }: PublishedReport): string[] {
   const hasNamespaces = new Set(workloads.map(({ namespace }) => namespace)).size > 1
   const mark = (cell: RehearsalCell | undefined): string => {
     if (!cell || cell.status === 'skipped') return 'n/a'
-    if (cell.status === 'clear') return cell.unavoidable > 0 ? 'measured loss' : 'passed'
+    if (cell.status === 'clear') return cell.unavoidable > 0 || cell.downtimeSeconds ? 'measured loss' : 'passed'
     if (cell.status === 'not-tested') return 'NOT TESTED'
-    const [first, ...more] = findings.filter(({ id }) => cell.findings.includes(id))
-    const text = first!.kind === 'lost-requests' ? `${figure(first!.lost)} lost` : marks[first!.kind]
+    const [first, ...more] = findings.filter(({ id, waiver }) => !waiver && cell.findings.includes(id))
+    if (!first) return 'waived'
+    const text = first.kind === 'lost-requests' ? `${figure(first.lost)} lost` : marks[first.kind]
     return `${text.toUpperCase()}${more.length > 0 ? ` +${more.length}` : ''}`
   }
   const rows = [
@@ -121,45 +122,14 @@ function grid({ workloads, scenarios, cells, findings }: PublishedReport): strin
   )
 }
 
-/** `earlier` is the number of a finding that has already shown the same patches. */
-export function findingLines(finding: Finding, earlier?: number): string[] {
-  const { title, affectedRuns, runs, seeds, cause, causes, caveat, fix } = finding
-  const [main, ...others] = causes
-  const lines = [
-    `${title}, in ${affectedRuns} of ${counted(runs, 'run')} (${seedsText(seeds)}).`,
-    main && finding.kind === 'lost-requests'
-      ? `Cause, for ${counted(main.count, 'request')}: ${main.text}`
-      : `Cause: ${cause}`,
-    ...indented(main?.trace ?? []),
-    ...others.map(({ count, text }) => `Also, for ${counted(count, 'request')}: ${text}`),
-    ...(caveat ? [caveat] : []),
-  ]
-  if (!fix) return lines
-  const result = ({ affectedRuns, runs, lost }: RunFigures): string =>
-    `${affectedRuns} of ${counted(runs, 'run')}${finding.kind === 'lost-requests' ? `, ${figure(lost)} lost` : ''}`
-  return [
-    ...lines,
-    `Fix: ${fix.title}${earlier ? ` (the patch of finding ${earlier})` : ''}.`,
-    `Run again with it: ${result(fix.after)}; without it: ${result(fix.before)}.`,
-    ...(earlier ? [] : ['', ...indented(fix.patches.flatMap(patchLines))]),
-  ]
-}
-
-/** A patch names its target, so that both `kubectl patch --patch-file` and a kustomization's `patches` take it. */
-function patchLines({ action, target, body }: ObjectPatch, index: number): string[] {
-  const { apiVersion, kind, name } = target
-  const object = { apiVersion, kind, ...body, metadata: { name, ...(body.metadata as object | undefined) } }
-  return [
-    ...(index > 0 ? ['---'] : []),
-    `# ${action === 'create' ? 'New object' : 'Strategic merge patch'}`,
-    ...formatYaml(object).trimEnd().split('\n'),
-  ]
-}
+/** A finding may be the reason why a cell's scenario did not run. */
+export const isUntested = ({ status, notTested }: RehearsalCell): boolean =>
+  status === 'not-tested' || notTested === true
 
 /** One line for each workload and reason. */
 function reasons({ cells, scenarios }: PublishedReport, status: RehearsalCell['status']): string[] {
   const groups = new Map<string, RehearsalCell[]>()
-  for (const cell of cells.filter((each) => each.status === status)) {
+  for (const cell of cells.filter((each) => (status === 'not-tested' ? isUntested(each) : each.status === status))) {
     const key = `${keyOfId(cell.workload)}\n${cell.reason}`
     groups.set(key, [...(groups.get(key) ?? []), cell])
   }
@@ -196,13 +166,24 @@ function assumptionLines({ assumptions, workloads, cluster, assumed }: Published
   ]
 }
 
-function verdict({ findings, cells, errors }: PublishedReport): string {
-  const untested = cells.filter(({ status }) => status === 'not-tested').length
-  const parts = [
-    findings.length > 0 ? counted(findings.length, 'finding') : 'no findings',
-    ...(untested > 0 ? [`${untested} of ${counted(cells.length, 'check')} not tested`] : []),
+function verdict({ outcome, findings, cells, targets, errors, failOn }: PublishedReport): string {
+  const open = findings.filter(({ waiver }) => !waiver)
+  const part = (count: number, text: string): string[] => (count > 0 ? [`${figure(count)} ${text}`] : [])
+  const bySeverity = severities.flatMap((name) => part(open.filter(({ severity }) => severity === name).length, name))
+  const found = [
+    open.length > 0 ? `${counted(open.length, 'finding')} (${bySeverity.join(', ')})` : 'no findings',
+    ...(open.length > 0 && outcome !== 'findings' ? [`below --fail-on ${failOn}`] : []),
+    ...part(findings.length - open.length, 'waived'),
+  ]
+  const gaps = [
+    ...part(cells.filter(isUntested).length, `of ${counted(cells.length, 'check')} not tested`),
+    ...part(
+      targets.filter(({ status }) => status === 'not-tested').length,
+      `of ${targets.length} ports and routes not tested`,
+    ),
     ...(errors.length > 0 ? [`${counted(errors.length, 'object')} refused`] : []),
   ]
-  const isIncomplete = findings.length === 0 && parts.length > 1
-  return `Result: ${isIncomplete ? `could not test (${parts.slice(1).join(', ')})` : parts.join(', ')}.`
+  const incomplete = `could not test (${gaps.join(', ') || 'no scenario applies'})`
+  const parts = outcome === 'not-tested' ? [incomplete, ...(findings.length > 0 ? found : [])] : [...found, ...gaps]
+  return `Result: ${parts.join(', ')}.`
 }

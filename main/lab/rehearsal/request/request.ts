@@ -15,9 +15,10 @@ import { SpecError } from '../../../cluster/spec/spec-error.ts'
 import { versionNamed } from '../../../cluster/spec/version-spec.ts'
 import { epochOf } from '../../../rehearsal/input/cluster-spec.ts'
 import { assumptionsFor, checkAssumptions } from '../../../rehearsal/input/input.ts'
-import { idOf, isWorkload, keyOfId } from '../../../rehearsal/input/objects.ts'
+import { idOf, isWorkload, keyOfId, namesOf } from '../../../rehearsal/input/objects.ts'
 import { mergeAssumptions, readAssumptions } from './assumptions.ts'
 import { omissionOf, validateManifests, type Omission } from './validate.ts'
+import { readWaivers } from './waivers.ts'
 
 /** One release of an application. */
 export interface Source {
@@ -30,12 +31,13 @@ export interface Source {
 }
 
 /** What the command's flags, or the options of the package's `rehearse`, ask for. */
-export interface RehearsalRequest extends Source, Omit<RehearsalInput, 'objects' | 'from'> {
+export interface RehearsalRequest extends Source, Omit<RehearsalInput, 'objects' | 'from' | 'unchosen'> {
   readonly from?: Source | undefined
   readonly releaseName?: string | undefined
   /** Default: all. The others are not installed. */
   readonly workloads?: readonly string[] | undefined
   readonly assumptionsFile?: string | undefined
+  readonly waiversFile?: string | undefined
   readonly skipUnknownKinds?: boolean | undefined
   readonly ignoreUnknownFields?: boolean | undefined
   /** Reads the path `-`. */
@@ -49,24 +51,26 @@ export interface Prepared {
   readonly notes: readonly RehearsalNote[]
   /** Where each workload is defined, by `keyOfId`. */
   readonly sources: ReadonlyMap<string, string>
+  /** How a kustomization's own patches name each of its objects, by `keyOfId`. */
+  readonly patchNames: ReadonlyMap<string, ReadManifest['patchName']>
 }
 
 /** What a chart's `.Capabilities` has besides the built-in kinds, since a rehearsal serves HTTPRoutes. */
 const customKinds = ['GatewayClass', 'Gateway', 'HTTPRoute'].map((kind) => `gateway.networking.k8s.io/v1/${kind}`)
 
 const objectOf = ({ object }: ReadManifest): RehearsalObject => object as RehearsalObject
-const namesOf = (id: ObjectId): string[] => [id.name, `${id.kind}/${id.name}`, keyOfId(id)]
 
 /** Reads, renders and validates a request's files. Throws InputError or RehearsalError. */
 export async function prepare(request: RehearsalRequest): Promise<Prepared> {
-  const { namespace = 'default', seeds, scenarios, cluster, fixes } = request
+  const { namespace = 'default', seeds, scenarios, cluster, fixes, failOn, waiversFile } = request
+  const waivers = [...(request.waivers ?? []), ...(waiversFile === undefined ? [] : readWaivers(waiversFile))]
   const version = versionOf(cluster?.kubernetesVersion)
   const seed = Math.min(...(seeds?.length ? seeds : defaultSeeds).slice(0, rehearsalLimits.seedsMax))
   const read = async ({ paths = [], objects = [], values = [], set = [], setString = [] }: Source, name: string) => {
     const contents = await readPaths(paths, {
       ...{ values, set, setString, releaseName: request.releaseName, namespace, version, customKinds },
       ...{ seed, now: epochOf({ seed }), standardInput: request.standardInput },
-      ignored: request.assumptionsFile ? [request.assumptionsFile] : [],
+      ignored: [request.assumptionsFile, waiversFile].filter((path) => path !== undefined),
     })
     if (!contents.hasChart && values.length + set.length + setString.length > 0)
       throw new InputError(`values apply only to a chart, and there is none in ${paths.join(', ') || name}`)
@@ -108,10 +112,12 @@ export async function prepare(request: RehearsalRequest): Promise<Prepared> {
       objects: accepted.map(objectOf),
       from: before?.accepted.map(objectOf),
       assumptions: assumptionsOf(request, all, chosen),
-      ...{ namespace, seeds, scenarios, cluster, fixes },
+      unchosen: current.manifests.filter((each) => !idsOf([each]).every(isChosen)).map(objectOf),
+      ...{ namespace, seeds, scenarios, cluster, fixes, failOn, waivers },
     },
     omitted: unique([...omitted, ...(before?.omitted ?? [])], ({ object, reason }) => `${object}\n${reason}`),
     notes: unique([...current.notes, ...(previous?.notes ?? [])], ({ feature }) => feature),
+    patchNames: new Map(accepted.map((each) => [keyOfId(idOf(objectOf(each), namespace)), each.patchName])),
     sources: new Map(
       accepted.flatMap((each) => idsOf([each]).map((id) => [keyOfId(id), placeOf({ ...each, file: each.source })])),
     ),

@@ -52,7 +52,7 @@ export class Subject {
     this.services = services
     this.budgets = budgets
     this.app = assumptionsFor(stage.run.assumptions, id)
-    this.result = { key, requests: 0, lost: 0, unavoidable: 0, causes: [], problems: [], targets: [] }
+    this.result = { key, requests: 0, lost: 0, unavoidable: 0, causes: [], problems: [], targets: [], measured: {} }
   }
 
   get isActive(): boolean {

@@ -1,40 +1,38 @@
-import { BridgeError } from '../../../../preload/contract/bridge.ts'
-import { trafficLimits } from '../../../../preload/contract/traffic.ts'
-import type { Service } from '../../../api/generated/types.ts'
-import { serviceKind } from '../../../api/kinds/core/service/service.ts'
-import { PodClients, type Clients } from '../../../live-traffic/clients.ts'
-import type { Entry } from '../../../live-traffic/routes/entries.ts'
 import { Run } from '../../../live-traffic/run.ts'
-import { sendRequest, type Sender } from '../../../live-traffic/send-request.ts'
-import type { Failure, Outcome } from '../../../live-traffic/summary.ts'
-import { planFor, type Plan } from '../../../live-traffic/targets.ts'
-import { targetPortOf, type Target } from '../../input/targets.ts'
-import { containerOnPort } from '../../input/workloads.ts'
+import type { Outcome } from '../../../live-traffic/summary.ts'
+import { keyOfTarget, targetIdOf, targetName, type Coverage } from '../../input/coverage.ts'
+import { connect, requestRate, textOf } from './connect.ts'
+import { hasReadyEndpoint, watchEndpoints, type Downtime } from './endpoints.ts'
 import type { Stage } from './stage.ts'
-import type { Subject } from './subject.ts'
-
-/** Requests a second to each target. */
-export const requestRate = 10
+import { sentence, whileProgressing, type Subject } from './subject.ts'
 
 const trialRequests = 6
-const trialsMax = 8
-/** The ids of clients here, above those of a lab's own traffic. */
-const clientIds = 1_000_000
+/** Enough to reach one broken pod among several. */
+const finalRequests = 30
+/** A target that lost a request this close to the end of its traffic may still be failing. */
+const recentMs = 2_000
 
-const textOf = ({ verb, reason, chosenOn = '', after }: Failure): string =>
-  `${verb}: ${reason}${after === undefined ? '' : chosenOn + after}`
+const behindOf = ({ workloads }: Coverage, subjects: readonly Subject[]): Subject[] =>
+  subjects.filter(({ key, isActive }) => isActive && workloads.includes(key))
 
-/** Sends requests to workloads while a scenario acts on them, and charges each loss to the workload that had it. */
+/** Measures targets while a scenario acts on their workloads, and charges each loss to the workload that had it. */
 export class Traffic {
   /** Requests that are sent to these nodes' pods are lost whatever the manifests say. */
   failedNodes: readonly string[] = []
   readonly #stage: Stage
-  readonly #targets: readonly Target[]
+  readonly #targets: readonly Coverage[]
+  readonly #lastLostAtMs = new Map<Coverage, number>()
+  readonly #failing = new Set<Coverage>()
   #streams = 0
 
-  constructor(stage: Stage, targets: readonly Target[]) {
+  constructor(stage: Stage, targets: readonly Coverage[]) {
     this.#stage = stage
     this.#targets = targets
+  }
+
+  /** Whether any target was failing when its measurement ended. */
+  get hasFailingTargets(): boolean {
+    return this.#failing.size > 0
   }
 
   /** `action` gets those of the subjects whose Services answer beforehand. The others are not tested. */
@@ -43,91 +41,118 @@ export class Traffic {
     action: (subjects: Subject[], runs: readonly Run[]) => Promise<unknown>,
   ): Promise<void> {
     const stage = this.#stage
-    const started = await Promise.all(
-      this.#targets
-        .map((target) => ({ target, behind: given.filter(({ key }) => target.workloads.includes(key)) }))
-        .filter(({ behind }) => behind.length > 0)
-        .map(({ target, behind }) => this.#start(target, behind)),
-    )
+    const targets = this.#targets.filter((target) => behindOf(target, given).length > 0)
+    const started = await Promise.all(targets.map((target) => this.#start(target, behindOf(target, given))))
     const runs = started.filter((run) => run !== undefined)
     await stage.sleep(1_000 + stage.random.float() * 1_000)
     const subjects = given.filter(({ isActive }) => isActive)
+    const stopWatching = watchEndpoints(
+      stage,
+      targets.filter(({ requests }) => !requests),
+    )
     if (subjects.length > 0) await action(subjects, runs)
-    if (runs.length === 0) return
     // Covers a pod that is Ready before it listens, and proxies that still have old endpoints.
-    await stage.sleep(stage.propagationMs)
+    if (targets.length > 0) await stage.sleep(stage.propagationMs)
+    const [downtimes, endMs] = [stopWatching(), stage.elapsedMs]
     for (const run of runs) run.stop()
     await stage.until(() => runs.every(({ inFlight }) => inFlight === 0), Infinity)
+    for (const target of targets) {
+      for (const subject of behindOf(target, subjects)) this.#record(subject, target, downtimes.get(target))
+      const lostRecently = (this.#lastLostAtMs.get(target) ?? -Infinity) > endMs - recentMs
+      // Terminating pods answer for a while after a Service has lost its last ready endpoint.
+      if (lostRecently || !hasReadyEndpoint(stage, target)) this.#failing.add(target)
+    }
   }
 
-  async #start(target: Target, behind: readonly Subject[]): Promise<Run | undefined> {
-    const { cluster } = this.#stage
-    const { kind, namespace, name } = target
-    const stream = ++this.#streams
-    let problem = ''
-    for (let trial = 0; trial < trialsMax; trial++) {
-      if (trial > 0) await this.#stage.sleep(2_000)
-      let route
-      try {
-        route = this.#route(target, behind[0]!, stream)
-      } catch (error) {
-        if (!(error instanceof BridgeError)) throw error
-        problem = error.message.replace(/\.$/, '')
-        continue
-      }
-      const { plan, clients } = route
-      const sender: Sender = {
-        plan,
-        backends: cluster.load.backends,
-        dnsAddress: cluster.options.spec.dnsAddress,
-        random: cluster.kernel.random.stream(`rehearsal/traffic/${stream}`),
-        timeoutMs:
-          trafficLimits.timeoutMs + 1000 * Math.max(...behind.map(({ app }) => Math.floor(app.requestSeconds))),
-        onOutcome: (outcome, sentAt) => this.#count(behind, outcome, sentAt - cluster.options.epoch),
-      }
-      await clients.refresh()
-      const senders = Array.from({ length: trialRequests }, () => clients.next()).filter((each) => each !== undefined)
-      const outcomes = await Promise.all(senders.map((client) => sendRequest(sender, client)))
-      const failure = outcomes.find((outcome) => outcome.failure)?.failure
-      if (outcomes.length > 0 && !failure) {
-        for (const { result } of behind) result.targets.push(target.url)
-        return cluster.load.adopt(
-          (id) => new Run(cluster.kernel, id, { kind, namespace, name }, requestRate, sender, clients),
-        )
-      }
-      clients.close()
-      problem = failure ? textOf(failure) : 'no node can take the clients'
-    }
-    const port = targetPortOf(target.port)
-    for (const subject of behind) {
-      const isUndeclared = !containerOnPort(subject.pods()[0]?.spec ?? {}, port)
-      const why = isUndeclared ? `no container has a port named ${port}` : problem
-      subject.result.notTested ??= `Requests to ${kind} ${name} fail before the scenario starts (${why}).`
-    }
+  /** Ends a run. Reports the targets that do not recover, and those of `final` that an upgrade added and that fail. */
+  async expectHealthy(subjects: readonly Subject[], final: readonly Coverage[]): Promise<void> {
+    const known = new Set(this.#targets.map(keyOfTarget))
+    const doubtful = [...this.#failing, ...final.filter((target) => !known.has(keyOfTarget(target)))]
+    await Promise.all(
+      doubtful.map(async (target) => {
+        const behind = behindOf(target, subjects)
+        // An upgrade may have moved a URL to another route.
+        const isSame = ({ kind, requests }: Coverage): boolean =>
+          kind === target.kind && requests?.url === target.requests?.url
+        const problem =
+          behind.length > 0 && (await this.#lastingProblem((target.requests && final.find(isSame)) ?? target, behind))
+        for (const { result } of behind) {
+          result.measured[keyOfTarget(target)] ??= 0
+          if (!problem) continue
+          result.problems.push({
+            kind: 'lasting-outage',
+            title: `${targetName(target)} still fails at the end`,
+            cause: sentence(problem),
+            target: targetIdOf(target),
+            atMs: result.firstLostAtMs ?? this.#stage.elapsedMs,
+          })
+          result.lost += result.unavoidable
+          result.unavoidable = 0
+        }
+      }),
+    )
+  }
+
+  async #lastingProblem(target: Coverage, behind: readonly Subject[]): Promise<string | undefined> {
+    const stage = this.#stage
+    if (
+      !(await whileProgressing(stage, behind, () => hasReadyEndpoint(stage, target))) &&
+      (target.kind === 'Service' || !target.requests)
+    )
+      return `Service ${target.backend!.service} has no ready endpoint for port ${target.backend!.port.port}`
+    if (!target.requests) return undefined
+    await stage.sleep(Math.max(stage.propagationMs, stage.listeningAt - stage.elapsedMs))
+    const connection = await connect(stage, target.requests, behind, { stream: ++this.#streams, count: finalRequests })
+    if (typeof connection === 'string') return connection
+    connection.clients.close()
     return undefined
   }
 
-  /** Throws BridgeError if the target cannot take requests yet. */
-  #route(target: Target, subject: Subject, stream: number): { plan: Plan; clients: Clients } {
-    const { cluster, objects, controlPlane } = this.#stage
-    const { kind, namespace, name, host, path } = target
-    const request = { target: { kind, namespace, name }, rate: requestRate, host, path }
-    const { clusterDomain } = cluster.options.spec
-    const entries = (): Entry[] => cluster.load.entries()
-    if (kind !== 'Service') {
-      const plan = planFor(request, objects, clusterDomain, entries)
-      const port = plan.entry?.()?.service?.spec?.ports?.find((each) => each.port === plan.port)?.nodePort ?? 0
-      // The proxy is on the control-plane node, so that no scenario disturbs it.
-      const client = { stack: cluster.load.outside, node: '', entry: { address: controlPlane.address, port } }
-      return { plan, clients: { refresh: () => {}, next: () => client, close: () => {} } }
+  async #start(target: Coverage, behind: readonly Subject[]): Promise<Run | undefined> {
+    const stage = this.#stage
+    const { cluster } = stage
+    if (!target.requests) return undefined
+    const { kind, namespace, name, url } = target.requests
+    const connection = await connect(stage, target.requests, behind, { stream: ++this.#streams, count: trialRequests })
+    if (typeof connection === 'string') {
+      for (const { result } of behind)
+        result.notTested ??= `Requests to ${kind} ${name} fail before the scenario starts (${connection}).`
+      return undefined
     }
-    const plan = { ...planFor({ ...request, port: target.port.port }, objects, clusterDomain, entries), secure: false }
-    const clients = new PodClients(cluster.nodes, objects, clientIds + stream, request)
-    const address = objects.get<Service>(serviceKind, namespace, name)?.spec?.clusterIP
-    if (address && address !== 'None') return { plan: { ...plan, address }, clients }
-    const wanted = targetPortOf(target.port)
-    const declared = containerOnPort(subject.pods()[0]?.spec ?? {}, wanted)?.ports?.find((each) => each.name === wanted)
-    return { plan: { ...plan, port: declared?.containerPort ?? plan.port }, clients }
+    for (const { result } of behind) result.targets.push(url)
+    const onOutcome = (outcome: Outcome, sentAt: number): void => {
+      if (outcome.failure)
+        this.#lastLostAtMs.set(target, Math.max(this.#lastLostAtMs.get(target) ?? 0, sentAt - cluster.options.epoch))
+      this.#count(behind, outcome, sentAt - cluster.options.epoch)
+    }
+    const sender = { ...connection.sender, onOutcome }
+    return cluster.load.adopt(
+      (id) => new Run(cluster.kernel, id, { kind, namespace, name }, requestRate, sender, connection.clients),
+    )
+  }
+
+  #record(subject: Subject, target: Coverage, downtime: Downtime | undefined): void {
+    const { result } = subject
+    const durationMs = downtime?.durationMs ?? 0
+    result.measured[keyOfTarget(target)] = durationMs
+    if (!target.requests) result.downtimeMs = Math.max(result.downtimeMs ?? 0, durationMs)
+    if (!downtime || !target.needsEndpoints || this.#hasExclusiveClaim(subject)) return
+    const until = this.failedNodes.length > 0 ? ', until the rehearsal brought the node back' : ''
+    result.problems.push({
+      kind: 'downtime',
+      title: `${targetName(target)} had no ready endpoint`,
+      cause: `No replica could serve it for ${Math.round(durationMs / 100) / 10} s${until}.`,
+      target: targetIdOf(target),
+      atMs: downtime.sinceMs,
+    })
+  }
+
+  #hasExclusiveClaim({ id, exclusiveClaim }: Subject): boolean {
+    if (exclusiveClaim)
+      this.#stage.assume(
+        `${id.kind} ${id.name} has one replica on the ReadWriteOnce claim ${exclusiveClaim}, so it is down while its pod is replaced.`,
+      )
+    return exclusiveClaim !== undefined
   }
 
   #count(behind: readonly Subject[], { pod, failure }: Outcome, sentAtMs: number): void {
@@ -136,15 +161,10 @@ export class Traffic {
     // A pod of a workload that is not under test, as one that an upgrade removes, is charged to those that are.
     const own = behind.filter(({ key }) => key === owner)
     for (const subject of own.length > 0 ? own : behind) {
-      const { id, result } = subject
+      const { result } = subject
       result.requests++
       if (!failure) continue
-      const claim = subject.exclusiveClaim
-      if (claim)
-        this.#stage.assume(
-          `${id.kind} ${id.name} has one replica on the ReadWriteOnce claim ${claim}, so its outages cannot be prevented.`,
-        )
-      if (isUnavoidable || claim) {
+      if (this.#hasExclusiveClaim(subject) || isUnavoidable) {
         result.unavoidable++
         continue
       }

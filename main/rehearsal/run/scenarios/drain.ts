@@ -5,7 +5,7 @@ import { groupsOf } from '../../input/workloads.ts'
 import type { Stage } from '../observe/stage.ts'
 import { expectSettled, sentence, whileProgressing, type Subject } from '../observe/subject.ts'
 import { cordon } from '../setup/infrastructure.ts'
-import type { Scenario } from './scenario.ts'
+import { needsSecondNode, type Scenario } from './scenario.ts'
 
 /** kubectl's pause after a refused eviction. */
 const retryMs = 5_000
@@ -17,7 +17,8 @@ const budgetKind = { group: 'policy', kind: 'PodDisruptionBudget' }
  * workloads time to recover, and hide their outages.
  */
 export const drain: Scenario = {
-  skips: ({ id }) => (id.kind === 'DaemonSet' ? "A drain leaves a DaemonSet's pods running." : undefined),
+  skips: (subject, stage) =>
+    subject.id.kind === 'DaemonSet' ? "A drain leaves a DaemonSet's pods running." : needsSecondNode(subject, stage),
   async perform({ stage, traffic, subjects }) {
     for (const group of groupsOf(subjects)) {
       const active = group.filter(({ isActive }) => isActive)

@@ -3,8 +3,8 @@ import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { hasOneNodePerZone, zoneLabel } from '../../input/cluster-shape.ts'
 import type { Stage } from '../observe/stage.ts'
 import { whileProgressing, type Subject } from '../observe/subject.ts'
-import { requestRate } from '../observe/traffic.ts'
-import type { Scenario, Scene } from './scenario.ts'
+import { requestRate } from '../observe/connect.ts'
+import { needsSecondNode, type Scenario, type Scene } from './scenario.ts'
 
 /** Nodes that fail together. */
 interface Domain {
@@ -22,6 +22,7 @@ const afterwardsMs = 3_000
 const bootMs = 15_000
 
 export const nodeFailure: Scenario = {
+  skips: needsSecondNode,
   perform: (scene) =>
     failEach(
       scene,
@@ -80,7 +81,7 @@ async function failEach({ stage, traffic, subjects }: Scene, noun: string, domai
     if (isOff) setPower(stage, domain, 'powerOn')
     traffic.failedNodes = []
     waiting = waiting.filter((subject) => !hit.includes(subject))
-    if (waiting.length > 0 && isOff) await recover(stage, domain, waiting)
+    if (isOff && (waiting.length > 0 || traffic.hasFailingTargets)) await recover(stage, domain, waiting)
     waiting = waiting.filter(({ isActive }) => isActive)
   }
 }

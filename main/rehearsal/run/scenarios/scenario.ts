@@ -24,3 +24,6 @@ export function onEach({ subjects }: Scene, act: (subject: Subject) => Promise<u
     }),
   )
 }
+
+export const needsSecondNode = (_: Subject, { workers }: Stage): string | undefined =>
+  workers.length > 1 ? undefined : 'The cluster has one node, so pods have nowhere else to run.'

@@ -9,7 +9,8 @@ import type {
 import { declaredKinds, kindFor } from '../../../api/kinds/registry.ts'
 import { parseGroupVersion } from '../../../api/machinery/object.ts'
 import { hooksOf, listOf, podSpecOf } from '../../input/objects.ts'
-import { isHttpRoute, isIngress, literalPath, type HttpRouteSpec } from '../../input/targets.ts'
+import { dependencyId } from '../../input/references.ts'
+import { isHttpRoute, isIngress, literalPath, type HttpRouteSpec } from '../../input/routes.ts'
 import { missingDependencies } from './dependencies.ts'
 
 export const gatewayName = 'rehearsal'
@@ -32,6 +33,7 @@ export function adapt(
   given: readonly RehearsalObject[],
   namespace: string,
   assume: (sentence: string) => void,
+  previous: readonly RehearsalObject[] = [],
 ): RehearsalObject[] {
   const definitions = given.filter(({ kind }) => kind === 'CustomResourceDefinition')
   const defines = (definition: RehearsalObject, { apiVersion, kind }: RehearsalObject): boolean => {
@@ -69,7 +71,8 @@ export function adapt(
     if (isIngress(object)) return [plainIngress(object, assume)]
     return [isHttpRoute(object) ? plainRoute(object, assume) : object]
   })
-  const all = [...adapted, ...missingDependencies(adapted, assume)]
+  const previousIds = previous.map((object) => dependencyId(object, namespace))
+  const all = [...adapted, ...missingDependencies(adapted, assume, previousIds)]
   const volumes = all.filter(({ kind }) => kind === 'PersistentVolume')
   for (const claim of all.flatMap(claimsOf)) {
     const hasVolume = volumes.some(

@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import { createThreeWayMergePatch } from '../../../api/machinery/merge-patch.ts'
 import { parseGroupVersion } from '../../../api/machinery/object.ts'
 import type { StatusError } from '../../../api/machinery/status-error.ts'
-import { hooksOf, idOf, keyOfId } from '../../input/objects.ts'
+import { hooksOf, idOf, keyOfId, outlivesRelease } from '../../input/objects.ts'
 import type { Stage } from '../observe/stage.ts'
 
 /** What pods need comes before the objects that create pods, as in Helm. Other kinds come last. */
@@ -46,7 +46,7 @@ export class Installer {
     for (const object of ordinary.filter((each) => !isEarly(each))) await this.#apply(object, before.get(keyOf(object)))
     const kept = new Set(objects.map(keyOf))
     for (const [key, object] of before)
-      if (!kept.has(key) && hooksOf(object).length === 0 && object.kind !== 'Namespace') await this.#delete(object)
+      if (!kept.has(key) && !outlivesRelease(object) && object.kind !== 'Namespace') await this.#delete(object)
     await this.#runHooks(objects, `post-${event}`)
   }
 

@@ -1,0 +1,59 @@
+import type { Container } from '../../api/generated/types.ts'
+import { targetName, type Coverage } from './coverage.ts'
+import { listOf } from './objects.ts'
+import { monitoringName, targetPortOf } from './targets.ts'
+import { checkedPortsOf, runningContainersOf, type Workload } from './workloads.ts'
+
+/** A port that a Service or a probe uses, and that no container of the pod declares. */
+export interface UndeclaredPort {
+  readonly port: number | string
+  /** Such as `Service web (port 80)`. */
+  readonly user: string
+  readonly target?: Coverage
+  /** What is declared instead. Empty if the container that would listen declares nothing. */
+  readonly declared: readonly string[]
+}
+
+const declaredBy = ({ ports }: Container): string[] =>
+  listOf(ports).map(
+    ({ name, containerPort, protocol }) => `${containerPort}/${protocol || 'TCP'}${name ? ` (${name})` : ''}`,
+  )
+
+export function undeclaredPortsOf({ key, spec }: Workload, coverage: readonly Coverage[]): UndeclaredPort[] {
+  const containers = runningContainersOf(spec)
+  const isDeclared = (port: number, protocol?: string): boolean =>
+    containers
+      .flatMap(({ ports }) => listOf(ports))
+      .some((each) => each.containerPort === port && (each.protocol || 'TCP') === (protocol || 'TCP'))
+  const targets = coverage.filter(({ kind, gap, workloads }) => kind === 'Service' && !gap && workloads.includes(key))
+  const targeted = targets.map(({ backend }) => targetPortOf(backend!.port))
+  // A sidecar without ports must not excuse a Service that misses the application's port.
+  const missesServer = containers
+    .filter(({ readinessProbe }, index) => index === 0 || readinessProbe)
+    .flatMap(({ ports }) => listOf(ports))
+    .some(
+      ({ name = '', containerPort }) =>
+        !monitoringName.test(name) && !targeted.includes(name) && !targeted.includes(containerPort),
+    )
+  const ofServices = targets.flatMap((target, index) => {
+    const port = targeted[index]!
+    if (typeof port === 'string' || isDeclared(port, target.backend!.port.protocol)) return []
+    const mayListen = containers.some(
+      (each) => declaredBy(each).length === 0 && (!missesServer || checkedPortsOf(each).includes(port)),
+    )
+    return [{ port, user: targetName(target), target, declared: mayListen ? [] : containers.flatMap(declaredBy) }]
+  })
+  const ofProbes = containers.flatMap((container) => {
+    const probed = [container.startupProbe, container.readinessProbe, container.livenessProbe].flatMap((probe) =>
+      probe?.httpGet?.host || probe?.tcpSocket?.host
+        ? []
+        : ((probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port ?? []),
+    )
+    return [...new Set(probed)]
+      .filter((port) =>
+        typeof port === 'number' ? !isDeclared(port) : !listOf(container.ports).some(({ name }) => name === port),
+      )
+      .map((port) => ({ port, user: `A probe of container ${container.name}`, declared: declaredBy(container) }))
+  })
+  return [...ofServices, ...ofProbes]
+}

@@ -1,0 +1,122 @@
+import { expect, test } from 'vitest'
+import type { RehearsalInput, RehearsalObject } from '../../../preload/contract/rehearsal.ts'
+import { checkInput } from '../input/input.ts'
+import { workloadsOf } from '../input/workloads.ts'
+import { bareApp, type AppOptions } from '../testing/app.ts'
+import { rehearseWith } from './rehearsal.ts'
+import type { WorkloadResult } from './run-result.ts'
+
+/** Runs nothing: each workload has its result from `results`, or else an uneventful one. */
+const rehearse = (input: RehearsalInput, results: Record<string, Partial<WorkloadResult>> = {}) =>
+  rehearseWith(
+    checkInput({ seeds: [1], scenarios: [input.from ? 'upgrade' : 'drain'], fixes: false, ...input }),
+    async (run) => ({
+      ...{ assumed: [], errors: [], notes: [] },
+      workloads: workloadsOf(run.objects, run.namespace).map(({ key, id }) => ({
+        ...{
+          key,
+          startedAtMs: 1,
+          requests: 9,
+          lost: 0,
+          unavoidable: 0,
+          causes: [],
+          problems: [],
+          targets: [],
+          measured: {},
+        },
+        ...results[id.name],
+      })),
+    }),
+  )
+
+const ports = [{ containerPort: 8080 }]
+const web = (options?: AppOptions) => bareApp('web', { container: { ports }, ...options })
+const gateway = (kind: string, spec: object) => ({
+  apiVersion: 'gateway.networking.k8s.io/v1',
+  kind,
+  metadata: { name: 'in' },
+  spec,
+})
+const route = (name: string, port: number, parent = 'in') => [
+  ...web(),
+  gateway('Gateway', { listeners: [{ name: 'http' }] }),
+  gateway('HTTPRoute', { parentRefs: [{ name: parent }], rules: [{ backendRefs: [{ name, port }] }] }),
+]
+const onePod = (name: string) =>
+  web({ kind: 'StatefulSet', service: { selector: { 'statefulset.kubernetes.io/pod-name': name } } })
+
+test.each<[string, RehearsalObject[]]>([
+  ['lacks app=other', web({ service: { selector: { app: 'other' } } })],
+  ['TCP port named http', web({ service: { ports: [{ port: 80, targetPort: 'http' }] } })],
+  ['pod declares only 8080/TCP', web({ service: { ports: [{ port: 8080, protocol: 'UDP' }] } })],
+  [
+    'pod declares only 80/TCP',
+    web({ pod: { containers: [{ name: 'app', ports: [{ containerPort: 80 }] }, { name: 'log' }] } }),
+  ],
+  ['container declares only 8080/TCP', web({ container: { ports, livenessProbe: { grpc: { port: 9 } } } })],
+  ['no Service default/api', route('api', 80)],
+  ['Service web has no port 81', route('web', 81)],
+  ['no Gateway out', route('web', 80, 'out')],
+  ['pod-name=web-3', onePod('web-3')],
+])('a broken reference is one critical finding: %s', async (cause, objects) => {
+  expect(await rehearse({ objects })).toMatchObject({
+    outcome: 'findings',
+    cells: [{ status: 'findings' }],
+    findings: [{ severity: 'critical', cause: expect.stringContaining(cause) }],
+  })
+})
+
+test.each([[route('web', 80)], [onePod('web-2')]])('sound references pass %#', async (objects) => {
+  expect((await rehearse({ objects })).outcome).toBe('clean')
+})
+
+test('states the port that it assumes for a container that declares none', async () => {
+  expect(await rehearse({ objects: bareApp('web') })).toMatchObject({
+    outcome: 'clean',
+    assumed: [expect.stringContaining('port 8080')],
+  })
+})
+
+test('lists what it cannot test, and does not pass if that may be broken', async () => {
+  const [other, service] = bareApp('other')
+  const chosen = await rehearse({ objects: [service!, ...web()], unchosen: [other!] })
+  expect([chosen.outcome, chosen.targets[0]!.status]).toEqual(['clean', 'not-tested'])
+  const objects = web({ service: { selector: undefined } })
+  expect((await rehearse({ objects })).outcome).toBe('not-tested')
+  expect((await rehearse({ objects, waivers: [{ target: 'Service/web', reason: 'Patroni' }] })).outcome).toBe('clean')
+})
+
+test('an upgrade may add an outside object or keep its own, but not drop or misname one', async () => {
+  const using = (...names: string[]) => web({ container: { envFrom: names.map((name) => ({ secretRef: { name } })) } })
+  const secret = (annotations = {}) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', annotations } })
+  const kinds = async (objects: RehearsalObject[], old = secret()) =>
+    (await rehearse({ objects, from: [old, ...using('a')] })).findings.map(({ kind }) => kind)
+  expect(await kinds([secret(), ...using('a', 'b')])).toEqual([])
+  expect(await kinds(using('a'), secret({ 'helm.sh/resource-policy': 'keep' }))).toEqual([])
+  expect(await kinds(using('a'))).toEqual(['missing-object'])
+  expect(await kinds([secret(), ...using('b')])).toEqual(['missing-object'])
+})
+
+test('ranks a deadlock first, and fails only on what reaches the severity without a waiver', async () => {
+  const objects = [...web(), ...bareApp('db')]
+  const results: Record<string, Partial<WorkloadResult>> = {
+    web: { lost: 5, firstLostAtMs: 2, causes: [{ cause: 'exited', count: 5, text: 'refused', trace: [] }] },
+    db: { problems: [{ kind: 'drain-blocked', title: 'Blocked', cause: 'A budget.', atMs: 2 }] },
+  }
+  const waivers = [
+    { workload: 'deployment/db', kind: 'drain-blocked' as const, reason: 'moved by hand' },
+    { workload: 'web', scenario: 'upgrade' as const, reason: 'stale' },
+  ]
+  expect(await rehearse({ objects, failOn: 'critical' }, results)).toMatchObject({
+    outcome: 'findings',
+    findings: [{ severity: 'critical' }, { severity: 'minor' }],
+  })
+  expect((await rehearse({ objects, waivers }, results)).outcome).toBe('findings')
+  const lenient = { objects, waivers, failOn: 'major' as const }
+  expect(await rehearse(lenient, results)).toMatchObject({
+    outcome: 'clean',
+    findings: [{ severity: 'minor' }, { waiver: 'moved by hand' }],
+    waivers: [{ matches: 1 }, { matches: 0 }],
+  })
+  expect((await rehearse(lenient, { db: { ...results.db, notTested: 'Never ready.' } })).outcome).toBe('not-tested')
+})
