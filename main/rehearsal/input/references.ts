@@ -23,6 +23,8 @@ export interface Dependency {
 export const dependencyId = ({ kind, metadata }: Pick<RehearsalObject, 'kind' | 'metadata'>, namespace = ''): string =>
   `${kind}/${kind.endsWith('Class') ? '' : metadata.namespace || namespace}/${metadata.name}`
 
+export const assumedToExist = (what: string): string => `${what} is not in the input, and is assumed to exist.`
+
 /** What an object's pods need, other than what every cluster has. */
 export function dependenciesOf(object: RehearsalObject, namespace = ''): Dependency[] {
   return referencesOf(podSpecOf(object)).flatMap(({ kind, name, optional, keys = [] }) => {

@@ -2,7 +2,7 @@ import type { Finding } from '../../../preload/contract/rehearsal.ts'
 import { targetIdOf, targetName, type Coverage } from '../input/coverage.ts'
 import { undeclaredPortsOf } from '../input/declared-ports.ts'
 import type { CheckedInput } from '../input/input.ts'
-import { replicasOf } from '../input/objects.ts'
+import { keyOfId, replicasOf } from '../input/objects.ts'
 import { brokenByUpgrade } from '../input/references.ts'
 import type { Workload } from '../input/workloads.ts'
 
@@ -22,6 +22,12 @@ export function checkReferences(
   const assumed: string[] = []
   const found = coverage
     .filter(({ gap, workloads }) => gap?.type === 'dead-end' && workloads[0] === workload.key)
+    .sort((a, b) => Number(a.isAuxiliary ?? false) - Number(b.isAuxiliary ?? false))
+    // A wrong selector is one fault, however many ports it affects.
+    .filter(
+      (target, _, all) =>
+        target === all.find((each) => keyOfId(each) === keyOfId(target) && each.gap!.reason === target.gap!.reason),
+    )
     .map((target): ReferenceFinding => ({
       kind: 'no-backend',
       severity: target.isAuxiliary ? 'major' : 'critical',

@@ -9,6 +9,7 @@ import type {
 import { hasOneNodePerZone } from '../input/cluster-shape.ts'
 import { coverageOf } from '../input/coverage.ts'
 import { assumptionsFor, runOf, type CheckedInput } from '../input/input.ts'
+import { assumedToExist } from '../input/references.ts'
 import { waiverFor } from '../input/waivers.ts'
 import { workloadsOf } from '../input/workloads.ts'
 import { cellOf, findingOfReference, findingsOf, type SeedResult } from './findings.ts'
@@ -86,7 +87,7 @@ function reportOf(
 ): RehearsalReport {
   const { objects, namespace, scenarios, seeds, cluster, assumptions, failOn, waivers } = input
   const coverage = coverageOf(objects, namespace, input.unchosen)
-  const assumed = runs.flatMap((run) => run.assumed)
+  const assumed = new Set(runs.flatMap((run) => run.assumed))
   const cells: RehearsalCell[] = []
   const found: Finding[] = []
   const workloads = workloadsOf(objects, namespace).map((workload): RehearsedWorkload => {
@@ -98,7 +99,10 @@ function reportOf(
       const scenario = each.kind === 'missing-object' ? 'upgrade' : (applicable[0] ?? scenarios[0]!)
       return findingOfReference(id, each, scenario, resultsIn(scenario))
     })
-    assumed.push(...references.assumed)
+    for (const sentence of references.assumed) assumed.add(sentence)
+    for (const { detail } of references.found)
+      if (assumed.delete(assumedToExist(detail)))
+        assumed.add(`${detail} is missing, which is a finding. Some runs used a stand-in, to measure the rest.`)
     found.push(...broken)
     const own = scenarios.map((scenario, index) => {
       const tried = trials[index]?.get(key)
@@ -142,7 +146,7 @@ function reportOf(
     cluster,
     assumptions,
     assumed: [
-      ...unique(assumed),
+      ...assumed,
       ...(scenarios.includes('zone-failure') && cluster.nodes > 1 && hasOneNodePerZone(cluster)
         ? ['Each zone has one node, so replicas on different nodes are also in different zones.']
         : []),

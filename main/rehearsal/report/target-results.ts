@@ -26,6 +26,7 @@ export function targetResults(
     )
   return [...coverage, ...former].map((target): RehearsedTarget => {
     const [id, key, { gap }] = [targetIdOf(target), keyOfTarget(target), target]
+    if (gap?.type === 'dead-end') return { ...id, status: 'finding', reason: gap.reason }
     const finding = findings.find((each) => each.kind !== 'downtime' && each.target && keyOfTarget(each.target) === key)
     if (finding) return { ...id, status: 'finding', reason: finding.cause }
     if (gap?.type === 'unknown') {

@@ -27,7 +27,7 @@ export async function collectObjects(send: SendRequest, target: RehearsalTarget)
   const collection = new Collection(new LabReader(send))
   for (const workload of await workloadsOf(collection.reader, target)) await collection.addWorkload(workload)
   await collection.addUnconnected(target)
-  await collection.addRoutes()
+  await collection.addRoutes(target)
   return collection.objects.map(withoutServerFields)
 }
 
@@ -107,36 +107,27 @@ class Collection {
     })
   }
 
-  /** The target's Services and routes that lead to none of its workloads, and that the report must account for. */
+  /** The target's Services that lead to none of its workloads, and that the report must account for. */
   async addUnconnected(target: RehearsalTarget): Promise<void> {
     const { namespace } = target
     const services = await this.reader.list(core('Service'), namespace)
     const owners = (await Promise.all(workloads.map((kind) => this.reader.list(kind, namespace)))).flat()
-    const belongs = ({ metadata: { name, annotations } }: Unstructured): boolean => {
-      if (target.type === 'namespace') return namespace !== 'default' || name !== 'kubernetes'
-      return target.name === (target.type === 'release' ? annotations?.['meta.helm.sh/release-name'] : name)
-    }
-    for (const service of services.filter(belongs)) {
+    for (const service of services.filter((each) => belongsTo(target, each))) {
       const selector = (specOf(service)['selector'] ?? {}) as Labels
       const selects = (owner: Unstructured): boolean =>
         matchesLabels(selector, ((specOf(owner)['template'] ?? owner) as PodTemplateSpec).metadata?.labels)
       if (target.type === 'namespace' || !owners.some(selects)) await this.#add(service)
     }
-    const isKept = (place: string, name: string): boolean =>
-      this.#objects.has(`Service/${place}/${name}`) ||
-      (place === namespace && name !== '' && !services.some(({ metadata }) => metadata.name === name))
-    for (const kind of routes)
-      for (const route of (await this.reader.list(kind, namespace)).filter(belongs)) {
-        const part = routeTo(route, isKept)
-        if (part) await this.#add(part)
-      }
   }
 
-  /** Call last: a route keeps only its rules for the collected Services. */
-  async addRoutes(): Promise<void> {
-    const hasService = (namespace: string, name: string): boolean => this.#objects.has(`Service/${namespace}/${name}`)
+  /** Call last: a route keeps its rules for the collected Services, and if it is the target's, for missing ones. */
+  async addRoutes(target: RehearsalTarget): Promise<void> {
+    const existing = (await this.reader.list(core('Service'), target.namespace)).map(({ metadata }) => metadata.name)
     for (const route of (await Promise.all(routes.map((kind) => this.reader.list(kind)))).flat()) {
-      const part = routeTo(route, hasService)
+      const isKept = (namespace: string, name: string): boolean =>
+        this.#objects.has(`Service/${namespace}/${name}`) ||
+        (belongsTo(target, route) && namespace === target.namespace && name !== '' && !existing.includes(name))
+      const part = routeTo(route, isKept)
       if (part) await this.#add(part)
     }
     if (!this.objects.some(({ kind }) => kind === 'HTTPRoute')) return
@@ -178,6 +169,13 @@ class Collection {
     if (namespace) await this.#addNamed({ ...core('Namespace'), name: namespace })
     if (object.kind !== 'PersistentVolume') for (const each of referencesOf(object)) await this.#addNamed(each)
   }
+}
+
+/** For a Service or route that leads nowhere. A workload's is known only by having its name. */
+function belongsTo(target: RehearsalTarget, { metadata: { namespace, name, annotations } }: Unstructured): boolean {
+  if (namespace !== target.namespace) return false
+  if (target.type === 'namespace') return namespace !== 'default' || name !== 'kubernetes'
+  return target.name === (target.type === 'release' ? annotations?.['meta.helm.sh/release-name'] : name)
 }
 
 function specOf(object: Unstructured): Record<string, unknown> {

@@ -169,6 +169,12 @@ describe('kustomizations', () => {
   }
   const paths = ['@/prod']
 
+  test("knows the names that the overlay's own patches need", async () => {
+    const base = { 'base/kustomization.yaml': 'resources: [web.yaml]\nnamespace: shop\nnameSuffix: -v1\n' }
+    const { patchNames } = await read({ ...files, ...base }, { paths })
+    expect(patchNames.get('shop/Deployment/prod-web-v1')).toEqual({ name: 'web-v1', namespace: 'shop' })
+  })
+
   test('builds an overlay', async () => {
     expect(names(await read(files, { paths }))).toEqual(['Service prod-web', 'Deployment prod-web'])
   })

@@ -1,5 +1,5 @@
 import type { RehearsalObject } from '../../../../preload/contract/rehearsal.ts'
-import { dependenciesOf, dependencyId } from '../../input/references.ts'
+import { assumedToExist, dependenciesOf, dependencyId } from '../../input/references.ts'
 
 /**
  * The objects that a release's pods need and that it does not have. Its objects must have their namespaces set.
@@ -21,7 +21,7 @@ export function missingDependencies(
     }
   }
   return [...missing.values()].map(({ kind, namespace, name, keys }): RehearsalObject => {
-    assume(`${kind} ${name} is not in the input, and is assumed to exist.`)
+    assume(assumedToExist(`${kind} ${name}`))
     const base = { apiVersion: 'v1', kind, metadata: { name, namespace } }
     const data = Object.fromEntries([...keys].map((key) => [key, 'assumed']))
     switch (kind) {
