@@ -45,7 +45,7 @@ export async function sendRequest(sender: Sender, client: Client): Promise<Outco
 }
 
 async function exchange(
-  { plan, dnsAddress, random }: Sender,
+  { plan, dnsAddress, random, timeoutMs }: Sender,
   { stack, entry }: Client,
   trace: RequestTrace,
   scope: Scope,
@@ -69,7 +69,9 @@ async function exchange(
   const headers = { host: plan.host, 'user-agent': userAgent, accept: '*/*' }
   try {
     const request = { method: 'GET', path: plan.path, headers, observer: trace }
-    return { type: 'status', ...(await http.request(request, { kind: 'traffic' })) }
+    // The HTTP client's default limit must not end a request before the sender's does.
+    const limit = timeoutMs !== undefined && timeoutMs > trafficLimits.timeoutMs && { timeoutMs: timeoutMs + 1 }
+    return { type: 'status', ...(await http.request(request, { kind: 'traffic', ...limit })) }
   } catch (error) {
     const { message } = error as Error
     if (error instanceof DialError) return { type: dialEndings[error.code], message }

@@ -308,3 +308,12 @@ test('on one node, rollouts are measured, and drains and failures do not apply',
   })
   expect([outcome, ...cells.map(({ status }) => status)]).toEqual(['clean', 'clear', 'skipped', 'skipped'])
 })
+
+test('clients wait for a request that takes longer than 30 s', async () => {
+  const { cells } = await rehearse({
+    objects: soundApp('slow', { pod: { terminationGracePeriodSeconds: 60 } }),
+    assumptions: { requestSeconds: 40, sigterm: 'finish' },
+    scenarios: ['scale-down'],
+  })
+  expect(cells).toMatchObject([{ status: 'clear', lost: 0 }])
+})
