@@ -210,6 +210,8 @@ export class Debugger {
 
   #setHeld({ id, title }: Target, held: boolean): void {
     if (held === this.isHeld(id)) return
+    // A headless cluster runs without its observer, but reports need the requests.
+    this.#cluster.observer.requests.open()
     if (held) this.#registry.holds.set(id, { since: this.#cluster.kernel.now() })
     else this.#registry.holds.delete(id)
     for (const loop of this.#registry.loops(id))

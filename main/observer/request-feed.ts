@@ -32,10 +32,17 @@ export class RequestFeed {
   readonly #writes: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
   readonly #others: Pool = { queue: new Queue(), bytes: 0, lastEvicted: 0 }
   readonly #listeners = new Set<(entry: Entry) => void>()
-  readonly #stops: (() => void)[]
+  #stops: (() => void)[] = []
 
   constructor(trace: Trace) {
     this.#trace = trace
+    this.open()
+  }
+
+  /** Follows the trace again after `close`. */
+  open(): void {
+    if (this.#stops.length > 0) return
+    const trace = this.#trace
     this.#stops = [
       trace.onEvent((spanId, event) => {
         if (event.name === 'watch-delivery') this.#delivered(spanId, event as WatchDelivery)
@@ -103,7 +110,7 @@ export class RequestFeed {
   }
 
   close(): void {
-    for (const stop of this.#stops) stop()
+    for (const stop of this.#stops.splice(0)) stop()
   }
 
   #listen(matches: (entry: Entry) => boolean, send: () => void): () => void {

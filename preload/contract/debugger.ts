@@ -51,7 +51,7 @@ export interface WorkItem {
   readonly key: string
   /** Absent if the key names no object, as for a periodic check of all nodes. */
   readonly object?: ObjectRef
-  /** The first five. */
+  /** The first and the latest, five at most. */
   readonly wokenBy: readonly Wake[]
   readonly since: number
   /** It follows from a user's request. */

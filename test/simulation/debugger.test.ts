@@ -9,6 +9,8 @@ import { readSnapshot } from './diagnosis/read-snapshot.ts'
 
 const lab = healthLab(standardSpec('test', 1, 2))
 const { cluster } = lab
+// As in a lesson's headless test.
+cluster.observer.requests.close()
 const { ok, fails, eventually } = adminShell(() => lab)
 const step = async (target: string) => JSON.parse(await ok(`orrery-debug step ${target} -o json`)) as StepReport
 const writes = ({ wrote }: StepReport) =>
@@ -79,6 +81,12 @@ test('a controller adopts and corrects work that was done for it', async () => {
   await ok(`orrery-debug hold replicaset-controller
     kubectl run mine --image=nginx -l $(kubectl get rs --show-labels --no-headers | awk '{print $NF}')`)
   expect((await step('replicaset-controller')).reason).toMatch(/^It adopts mine.* has 2, so it deletes mine\.$/)
+})
+
+test('an item shows its latest event, however many came before', async () => {
+  await ok(`orrery-debug hold replicaset-controller
+    for i in 1 2 3 4 5 6; do kubectl annotate rs --all --overwrite n=$i; done; kubectl delete pods --all`)
+  expect((await step('replicaset-controller')).item.wokenBy.map(({ type }) => type).slice(4)).toEqual(['deleted'])
 })
 
 test('a delayed watch gives one controller a stale cache and a conflict', async () => {

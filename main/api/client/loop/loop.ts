@@ -34,6 +34,8 @@ export interface Trigger {
 
 const triggersMax = 5
 
+const isUsers = ({ byUser, source }: Trigger): boolean => byUser && source !== 'timer'
+
 /**
  * What lets the debugger hold, step and delay one control loop of one process. The loop checks `held` before it takes
  * an item. Nothing is recorded unless it is held.
@@ -108,13 +110,16 @@ export class Loop {
     }
   }
 
-  /** Notes why a key is queued. */
+  /** Notes why a key is queued. It keeps the first trigger, the user's last, and the newest. */
   woke(key: string, trigger = this.trigger('local')): void {
     if (!trigger || !this.held) return
     const known = this.triggersOf(key)
     if (known.some(({ source }) => source === trigger.source)) return
-    if (known.length < triggersMax || trigger.byUser)
-      (this.#triggers ??= new Map()).set(key, [...known.slice(0, triggersMax - 1), trigger])
+    const kept = [...known, trigger]
+    const users = kept.findLast(isUsers)
+    if (kept.length > triggersMax) kept.splice(kept[1] === users ? 2 : 1, 1)
+    this.#triggers ??= new Map()
+    this.#triggers.set(key, kept)
   }
 
   triggersOf(key: string): readonly Trigger[] {
@@ -123,7 +128,7 @@ export class Loop {
 
   /** The span under which the user last queued a key, or 0. */
   causeOf(key: string): number {
-    return this.triggersOf(key).findLast(({ byUser, source }) => byUser && source !== 'timer')?.cause ?? 0
+    return this.triggersOf(key).findLast(isUsers)?.cause ?? 0
   }
 
   /** Call when a key leaves the queue. */
