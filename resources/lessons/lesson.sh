@@ -103,10 +103,12 @@ answered() {
 # predicted REGEX ADVICE REASON: a checklist's last line. It judges ~/answer only when the checks before it pass, so
 # that it does not give the result away. A right answer gets the reason.
 predicted() {
-  local text='Your prediction'
-  if [ -n "${_unmet-}" ] && [ -s /root/answer ]; then check "$text" found 'It is judged after the experiment'
-  elif answered "$1" "$2, and answer again" >/dev/null 2>&1; then echo "ok - Right. $3."
-  else check "$text" answered "$1" "$2, and answer again"; fi
+  local answer text='Your prediction'
+  answer=$({ tr -d '\r' < /root/answer | xargs; } 2>/dev/null)
+  if [ -z "$answer" ]; then check "$text" found 'There is no answer in ~/answer yet'
+  elif [ -n "${_unmet-}" ]; then check "$text" found "You answered ${answer:0:60}. Now try it"
+  elif grep -Eiqx -- "($1)" <<< "$answer"; then echo "ok - Right. $3."
+  else check "$text" found "You answered ${answer:0:60}, which is not what happened. $2, and answer again"; fi
 }
 
 # experiment STEP: starts a setup that is also the step's resume script. It releases all holds, and clears the last

@@ -1,4 +1,3 @@
 echo RunPodSandbox > ~/answer
 kubectl run web --image=nginx
 orrery-debug step kubelet/node01
-orrery-debug step kubelet/node01
