@@ -351,6 +351,7 @@ export const componentFaults: readonly ComponentFaultCase[] = [
     'kube-proxy',
     'bad mode',
     editedObject('configmap kube-proxy', 's|mode: .*|mode: magic|', newProxies),
+    /unknown proxy mode/,
     /Mode: Invalid value: .*magic/,
   ),
   row(
