@@ -37,6 +37,7 @@ export const commonTexts: Texts = {
 
 export const componentTexts: Readonly<Record<ComponentName, Texts>> = {
   'api-server': {
+    '--event-ttl': 'How long Events are kept.',
     '--admission-control-config-file': 'Settings for individual admission plugins.',
     '--advertise-address': 'The address that it publishes as an endpoint of the kubernetes Service.',
     '--allow-privileged': 'Accepts pods with privileged containers.',
@@ -145,6 +146,10 @@ export const componentTexts: Readonly<Record<ComponentName, Texts>> = {
     '--configure-cloud-routes': 'Creates a cloud route to each node’s pod range.',
   },
   kubelet: {
+    address: 'The address on which it serves logs, exec and metrics.',
+    enableServer: 'Whether it serves logs, exec and metrics.',
+    registerNode: 'Whether it creates its own Node object.',
+    runtimeRequestTimeout: 'How long it waits for most calls to the runtime.',
     '--anonymous-auth': 'Whether its own API accepts requests without credentials.',
     '--authentication-token-webhook': 'Asks the API server to verify its callers’ tokens.',
     '--bootstrap-kubeconfig': 'A token with which it requests its first certificate. Removed after the join.',

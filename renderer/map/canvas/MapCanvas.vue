@@ -292,7 +292,7 @@ function keydown(event: KeyboardEvent): void {
       >
         <div v-if="layout.pool" class="pool" :style="place(layout.pool)" />
         <div v-if="layout.junction" class="junction label" :style="place(layout.junction)">
-          Node network and API load balancer
+          Node network{{ components.assembly?.byHand ? '' : ' and API load balancer' }}
         </div>
         <ControlPlaneStrip v-if="lab.remote" />
         <div v-else-if="layout.machines.length" class="outside" :style="place(layout.outside)">

@@ -10,7 +10,9 @@ const props = defineProps<{ box: MachineBox; empty: boolean }>()
 const components = useComponents()
 const outlines = computed(() =>
   [
-    ...props.box.components.filter(({ name }) => components.instancesOf(componentOfProcess(name)!).length === 0),
+    ...props.box.components.filter(
+      ({ name }) => !components.assembly?.byHand || components.instancesOf(componentOfProcess(name)!).length === 0,
+    ),
     ...props.box.agents,
   ].filter(({ name }) => props.box.absent?.includes(name)),
 )

@@ -10,14 +10,16 @@ import { componentOrder, runtimes } from './model.ts'
  */
 export function assembledMachines(
   machines: readonly MachineInput[],
-  { servers, jumpBox }: Assembly,
+  { servers, jumpBox, byHand }: Assembly,
   started: ReadonlyMap<string, readonly string[]>,
 ): MachineInput[] {
   return machines.flatMap((machine) => {
     const own = started.get(machine.name)
     if (!own) return machine
     if (machine.name === jumpBox && own.length === 0) return []
-    const isServer = servers.includes(machine.name) || componentOrder.some((name) => own.includes(name))
+    // kubeadm writes a control plane's manifests before it starts the kubelet, so a kubelet alone means a worker.
+    const isPlanned = servers.includes(machine.name) && (byHand || !own.includes('kubelet'))
+    const isServer = isPlanned || componentOrder.some((name) => own.includes(name))
     const components = isServer ? componentOrder.filter((name) => !name.startsWith('cloud') || own.includes(name)) : []
     const all = ['kubelet', 'kube-proxy', own.find((name) => runtimes.has(name)) ?? 'containerd']
     const agents = !isServer || all.some((name) => own.includes(name)) ? all : []

@@ -58,6 +58,6 @@ export function labelPlace({ route, role }: DrawnWire): Point & { readonly room:
   if (first.y === last.y) return { ...pointAt(route, 0.5), room: lengthOf(route) }
   // The pod network's wires meet in the middle, or else at the map's left edge.
   if (role === 'network') return { x: last.x < 20 ? first.x : last.x, y: last.y - 5, room: Infinity }
-  if (role === 'client') return { x: last.x, y: last.y - 16, room: Infinity }
+  if (role === 'client') return { ...pointAt(route, Math.abs(first.x - last.x) > 100 ? 0.5 : 0.4), room: Infinity }
   return { ...pointAt(route, Math.min(0.5, 16 / lengthOf(route))), room: Infinity }
 }
