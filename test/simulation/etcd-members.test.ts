@@ -71,7 +71,9 @@ test('without a quorum writes fail and pods keep serving', async () => {
   const address = await shell.run('kubectl get service web -o jsonpath={.spec.clusterIP}')
   await shell.until(`curl -s ${address}`)
   for (const node of controlPlanes.slice(1)) await shell.stopEtcd(node)
-  expect((await shell.attempt('kubectl create configmap refused')).err).toContain('etcdserver: request timed out')
+  // The load balancer might pick an API server whose own member is stopped.
+  const refused = await shell.attempt('kubectl -s https://192.168.64.10:6443 create configmap refused')
+  expect(refused.err).toContain('etcdserver: request timed out')
   expect(await shell.run(`curl -s ${address}`)).toContain('nginx')
   for (const node of controlPlanes.slice(1)) await shell.startEtcd(node)
   await healthy()
