@@ -25,7 +25,6 @@
   min-width: 0;
 }
 .bar {
-  container: bar / inline-size;
   min-height: 38px;
   display: flex;
   align-items: center;

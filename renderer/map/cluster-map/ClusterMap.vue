@@ -86,10 +86,11 @@ const highlighted = computed(() => {
     display: none;
   }
 }
+.frame:has(> .side) .track :deep(span),
 .track:has(+ .strip .button + .button) :deep(span) {
   display: none;
 }
-@container bar (max-width: 1060px) {
+@container (max-width: 1084px) {
   .track :deep(span) {
     display: none;
   }
