@@ -135,7 +135,7 @@ export function runController(
       name: 'reconcile-record',
       controller: name,
       key,
-      stepped: loop?.held ?? false,
+      stepped: loop.held,
       comparison: undefined,
     }
     records.set(key, record)
