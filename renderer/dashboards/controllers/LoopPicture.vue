@@ -121,7 +121,7 @@ const wires = computed(() => {
       }}
     </template>
     <template #default="{ width, height }">
-      <div class="layout">
+      <div class="layout" :class="{ stepping: hold }">
         <ChainStrip
           v-if="!hold"
           class="strip"
@@ -166,7 +166,9 @@ const wires = computed(() => {
             :hold="hold"
             :reconcile="reconcile"
             :playback="playback"
-            :rows="Math.min(6, fitting(height - (height > 230 && !hold ? 185 : 140) - (width > 900 ? 0 : 42), 27))"
+            :rows="
+              Math.min(6, fitting(height - (height > 230 && !hold ? 185 : 140) - (width > 900 || hold ? 0 : 42), 27))
+            "
             :slots-max="fitting((width > 900 ? width - 420 : width - 90) * 0.385 - 100, 27)"
           />
         </section>
@@ -285,6 +287,7 @@ select {
   .next {
     justify-self: end;
   }
+  .stepping .side,
   .side button :is(br, span),
   .side button + button,
   .side small {

@@ -6,14 +6,14 @@ import { ageText } from '../../shared/format/time.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import FieldChanges from './FieldChanges.vue'
 import ReportColumn from './ReportColumn.vue'
-import { decisionText, readText, writeSummary, writeVerb } from './step-text.ts'
+import { decisionText, readText, wakeTexts, writeSummary, writeVerb } from './step-text.ts'
 
 /** One step. Without a `report`, the item has yet to be done. */
 const props = defineProps<{ item: WorkItem; report: StepReport | undefined; expanded: boolean }>()
 const isStale = ({ objects }: StepRead): boolean => objects.some(({ stale }) => stale)
 const reads = computed(() => props.report?.read.toSorted((a, b) => Number(isStale(b)) - Number(isStale(a))) ?? [])
 const summary = computed(() => (props.report ? writeSummary(props.report) : []))
-const wakes = computed(() => [...new Set(props.item.wokenBy.map(({ text }) => text))])
+const wakes = computed(() => wakeTexts(props.item))
 const outcomes = {
   running: 'still at work',
   done: '',

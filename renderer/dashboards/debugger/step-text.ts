@@ -1,4 +1,4 @@
-import type { StepRead, StepReport, StepWrite } from '../../../preload/contract/debugger.ts'
+import type { StepRead, StepReport, StepWrite, WorkItem } from '../../../preload/contract/debugger.ts'
 import { counted, countText } from '../../shared/format/number.ts'
 
 const pastTense: Readonly<Record<string, string>> = {
@@ -9,6 +9,13 @@ const pastTense: Readonly<Record<string, string>> = {
 }
 const kindCount = (count: number, kind: string): string =>
   /[sy]$/.test(kind) ? counted(count, `${kind} object`) : counted(count, kind)
+
+/** Equal events share a line. */
+export function wakeTexts({ wokenBy }: WorkItem): string[] {
+  const counts = new Map<string, number>()
+  for (const { text } of wokenBy) counts.set(text, (counts.get(text) ?? 0) + 1)
+  return [...counts].map(([text, count]) => (count > 1 ? `${text} ×${count}` : text))
+}
 
 export const readText = ({ count, kind, objects }: StepRead): string =>
   count === 0 ? `No ${kind}` : count === 1 && objects[0] ? `${kind} ${objects[0].name}` : kindCount(count, kind)

@@ -22,7 +22,7 @@ const command = computed(() => `${buildCommand('echo', [JSON.stringify(props.bin
 <template>
   <div class="report-columns" role="group" aria-label="Your Binding" aria-live="polite">
     <ReportColumn title="You sent" note="the same request as the scheduler" :share="6" tone="lit">
-      <p class="fact">POST {{ binding.path }}</p>
+      <p class="fact clip" :title="binding.path">POST {{ binding.path.replace(/.*(?=\/pods\/)/, '…') }}</p>
       <p class="fact">
         kind: Binding, target: {kind: Node, name: <b>{{ binding.node }}</b>}
       </p>
