@@ -1,6 +1,7 @@
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { BreakpointSpec, ChangeType } from '../../preload/contract/debugger.ts'
 import { objectKey } from '../api/machinery/object.ts'
+import { unknownField } from './field-schema.ts'
 import { parseField } from './fields.ts'
 import type { ServedObjects } from './objects.ts'
 import type { Targets } from './targets.ts'
@@ -46,7 +47,15 @@ export function checkedSpec(
     ...(writer && { writer }),
     on: field && !given.on ? ['changed' as const] : changeTypes.filter((type) => wanted.includes(type)),
   }
+  checkField(spec, objects)
   return { ...spec, title: titleOf(spec, actor) }
+}
+
+function checkField({ group, kind, field }: BreakpointSpec, objects: ServedObjects): void {
+  if (!field) return
+  const versions = objects.kinds().filter((each) => each.kind === kind && each.group === group)
+  const faults = versions.map(({ schema }) => unknownField(schema, parseField(field)!))
+  if (faults[0] && faults.every(Boolean)) throw invalid(`${kind} has no field ${field}: ${faults[0]}`)
 }
 
 function kindOf(name: string, group: string | undefined, objects: ServedObjects): { group: string; kind: string } {

@@ -5,7 +5,7 @@ import { parseGroupVersion, type KubeObject } from '../api/machinery/object.ts'
 /** The objects as the API server has them. */
 export interface ServedObjects {
   get(kind: KindName, namespace: string | undefined, name: string): KubeObject | undefined
-  kinds(): readonly (KindName & { readonly plural: string })[]
+  kinds(): readonly (KindName & { readonly plural: string; readonly schema: string })[]
 }
 
 export function refOf(object: KubeObject, kind?: KindName): ObjectRef {

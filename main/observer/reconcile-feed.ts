@@ -199,6 +199,9 @@ function viewOf(reconcile: Reconcile): ObservedReconcile {
     trigger,
     writes,
     writeCount,
-    error: span.attributes.conflict && !record.stepped ? '' : shortText(String(span.attributes.error ?? ''), 400),
+    error:
+      span.attributes.conflict && !(record.stepped && writeCount === 0)
+        ? ''
+        : shortText(String(span.attributes.error ?? ''), 400),
   }
 }
