@@ -345,7 +345,10 @@ export class Lab {
       const timeoutMs = this.#state.unresponsive || !this.#isStored ? unresponsiveStopTimeoutMs : stopTimeoutMs
       this.#update({ phase: 'stopping', unresponsive: false })
       const stopped = new Promise<'timeout' | void>((resolve) => {
-        worker.on('message', (message: FromThread) => message.type === 'stopped' && resolve())
+        // A thread that fails before it listens never reads the request, as when a replay's recording is gone.
+        worker.on('message', ({ type }: FromThread) => {
+          if (type === 'stopped' || (type === 'failed' && !this.#state.server)) resolve()
+        })
         worker.on('exit', () => resolve())
         setTimeout(() => resolve('timeout'), timeoutMs).unref()
       })
