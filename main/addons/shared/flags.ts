@@ -2,6 +2,7 @@
 import { CommandLine, flagTable, type FlagKind } from '../../api/machinery/command-line.ts'
 import type { FlagDeclaration } from '../../api/machinery/flags/flag.ts'
 import { FlagError, parseFlags, type ParsedFlags, type ParseOptions } from '../../api/machinery/flags/parse.ts'
+import { tolerates } from '../../programs/lib/lenient-flags.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { readGoFlags, type FlagDefault, type GoFlags } from '../../programs/lib/go-flags.ts'
 
@@ -53,6 +54,23 @@ export interface Usage {
   readonly others?: RegExp
 }
 
+function parseValidFlags({ argv }: Invocation, flags: readonly FlagDeclaration[], options: ParseOptions): ParsedFlags {
+  const groups: string[][] = [[]]
+  for (const word of argv.slice(1))
+    if (word.startsWith('-')) groups.push([word])
+    else groups.at(-1)!.push(word)
+  const isValid = (words: string[]): boolean => {
+    try {
+      parseFlags(flags, words, options)
+      return true
+    } catch (error) {
+      if (error instanceof FlagError) return false
+      throw error
+    }
+  }
+  return parseFlags(flags, groups.filter(isValid).flat(), options)
+}
+
 const loggingFlags = 'v vmodule logtostderr alsologtostderr'
 
 /**
@@ -66,14 +84,18 @@ export function withFlags(
   const { program, syntax, simulated, short, noEffect = '', others } = usage
   const declared = [...flagTable(simulated).values()].map((flag) => ({ short: short?.[flag.name], ...flag }))
   const silent = `${loggingFlags} ${noEffect}`.split(/\s+/)
+  const options = { syntax, interspersed: true, allowUnknown: true }
   return async (context) => {
     let parsed: ParsedFlags
     try {
-      parsed = parseArguments(context, declared, { syntax, interspersed: true, allowUnknown: true })
+      parsed = parseArguments(context, declared, options)
     } catch (error) {
       if (!(error instanceof FlagError)) throw error
-      await context.stderr.write(`${syntax === 'go' ? '' : 'Error: '}${error.message}\n`)
-      return syntax === 'go' ? 2 : 1
+      if (!tolerates(context, program, error.message)) {
+        await context.stderr.write(`${syntax === 'go' ? '' : 'Error: '}${error.message}\n`)
+        return syntax === 'go' ? 2 : 1
+      }
+      parsed = parseValidFlags(context, declared, options)
     }
     for (const flag of parsed.unknownValues.keys()) {
       const name = flag.replace(/^--?/, '')

@@ -31,7 +31,7 @@ import { bootstrapKubeconfig, machineHosts, writeKubeletFiles, writeLoginFiles }
 import { installPackages, replacePackages } from './node-packages.ts'
 import { statusPath } from '../../node-commands/packages/package-database.ts'
 import { versionOfSpec } from '../spec/version-spec.ts'
-import { migrateNodeFiles } from './migrate-files.ts'
+import { migrateIgnoredSettings, removeOrphanedKubeconfig } from './migrate-files.ts'
 import { ensureSelfSignedCertificate } from './serving-certificate.ts'
 import { controlPlaneManifests } from '../../node-commands/kubeadm/static-pods.ts'
 import { runtimeUnits } from './runtime-units.ts'
@@ -90,11 +90,12 @@ export class ClusterNode {
     const state = runtimeState(machine, runtimeIdentities[spec.containerRuntime], options.spec.empty)
     setLabVersion(machine.network, versionOfSpec(options.spec))
     state.diskBytes = spec.storageBytes
+    migrateIgnoredSettings(machine, options.spec, spec)
     const lacksCredentials = state.kept.system.install(() => {
       if (!state.kept.restored.has('etc/hosts'))
         state.files.root.plant('etc/hosts', new FileInode(machineHosts(options.spec, spec.name)))
       if (state.isEmpty) return false
-      migrateNodeFiles(state)
+      removeOrphanedKubeconfig(state)
       installPackages(state, versionOfSpec(options.spec))
       // Manifests that the user changed in an earlier run of the lab take precedence over kubeadm's.
       for (const name of state.files.find(manifestsFolder)?.kind === 'directory'

@@ -1,18 +1,38 @@
+import type { Machine } from '../../kernel/machine.ts'
 import { certificatesFolder } from '../../node/kubelet/config/paths.ts'
-import type { RuntimeState } from '../../node/runtime/state.ts'
+import { inodeAt } from '../../node/runtime/files/archive.ts'
+import { FileInode } from '../../node/runtime/files/inode.ts'
+import { allowLenientFlags, lenientFlagsPath } from '../../programs/lib/lenient-flags.ts'
+import { runtimeState, type RuntimeState } from '../../node/runtime/state.ts'
 import { kubeletKubeconfigPath } from '../../node-commands/kubeadm/kubeconfig.ts'
+import type { ClusterSpec, MachineSpec } from '../spec/spec.ts'
 import { migrateFlags } from './migrate-flags.ts'
+import { migrateSettings } from './migrate-settings.ts'
+import { migrateUnits } from './migrate-units.ts'
+import { backupFolder, MigrationEditor } from './migration-editor.ts'
 
-export function migrateNodeFiles(state: RuntimeState): void {
-  if ((state.kept.restoredVersion ?? Infinity) < 3) migrateFlags(state.files)
-  removeOrphanedKubeconfig(state)
+/** Keeps a node from before archive version 3 running as it did. Not for an installer, whose files are not saved. */
+export function migrateIgnoredSettings(machine: Machine, cluster: ClusterSpec, spec: MachineSpec): void {
+  const { files, kept } = runtimeState(machine)
+  if ((kept.restoredVersion ?? Infinity) < 3) {
+    const editor = new MigrationEditor(files)
+    migrateUnits(editor, spec.containerRuntime)
+    migrateFlags(editor)
+    migrateSettings(editor, cluster, spec)
+    files.root.plant(lenientFlagsPath.slice(1), new FileInode('', { mtime: machine.kernel.now() }))
+    if (editor.changed.size > 0)
+      machine.disk.report(
+        `settings that earlier releases ignored now apply, so these files were changed to keep the node running as before: ${[...editor.changed].join(', ')}. The originals are in ${backupFolder} on the node`,
+      )
+  }
+  if (inodeAt(files.root, lenientFlagsPath.slice(1))) allowLenientFlags(machine.network)
 }
 
 /**
  * Format 1 could save kubelet.conf without the client certificate it refers to. Removing it makes the node get new
  * credentials, as at its first boot.
  */
-function removeOrphanedKubeconfig({ kept, files }: RuntimeState): void {
+export function removeOrphanedKubeconfig({ kept, files }: RuntimeState): void {
   const certificate = `${certificatesFolder}/kubelet-client-current.pem`
   if (kept.restoredVersion !== 1 || files.exists(certificate)) return
   if (files.find(kubeletKubeconfigPath)?.kind !== 'file') return

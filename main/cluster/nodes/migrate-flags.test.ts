@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { DirectoryInode, FileInode } from '../../node/runtime/files/inode.ts'
 import { migrateFlags } from './migrate-flags.ts'
+import { MigrationEditor } from './migration-editor.ts'
 
 test.each([
   [
@@ -20,6 +21,6 @@ test.each([
   const root = new DirectoryInode()
   root.plant(path, new FileInode(before))
   const files = new FileSystem({ root, now: () => 0 })
-  migrateFlags(files)
+  migrateFlags(new MigrationEditor(files))
   expect(files.readText(`/${path}`)).toBe(after)
 })

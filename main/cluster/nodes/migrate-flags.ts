@@ -1,10 +1,8 @@
 import { cloudManagerFlags } from '../../control-plane/cloud/flag-names.ts'
 import { etcdFlags, releaseOfEtcd } from './etcd/flag-names.ts'
 import { existsIn } from '../../api/machinery/releases.ts'
-import type { FileSystem } from '../../node/runtime/files/file-system.ts'
-
-const kubeletFiles = ['/etc/default/kubelet', '/var/lib/kubelet/kubeadm-flags.env']
-const unitFolders = ['/etc/systemd/system', '/usr/lib/systemd/system']
+import { kubeletFlagFiles } from './migrate-settings.ts'
+import type { MigrationEditor } from './migration-editor.ts'
 
 /** Whether a static pod's flag is one that Orrery 0.4 ignored and the component now rejects. */
 const rejects: Readonly<Record<string, (flag: string, manifest: string) => boolean>> = {
@@ -17,26 +15,15 @@ const rejects: Readonly<Record<string, (flag: string, manifest: string) => boole
 }
 
 /** Comments out the flags that upstream lacks and earlier releases accepted, so that a stored node still starts. */
-export function migrateFlags(files: FileSystem): void {
-  const edit = (path: string, change: (text: string) => string): void => {
-    if (files.find(path)?.kind !== 'file') return
-    const text = files.readText(path)
-    const changed = change(text)
-    if (changed !== text) files.write(path, changed)
-  }
-  const units = unitFolders.flatMap((folder) => {
-    const dropIns = `${folder}/kubelet.service.d`
-    const names = files.find(dropIns)?.kind === 'directory' ? files.list(dropIns) : []
-    return [`${folder}/kubelet.service`, ...names.map((name) => `${dropIns}/${name}`)]
-  })
-  for (const path of [...kubeletFiles, ...units])
-    edit(path, (text) => {
+export function migrateFlags(editor: MigrationEditor): void {
+  for (const path of kubeletFlagFiles)
+    editor.edit(path, (text) => {
       const removed = /--pod-infra-container-image[= ](["']?)[^\s"']+\1/g
       const comments = (text.match(removed) ?? []).map((flag) => `# Removed in Kubernetes 1.35: ${flag}\n`)
       return comments.join('') + text.replace(removed, '')
     })
   for (const [component, isRejected] of Object.entries(rejects))
-    edit(`/etc/kubernetes/manifests/${component}.yaml`, (text) =>
+    editor.edit(`/etc/kubernetes/manifests/${component}.yaml`, (text) =>
       text.replace(/^( *)(- ["']?--([\w-]+))/gm, (start, indent: string, item: string, name: string) =>
         isRejected(name, text) ? `${indent}# Unknown flag: ${item}` : start,
       ),

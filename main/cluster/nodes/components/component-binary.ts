@@ -20,6 +20,7 @@ import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { kubeletFlags } from '../../../node/kubelet/config/flag-names.ts'
 import { existsIn, nearestRelease } from '../../../api/machinery/releases.ts'
 import { noteOtherRelease, settingsOfRelease } from './release-settings.ts'
+import { tolerates } from '../../../programs/lib/lenient-flags.ts'
 import { launchFailed, recordLaunch } from '../../../node/runtime/launches.ts'
 import { etcdArguments, etcdCommandLine } from '../etcd/command-line.ts'
 import { readEtcdFlags } from '../etcd/flags.ts'
@@ -57,7 +58,9 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     } else if (name === 'etcd') readEtcdCommandLine(context.argv, context.env, version)
     else readFlags(name, knownFlags[name], context.argv.slice(1), nearestRelease(version))
   } catch (error) {
-    return rejectCommandLine(name, context, error as Error)
+    const wasUnchecked = name === 'kube-proxy' || (name === 'etcd' && context.stack !== node.machine.stack)
+    if (!wasUnchecked || !tolerates(context, name, (error as Error).message))
+      return rejectCommandLine(name, context, error as Error)
   }
   let warnings: string[]
   try {

@@ -1,3 +1,5 @@
+import { tolerates } from '../../../programs/lib/lenient-flags.ts'
+import { placeholder } from '../../../programs/servers/placeholder.ts'
 import { chroot } from '../../../node-commands/system/chroot.ts'
 import type { ProgramLookup } from '../../../node/runtime/processes/program.ts'
 import { standardPrograms } from '../../../programs/standard-programs.ts'
@@ -63,5 +65,11 @@ function otherPrograms(node: NodeContext): ProgramLookup {
     ['chroot', chroot(node.host)],
     ...components.map((entry) => asComponentBinary(node, entry)),
   ])
+  programs.set('coredns', async (context) => {
+    const code = await addons.get('coredns')!(context)
+    // Before Orrery 0.5, Docker Hub's image was a placeholder, which ran with any Corefile.
+    const wasPlaceholder = /^(?:docker\.io\/)?coredns\//.test(context.image)
+    return code === 1 && wasPlaceholder && tolerates(context, 'coredns', 'status 1') ? placeholder(context) : code
+  })
   return { get: (name) => programs.get(name) ?? addons.get(name) }
 }

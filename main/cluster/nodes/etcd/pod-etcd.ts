@@ -1,7 +1,7 @@
 import { etcdServer } from '../../../control-plane/etcd/server.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { readEtcdCommandLine } from './flag-names.ts'
+import { goFlagValue } from '../../../programs/lib/go-flags.ts'
 
 /** An etcd in a user's pod. Its data is deleted when the container exits. */
 export function podEtcd(process: Process, context: ProcessContext): Program {
@@ -10,7 +10,7 @@ export function podEtcd(process: Process, context: ProcessContext): Program {
     for (const path of process.disk.list(`${directory}/`)) process.disk.remove(path)
   })
   return etcdServer({
-    name: readEtcdCommandLine(context.argv, context.env).text('name') ?? 'default',
+    name: goFlagValue(context, 'name') || context.env.get('ETCD_NAME') || 'default',
     dataDir: directory,
   })(process)
 }
