@@ -317,3 +317,37 @@ test('clients wait for a request that takes longer than 30 s', async () => {
   })
   expect(cells).toMatchObject([{ status: 'clear', lost: 0 }])
 })
+
+describe('a lasting outage in an upgrade', () => {
+  const green = soundApp('green', { spec: { replicas: 0 } })[0]!
+  const release = (name: string, port: number, service = {}) => [
+    ...bareApp(name, {
+      spec: { replicas: 1, strategy: { type: 'Recreate' } },
+      container: { image: `app:${port}` },
+      service,
+    }),
+    { ...bareApp(name, { service: { ports: [{ port, targetPort: 8080 }] } })[1]!, metadata: { name: `${name}-admin` } },
+  ]
+  const read = reader({
+    scenarios: ['upgrade'],
+    fixes: false,
+    waivers: ['web-admin', 'db-admin'].map((target) => ({ target, reason: 'moved' })),
+    from: [green, ...soundApp('blue'), ...release('web', 80), ...release('db', 80, postgres)],
+    objects: [
+      green,
+      ...soundApp('blue', { service: { selector: { app: 'green' } } }),
+      ...release('web', 81),
+      ...release('db', 81, postgres),
+    ],
+  })
+
+  test('follows a switch to a workload without replicas', () => {
+    expect(read.findings('blue')).toMatchObject([{ kind: 'lasting-outage' }])
+  })
+
+  test("does not hide other targets' losses when it is waived", () => {
+    expect(read.findings('web')).toMatchObject([{ kind: 'lost-requests' }, { waiver: 'moved' }])
+    expect(read.findings('web')[0]!.lost).toBeLessThan(read.cell('web').lost)
+    expect(read.findings('db')).toMatchObject([{ kind: 'downtime' }, { waiver: 'moved' }])
+  })
+})

@@ -25,8 +25,7 @@ export async function findMoment(
   const isOwn = ({ workload }: Finding | RehearsalCell): boolean =>
     workload.kind === kind && workload.namespace === namespace && workload.name === name
   const cell = report.cells.find(isOwn)
-  const alike = report.findings.filter((each) => isOwn(each) && each.kind === file.finding?.kind)
-  const finding = alike.find(({ title }) => title === file.finding?.title) ?? alike[0]
+  const finding = savedFinding(file, report.findings.filter(isOwn))
   const point = finding?.replay ?? cell?.replay
   if (!point) throw new Error(`its scenario does not run in Orrery ${release}: ${cell?.reason ?? 'not tested'}`)
   const isGone = file.finding !== undefined && !finding
@@ -37,6 +36,20 @@ export async function findMoment(
       ? 'This run differs from the one that the file describes'
       : `Orrery ${file.release} saved this file, and ${release} simulates the run differently`
   return { ...moment, difference: `${cause}: ${isGone ? 'the finding does not occur' : 'the moment was found anew'}.` }
+}
+
+/** The file's finding among those of its workload. Release 0.4.0 saved a lasting outage as lost requests. */
+export function savedFinding(
+  { finding, pauseAtMs }: Pick<ReplayFile, 'finding' | 'pauseAtMs'>,
+  findings: readonly Finding[],
+): Finding | undefined {
+  const kinds = finding?.kind === 'lost-requests' ? [finding.kind, 'lasting-outage'] : [finding?.kind]
+  const alike = kinds.flatMap((kind) => findings.filter((each) => each.kind === kind))
+  return (
+    alike.find(({ title }) => title === finding?.title) ??
+    alike.find(({ replay }) => replay.pauseAtMs === pauseAtMs) ??
+    alike[0]
+  )
 }
 
 /** A lab for a replay, with the host settings of the user's and none of its permissions. */

@@ -130,7 +130,11 @@ function whyUnselected(object: RehearsalObject, release: Release): Gap {
   const other = [...unchosen, ...objects].find((each) => selectsPodOf(object, each, release))
   if (other) {
     const reason = `It selects the pods of ${other.kind} ${other.metadata.name}, which is not rehearsed.`
-    return { type: unchosen.includes(other) ? 'out-of-scope' : 'unknown', reason }
+    const isForJob =
+      spec?.clusterIP === 'None' &&
+      ['Job', 'CronJob'].includes(other.kind) &&
+      !workloads.some((each) => (each.object.spec as { serviceName?: string } | undefined)?.serviceName === id.name)
+    return { type: isForJob || unchosen.includes(other) ? 'out-of-scope' : 'unknown', reason }
   }
   if (id.namespace === 'kube-system' && !workloads.some((each) => each.id.namespace === id.namespace))
     return outOfScope("It is assumed to select the cluster's own pods.")
@@ -197,9 +201,10 @@ function routeCoverage(route: RehearsalObject, ports: readonly Coverage[], relea
   })
 }
 
+export const urlOf = ({ part }: Coverage): string => part.split(' ')[0]!
+
 /** The previous release's targets that clients still use after an upgrade, with the workloads that answer for them. */
 export function survivorsOf(before: readonly Coverage[], after: readonly Coverage[]): Coverage[] {
-  const urlOf = ({ part }: Coverage): string => part.split(' ')[0]!
   return before.flatMap((old) => {
     if (old.gap) return []
     const same = after.filter((each) => keyOfTarget(each) === keyOfTarget(old))
@@ -210,6 +215,8 @@ export function survivorsOf(before: readonly Coverage[], after: readonly Coverag
         : each.kind === old.kind && urlOf(each) === urlOf(old)
     const successors = same.length > 0 || !(old.requests || old.needsEndpoints) ? same : after.filter(isSuccessor)
     const workloads = successors.filter(({ gap }) => gap?.type !== 'out-of-scope').flatMap((each) => each.workloads)
+    // A workload without replicas is skipped, so the one that used to serve has the outage.
+    if (successors.some(({ gap }) => gap?.type === 'no-replicas')) workloads.push(...old.workloads)
     return workloads.length > 0 ? [{ ...old, workloads }] : []
   })
 }

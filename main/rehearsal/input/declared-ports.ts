@@ -28,18 +28,28 @@ export function undeclaredPortsOf({ key, spec }: Workload, coverage: readonly Co
   const targets = coverage.filter(({ kind, gap, workloads }) => kind === 'Service' && !gap && workloads.includes(key))
   const targeted = targets.map(({ backend }) => targetPortOf(backend!.port))
   // A sidecar without ports must not excuse a Service that misses the application's port.
-  const missesServer = containers
+  const serverPorts = containers
     .filter(({ readinessProbe }, index) => index === 0 || readinessProbe)
     .flatMap(({ ports }) => listOf(ports))
-    .some(
-      ({ name = '', containerPort }) =>
-        !monitoringName.test(name) && !targeted.includes(name) && !targeted.includes(containerPort),
-    )
+    .filter(({ name = '' }) => !monitoringName.test(name))
+  const reachedBy = (ports: readonly (number | string)[]): number =>
+    serverPorts.filter(({ name = '', containerPort }) => ports.includes(name) || ports.includes(containerPort)).length
+  const missesServer = reachedBy(targeted) < serverPorts.length
   const ofServices = targets.flatMap((target, index) => {
     const port = targeted[index]!
     if (typeof port === 'string' || isDeclared(port, target.backend!.port.protocol)) return []
+    // Nor must another Service that reaches it, unless something shows that this one is for the sidecar.
+    const mayBeFor = (container: Container): boolean =>
+      serverPorts.length === 0 ||
+      container === containers[0] ||
+      target.isAuxiliary === true ||
+      reachedBy(targeted.filter((_, other) => targets[other]!.name === target.name)) > 0 ||
+      target.backend!.port.name === container.name ||
+      target.name.endsWith(`-${container.name}`) ||
+      JSON.stringify([container.command, container.args, container.env]).split(/\D+/).includes(String(port))
     const mayListen = containers.some(
-      (each) => declaredBy(each).length === 0 && (!missesServer || checkedPortsOf(each).includes(port)),
+      (each) =>
+        declaredBy(each).length === 0 && ((!missesServer && mayBeFor(each)) || checkedPortsOf(each).includes(port)),
     )
     return [{ port, user: targetName(target), target, declared: mayListen ? [] : containers.flatMap(declaredBy) }]
   })

@@ -76,3 +76,11 @@ test("a workload's extra Service for metrics gets no requests", () => {
     'state-metrics',
   ])
 })
+
+test("a port named http gets requests, whatever its target port's name", () => {
+  const all = bareApp('web', {
+    container: { ports: [{ name: 'metrics', containerPort: 9090 }] },
+    service: { ports: [{ name: 'http', port: 80, targetPort: 'metrics' }] },
+  })
+  expect(targetsOf(all, 'default', workloadsOf(all, 'default'))).toMatchObject([{ url: 'http://web.default:80/' }])
+})

@@ -46,9 +46,13 @@ export const resolves = (spec: Workload['spec'], port: ServicePort): boolean =>
 export const isForPeers = ({ spec }: Service): boolean =>
   spec?.publishNotReadyAddresses === true && spec.clusterIP === 'None'
 
+/** A port that is named for a protocol serves clients, wherever it points. */
+const purposeOf = ({ name = '', targetPort }: ServicePort): unknown[] =>
+  httpName.test(name) || otherName.test(name) ? [name] : [name, targetPort]
+
 export const isForMonitoring = ({ metadata }: Service, port: ServicePort, workload: Workload | undefined): boolean =>
   (/-metrics$/.test(metadata.name) && metadata.name !== workload?.id.name) ||
-  [port.name, port.targetPort].some((each) => typeof each === 'string' && monitoringName.test(each))
+  purposeOf(port).some((each) => typeof each === 'string' && monitoringName.test(each))
 
 /** A target for each HTTP Service and container behind it, and for each route and Service behind it. */
 export function targetsOf(

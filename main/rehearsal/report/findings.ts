@@ -22,12 +22,18 @@ const sum = (results: readonly SeedResult[], field: 'requests' | 'lost' | 'unavo
 /** Not `toLocaleString`, which depends on the host's locale data. */
 const grouped = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 
-export function kindsIn({ problems, lost }: WorkloadResult): FindingKind[] {
-  const kinds = [...new Set(problems.map(({ kind }) => kind))]
+/** A lasting outage explains only its own target's losses, so that its waiver cannot hide the others. */
+const shareOf = <T extends WorkloadResult>(result: T, kind: FindingKind): T =>
+  kind === 'lost-requests' || kind === 'downtime' ? { ...result, ...result.recovered } : result
+
+export function kindsIn(result: WorkloadResult): FindingKind[] {
+  const kinds = [...new Set(result.problems.map(({ kind }) => kind))]
   const others = kinds.filter((kind) => kind !== 'downtime')
-  // Either explains that run's losses.
-  if (kinds.includes('single-location') || kinds.includes('lasting-outage')) return others
-  return lost > 0 ? [...others, 'lost-requests'] : kinds
+  // It explains that run's losses.
+  if (kinds.includes('single-location')) return others
+  const { lost, problems } = result.recovered ?? result
+  if (lost > 0) return [...others, 'lost-requests']
+  return problems.some(({ kind }) => kind === 'downtime') ? kinds : others
 }
 
 export const secondsOf = (durationMs: number): number => Math.round(durationMs / 100) / 10
@@ -70,7 +76,10 @@ export function figuresOf(results: readonly SeedResult[], kind: FindingKind): Ru
     runs: results.length,
     affectedRuns: results.filter((result) => kindsIn(result).includes(kind)).length,
     requests: sum(results, 'requests'),
-    lost: sum(results, 'lost'),
+    lost: sum(
+      results.map((result) => shareOf(result, kind)),
+      'lost',
+    ),
   }
 }
 
@@ -84,7 +93,9 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
     .sort()
     .flatMap((kind) => [...new Set(results.flatMap((result) => namesIn(result, kind)))].map((name) => ({ kind, name })))
   return found.map(({ kind, name }) => {
-    const affected = results.filter((result) => kindsIn(result).includes(kind) && namesIn(result, kind).includes(name))
+    const affected = results
+      .filter((result) => kindsIn(result).includes(kind) && namesIn(result, kind).includes(name))
+      .map((result) => shareOf(result, kind))
     const first = affected[0]!
     const figures = { ...figuresOf(results, kind), affectedRuns: affected.length }
     const problem = first.problems.find((each) => each.kind === kind && nameOf(each) === name)

@@ -120,3 +120,84 @@ test('ranks a deadlock first, and fails only on what reaches the severity withou
   })
   expect((await rehearse(lenient, { db: { ...results.db, notTested: 'Never ready.' } })).outcome).toBe('not-tested')
 })
+
+const outcomeOf = async (objects: RehearsalObject[], from?: RehearsalObject[]) =>
+  (await rehearse({ objects, from })).outcome
+const service = (name: string, spec: object) => ({ ...web({ service: spec })[1]!, metadata: { name } })
+const httpRoute = (spec: object) =>
+  gateway('HTTPRoute', {
+    parentRefs: [{ name: 'in', namespace: 'edge' }],
+    hostnames: ['a.test'],
+    rules: [{ backendRefs: [{ name: 'web', port: 80 }] }],
+    ...spec,
+  })
+const ingress = (...hosts: string[]) => {
+  const paths = [{ path: '/', backend: { service: { name: 'web', port: { number: 80 } } } }]
+  const rules = hosts.map((host) => ({ host, http: { paths } }))
+  return { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata: { name: 'in' }, spec: { rules } }
+}
+const allowing = (matchLabels: object) => ({
+  allowedRoutes: { namespaces: { from: 'Selector', selector: { matchLabels } } },
+})
+
+test.each([
+  [{}, { parentRefs: undefined }, 'findings'],
+  [{ hostname: 'b.test' }, {}, 'findings'],
+  [{ allowedRoutes: undefined }, {}, 'findings'],
+  [allowing({ 'kubernetes.io/metadata.name': 'other' }), {}, 'findings'],
+  [allowing({ 'kubernetes.io/metadata.name': 'default' }), {}, 'clean'],
+  [allowing({ team: 'unknown' }), {}, 'clean'],
+  [{ hostname: '*.test' }, {}, 'clean'],
+  [{ hostname: 'b.test' }, { hostnames: [] }, 'clean'],
+])('a route must attach to a listener %#', async (listener, spec, outcome) => {
+  const listeners = [{ name: 'http', allowedRoutes: { namespaces: { from: 'All' } }, ...listener }]
+  const edge = { ...gateway('Gateway', { listeners }), metadata: { name: 'in', namespace: 'edge' } }
+  expect(await outcomeOf([...web(), edge, httpRoute(spec)])).toBe(outcome)
+})
+
+const http = { name: 'http', port: 80, targetPort: 8080 }
+const metrics = { name: 'metrics', port: 9090 }
+const serving = (...ports: object[]) => bareApp('web', { service: { ports } })
+
+test.each([
+  ['port', 'Service/web', serving(http, metrics), serving(metrics)],
+  ['name', 'Service/web', web(), [web()[0]!, service('wbe', {})]],
+  ['host', 'Ingress/in', [...web(), ingress('a.test')], [...web(), ingress('a.tset')]],
+  ['second host', 'Ingress/in', [...web(), ingress('a.test', 'b.test')], [...web(), ingress('a.test')]],
+  [
+    'workload',
+    'Service/web',
+    web(),
+    [{ ...web({ spec: { replicas: 0 } })[0]!, metadata: { name: 'idle' } }, web()[1]!],
+  ],
+])('an upgrade that takes away the %s of %s needs a waiver', async (_, target, from, objects) => {
+  expect(await outcomeOf(objects, from)).toBe('not-tested')
+  expect((await rehearse({ objects, from, waivers: [{ target, reason: 'unused' }] })).outcome).toBe('clean')
+})
+
+test.each([
+  ['drop a metrics port', serving(http, metrics), serving(http)],
+  ['drop a whole application', [...web(), ...bareApp('old')], web()],
+  ['move a host', [...web(), ingress('a.test')], [...web(), httpRoute({ hostnames: ['b.test', 'a.test'] })]],
+])('an upgrade may %s', async (_, from, objects) => {
+  expect(await outcomeOf(objects, from)).toBe('clean')
+})
+
+test.each([
+  [{ port: 8081 }, {}, 'findings'],
+  [{ port: 8081 }, { args: ['--listen=:8081'] }, 'clean'],
+  [metrics, {}, 'clean'],
+])("a second Service's port %j with the sidecar %j: %s", async (port, sidecar, outcome) => {
+  const containers = [
+    { name: 'app', ports },
+    { name: 'log', ...sidecar },
+  ]
+  expect(await outcomeOf([...web({ pod: { containers } }), service('public', { ports: [port] })])).toBe(outcome)
+})
+
+test("a headless Service for a Job's pods passes", async () => {
+  const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'train' } }
+  const selector = { 'job-name': 'train' }
+  expect(await outcomeOf([...web(), job, service('train', { selector, clusterIP: 'None' })])).toBe('clean')
+  expect(await outcomeOf([...web(), job, service('train', { selector })])).toBe('not-tested')
+})

@@ -38,7 +38,11 @@ export interface WorkloadResult {
   readonly measured: Record<string, number>
   /** The most of those. Absent if no target was measured by its endpoints. */
   downtimeMs?: number
+  /** Set beside a lasting outage: the share of the targets that ended healthy. */
+  recovered?: Losses & Pick<WorkloadResult, 'problems'>
 }
+
+export type Losses = Pick<WorkloadResult, 'lost' | 'firstLostAtMs' | 'causes'>
 
 export interface RunResult {
   readonly workloads: readonly WorkloadResult[]

@@ -1,6 +1,7 @@
 import { Run } from '../../../live-traffic/run.ts'
 import type { Outcome } from '../../../live-traffic/summary.ts'
 import { keyOfTarget, targetIdOf, targetName, type Coverage } from '../../input/coverage.ts'
+import type { Losses } from '../../report/run-result.ts'
 import { connect, requestRate, textOf } from './connect.ts'
 import { hasReadyEndpoint, watchEndpoints, type Downtime } from './endpoints.ts'
 import type { Stage } from './stage.ts'
@@ -15,6 +16,22 @@ const recentMs = 2_000
 const behindOf = ({ workloads }: Coverage, subjects: readonly Subject[]): Subject[] =>
   subjects.filter(({ key, isActive }) => isActive && workloads.includes(key))
 
+interface Loss {
+  readonly subject: Subject
+  readonly target: Coverage
+  readonly sentAtMs: number
+  readonly failure: NonNullable<Outcome['failure']>
+}
+
+function addLoss(losses: Losses, { sentAtMs, failure }: Loss): void {
+  losses.lost++
+  losses.firstLostAtMs = Math.min(losses.firstLostAtMs ?? Infinity, sentAtMs)
+  const index = losses.causes.findIndex(({ cause }) => cause === failure.cause)
+  const known = losses.causes[index]
+  if (known) losses.causes[index] = { ...known, count: known.count + 1 }
+  else losses.causes.push({ cause: failure.cause, count: 1, text: textOf(failure), trace: failure.trace })
+}
+
 /** Measures targets while a scenario acts on their workloads, and charges each loss to the workload that had it. */
 export class Traffic {
   /** Requests that are sent to these nodes' pods are lost whatever the manifests say. */
@@ -23,6 +40,7 @@ export class Traffic {
   readonly #targets: readonly Coverage[]
   readonly #lastLostAtMs = new Map<Coverage, number>()
   readonly #failing = new Set<Coverage>()
+  readonly #losses: Loss[] = []
   #streams = 0
 
   constructor(stage: Stage, targets: readonly Coverage[]) {
@@ -91,6 +109,19 @@ export class Traffic {
         }
       }),
     )
+    for (const subject of subjects) this.#recordRecovered(subject)
+  }
+
+  #recordRecovered(subject: Subject): void {
+    const { result } = subject
+    const lasting = result.problems
+      .filter(({ kind }) => kind === 'lasting-outage')
+      .map(({ target }) => keyOfTarget(target!))
+    if (lasting.length === 0) return
+    const problems = result.problems.filter(({ target }) => !target || !lasting.includes(keyOfTarget(target)))
+    result.recovered = { lost: 0, causes: [], problems }
+    for (const loss of this.#losses)
+      if (loss.subject === subject && !lasting.includes(keyOfTarget(loss.target))) addLoss(result.recovered, loss)
   }
 
   async #lastingProblem(target: Coverage, behind: readonly Subject[]): Promise<string | undefined> {
@@ -123,7 +154,7 @@ export class Traffic {
     const onOutcome = (outcome: Outcome, sentAt: number): void => {
       if (outcome.failure)
         this.#lastLostAtMs.set(target, Math.max(this.#lastLostAtMs.get(target) ?? 0, sentAt - cluster.options.epoch))
-      this.#count(behind, outcome, sentAt - cluster.options.epoch)
+      this.#count(target, behind, outcome, sentAt - cluster.options.epoch)
     }
     const sender = { ...connection.sender, onOutcome }
     return cluster.load.adopt(
@@ -155,7 +186,7 @@ export class Traffic {
     return exclusiveClaim !== undefined
   }
 
-  #count(behind: readonly Subject[], { pod, failure }: Outcome, sentAtMs: number): void {
+  #count(target: Coverage, behind: readonly Subject[], { pod, failure }: Outcome, sentAtMs: number): void {
     const owner = pod && this.#stage.owners.get(pod.uid)
     const isUnavoidable = failure?.cause === 'node-down' || (pod !== undefined && this.failedNodes.includes(pod.node))
     // A pod of a workload that is not under test, as one that an upgrade removes, is charged to those that are.
@@ -168,12 +199,9 @@ export class Traffic {
         result.unavoidable++
         continue
       }
-      result.lost++
-      result.firstLostAtMs = Math.min(result.firstLostAtMs ?? Infinity, sentAtMs)
-      const index = result.causes.findIndex(({ cause }) => cause === failure.cause)
-      const known = result.causes[index]
-      if (known) result.causes[index] = { ...known, count: known.count + 1 }
-      else result.causes.push({ cause: failure.cause, count: 1, text: textOf(failure), trace: failure.trace })
+      const loss = { subject, target, sentAtMs, failure }
+      addLoss(result, loss)
+      this.#losses.push(loss)
     }
   }
 }
