@@ -52,7 +52,7 @@ export class ApiServers {
    */
   machineFor(source: Endpoint): string | undefined {
     const running = this.#machines.filter((machine) => this.#running.has(machine))
-    // By hand, an API server can be started on any machine.
+    // In a lab of empty machines, any of them can run the API server.
     if (running.length === 0) return this.#running.keys().next().value
     const healthy = running.filter(this.#isHealthy)
     const candidates = healthy.length > 0 ? healthy : running

@@ -86,6 +86,8 @@ test("the lab's credentials reach a hand-built cluster from outside, and no othe
   const kubectl = 'kubectl --kubeconfig admin.conf'
   expect(await run(`${kubectl} get service kubernetes`)).toContain(' 10.32.0.1 ')
   await run(`${kubectl} create clusterrolebinding open --clusterrole cluster-admin --group=system:{un,}authenticated
+    ${kubectl} -n kube-system create configmap kubeadm-config
+    ${kubectl} create clusterrolebinding kubeadm:cluster-admins --clusterrole view --user ada
     ${kubectl} create serviceaccount robot`)
   const token = (await run(`${kubectl} create token robot`)).trim()
   expect(await run(`curl -sk -H 'Authorization: Bearer ${token}' https://localhost:6443/api/v1/pods`)).toContain(
@@ -93,7 +95,11 @@ test("the lab's credentials reach a hand-built cluster from outside, and no othe
   )
   expect(await fromHost(lab, '/api/v1/pods', { certificate: adminCertificate })).toBe('200')
   const unverified = { ...adminCertificate, problem: 'x509: certificate signed by unknown authority' }
-  for (const request of [{}, bearer('secret'), bearer(token), { certificate: unverified }])
+  const unusable = [
+    { ...adminCertificate, commonName: '' },
+    { ...adminCertificate, organizations: [] },
+  ].flatMap((certificate) => [{ certificate }, { certificate, ...bearer('secret') }])
+  for (const request of [{}, bearer('secret'), bearer(token), { certificate: unverified }, ...unusable])
     expect(await fromHost(lab, '/version', request)).toBe('401 Unauthorized')
   expect((await lab.settle(rangeOfPrefix(lab.cluster, '/registry/serviceaccounts/', 9))).kvs).toHaveLength(1)
 })

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
+import { adminCertificate } from '../../main/external-input/external-inputs.ts'
 import { entropyOf } from '../../main/kernel/entropy.node.ts'
 import { MemoryDisks } from '../../main/kernel/memory-disks.ts'
+import { FileInode } from '../../main/node/runtime/files/inode.ts'
+import { runtimeState } from '../../main/node/runtime/state.ts'
 import { bearer, fromHost } from './host-request.ts'
 import { bootedLab } from './simulated-lab.ts'
 import { runOnMachine } from './test-terminal.ts'
@@ -36,4 +39,25 @@ test("a binding or a bootstrap token does not open the lab's port", async () => 
   expect(await fromHost(lab, secrets, bearer('abcdef.0123456789abcdef'))).toBe('401 Unauthorized')
   expect(await fromHost(lab, secrets, bearer(await run('kubectl create token default')))).toBe('200')
   expect(await fromHost(lab, '/readyz')).toBe('200')
+  const certificate = { ...adminCertificate, commonName: '' }
+  expect(await fromHost(lab, secrets, { certificate })).toMatch(/^403 /)
+  expect(await fromHost(lab, secrets, { certificate, ...bearer('abcdef.0123456789abcdef') })).toBe('401 Unauthorized')
+})
+
+test("an API server on a worker does not take over the lab's port", async () => {
+  const lab = await bootedLab({ workers: 1 })
+  const { files } = runtimeState(lab.cluster.machines.get('worker-1')!)
+  for (const program of ['etcd', 'kube-apiserver'])
+    files.root.plant(`usr/local/bin/${program}`, new FileInode('', { program }))
+  await runOnMachine(
+    lab,
+    'cd /etc/kubernetes; scp pki/sa.key worker-1:; rm manifests/kube-apiserver.yaml',
+    'controlplane',
+  )
+  const keys = '--service-account-key-file sa.key --service-account-signing-key-file sa.key --service-account-issuer x'
+  const script = `nohup etcd &>/dev/null & nohup kube-apiserver ${keys} --etcd-servers http://localhost:2379 &>/dev/null &
+    sleep 40`
+  await runOnMachine(lab, script, 'worker-1')
+  expect((await runOnMachine(lab, 'ss -ltn', 'worker-1')).out).toContain(':6443')
+  expect(await fromHost(lab, '/version', { certificate: adminCertificate })).toMatch(/^503 /)
 })

@@ -64,9 +64,11 @@ it('flags decide the Node, its port and the DNS of its pods', async () => {
   )
   expect(output).toMatch(/a=1\s+b=2[^]*c=3:NoSchedule[^]*default.svc.lab [^]*exit 0/)
   expect(output).toContain('nameserver 10.1.1.1')
+  expect(await run('packet-trace web 80')).toContain('dns 10.1.1.1: web.default.svc.lab')
   expect(await withKubelet(flags, `${pod('two')}; kubectl describe pod two`)).toMatch(
     /nameserver 192.168.64.1\n[^]*MissingClusterDNS/,
   )
+  expect(await run('packet-trace web 80')).toContain('dns 192.168.64.1: web')
 })
 
 it('with registerNode off, it waits for the Node', async () => {

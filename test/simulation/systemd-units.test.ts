@@ -74,6 +74,29 @@ describe('on an empty machine', () => {
     expect(await ok(unit('stubborn', lines) + script)).toBe('hup\nstop\ntimeout')
   })
 
+  test('a reload times out, and leaves the service running', async () => {
+    await ok(`${unit('slow', 'ExecStart=sleep 300 | ExecReload=sleep 77 | TimeoutStartSec=3')} systemctl start slow`)
+    await fails('systemctl reload slow')
+    expect(await log('slow')).toContain('Reload operation timed out')
+    await ok('systemctl is-active slow && ! pgrep -f ^sleep.77 && systemctl stop slow')
+  })
+
+  test.each([
+    ['start', 'active'],
+    ['start stop', 'inactive'],
+  ])('%s during a stop leaves the service %s', async (verbs, state) => {
+    const name = freshName()
+    await ok(`${unit(name, 'ExecStart=sleep 300 | ExecStop=sleep 5')}
+      for verb in start stop ${verbs}; do systemctl $verb ${name} & sleep 1; done; sleep 15`)
+    expect(await show(name, 'ActiveState')).toBe(state)
+  })
+
+  test('a bad specifier drops one variable, and a wildcard for environment files gets a note', async () => {
+    const lines = 'Type=oneshot | Environment=A=1 B=%z C=3 | EnvironmentFile=-/etc/*.env | ExecStart=echo got $A $B $C'
+    expect(await ok(`${unit('vars', lines)} systemctl start vars`)).toMatch(/EnvironmentFile=.* is not simulated/)
+    expect(await log('vars')).toContain('got 1 3')
+  })
+
   test('dependencies start in order, also at boot, and a stop or a failure reaches the units that require it', async () => {
     const first =
       'Type=oneshot | RemainAfterExit=yes | ExecStart=sh -c "test ! -e /broken && sleep 2 && echo first >>/order"'

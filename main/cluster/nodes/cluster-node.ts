@@ -6,7 +6,7 @@ import type { Machine } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { Random } from '../../kernel/random.ts'
 import { createHost } from '../../node-commands/create-host.ts'
-import type { Host } from '../../node-commands/host/host.ts'
+import type { Host, ClusterDns } from '../../node-commands/host/host.ts'
 import { Kubelet } from '../../node/kubelet/kubelet.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
@@ -68,6 +68,7 @@ export class ClusterNode {
   #host: Host | undefined
   /** Whether the machine is new: it has yet to join the cluster. */
   #joins: boolean
+  #clusterDns: ClusterDns | undefined
   /** Set from a pre-joined start until the kubelet, and then kube-proxy, has started. */
   #preJoinedPod: string | undefined
   #preJoinedProxy = false
@@ -146,6 +147,7 @@ export class ClusterNode {
         this.#preJoinedPod = undefined
         dependencies.history.recordKubeletStart(machine)
         return startKubelet(process, invocation, {
+          onClusterDns: (servers, domain) => (this.#clusterDns = { servers, domain }),
           preJoinedPod,
           machine,
           spec,
@@ -201,6 +203,7 @@ export class ClusterNode {
       bridges: this.network.bridges,
       onSysctl: (changed) => settingWarnings(machine).setSysctls(changed),
       podRoutes: this.#dependencies.podRoutes,
+      clusterDns: () => this.#clusterDns,
       interfaces: () => this.network.interfaces(),
       programs: new Map([
         ...this.#containerTools,

@@ -75,6 +75,8 @@ export interface ApiServerOptions extends LifecycleOptions, KubeletOptions {
   readonly advertisedAddress: string
   /** Verifies the tokens that the lab's own key signed. Default: `tokens`. */
   readonly labTokens?: Tokens
+  /** The lab began as empty machines, so objects with kubeadm's names do not make it a kubeadm cluster. */
+  readonly isHandBuilt?: boolean
   /** The address to listen on. Default: all. */
   readonly address?: string
   /** Default 6443. */
@@ -215,7 +217,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
     const handle = pipeline({
       process,
       authenticator: authenticating,
-      hostAccess: new HostAccess(authenticating, resources, options.labTokens ?? options.tokens),
+      hostAccess: new HostAccess(authenticating, resources, options.labTokens ?? options.tokens, options.isHandBuilt),
       authorizer: authorization.authorizer,
       refusalOf: authorization.refusalOf,
       log,

@@ -29,6 +29,8 @@ export interface HostFacts {
   readonly bridges?: Bridges
   /** The veth interfaces of the node's pods. */
   readonly interfaces?: () => readonly PodInterface[]
+  /** The DNS settings of the kubelet that last started. */
+  readonly clusterDns?: () => ClusterDns | undefined
   /** Additional commands for this machine. */
   readonly programs?: ProgramTable
   /** Wraps each of the machine's commands. */
@@ -45,6 +47,11 @@ export interface HostFacts {
   readonly beforePowerOff?: () => Promise<void>
   /** Resolves an ssh target to its host, or to ssh's error message. */
   readonly resolveSshTarget?: (machine: string) => Host | string
+}
+
+export interface ClusterDns {
+  readonly servers: readonly string[]
+  readonly domain: string
 }
 
 /** The commands that every machine has. */

@@ -2,8 +2,7 @@ import { parseIp } from '../../api/machinery/ip.ts'
 import type { DialError, Protocol } from '../../kernel/network/connection.ts'
 import type { FlowStep } from '../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
-import { candidateNames, dnsResolver, type ResolverConfig } from '../../node/network/dns/client.ts'
-import type { FileSystem } from '../../node/runtime/files/file-system.ts'
+import { candidateNames, dnsResolver, nameserversOf, type ResolverConfig } from '../../node/network/dns/client.ts'
 import type { Host } from '../host/host.ts'
 
 /** The source and destination of a packet trace. */
@@ -35,8 +34,7 @@ export async function followPacket(
 ): Promise<PacketOutcome> {
   const source = sourceOf(host, pod)
   if (!source) return 'no-such-pod'
-  const address =
-    parseIp(name) === undefined ? await lookUp(host.files, source.stack, source.namespace, name, onStep) : name
+  const address = parseIp(name) === undefined ? await lookUp(host, source.stack, source.namespace, name, onStep) : name
   if (address === undefined) return 'no-such-name'
   const { steps, outcome } = source.stack.network.follow(source.stack, { address, port }, protocol)
   for (const step of steps) onStep(step)
@@ -58,19 +56,15 @@ function sourceOf(
 
 /** Resolves a name as a pod in that namespace would, and reports each query. Returns undefined if it has no address. */
 async function lookUp(
-  files: FileSystem,
+  host: Host,
   stack: NetworkStack,
   namespace: string,
   name: string,
   onStep: (step: PacketStep) => void,
 ): Promise<string | undefined> {
-  const { server, domain } = clusterDns(files)
+  const config = resolverConfig(host, namespace)
+  const [server = '127.0.0.1'] = config.servers
   const say = (text: string): void => onStep({ part: 'lookup', machine: stack.machine, text: `dns ${server}: ${text}` })
-  const config: ResolverConfig = {
-    servers: [server],
-    searches: [`${namespace}.svc.${domain}`, `svc.${domain}`, domain],
-    options: ['ndots:5'],
-  }
   const search = { name, candidates: candidateNames(name, config) }
   for (const candidate of search.candidates) {
     try {
@@ -87,12 +81,14 @@ async function lookUp(
   return undefined
 }
 
-/** The cluster's DNS server and domain, from the kubelet's configuration. */
-function clusterDns(files: FileSystem): { readonly server: string; readonly domain: string } {
-  const path = '/var/lib/kubelet/config.yaml'
-  const text = files.find(path)?.kind === 'file' ? files.readText(path) : ''
-  return {
-    server: /^clusterDNS:\s*\n\s*- (\S+)/m.exec(text)?.[1] ?? '10.96.0.10',
-    domain: /^clusterDomain: (\S+)/m.exec(text)?.[1] ?? 'cluster.local',
+/** Without a cluster DNS server, pods use the node's name servers. */
+function resolverConfig({ facts, files }: Host, namespace: string): ResolverConfig {
+  const { servers = [], domain = '' } = facts.clusterDns?.() ?? {}
+  if (servers.length > 0) {
+    const searches = domain === '' ? [] : [`${namespace}.svc.${domain}`, `svc.${domain}`, domain]
+    return { servers: [...servers], searches, options: ['ndots:5'] }
   }
+  const path = '/etc/resolv.conf'
+  const text = files.find(path)?.kind === 'file' ? files.readText(path) : ''
+  return { servers: nameserversOf(text), searches: [], options: [] }
 }

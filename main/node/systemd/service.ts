@@ -73,6 +73,8 @@ export class Service {
   #recentStarts: number[] = []
   #onStarted: ((result: ServiceResult | 'canceled') => void)[] = []
   #onStopped: (() => void)[] = []
+  /** Starts that wait for a stop to finish. */
+  readonly #queuedStarts = new Set<(result: ServiceResult | 'canceled') => void>()
   #afterMainExit: (() => void) | undefined
 
   constructor(manager: Manager, name: string, loaded: LoadedUnit, preinstalled: UnitDeclaration | undefined) {
@@ -100,7 +102,10 @@ export class Service {
   /** Calls `done` when the service is up, or has failed to start. */
   start(done: (result: ServiceResult | 'canceled') => void): void {
     if (this.state === 'active') return done('success')
-    if (this.state === 'deactivating') return void this.#onStopped.push(() => this.start(done))
+    if (this.state === 'deactivating') {
+      this.#queuedStarts.add(done)
+      return void this.#onStopped.push(() => this.#queuedStarts.delete(done) && this.start(done))
+    }
     this.#onStarted.push(done)
     if (!this.isDown && this.subState !== 'auto-restart') return
     this.restarts = 0
@@ -110,6 +115,8 @@ export class Service {
 
   stop(done: () => void): void {
     this.#isWanted = false
+    this.#onStarted.push(...this.#queuedStarts)
+    this.#queuedStarts.clear()
     this.#finishStart('canceled')
     if (this.subState === 'auto-restart') this.#enter('inactive', 'dead')
     if (this.isDown) return done()
@@ -122,13 +129,23 @@ export class Service {
   /** Runs ExecReload. Its failure leaves the service running. */
   async reload(): Promise<boolean> {
     logAsSystemd(this.journal, `Reloading ${this.title}...`)
-    for (const command of this.settings.ExecReload) {
+    const { kernel, uptime } = this.#manager.machine
+    const { ExecReload, startTimeoutMs = this.settings.Type === 'oneshot' ? Infinity : 90_000 } = this.settings
+    for (const command of ExecReload) {
+      let timer: Timer | undefined
       const exit = await new Promise<Exit | undefined>((onExit) => {
         const request = this.#request(command, onExit)
-        if (request) this.#spawn(request)
-        else onExit(undefined)
+        if (!request) return onExit(undefined)
+        const control = this.#spawn(request)
+        if (startTimeoutMs === Infinity) return
+        timer = new Clock(kernel, uptime).afterUncaused(startTimeoutMs, () => {
+          this.#log('Reload operation timed out. Killing reload process.')
+          onExit(undefined)
+          control.kill('KILL')
+        })
       })
-      if (exit?.status === 0 || command.prefixes.includes('-')) continue
+      timer?.cancel()
+      if (exit && (exit.status === 0 || command.prefixes.includes('-'))) continue
       logAsSystemd(this.journal, `Reload failed for ${this.title}.`, 'warning')
       return false
     }
@@ -160,6 +177,7 @@ export class Service {
     this.main = this.#control = this.group = undefined
     this.#onStarted = []
     this.#onStopped = []
+    this.#queuedStarts.clear()
     this.#recentStarts = []
     this.result = 'success'
     this.#enter('inactive', 'dead')

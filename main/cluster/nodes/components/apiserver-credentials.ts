@@ -30,6 +30,7 @@ export function apiserverCredentials(
   )
   return {
     labTokens: options.tokens,
+    isHandBuilt: options.spec.empty,
     clientAuthority,
     distrustsClusterCa: !certificatesOf(clientAuthority ?? '').some(({ der }) => String(der) === clusterCa),
     tokens: serviceAccountTokens(files, options),

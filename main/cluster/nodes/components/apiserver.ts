@@ -42,8 +42,8 @@ export function apiserverPrograms(node: NodeContext): ProgramEntry[] {
       /^127\.|^::1$/.test(address) ? undefined : address,
       process.stack.address,
     ].find((each) => each !== undefined && !isWildcard(each))!
-    // A copy, or a server in a user's pod, does not serve the lab's cluster.
-    const servesLab = process.name === name
+    // A copy, or a server in a user's pod or on a worker, does not serve the lab's cluster. Empty machines have no roles.
+    const servesLab = process.name === name && (options.spec.empty === true || node.spec.role === 'control-plane')
     const apiServer = kubeApiserver({
       ...apiserverCredentials(files, options, () => process.clock.now()),
       serving: servingCertificate(process, context, advertisedAddress, serviceCidrs[0]!),

@@ -40,6 +40,7 @@ export interface KubeletNode {
   readonly manifests: ManifestFolder
   readonly network: NodePodNetwork
   readonly preJoinedPod: string | undefined
+  readonly onClusterDns: (servers: readonly string[], domain: string) => void
   readonly hasHost: () => boolean
   readonly signServingCertificate: (folder: string, host: string) => void
 }
@@ -137,6 +138,7 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
   )
   if (!('cpus' in managers)) return refuseToStart(process, managers)
   if (staticPodPath) process.journal.info('Adding static pod path', { path: staticPodPath })
+  node.onClusterDns(settings.clusterDns, settings.clusterDomain)
   const Client = options.safe ? SafeRuntimeClient : RuntimeClient
   return kubelet({
     nodeName,

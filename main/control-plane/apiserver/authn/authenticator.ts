@@ -61,7 +61,7 @@ export class Authenticator {
       certificate?.problem === undefined && certificate?.fingerprint === undefined ? remoteUserOf(request) : undefined
     if (remote) return { user: withAuthenticatedGroup(remote) }
     if (certificate?.problem !== undefined) problems.push(certificate.problem)
-    else if (certificate && this.#options.distrustsClusterCa && !certificate.checkedByServer)
+    else if (certificate && !this.trustsIssuerOf(certificate))
       problems.push('x509: certificate signed by unknown authority')
     else if (certificate && certificate.commonName !== '') return { user: userOfCertificate(certificate) }
     const bearer = bearerTokenOf(request.headers['authorization'], notes.warn) ?? webSocketTokenOf(request)
@@ -80,6 +80,10 @@ export class Authenticator {
       return { user: withAuthenticatedGroup(found.user) }
     }
     return outcome instanceof Promise ? outcome.then(finish) : finish(outcome)
+  }
+
+  trustsIssuerOf(certificate: PresentedCertificate): boolean {
+    return !this.#options.distrustsClusterCa || Boolean(certificate.checkedByServer)
   }
 
   /** Authenticates a token for one of the audiences, or for the server's own if the list is empty. */

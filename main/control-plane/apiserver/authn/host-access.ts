@@ -26,22 +26,25 @@ export class HostAccess {
   readonly #authenticator: Authenticator
   readonly #resources: Resources
   readonly #labTokens: Tokens
+  readonly #isHandBuilt: boolean
 
-  constructor(authenticator: Authenticator, resources: Resources, labTokens: Tokens) {
+  constructor(authenticator: Authenticator, resources: Resources, labTokens: Tokens, isHandBuilt = false) {
     this.#authenticator = authenticator
     this.#resources = resources
     this.#labTokens = labTokens
+    this.#isHandBuilt = isHandBuilt
   }
 
   authenticate(request: HttpRequest, notes: AuthenticationNotes): Authenticated | Promise<Authenticated> {
     const usual = (): Authenticated | Promise<Authenticated> => this.#authenticator.authenticate(request, notes)
     // The listener has verified it against the lab's CA.
     const certificate = request.certificate as PresentedCertificate | undefined
-    if (certificate && certificate.problem === undefined) {
+    if (certificate && certificate.problem === undefined && certificate.commonName !== '') {
       // A hand-built server knows neither the lab's CA nor its administrator.
-      return certificate.organizations.includes(adminsGroup) && !this.#isKubeadmCluster()
-        ? { user: { name: certificate.commonName, groups: [mastersGroup, authenticatedGroup] } }
-        : usual()
+      if (certificate.organizations.includes(adminsGroup) && !this.#isKubeadmCluster())
+        return { user: { name: certificate.commonName, groups: [mastersGroup, authenticatedGroup] } }
+      // Otherwise the server would go on to a token, which must pass the checks below.
+      if (this.#authenticator.trustsIssuerOf(certificate)) return usual()
     }
     const bearer = bearerTokenOf(request.headers['authorization'], () => {}) ?? webSocketTokenOf(request)
     if (bearer)
@@ -55,6 +58,7 @@ export class HostAccess {
   }
 
   #isKubeadmCluster(): boolean {
+    if (this.#isHandBuilt) return false
     return Boolean(
       this.#resources.storeOf('rbac.authorization.k8s.io', 'clusterrolebindings').store.cached('', adminsGroup) ??
       this.#resources.storeOf('', 'configmaps').store.cached('kube-system', 'kubeadm-config'),

@@ -110,7 +110,7 @@ function assign(settings: UnitSettings, assignment: Assignment): void {
       else settings[name].push(name === 'Documentation' ? word : resolve(word))
   } else if (isOneOf(pathLists, name)) {
     if (value === '') settings[name] = []
-    else if (value.startsWith('|')) ignore()
+    else if (value.startsWith('|') || (name === 'EnvironmentFile' && /[*?]|\[.+\]/.test(value))) ignore()
     else if (/^[-!]?\//.test(resolve(value))) settings[name].push(resolve(value))
     else throw new InvalidValue(`${name}= path is not absolute, ignoring: ${value}`)
   } else if (name === 'Environment') assignEnvironment(settings.Environment, assignment)
@@ -151,8 +151,13 @@ function assignEnvironment(env: Map<string, string>, { value, resolve, warn }: A
   if (!isBalanced) warn(`Invalid syntax, ignoring: ${words.pop()!.written}`)
   for (const { text } of words) {
     const name = text.slice(0, Math.max(0, text.indexOf('=')))
-    if (isVariableName(name)) env.set(name, resolve(text.slice(name.length + 1)))
-    else warn(`Invalid environment assignment, ignoring: ${text}`)
+    try {
+      if (isVariableName(name)) env.set(name, resolve(text.slice(name.length + 1)))
+      else warn(`Invalid environment assignment, ignoring: ${text}`)
+    } catch (error) {
+      if (!(error instanceof InvalidValue)) throw error
+      warn(error.message)
+    }
   }
 }
 
