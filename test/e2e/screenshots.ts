@@ -90,19 +90,15 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
   await button(page, 'Deployment nginx-deployment 3/3').waitFor()
   await picture(page, 'map')
 
-  await animation(page, 'explain', async (frame) => {
-    await frame()
-    await click(/^Explain kubectl apply/)
-    const caption = page.getByRole('status', { name: 'Current step' })
-    await caption.waitFor()
-    await page.keyboard.press('Home')
-    for (let previous = ''; (await caption.innerText()) !== previous; await page.waitForTimeout(settleMs)) {
-      previous = await caption.innerText()
-      await frame()
-      if (previous.includes('binds')) await picture(page, 'explain')
-      await page.keyboard.press('ArrowRight')
-    }
-  })
+  await click(/^Explain kubectl apply/)
+  const caption = page.getByRole('status', { name: 'Current step' })
+  await caption.waitFor()
+  await page.keyboard.press('Home')
+  for (let previous = ''; (await caption.innerText()) !== previous; await page.waitForTimeout(settleMs)) {
+    previous = await caption.innerText()
+    if (previous.includes('binds')) await picture(page, 'explain')
+    await page.keyboard.press('ArrowRight')
+  }
   await page.keyboard.press('Escape')
 
   await typeCommand(page, 'clear; kubectl scale deployment nginx-deployment --replicas=5', 'scaled')

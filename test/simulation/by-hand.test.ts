@@ -14,8 +14,8 @@ const { ok, fails, eventually } = adminShell(() => lab)
 
 beforeAll(async () => {
   lab = await bootedLab(options)
-  return () => {
-    lab.cluster.stop()
+  return async () => {
+    await lab.cluster.stop()
     rmSync(folder, { recursive: true })
   }
 })
@@ -140,7 +140,7 @@ test("Docker Hub's CoreDNS image runs the DNS server", async () => {
 
 test('the cluster works again after a restart of the lab', async () => {
   lab.cluster.saveFiles()
-  lab.cluster.stop()
+  await lab.cluster.stop()
   lab = await bootedLab({ ...options, spec: emptySpec('test', 2), epoch: lab.cluster.kernel.now() + 60_000 })
   await eventually(call)
   expect(await ok('hostname', 'node-0')).toBe('left')

@@ -84,7 +84,7 @@ export async function checkRandomRun(spec: ClusterSpec, turns = 120): Promise<vo
       expect((await calls['debugger.previewPlacement'](items[0]!.object!)).pod).toBe(items[0]!.key)
     await calls['debugger.step']({ target: target.id })
   }
-  const actions = [
+  const actions: (() => unknown)[] = [
     step,
     step,
     () => calls['debugger.hold']({ target: pick(targets) }),

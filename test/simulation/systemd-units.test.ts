@@ -179,5 +179,5 @@ test("a drop-in changes a preinstalled kubelet's flags, and a masked one does no
     'Unit kubelet.service is masked.',
   )
   await ok('systemctl unmask kubelet; systemctl start kubelet; systemctl is-active kubelet')
-  lab.cluster.stop()
+  await lab.cluster.stop()
 })

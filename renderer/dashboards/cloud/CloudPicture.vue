@@ -11,6 +11,7 @@ import DependencyFault from '../picture/DependencyFault.vue'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
 import PictureCard from '../picture/PictureCard.vue'
+import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import { faultText } from './cloud-view.ts'
@@ -65,6 +66,11 @@ const isCloudLab = computed(() => props.hasProvider || props.manager !== undefin
 const providerFault = computed(() =>
   isCloudLab.value && !props.hasProvider ? 'unreachable' : props.cloud && faultText(props.cloud.trouble),
 )
+const proxyOutage = useOutage('kube-proxy')
+/** kube-proxy answers the load balancers' health checks. */
+const failsHealthChecks = computed(
+  () => proxyOutage.value && pairs.value.service.some(({ resource }) => resource?.failed),
+)
 const columnsIn = (width: number) => shareColumns(pairs.value, fitting(width - 150, 97))
 const tracksIn = (width: number): string =>
   lanes.map(({ kind }) => `minmax(108px, ${columnsIn(width)[kind]}fr)`).join(' ')
@@ -108,9 +114,8 @@ const tracksIn = (width: number): string =>
           <div class="legend">
             <b><Cloud :size="15" />Cloud</b>
             <span v-if="providerFault" class="small error">{{ providerFault }}</span>
+            <span v-else-if="failsHealthChecks" class="small error">Checks fail: no kube-proxy</span>
             <span v-else class="small second">{{ isCloudLab ? cloud?.region : 'none in this lab' }}</span>
-            <!-- It answers the load balancers' health checks. -->
-            <DependencyFault v-if="pairs.service.some(({ resource }) => resource?.failed)" component="kube-proxy" />
           </div>
         </div>
         <CloudLane

@@ -18,7 +18,11 @@ const terminals = useTerminals()
     >
       <SquareTerminal :size="15" />
       <span class="clip">Try: {{ label }}</span>
-      <code class="fact third">{{ command }}</code>
+      <code class="fact third"
+        ><template v-for="(word, at) in command.split(' ')" :key="at"
+          >{{ at > 0 ? ' ' : '' }}<span class="whole">{{ word }}</span></template
+        ></code
+      >
     </button>
   </div>
 </template>
@@ -44,6 +48,9 @@ button {
 }
 button:hover {
   background: var(--depth-2);
+}
+.whole {
+  white-space: nowrap;
 }
 code {
   line-height: 12px;
