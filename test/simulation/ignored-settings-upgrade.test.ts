@@ -14,14 +14,14 @@ const backingOf = (name: string): FileBacking =>
 let lab: SimulatedLab
 const { ok, eventually } = adminShell(() => lab)
 
-afterAll(() => {
-  lab.cluster.stop()
+afterAll(async () => {
+  await lab.cluster.stop()
   rmSync(folder, { recursive: true })
 })
 
 async function reopen(asVersion2: boolean): Promise<void> {
   const epoch = lab.cluster.kernel.now() + 1_000
-  lab.cluster.stop()
+  await lab.cluster.stop()
   const archives = ['0', '1'].map((slot) => join(folder, 'controlplane/files', slot))
   for (const path of asVersion2 ? archives.filter((each) => existsSync(each)) : []) {
     const bytes = readFileSync(path)
