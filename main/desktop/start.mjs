@@ -54,7 +54,7 @@ function findElectron() {
   return path && existsSync(path) ? { path } : { reason: 'its runtime could not be downloaded' }
 }
 
-/** npm's `prepare` step. `npx orrery` runs it too, and must not rebuild under a running lab. */
+/** npm's `prepare` step. npx runs it too, and must not rebuild under a running lab. */
 function prepare() {
   if (process.env.npm_command === 'exec' && existsSync(join(root, 'out', 'main', 'orrery.js'))) return
   if (!existsSync(join(root, 'node_modules', 'electron-vite'))) {

@@ -73,7 +73,14 @@ test('no manual page repeats a heading, which would make its anchor ambiguous', 
   }
 })
 
-test('the README links to every manual page, and every picture is used', () => {
-  expect(parsed.get('README.md')!.links).toEqual(expect.arrayContaining(filesIn('docs')))
+test('the README links to the index, which links to every manual page, and every picture is used', () => {
+  expect(parsed.get('README.md')!.links).toContain('docs/index.md')
+  expect(['docs/index.md', ...parsed.get('docs/index.md')!.links]).toEqual(expect.arrayContaining(filesIn('docs')))
   expect(links.map(({ target }) => target)).toEqual(expect.arrayContaining(filesIn('resources/screenshots')))
+})
+
+test('the manual has at most 30 pages and 35,000 words, as wc -w counts them', () => {
+  const words = filesIn('docs').flatMap((page) => read(page).match(/\S+/g) ?? [])
+  expect(filesIn('docs').length).toBeLessThanOrEqual(30)
+  expect(words.length).toBeLessThanOrEqual(35_000)
 })

@@ -77,7 +77,7 @@ const commands: Readonly<Record<string, Command | Readonly<Record<string, Comman
 }
 
 const refusedCommands = 'auth check completion downgrade elect lock make-mirror role user'.split(' ')
-const manual = 'etcd.md'
+const manual = 'administration.md#etcd'
 
 const groupSummaries: Readonly<Record<string, string>> = {
   alarm: 'List and clear alarms',

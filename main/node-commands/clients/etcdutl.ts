@@ -59,14 +59,14 @@ export const etcdutl: Program = async (context) => {
 async function run(context: ProcessContext): Promise<string> {
   const [first = ''] = parseFlags(globalFlags, context.argv.slice(1), { allowUnknown: true }).args
   if (['completion', 'defrag', 'hashkv', 'migrate'].includes(first))
-    throw new NotSimulatedError(`etcdutl ${first}`, 'the command fails', { manual: 'etcd.md' })
+    throw new NotSimulatedError(`etcdutl ${first}`, 'the command fails', { manual: 'administration.md#etcd' })
   const { flags, args } = readFlags(context.argv.slice(1), [...globalFlags, ...restoreFlags], {})
   const [group = 'help', command, ...files] = args
   if (flags.bool('help') || group === 'help' || (group === 'snapshot' && command === undefined)) return usage()
   if (group === 'version') return `etcdutl version: ${etcdctlVersion}\nAPI version: 3.6\n`
   if (group !== 'snapshot' || (command !== 'status' && command !== 'restore'))
     throw new CliError(`unknown command ${JSON.stringify(args.slice(0, 2).join(' '))} for "etcdutl"`)
-  if (command === 'restore') checkSimulated('etcdutl snapshot restore', flags, 'etcd.md')
+  if (command === 'restore') checkSimulated('etcdutl snapshot restore', flags, 'administration.md#etcd')
   if (files.length !== 1) throw badArguments(`snapshot ${command} requires exactly one argument`)
   const bytes = context.files.read(context.path(files[0]!))
   if (command === 'status') return status(bytes, flags)
@@ -94,7 +94,7 @@ function status(bytes: Uint8Array, flags: FlagValues): string {
         .map(([name, value]) => `"${name}" : ${value}\n`)
         .join('')
     case 'protobuf':
-      throw new NotSimulatedError('etcdutl -w protobuf', 'the command fails', { manual: 'etcd.md' })
+      throw new NotSimulatedError('etcdutl -w protobuf', 'the command fails', { manual: 'administration.md#etcd' })
     default:
       throw new CliError('unsupported output format')
   }

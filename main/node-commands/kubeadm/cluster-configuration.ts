@@ -47,7 +47,7 @@ export function checkFixedFlags(run: Run, only?: readonly string[]): void {
     const given = run.text(flag)
     if (given !== undefined && (only?.includes(flag) ?? true) && !values.includes(given))
       throw new NotSimulatedError(`kubeadm --${flag}=${given}`, `on ${machine.name} it must be ${values[0]}`, {
-        manual: 'node-setup.md',
+        manual: 'administration.md#kubeadms-commands',
       })
   }
 }

@@ -20,5 +20,7 @@ export function noteUnreadFields(
   const usual = new Set([own, ...defaults].flatMap((each) => leaves(each).map(String)))
   for (const [path, values] of leaves(document))
     if (!isRead(path) && !overrideFields.some((field) => field.test(path)) && !usual.has(String([path, values])))
-      run.context.notSimulated(`kubeadm's field ${path}`, 'it has no effect', { manual: 'node-setup.md' })
+      run.context.notSimulated(`kubeadm's field ${path}`, 'it has no effect', {
+        manual: 'administration.md#kubeadms-commands',
+      })
 }

@@ -18,7 +18,7 @@ export const versionNotSimulated = (text: string): NotSimulatedError =>
   new NotSimulatedError(
     `Kubernetes ${text}`,
     `choose from ${releases.map((release) => `v${release}.0${patchVersions(release).length > 1 ? ` to ${patchVersions(release)[0]}` : ''}`).join(', ')}`,
-    { manual: 'upgrading.md' },
+    { manual: 'administration.md#upgrade-a-cluster' },
   )
 
 /** Resolves a version or a label such as `stable-1.36`, as kubeadm does with dl.k8s.io. */

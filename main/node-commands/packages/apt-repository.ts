@@ -11,7 +11,7 @@ const earlierIndex = { release: '1.36', path: `${listsFolder}/pkgs.k8s.io_Packag
 const packageNames = ['kubeadm', 'kubectl', 'kubelet']
 const repositoryPattern =
   /^https:\/\/(?:pkgs\.k8s|pkgs\.kubernetes|packages\.kubernetes)\.io\/core:\/stable:\/([^/]+)\/deb$/
-const manual = 'upgrading.md#change-the-package-repository'
+const manual = 'administration.md#change-the-package-repository'
 
 /** The source list of a node whose packages have this version. Each minor release has its own repository. */
 export const kubernetesSourceList = (version: string): string =>

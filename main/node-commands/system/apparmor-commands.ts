@@ -25,7 +25,7 @@ export function apparmorParser({ state }: Host): Program {
     }
     if (!flags.has('R'))
       context.notSimulated('AppArmor enforcement', 'the profile is loaded, but its rules have no effect', {
-        manual: 'container-security.md',
+        manual: 'component-configuration.md#container-security',
       })
     return 0
   }

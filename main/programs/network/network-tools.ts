@@ -113,7 +113,7 @@ export const ip: Program = async (context) => {
   if (['add', 'del', 'delete', 'set', 'change', 'replace', 'flush'].includes(words[1] ?? '')) {
     if (context.files.can('NET_ADMIN')) {
       context.notSimulated(`${nameOf(context)} ${what} ${words[1]}`, 'it is permitted, but changes nothing', {
-        manual: 'container-security.md',
+        manual: 'component-configuration.md#container-security',
       })
       return 0
     }

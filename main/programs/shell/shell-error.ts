@@ -1,7 +1,7 @@
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import type { ShellFlavour, ShellState } from './state.ts'
 
-export const manual = 'shell.md#what-is-not-simulated'
+export const manual = 'node-shell.md#what-is-not-simulated'
 
 /** The error that refuses a feature of the real shell. The command fails with status 2. */
 export function refusal(feature: string, instead = 'the command fails'): NotSimulatedError {

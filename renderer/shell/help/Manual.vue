@@ -5,6 +5,7 @@ import { useShortcuts } from '../../shared/design/keys.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import ManualArticle from './ManualArticle.vue'
+import { currentPlace } from './moved.ts'
 import { groups, pages } from './pages.ts'
 import { manualLink } from './render.ts'
 import { searchManual } from './search.ts'
@@ -14,7 +15,8 @@ const navigation = useNavigation()
 const searchBox = useTemplateRef('searchBox')
 const contents = useTemplateRef('contents')
 const query = ref('')
-const name = computed(() => navigation.place.path[0] ?? 'getting-started')
+const place = computed(() => currentPlace(navigation.place.path[0] ?? 'getting-started', navigation.place.path[1]))
+const name = computed(() => place.value.name)
 const page = computed(() => pages.get(name.value))
 const isSearching = computed(() => query.value.trim() !== '')
 const results = computed(() => searchManual(query.value))
@@ -89,7 +91,7 @@ function openFirstResult(): void {
       <EmptyState v-else title="No matches">No section contains all of these words.</EmptyState>
     </section>
     <section v-else class="content" tabindex="0" aria-label="Manual page">
-      <ManualArticle v-if="page" :page="page" :anchor="navigation.place.path[1]" />
+      <ManualArticle v-if="page" :page="page" :anchor="place.anchor" />
       <EmptyState v-else title="No such page">Choose a page from the list, or search.</EmptyState>
     </section>
   </div>

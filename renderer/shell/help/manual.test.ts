@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { currentPlace } from './moved.ts'
 import { groups, pages } from './pages.ts'
 import { manualLink, renderPage } from './render.ts'
 import { searchManual } from './search.ts'
@@ -10,13 +11,47 @@ const targets = new Set(
   [...html].flatMap(([name, text]) => ['', ...found(text, /data-anchor="(.*?)"/g)].map((id) => manualLink(name, id))),
 )
 
-it('lists every page of docs/ once', () => {
+it('lists every page of docs/ once, as the index does', () => {
   const listed = groups.flatMap((group) => group.pages.map(({ name }) => `${name}.md`))
-  expect(listed.sort()).toEqual(
+  expect([...listed, 'index.md'].sort()).toEqual(
     readdirSync('docs')
       .filter((file) => file.endsWith('.md'))
       .sort(),
   )
+})
+
+const releasedPages = `addons administration building-images checkpoints cli component-configuration conformance
+  container-security curriculum diagnosis differences downloads etcd exams getting-started images install killercoda
+  kubeconfig labs lessons map node-setup node-shell objects performance program-limits real-clusters recovery rehearse
+  routing servers settings shell spec-files storage-format terminal testing time traffic upgrading versions vim window
+  workspace writing-lessons`.split(/\s+/)
+const opened = (page: string, heading?: string) => {
+  const { name, anchor } = currentPlace(page, heading)
+  return manualLink(name, anchor)
+}
+
+it('opens every page name of an earlier release', () => {
+  expect(releasedPages.filter((page) => !targets.has(opened(page)))).toEqual([])
+})
+
+it.each([
+  ['etcd', undefined, 'administration/etcd'],
+  ['etcd', 'back-up-and-restore', 'administration/back-up-and-restore'],
+  ['etcd', 'no-such-heading', 'administration/etcd'],
+  ['building-images', 'build-limits', 'images/build-limits'],
+  ['shell', 'what-is-not-simulated', 'node-shell/what-is-not-simulated'],
+  ['vim', 'commands', 'node-shell/vim'],
+  ['upgrading', 'limits', 'administration/upgrade-limits'],
+  ['upgrading', 'change-the-package-repository', 'administration/change-the-package-repository'],
+  ['traffic', 'from-a-test', 'testing/send-traffic'],
+  ['images', 'placeholders', 'images/placeholders'],
+])('opens %s#%s at %s', (page, heading, route) => {
+  expect(opened(page, heading)).toBe(`#/manual/${route}`)
+  expect(targets).toContain(`#/manual/${route}`)
+})
+
+it.each(['nothing', 'constructor'])('has no page named %s', (page) => {
+  expect(pages.has(currentPlace(page).name)).toBe(false)
 })
 
 it('has no broken link or missing picture', () => {

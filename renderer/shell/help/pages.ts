@@ -11,17 +11,6 @@ export interface ManualPage {
   readonly markdown: string
 }
 
-/** Pages that are not named here are listed at the end of the last group. */
-const contents: Readonly<Record<string, string>> = {
-  'Get started': 'getting-started install',
-  'Study and teach': 'lessons exams writing-lessons',
-  'Watch and debug': 'dashboards window objects diagnosis time traffic rehearse',
-  'Run applications': 'terminal node-shell shell vim images building-images addons downloads',
-  'Administer a cluster': 'administration component-configuration node-setup container-security etcd',
-  'Manage and automate': 'labs spec-files checkpoints recovery cli testing real-clusters',
-  'Look up': 'differences settings storage-format performance conformance',
-}
-
 export const pages: ReadonlyMap<string, ManualPage> = new Map(
   Object.entries(sources).map(([path, markdown]) => {
     const name = path.slice(path.lastIndexOf('/') + 1, -'.md'.length)
@@ -30,13 +19,15 @@ export const pages: ReadonlyMap<string, ManualPage> = new Map(
   }),
 )
 
-const listed = Object.values(contents).flatMap((names) => names.split(' '))
-const unlisted = [...pages.keys()].filter((name) => !listed.includes(name))
-
-export const groups = Object.entries(contents).map(([title, names], index, all) => ({
-  title,
-  pages: [...names.split(' '), ...(index === all.length - 1 ? unlisted : [])].flatMap((name) => pages.get(name) ?? []),
-}))
+/** The sections of docs/index.md, each with the pages that it links to. */
+export const groups = pages
+  .get('index')!
+  .markdown.split(/^## /m)
+  .slice(1)
+  .map((section) => ({
+    title: /.*/.exec(section)![0],
+    pages: [...section.matchAll(/\]\(([\w-]+)\.md\)/g)].flatMap(([, name]) => pages.get(name!) ?? []),
+  }))
 
 /** The bundled copy of a picture that a page names by its path from docs/. */
 export const pictureUrl = (path: string): string | undefined => pictureUrls[`../../${path}`]

@@ -85,7 +85,7 @@ export const endpointHashKv: Command = {
     const { connection, flags, printer, streams } = context
     if (printer.format !== 'simple' && printer.format !== 'table')
       throw new NotSimulatedError(`etcdctl endpoint hashkv -w ${printer.format}`, 'use simple or table', {
-        manual: 'etcd.md',
+        manual: 'administration.md#etcd',
       })
     const rows: string[][] = []
     for (const endpoint of await endpointsOf(context)) {

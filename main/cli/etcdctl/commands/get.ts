@@ -37,7 +37,7 @@ export const get: Command = {
 
 /** Builds a Range request from the flags and arguments. Transactions use it too. */
 export function getRequest(flags: FlagValues, args: readonly string[]): Record<string, unknown> {
-  checkSimulated('etcdctl get', flags, 'etcd.md')
+  checkSimulated('etcdctl get', flags, 'administration.md#etcd')
   if (args.length === 0 || args.length > 2)
     throw badArguments('get command needs one argument as key and an optional argument as range_end')
   const [prefix, fromKey] = [flags.bool('prefix'), flags.bool('from-key')]

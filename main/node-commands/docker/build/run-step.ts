@@ -33,7 +33,7 @@ export async function runStep(
       context.notSimulated(
         `the command ${name}`,
         tool ? 'builds have no compilers or build tools' : 'the simulated image lacks it; the real one may too',
-        { manual: 'building-images.md#build-limits' },
+        { manual: 'images.md#build-limits' },
       )
     const shown = JSON.stringify(command.join(' ').slice(0, 300))
     return new DockerError(

@@ -116,7 +116,7 @@ function requireOwnUser(invocation: Invocation, name: string): void {
   const { image, config } = container
   if (userOf(user, image.root()).uid !== userOf(config.user ?? image.config.user, image.root()).uid)
     throw new NotSimulatedError("exec as a user other than the container's", 'the command fails', {
-      manual: 'building-images.md#build-limits',
+      manual: 'images.md#build-limits',
       exitCode: 125,
     })
 }
@@ -242,7 +242,7 @@ export const inspect: Command = {
     const type = flag('type')
     if (type !== undefined && type !== 'image' && type !== 'container')
       throw new NotSimulatedError(`${engine.name} inspect --type ${type}`, 'use image or container', {
-        manual: 'building-images.md#build-limits',
+        manual: 'images.md#build-limits',
       })
     const found: object[] = []
     const exitCode = await forEachOperand(invocation, async (name) => {

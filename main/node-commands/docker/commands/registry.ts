@@ -70,7 +70,7 @@ export const login: Command = {
     const host = hostOf(invocation)
     if (!isLabRegistry(host))
       throw new NotSimulatedError(`logging in to ${host}`, `no password leaves the lab; ${useAddon}`, {
-        manual: 'building-images.md#build-limits',
+        manual: 'images.md#build-limits',
       })
     if (flag('password-stdin') && !flag('username'))
       throw new DockerError('Must provide --username with --password-stdin')

@@ -43,7 +43,7 @@ export const run: Command = {
     const local = engine.containers.create(requestOf(invocation, image))
     if (hasHealthcheck(engine, image))
       context.notSimulated('HEALTHCHECK', 'the container runs without a health status', {
-        manual: 'building-images.md#build-limits',
+        manual: 'images.md#build-limits',
       })
     try {
       await engine.containers.connect(local)
@@ -93,7 +93,7 @@ function requestOf(invocation: Invocation, image: ImageManifest): ContainerReque
   const network = flag('network') ?? 'bridge'
   if (!['bridge', 'default', 'host'].includes(network))
     throw new NotSimulatedError(`${invocation.engine.name} run --network ${network}`, 'use bridge or host', {
-      manual: 'building-images.md#build-limits',
+      manual: 'images.md#build-limits',
       exitCode: 125,
     })
   const fromFiles = values('env-file')

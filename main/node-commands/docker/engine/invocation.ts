@@ -136,6 +136,6 @@ export function pairsOf(pairs: readonly string[], inherited?: ReadonlyMap<string
 export function requirePlatform(platform: string | undefined): void {
   if (platform !== undefined && !/^linux(?:\/(?:amd64|x86_64))?$/.test(platform))
     throw new NotSimulatedError(`the platform ${platform}`, 'nodes are linux/amd64', {
-      manual: 'building-images.md#build-limits',
+      manual: 'images.md#build-limits',
     })
 }

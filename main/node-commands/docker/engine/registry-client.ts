@@ -93,7 +93,7 @@ export async function pushImage(invocation: Invocation, name: string, destinatio
     throw new NotSimulatedError(
       `pushing to ${host}`,
       `${useAddon}: ${engine.name} tag ${name} localhost:5000/${path.split('/').at(-1)}:${tag}`,
-      { manual: 'building-images.md#build-limits' },
+      { manual: 'images.md#build-limits' },
     )
   const { manifest, config, layers } = engine.images.export(found.image)
   const send = (method: LabRegistryRequest['method'], to: string, blob?: Blob): Promise<LabRegistryResponse> => {

@@ -10,5 +10,5 @@ export class DockerError extends Error {
 }
 
 export function notSimulated(feature: string, instead = 'the command fails', exitCode = 1): NotSimulatedError {
-  return new NotSimulatedError(feature, instead, { manual: 'building-images.md#build-limits', exitCode })
+  return new NotSimulatedError(feature, instead, { manual: 'images.md#build-limits', exitCode })
 }

@@ -58,7 +58,7 @@ export async function withConfigFile(run: Run, command: 'init' | 'join'): Promis
   for (const document of documents)
     if (!own.includes(document))
       run.context.notSimulated(`kubeadm ${command} with a ${String(document.kind)}`, 'the document is ignored', {
-        manual: 'node-setup.md',
+        manual: 'administration.md#kubeadms-commands',
       })
   const flagOf = (field: string): string | undefined =>
     command === 'join' && field === 'skipPhases' ? undefined : flagOfField.get(field)

@@ -114,7 +114,9 @@ export async function init(command: Run): Promise<void> {
   if (first.name !== run.environment.machine.name)
     throw new Error(`a lab has one cluster: run kubeadm init on ${first.name}, and kubeadm join here`)
   if (run.environment.spec.cloud)
-    throw new NotSimulatedError('kubeadm init in a cloud lab', 'use a lab without a cloud', { manual: 'node-setup.md' })
+    throw new NotSimulatedError('kubeadm init in a cloud lab', 'use a lab without a cloud', {
+      manual: 'administration.md#install-a-cluster',
+    })
   await run.print(`[init] Using Kubernetes version: ${config.version}`)
   await runPhases(run, config, phases)
 }

@@ -45,7 +45,7 @@ export const authorityPhases = sharedPairs.map((pair): Phase => [
       for (const file of filesOf(pair)) writePki(run, file, lab.readText(`${pkiFolder}/${file}`))
     } else if (pair === 'ca' && run.read(`${pkiFolder}/ca.crt`).trim() !== run.environment.caCertificate.trim())
       throw new NotSimulatedError('a custom cluster CA', `remove ${pkiFolder}/ca.crt and ca.key`, {
-        manual: 'node-setup.md',
+        manual: 'administration.md#install-a-cluster',
       })
   },
 ])

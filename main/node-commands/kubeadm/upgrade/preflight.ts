@@ -16,7 +16,7 @@ export async function applyPreflight(run: Run, { version }: ClusterConfiguration
     run.context.notSimulated(
       `Kubernetes ${version}`,
       `the components will report it, and behave as ${patchVersions(nearestRelease(version))[0]}`,
-      { manual: 'upgrading.md#limits' },
+      { manual: 'administration.md#upgrade-limits' },
     )
   if (!['yes', 'force', 'dry-run'].some((flag) => run.isSet(flag))) await run.confirm('upgrade')
   await pullImages(run, version)

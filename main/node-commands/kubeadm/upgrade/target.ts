@@ -9,6 +9,6 @@ export function checkSimulatedTarget(target: string, current: string): void {
     throw new NotSimulatedError(
       `a downgrade from ${current} to ${target}`,
       'restore a checkpoint, or create a lab with that version',
-      { manual: 'upgrading.md#limits' },
+      { manual: 'administration.md#upgrade-limits' },
     )
 }

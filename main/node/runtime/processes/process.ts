@@ -656,7 +656,7 @@ export class ContainerProcess implements ProcessContext {
     if (!this.boundPorts?.includes(port)) this.boundPorts = [...(this.boundPorts ?? []), port]
     if (needsBindCapability(this.files, port))
       this.notSimulated('the NET_BIND_SERVICE check', `port ${port} is bound, which a real node may refuse`, {
-        manual: 'container-security.md',
+        manual: 'component-configuration.md#container-security',
       })
   }
 

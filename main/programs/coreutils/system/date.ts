@@ -92,7 +92,9 @@ export const date: Program = async (context) => {
   if (values.has('s') || others.length > 0) {
     // A container cannot set the node's clock. As in the real tool, the requested date is still printed.
     if (context.files.can('SYS_TIME'))
-      context.notSimulated('setting the date', 'the clock is unchanged', { manual: 'container-security.md' })
+      context.notSimulated('setting the date', 'the clock is unchanged', {
+        manual: 'component-configuration.md#container-security',
+      })
     else
       await context.stderr.write(
         `${context.argv[0]}: ${busybox ? "can't set date" : 'cannot set date'}: Operation not permitted\n`,

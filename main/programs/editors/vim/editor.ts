@@ -104,7 +104,7 @@ export class Editor {
   recordLimit({ feature }: Partial<VimError>): void {
     if (!feature) return
     const name = `vim: ${feature[0]!.toLowerCase()}${feature.slice(1)}`
-    this.context.notSimulated(name, 'the command fails', { manual: 'vim.md#commands', silent: true })
+    this.context.notSimulated(name, 'the command fails', { manual: 'node-shell.md#vim', silent: true })
   }
 
   showMessage(message: string, isError = false): void {
