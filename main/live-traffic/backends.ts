@@ -87,8 +87,7 @@ export class Backends {
     const isLeaving = pod?.metadata.uid !== backend.uid || pod.metadata.deletionTimestamp !== undefined
     const sockets = (sandbox.stack?.listening() ?? []).filter(({ protocol }) => protocol === 'tcp')
     const bound = sockets.filter((socket) => socket.port === port)
-    if (sandbox.state === 'ready' && bound.some((socket) => socket.address === '*' || socket.address === address))
-      return { type: 'listening' }
+    if (sandbox.state === 'ready' && sandbox.stack?.listenerOn({ address, port }, 'tcp')) return { type: 'listening' }
 
     // The containers that declare the port, or else all app containers.
     const specs = pod?.spec?.containers ?? []

@@ -70,6 +70,13 @@ export interface Mount {
   readonly image?: { readonly image: string; readonly subPath: string }
 }
 
+/** The variables and mounts that a container's manifest gives it, for display. It holds nothing from a Secret. */
+export interface Declared {
+  /** `value` is unset if it is hidden. `source` is empty for a literal. */
+  readonly env: readonly { readonly name: string; readonly value?: string; readonly source: string }[]
+  readonly mounts: readonly { readonly path: string; readonly source: string; readonly readOnly: boolean }[]
+}
+
 export interface ContainerConfig {
   readonly name: string
   readonly attempt: number
@@ -96,6 +103,10 @@ export interface ContainerConfig {
   readonly runsToCompletion?: boolean
   /** Not in the CRI: where a placeholder listens if neither the pod nor its image declares a port. */
   readonly likelyPorts?: readonly number[]
+  /** Not in the CRI: no other container or the node needs a port, so a placeholder may answer on any. */
+  readonly mayUseAnyPort?: boolean
+  /** Not in the CRI: what a placeholder's page shows. */
+  readonly declared?: Declared
   readonly user?: string
   readonly supplementalGroups?: readonly number[]
   /** Ignores the user's groups in the image's /etc/group (supplementalGroupsPolicy Strict). */

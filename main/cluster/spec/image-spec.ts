@@ -104,7 +104,7 @@ export function withImages(data: CatalogueData, own: readonly ImageSpec[] | unde
   if (made) return made
   const names = new Set(own.map(({ name }) => name))
   const configs = own.map(({ files: _files, packages: _packages, standIn, ...config }) =>
-    standIn === undefined ? config : { ...config, placeholder: standIn },
+    standIn === undefined ? config : { ...config, placeholder: standIn, genericFiles: standIn },
   )
   const repositories = inherited([...data.repositories.filter(({ name }) => !names.has(name)), ...configs]).map(
     (repository) =>

@@ -4,6 +4,9 @@ import type { Network } from './network.ts'
 import type { StaticRoute } from './routes.ts'
 import type { Wire } from './wire.ts'
 
+/** A listener on this port gets the connections to every port that has no listener of its own. */
+export const anyPort = -1
+
 /** Addresses, listeners and rules of one network namespace. A pod's stack has its node's as `parent`. */
 export class NetworkStack {
   readonly network: Network
@@ -79,9 +82,9 @@ export class NetworkStack {
 
   /** The listening ports, as `ss -l` would list them. */
   listening(): { protocol: Protocol; address: string; port: number }[] {
-    return [...this.#listeners.keys()].map((key) => {
-      const [, protocol, address, port] = /^(\w+):(.*):(\d+)$/.exec(key)!
-      return { protocol: protocol as Protocol, address: address!, port: Number(port) }
+    return [...this.#listeners.keys()].flatMap((key) => {
+      const [, protocol, address, port] = /^(\w+):(.*):(-?\d+)$/.exec(key)!
+      return Number(port) === anyPort ? [] : { protocol: protocol as Protocol, address: address!, port: Number(port) }
     })
   }
 
@@ -135,7 +138,9 @@ export class NetworkStack {
   /** @internal */
   listenerOn(to: Endpoint, protocol: Protocol): ((connection: Connection) => void) | undefined {
     return (
-      this.#listeners.get(`${protocol}:${to.address}:${to.port}`) ?? this.#listeners.get(`${protocol}:*:${to.port}`)
+      this.#listeners.get(`${protocol}:${to.address}:${to.port}`) ??
+      this.#listeners.get(`${protocol}:*:${to.port}`) ??
+      (to.port > 0 ? this.#listeners.get(`${protocol}:*:${anyPort}`) : undefined)
     )
   }
 

@@ -12,7 +12,7 @@ import { Pipe } from './processes/pipe.ts'
 import { Terminal } from './processes/terminal.ts'
 import { ExecError, type ContainerLimits } from './processes/program.ts'
 import { userOf } from './image-users.ts'
-import { initialReason, placeholderFor, reasonToContinue, withNativePrograms } from './placeholder-fallback.ts'
+import { factsOf, initialReason, placeholderFor, reasonToContinue, withNativePrograms } from './placeholder-fallback.ts'
 import type { Sandbox } from './sandbox.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
@@ -71,6 +71,7 @@ export class ContainerLauncher {
         ? withNativePrograms(container, this.#options.programs, placeholder)
         : this.#options.programs,
       expectedPorts: expectedPorts(container),
+      facts: () => factsOf(container, sandbox.config, stack.machine),
       ...(placeholder && (image.placeholder || container.ranPlaceholder)
         ? { otherwise: { program: placeholder, settings: undefined } }
         : // A pulled image that lacks its command continues as a placeholder.

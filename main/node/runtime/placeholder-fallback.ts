@@ -1,8 +1,10 @@
 /** When a container runs a placeholder, and why. */
+import type { PodSandboxConfig } from '../cri.ts'
+import { isPlaceholderTool } from './images/placeholder-tools.ts'
 import type { Container } from './container.ts'
 import { nativeProgram } from './images/layers.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
-import type { ProcessContext, Program, ProgramLookup } from './processes/program.ts'
+import type { ContainerFacts, ProcessContext, Program, ProgramLookup } from './processes/program.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
 
 /** A later failure is the application's own. */
@@ -17,6 +19,23 @@ const missingFeature =
 /** Why a container is a placeholder from its start, if it is. */
 export function initialReason({ image }: Container): string | undefined {
   return image.placeholder ? (image.placeholderReason ?? 'Orrery does not simulate its programs') : undefined
+}
+
+export function factsOf(
+  { config, image }: Container,
+  { namespace, name }: PodSandboxConfig,
+  node: string,
+): ContainerFacts {
+  const hasUnknownPorts = image.config.ports.length === 0 && (image.foreign === true || !image.listsPorts)
+  return {
+    // A container of `docker run` has its engine's name in parentheses as its namespace.
+    ...(namespace.startsWith('(') ? {} : { pod: { namespace, name } }),
+    container: config.name,
+    node,
+    answersAnyPort: hasUnknownPorts && config.mayUseAnyPort === true,
+    env: config.declared?.env ?? [],
+    mounts: config.declared?.mounts ?? [],
+  }
 }
 
 /** Adapts the placeholder program to one container. */
@@ -40,7 +59,38 @@ export function withNativePrograms(container: Container, programs: ProgramLookup
       container.placeholderReason ??= `${context.argv[0]} is a program that Orrery cannot run`
     return placeholder(context)
   }
-  return { get: (name) => (name === nativeProgram ? native : programs.get(name)) }
+  return {
+    get(name) {
+      const program = name === nativeProgram ? native : programs.get(name)
+      if (!program || !container.image.genericFiles) return program
+      return (context) =>
+        isPlaceholderTool(context.settings) ? runTool(container, context, program, placeholder) : program(context)
+    },
+  }
+}
+
+/**
+ * Runs a tool that the placeholder added. The manifest's own scripts expect the real application to answer, so they
+ * cannot fail by it: probes and hooks skip it, and the container's command ignores its exit code.
+ */
+async function runTool(
+  container: Container,
+  context: ProcessContext,
+  tool: Program,
+  placeholder: Program,
+): Promise<number> {
+  const { processes, config, substitute } = container
+  if (context.fromExecSession) return tool(context)
+  if (substitute || !processes || !belongsToMain(processes, context)) return placeholder(context)
+  if (config.stdin) return tool(context)
+  const code = await context.fork(tool).wait()
+  if (code === 0) return 0
+  const note = placeholderNote(
+    config.image,
+    `it runs as a placeholder, so exit code ${code} of ${context.argv[0]} is ignored`,
+  )
+  context.notSimulated(note.feature, note.instead, note)
+  return 0
 }
 
 /** False for what `kubectl exec` or a probe started. */

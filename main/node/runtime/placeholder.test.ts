@@ -17,8 +17,8 @@ test("a placeholder image listens on its pod's ports, and identifies itself", as
   const http = new HttpClient(node.machine.process('kubelet')!, { address: ip, port: 8080 })
   expect((await node.settle(http.request({ method: 'GET', path: '/health/ready', headers: {} }))).status).toBe(200)
   const page = await node.settle(http.request({ method: 'GET', path: '/', headers: {} }))
-  expect(new TextDecoder().decode(page.body as Uint8Array)).toBe(
-    'Placeholder for quay.io/strimzi/operator:0.49 on pod-1\n',
+  expect(new TextDecoder().decode(page.body as Uint8Array).split('\n')[0]).toBe(
+    'Placeholder for quay.io/strimzi/operator:0.49 on pod-1',
   )
   const review = {
     apiVersion: 'admission.k8s.io/v1',
@@ -107,7 +107,7 @@ test('a course image responds with its name and hostname, without declared ports
   const { containerId } = await node.run('luksa/kubia:v2')
   await node.kernel.runFor(100)
   const host = (await node.exec(containerId, 'hostname')).out
-  expect((await node.exec(containerId, 'curl', '-s', 'localhost:8080')).out).toBe(
+  expect((await node.exec(containerId, 'curl', '-s', 'localhost:8080')).out).toContain(
     `Placeholder for luksa/kubia:v2 on ${host}`,
   )
 })

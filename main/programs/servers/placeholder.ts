@@ -1,8 +1,17 @@
-import { textResponse, type HttpRequest, type HttpResponse } from '../../kernel/http.ts'
+import {
+  textResponse,
+  type HttpHandler,
+  type HttpRequest,
+  type HttpResponse,
+  type ServerExchange,
+} from '../../kernel/http.ts'
 import { ownCertificate } from '../../api/machinery/x509/self-signed-server.ts'
 import type { ServerCertificate } from '../../kernel/tls.ts'
 import { bodyBytes } from '../../kernel/http1.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { anyPort } from '../../kernel/network/stack.ts'
+import { logDate } from '../network/http-text.ts'
+import { headline, placeholderPage, printable } from './placeholder-page.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
 import { placeholderNote } from '../../node/runtime/images/placeholder-note.ts'
 
@@ -37,10 +46,11 @@ export const placeholder: Program = async (context) => {
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(24 * 1_048_576)
   context.load(2)
-  notePlaceholder(
-    context,
-    ports.filter((port) => answerOn(context, port)),
-  )
+  const onAnyPort = context.facts?.answersAnyPort === true && answerOn(context, anyPort, { onAnyPort: true })
+  const open = ports.filter((port) => answerOn(context, port, { onAnyPort }))
+  if (onAnyPort)
+    note(context, "which responds on any port, because the image's ports are unknown and the pod declares none")
+  else notePlaceholder(context, open)
   await stopping
   return 0
 }
@@ -61,11 +71,15 @@ export function notePlaceholder(context: ProcessContext, ports: readonly number[
 export function answerOn(
   context: ProcessContext,
   port: number,
-  own?: (path: string) => HttpResponse | undefined,
+  { own, onAnyPort = false }: { own?: (request: HttpRequest) => HttpResponse | undefined; onAnyPort?: boolean } = {},
 ): boolean {
-  const respond = (request: HttpRequest): HttpResponse => own?.(pathOf(request)) ?? answer(context, request)
+  const handler: HttpHandler = (exchange) => {
+    const response = own?.(exchange.request) ?? answer(context, exchange.request, onAnyPort)
+    exchange.respond(response)
+    void context.stdout.write(logLine(context, exchange, response.status))
+  }
   try {
-    context.serveHttp(port, (exchange) => exchange.respond(respond(exchange.request)), undefined, {
+    context.serveHttp(port, handler, undefined, {
       takesPlain: true,
       certificateFor: certificateOf(context),
     })
@@ -73,6 +87,11 @@ export function answerOn(
   } catch {
     return false
   }
+}
+
+function logLine({ clock }: ProcessContext, { request, source }: ServerExchange, status: number): string {
+  const { method, path, headers } = request
+  return `${printable(`${source.address} [${logDate(clock.now())}] "${method} ${path}" ${status} "${headers['user-agent'] ?? '-'}"`)}\n`
 }
 
 /**
@@ -113,7 +132,7 @@ function keyPairPaths(argv: readonly string[]): [certificate: string, key: strin
   return certificate?.startsWith('/') && key?.startsWith('/') ? [[certificate, key], ...usualPairs] : usualPairs
 }
 
-export function answer(context: ProcessContext, request: HttpRequest): HttpResponse {
+export function answer(context: ProcessContext, request: HttpRequest, onAnyPort = false): HttpResponse {
   if (request.path === '/grpc.health.v1.Health/Check')
     return {
       status: 200,
@@ -128,25 +147,28 @@ export function answer(context: ProcessContext, request: HttpRequest): HttpRespo
       body: new TextEncoder().encode(JSON.stringify(review)),
     }
   // Prometheus reads the page as a comment.
-  return textResponse(200, `${pathOf(request) === '/metrics' ? '# ' : ''}${placeholderPage(context)}`)
+  if (pathOf(request) === '/metrics') return textResponse(200, `# ${headline(context)}\n`)
+  // Probes and generated traffic are frequent, and no one reads their pages.
+  if (/^(?:kube-probe\/|orrery-traffic$)/.test(request.headers['user-agent'] ?? ''))
+    return textResponse(200, `${headline(context)}\n`)
+  return placeholderPage(context, request, onAnyPort)
 }
 
-const pathOf = ({ path }: HttpRequest): string => path.split('?')[0]!
-
-/** Names the image and pod, so that rollouts and traffic splits are visible. */
-export function placeholderPage({ image, hostname }: ProcessContext): string {
-  return `Placeholder for ${image} on ${hostname}\n`
-}
+export const pathOf = ({ path }: HttpRequest): string => path.split('?')[0]!
 
 /** Builds an "allowed" response if the body is an AdmissionReview request. Otherwise returns undefined. */
 function reviewed(body: string): unknown {
   if (!body.includes('"AdmissionReview"')) return undefined
-  const { apiVersion, kind, request } = JSON.parse(body) as {
-    readonly apiVersion: string
-    readonly kind: string
-    readonly request?: { readonly uid: string }
+  try {
+    const { apiVersion, kind, request } = JSON.parse(body) as {
+      readonly apiVersion: string
+      readonly kind: string
+      readonly request?: { readonly uid: string }
+    }
+    return kind === 'AdmissionReview' && request
+      ? { apiVersion, kind, response: { uid: request.uid, allowed: true } }
+      : undefined
+  } catch {
+    return undefined
   }
-  return kind === 'AdmissionReview' && request
-    ? { apiVersion, kind, response: { uid: request.uid, allowed: true } }
-    : undefined
 }

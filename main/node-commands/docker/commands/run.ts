@@ -106,6 +106,8 @@ function requestOf(invocation: Invocation, image: ImageManifest): ContainerReque
   for (const [name, value] of Object.entries({ memory: memoryLimitBytes, cpus: cpuLimitMillis }))
     if (!(value >= 0)) throw new DockerError(`invalid argument "${flag(name)}" for "--${name}" flag`, 125)
   const ports = portsOf(invocation, image)
+  const env = [...pairsOf([...fromFiles, ...values('env')], context.env)].map(([name, value]) => ({ name, value }))
+  const mounts = values('volume').map((volume) => mountOf(invocation, volume))
   return {
     image: entrypoint === '' ? { ...image, config: { ...image.config, entrypoint: [], cmd: [] } } : image,
     hostname: flag('hostname'),
@@ -119,9 +121,17 @@ function requestOf(invocation: Invocation, image: ImageManifest): ContainerReque
       args,
       workingDir: flag('workdir') ?? '',
       user: flag('user'),
-      env: [...pairsOf([...fromFiles, ...values('env')], context.env)].map(([name, value]) => ({ name, value })),
+      env,
       labels: { ...imageLabels(invocation.engine, image), ...Object.fromEntries(pairsOf(values('label'))) },
-      mounts: values('volume').map((volume) => mountOf(invocation, volume)),
+      mounts,
+      declared: {
+        env: env.map((variable) => ({ ...variable, source: '' })),
+        mounts: mounts.map(({ containerPath, hostPath, readOnly }) => ({
+          path: containerPath,
+          source: hostPath,
+          readOnly,
+        })),
+      },
       likelyPorts: ports.map(({ containerPort }) => containerPort),
       stdin: !!flag('interactive'),
       tty: !!flag('tty'),

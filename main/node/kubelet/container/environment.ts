@@ -1,5 +1,6 @@
 import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
-import type { ConfigMap, Container, Pod, Secret, Service } from '../../../api/generated/types.ts'
+import type { ConfigMap, Container, EnvVar, Pod, Secret, Service } from '../../../api/generated/types.ts'
+import type { Declared } from '../../cri.ts'
 import { podsDirectory, type MachineFiles } from '../../machine-files.ts'
 import { variableIn } from './environment-file.ts'
 import { expand } from './expansion.ts'
@@ -8,7 +9,11 @@ import { podFieldValue, resourceFieldValue, type NodeFacts } from './field-path.
 export interface EnvironmentVariable {
   readonly name: string
   readonly value: string
+  /** Set if the manifest gives the variable: where its value comes from, and the text that may be shown for it. */
+  readonly display?: Display
 }
+
+type Display = Omit<Declared['env'][number], 'name'> & { readonly isSecret?: true }
 
 /** The sources of environment variables. Lookups return undefined for missing objects. */
 export interface EnvironmentSources {
@@ -30,17 +35,26 @@ export async function containerEnvironment(
   sources: EnvironmentSources,
 ): Promise<EnvironmentVariable[]> {
   const result = new Map<string, string>()
+  const displays = new Map<string, Display>()
+  const set = (name: string, value: string, display: Display): void => {
+    result.set(name, value)
+    displays.set(name, display)
+  }
   for (const from of container.envFrom ?? []) {
     const prefix = from.prefix ?? ''
     if (from.configMapRef) {
       const map = await sources.configMap(from.configMapRef.name ?? '')
       if (!map && !from.configMapRef.optional) throw new Error(`configmap "${from.configMapRef.name}" not found`)
-      for (const key of Object.keys(map?.data ?? {}).sort()) result.set(prefix + key, map!.data![key]!)
+      for (const key of Object.keys(map?.data ?? {}).sort())
+        set(prefix + key, map!.data![key]!, { value: map!.data![key]!, source: `ConfigMap ${from.configMapRef.name}` })
     } else if (from.secretRef) {
       const secret = await sources.secret(from.secretRef.name ?? '')
       if (!secret && !from.secretRef.optional) throw new Error(`secret "${from.secretRef.name}" not found`)
       for (const key of Object.keys(secret?.data ?? {}).sort())
-        result.set(prefix + key, decodeBase64Text(secret!.data![key]!))
+        set(prefix + key, decodeBase64Text(secret!.data![key]!), {
+          source: `Secret ${from.secretRef.name}`,
+          isSecret: true,
+        })
     }
   }
 
@@ -55,11 +69,32 @@ export async function containerEnvironment(
       if (value === undefined) continue
     } else value = ''
     soFar.set(variable.name, value)
-    result.set(variable.name, value)
+    set(variable.name, value, displayOf(variable, value, displays))
   }
   // Service variables never override the pod's own.
   for (const [name, value] of serviceVariables) if (!result.has(name)) result.set(name, value)
-  return [...result].map(([name, value]) => ({ name, value }))
+  return [...result].map(([name, value]) => ({ name, value, display: displays.get(name) }))
+}
+
+/** A value that refers to a hidden one is shown as the manifest has it, unexpanded. */
+function displayOf(
+  { value: written, valueFrom: from }: EnvVar,
+  value: string,
+  earlier: ReadonlyMap<string, Display>,
+): Display {
+  if (written || !from) {
+    const referred: string[] = []
+    expand(written ?? '', (name) => void referred.push(name))
+    return referred.some((name) => earlier.get(name)?.isSecret)
+      ? { value: written, source: 'uses a hidden value', isSecret: true }
+      : { value, source: '' }
+  }
+  if (from.fieldRef) return { value, source: from.fieldRef.fieldPath }
+  if (from.resourceFieldRef) return { value, source: from.resourceFieldRef.resource }
+  if (from.configMapKeyRef) return { value, source: `ConfigMap ${from.configMapKeyRef.name}` }
+  // An init container may have copied a Secret into the file.
+  const source = from.secretKeyRef ? `Secret ${from.secretKeyRef.name}` : `file ${from.fileKeyRef?.path}`
+  return { source, isSecret: true }
 }
 
 type ValueFrom = NonNullable<NonNullable<Container['env']>[number]['valueFrom']>

@@ -171,7 +171,9 @@ test('a placeholder without a shell runs none', async () => {
 test('a placeholder names its image on every path', async () => {
   const { sh, notes } = await started('grafana/grafana:12.3.0')
   const page = 'Placeholder for grafana/grafana:12.3.0 on pod-1'
-  const pages = await sh('for path in shipping delivery healthz metrics; do wget -qO- localhost:3000/$path; done')
+  const pages = await sh(
+    'for path in shipping delivery healthz metrics; do wget -qO- localhost:3000/$path | sed -n 1p; done',
+  )
   expect(pages.split('\n')).toEqual([page, page, page, `# ${page}`])
   expect(notes()).toEqual(['the image grafana/grafana:12.3.0'])
 })

@@ -5,6 +5,7 @@ import { imageTree, systemOf } from './image-tree.ts'
 import { assembleImage, layerOf, type ImageLayer, type ImageManifest } from './image.ts'
 import type { LayerEntry } from './layers.ts'
 import { executablesOf, withDependencies } from './packages.ts'
+import { withPlaceholderTools } from './placeholder-tools.ts'
 import { repositoryOf, type ImageReference } from './reference.ts'
 import { releaseInTag, releaseOf } from './systems.ts'
 
@@ -154,11 +155,16 @@ export class ImageCatalogue {
       },
       placeholder: built.placeholder ?? false,
       ...(built.genericFiles && { genericFiles: true }),
+      listsPorts: built.ports !== undefined,
       root: () => {
         let roots = rootsOf.get(repository)
         if (!roots) rootsOf.set(repository, (roots = new Map()))
         let root = roots.get(content)
-        if (!root) roots.set(content, (root = imageTree(this.#bases, built, release, fill)))
+        if (!root) {
+          root = imageTree(this.#bases, built, release, fill)
+          if (built.genericFiles) root = withPlaceholderTools(root)
+          roots.set(content, root)
+        }
         return root
       },
     }

@@ -37,6 +37,8 @@ export interface ImageManifest {
   readonly placeholderReason?: string
   /** Its files are those of a generic base, which may have a shell where the real image has none. */
   readonly genericFiles?: boolean
+  /** The catalogue lists its ports, so an empty list means that it has none. */
+  readonly listsPorts?: boolean
   /** Built for real machines, so its programs may need features that are not simulated. */
   readonly foreign?: boolean
   /** The catalogue image under its layers, or `scratch`. Absent in the catalogue's own images. */

@@ -7,6 +7,7 @@ import type { FileSystem } from '../files/file-system.ts'
 import {
   ExecError,
   type ChildProcess,
+  type ContainerFacts,
   type ContainerLimits,
   type IdleWorker,
   type ProcessEntry,
@@ -59,6 +60,7 @@ export interface PidNamespaceOptions {
   readonly whenMissing?: (command: string, files: FileSystem) => Program | undefined
   /** The ports that the container is expected to listen on. */
   readonly expectedPorts?: readonly number[]
+  readonly facts?: () => ContainerFacts
   /** Other visible processes. A node shell sees all of the node's. */
   readonly beyond?: { entries(): readonly ProcessEntry[]; find(pid: number): ChildProcess | undefined }
   /** Whether the other processes outlive the main one. */
@@ -148,6 +150,9 @@ export class PidNamespace {
   }
   get expectedPorts(): readonly number[] {
     return this.#options.expectedPorts ?? []
+  }
+  get facts(): ContainerFacts | undefined {
+    return this.#options.facts?.()
   }
   get hostname(): string {
     const { hostname } = this.#options

@@ -2,7 +2,7 @@ import { encodeBytes, normalizeBytes } from '../../../kernel/byte-text.ts'
 import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
-import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import { anyPort, type NetworkStack } from '../../../kernel/network/stack.ts'
 import { noteText, NotSimulatedError, type NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
@@ -12,6 +12,7 @@ import { absolutePath } from '../files/path.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
 import { defaultUmask, withUmask } from '../files/umask.ts'
 import type {
+  ContainerFacts,
   ByteReader,
   ByteWriter,
   ChildProcess,
@@ -219,6 +220,9 @@ export class ContainerProcess implements ProcessContext {
   }
   get expectedPorts(): readonly number[] {
     return this.#namespace.expectedPorts
+  }
+  get facts(): ContainerFacts | undefined {
+    return this.#namespace.facts
   }
   get hostname(): string {
     return this.joined?.hostname ?? this.#namespace.hostname
@@ -661,7 +665,7 @@ export class ContainerProcess implements ProcessContext {
   }
 
   serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): (graceful?: boolean) => void {
-    this.checkBind(port)
+    if (port !== anyPort) this.checkBind(port)
     let backlog = 0
     const unlessStopped: HttpHandler = (exchange) => {
       const continued = this.#signals?.continued

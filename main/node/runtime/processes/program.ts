@@ -5,6 +5,7 @@ import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import type { Scope } from '../../../kernel/scope.ts'
+import type { Declared } from '../../cri.ts'
 import type { Credentials, FileSystem } from '../files/file-system.ts'
 import type { OpenFile } from './open-file.ts'
 import type { Signal, SignalAction } from './signals.ts'
@@ -122,6 +123,16 @@ export interface ContainerLimits {
   readonly machineMemoryBytes: number
 }
 
+/** What a placeholder knows of its container. */
+export interface ContainerFacts extends Declared {
+  /** Unset under `docker run`. */
+  readonly pod?: { readonly namespace: string; readonly name: string }
+  readonly container: string
+  readonly node: string
+  /** The image's ports are unknown, and the pod declares none. */
+  readonly answersAnyPort: boolean
+}
+
 /** Namespaces that a process joined with setns(2). Its children inherit them. */
 export interface JoinedNamespaces {
   readonly stack?: NetworkStack
@@ -167,6 +178,8 @@ export interface ProcessContext extends ChildProcess {
    * The ports that the pod declares for this container. Only for programs that simulate just their external behaviour.
    */
   readonly expectedPorts: readonly number[]
+  /** Undefined on a node. */
+  readonly facts: ContainerFacts | undefined
   readonly userId: number
   readonly groupId: number
   readonly limits: ContainerLimits

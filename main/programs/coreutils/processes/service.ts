@@ -1,6 +1,7 @@
-import { textResponse, type HttpResponse } from '../../../kernel/http.ts'
+import { textResponse, type HttpRequest, type HttpResponse } from '../../../kernel/http.ts'
 import type { Program, ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { answerOn, notePlaceholder, placeholderPage, refuseCommand } from '../../servers/placeholder.ts'
+import { answerOn, notePlaceholder, pathOf, refuseCommand } from '../../servers/placeholder.ts'
+import { placeholderPage } from '../../servers/placeholder-page.ts'
 import type { Signal } from '../../../node/runtime/processes/signals.ts'
 
 /** The catalogue settings of a stub server. */
@@ -35,7 +36,8 @@ export const service: Program = async (context) => {
   }
   context.load(1)
   for (const port of ports) {
-    if (answerOn(context, port, (path) => responseFor(context, settings, path)) || !own.includes(port)) continue
+    if (answerOn(context, port, { own: (request) => responseFor(context, settings, request) }) || !own.includes(port))
+      continue
     await context.stderr.write(`listen tcp :${port}: bind: address already in use\n`)
     return 1
   }
@@ -44,7 +46,13 @@ export const service: Program = async (context) => {
   return settings.exitCode ?? 0
 }
 
-function responseFor(context: ProcessContext, { http }: ServiceSettings, path: string): HttpResponse | undefined {
-  const answer = http?.[path] ?? http?.['*']
-  return answer && textResponse(answer.status ?? 200, answer.body ?? placeholderPage(context), answer.type)
+function responseFor(
+  context: ProcessContext,
+  { http }: ServiceSettings,
+  request: HttpRequest,
+): HttpResponse | undefined {
+  const answer = http?.[pathOf(request)] ?? http?.['*']
+  if (!answer) return undefined
+  const { status = 200, body, type } = answer
+  return body === undefined ? { ...placeholderPage(context, request, false), status } : textResponse(status, body, type)
 }

@@ -7,6 +7,7 @@ import type { ImageCatalogue } from '../catalogue.ts'
 import { assembleImage, type ImageConfig, type ImageLayer, type ImageManifest } from '../image.ts'
 import { applyLayers, LayerError, nativeProgram, type LayerEntry } from '../layers.ts'
 import { debianPackages, executablesOf } from '../packages.ts'
+import { withPlaceholderTools } from '../placeholder-tools.ts'
 import { canonicalReference, parseReference, repositoryOf, type ImageReference } from '../reference.ts'
 import type { RecognisedBase } from './base-recognition.ts'
 
@@ -56,6 +57,7 @@ export function foreignImage(catalogue: ImageCatalogue, reference: ImageReferenc
   const isNative = (entry: LayerEntry): boolean => entry.type === 'program' && entry.program === nativeProgram
   if ((base || omitted !== undefined) && !exact && userOf(config.user, root).uid < 0)
     root = applyLayers(root, [accountEntries(config.user, root)])
+  if (base && !recognised && omitted !== undefined) root = withPlaceholderTools(root)
   return {
     repository: repositoryOf(reference),
     tag: reference.tag ?? '',
@@ -93,8 +95,10 @@ export function placeholderImage(catalogue: ImageCatalogue, reference: ImageRefe
       user: '65532',
     },
   })
+  let root: DirectoryInode | undefined
   return {
     ...image,
+    root: () => (root ??= withPlaceholderTools(image.root())),
     digest: reference.digest ?? image.digest,
     placeholder: true,
     placeholderReason: 'it was not downloaded',
