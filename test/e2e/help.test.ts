@@ -51,8 +51,8 @@ describe('Help in the browser', () => {
     await fromPalette('Manual: The window')
     await page.waitForFunction('document.querySelector("article img")?.naturalWidth > 0')
     await expectAccessible(page)
-    await page.getByRole('article').getByRole('link', { name: 'Objects and Editor' }).click()
-    await heading('Work with objects').waitFor()
+    await page.getByRole('article').getByRole('link', { name: 'inspector' }).click()
+    await heading('Objects and problems').waitFor()
     await page.getByRole('button', { name: 'Back', exact: true }).click()
     await heading('The window').waitFor()
   })
@@ -62,6 +62,14 @@ describe('Help in the browser', () => {
     await page.getByRole('link', { name: 'Real clusters › Connection states' }).click()
     const top = async (): Promise<number> =>
       (await heading('Connection states').boundingBox())!.y - (await page.locator('main').boundingBox())!.y
+    await expect.poll(async () => Math.abs(await top())).toBeLessThan(40)
+  })
+
+  test("an earlier release's route opens the section on the page that it was merged into", async () => {
+    await page.evaluate('location.hash = "#/manual/etcd/back-up-and-restore"')
+    await heading('kubeadm and etcd').waitFor()
+    const top = async (): Promise<number> =>
+      (await heading('Back up and restore').boundingBox())!.y - (await page.locator('main').boundingBox())!.y
     await expect.poll(async () => Math.abs(await top())).toBeLessThan(40)
   })
 
