@@ -184,6 +184,8 @@ export interface ContainerFootprint {
   readonly podUid: string
   readonly name: string
   readonly memoryBytes: number
+  /** The part of `memoryBytes` that is files on tmpfs. */
+  readonly tmpfsBytes?: number
   readonly processes: number
   /** Size of the writable layer. */
   readonly writtenBytes: number

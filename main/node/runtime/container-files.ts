@@ -13,12 +13,14 @@ import { groupsOf, userOf } from './image-users.ts'
 import type { RuntimeState } from './state.ts'
 import { processRootMounts } from './files/process-root.ts'
 import { boundingSet } from './security/capabilities.ts'
+import type { Tmpfs } from './files/tmpfs.ts'
 
 /** Builds a container's file system from its image, volumes and standard mounts. */
 export function containerFiles(options: {
   readonly state: RuntimeState
   readonly sandbox: PodSandboxConfig
   readonly ips: readonly string[]
+  readonly shm: () => Tmpfs
   readonly config: ContainerConfig
   readonly image: ImageManifest
   readonly processes: PidNamespace
@@ -29,7 +31,7 @@ export function containerFiles(options: {
   const kernel = processes.kernel
   return new FileSystem({
     root,
-    mounts: new ContainerMounts(state, sandbox, options.ips, config, processes, root),
+    mounts: new ContainerMounts(state, sandbox, options.ips, options.shm, config, processes, root),
     now: () => kernel.now(),
     uid: user.uid,
     gid: user.gid,
@@ -39,6 +41,7 @@ export function containerFiles(options: {
     ],
     readOnly: config.readOnlyRootFilesystem,
     medium: state.disk,
+    charge: processes.tmpfs,
   })
 }
 
@@ -46,6 +49,7 @@ const standardPaths: ReadonlySet<string> = new Set([
   '/proc',
   '/proc/sys',
   '/dev',
+  '/dev/shm',
   '/sys',
   '/sys/fs/cgroup',
   '/etc/hostname',
@@ -62,6 +66,7 @@ class ContainerMounts implements MountTable {
   readonly #state: RuntimeState
   readonly #sandbox: PodSandboxConfig
   readonly #ips: readonly string[]
+  readonly #shm: () => Tmpfs
   readonly #config: ContainerConfig
   readonly #processes: PidNamespace
   /** The node's submounts under each mounted path, as they were at container start. */
@@ -76,6 +81,7 @@ class ContainerMounts implements MountTable {
     state: RuntimeState,
     sandbox: PodSandboxConfig,
     ips: readonly string[],
+    shm: () => Tmpfs,
     config: ContainerConfig,
     processes: PidNamespace,
     root: DirectoryInode,
@@ -84,6 +90,7 @@ class ContainerMounts implements MountTable {
     this.#state = state
     this.#sandbox = sandbox
     this.#ips = ips
+    this.#shm = shm
     this.#config = config
     this.#processes = processes
     for (const mount of config.mounts) this.#configured.set(mountTarget(mount, root), mount)
@@ -225,6 +232,8 @@ class ContainerMounts implements MountTable {
         return fixed('cgroup2', !this.#config.privileged, cgroupFiles(this.#processes))
       case '/dev':
         return fixed('tmpfs', false, devices(this.#processes.random, this.#config.terminationMessagePath))
+      case '/dev/shm':
+        return { ...this.#shm().mountPoint(), device: 'shm' }
       case '/sys':
         return fixed(
           'sysfs',

@@ -21,6 +21,11 @@ import { PodPidTable, type PidTable } from './processes/pid-table.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
 import { noteText } from '../../kernel/not-simulated.ts'
 import { missingCommand } from './images/missing-commands.ts'
+import { PodMemory } from './processes/pod-memory.ts'
+import { Tmpfs } from './files/tmpfs.ts'
+
+/** The size that container runtimes give /dev/shm. */
+const shmBytes = 64 * 1_048_576
 
 const terminationMessageBytesMax = 4096
 
@@ -64,6 +69,7 @@ export class ContainerLauncher {
       rights: config,
       pids: this.#sharedPids(container, sandbox),
       memory: this.#state.memory(this.#machineMemoryBytes - systemMemoryBytes),
+      podMemory: (sandbox.memory ??= this.#podMemory(sandbox)),
       ...(sandbox.config.processesMax === undefined
         ? {}
         : { isFull: () => this.#processesIn(sandbox.id) >= sandbox.config.processesMax! }),
@@ -82,6 +88,7 @@ export class ContainerLauncher {
           state: this.#state,
           sandbox: sandbox.config,
           ips: sandbox.ips,
+          shm: () => (sandbox.shm ??= new Tmpfs(shmBytes, this.#process.kernel.now())),
           config,
           image,
           processes: namespace,
@@ -114,6 +121,16 @@ export class ContainerLauncher {
     for (const { sandboxId, config, processes } of this.#state.containers.values())
       if (sandboxId === sandbox.id && config.name === pidNamespace.target && processes) return processes.share()
     throw new InitError(`invalid target container: "${pidNamespace.target}" is not running`)
+  }
+
+  #podMemory(sandbox: Sandbox): PodMemory {
+    const processBytes = (): number => {
+      let sum = 0
+      for (const { sandboxId, processes } of this.#state.containers.values())
+        if (sandboxId === sandbox.id) sum += processes?.memoryBytes ?? 0
+      return sum
+    }
+    return new PodMemory(() => sandbox.resources?.memoryLimitBytes ?? 0, processBytes)
   }
 
   #processesIn(sandboxId: string): number {

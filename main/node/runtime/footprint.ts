@@ -9,11 +9,13 @@ export function footprintOf(state: RuntimeState): MachineFootprint {
   const containers: ContainerFootprint[] = []
   for (const container of state.containers.values()) {
     if (container.state !== 'running' || !container.processes) continue
+    const tmpfsBytes = container.processes.tmpfs.recount()
     containers.push({
       id: container.id,
       podUid: state.sandboxes.get(container.sandboxId)?.config.uid ?? '',
       name: container.config.name,
-      memoryBytes: container.processes.memoryBytes,
+      memoryBytes: container.processes.memoryBytes + tmpfsBytes,
+      tmpfsBytes,
       processes: container.processes.count,
       writtenBytes: container.processes.writtenBytes,
       logBytes: container.log.sizeBytes,
@@ -36,6 +38,7 @@ class Footprint implements MachineFootprint {
     this.imageBytes = state.images.usedBytes
     this.fileBytes = state.files.writtenBytes
     this.memoryFileBytes = state.files.memoryBytes
+    for (const { shm } of state.sandboxes.values()) this.memoryFileBytes += shm?.usedBytes ?? 0
     this.#state = state
   }
 

@@ -45,7 +45,7 @@ export function runtimeView(
       exitCode: container.exitCode,
       reason: container.reason,
       cpuMs: container.processes?.cpuMs ?? container.endedCpuMs,
-      memoryBytes: container.processes?.memoryBytes ?? 0,
+      memoryBytes: container.processes?.workingSetBytes ?? 0,
       imageId: container.image.id,
       memoryLimitBytes: (container.resources ?? container.config.resources).memoryLimitBytes,
       cpuLimitMillis: (container.resources ?? container.config.resources).cpuLimitMillis,

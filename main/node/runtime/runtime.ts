@@ -443,7 +443,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
         id: container.id,
         cpuNanoCores: nanoCores,
         cpuNanoSeconds: Math.round(cpuMs * 1e6),
-        memoryWorkingSetBytes: container.processes.memoryBytes,
+        memoryWorkingSetBytes: container.processes.workingSetBytes,
         throttling: container.processes.throttling,
       })
     }

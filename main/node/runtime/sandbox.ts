@@ -1,6 +1,8 @@
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { ContainerResources, PodSandboxConfig, PodSandboxStatus, SandboxState } from '../cri.ts'
 import type { PidTable } from './processes/pid-table.ts'
+import type { PodMemory } from './processes/pod-memory.ts'
+import type { Tmpfs } from './files/tmpfs.ts'
 
 /** A pod sandbox: a network namespace. This object stands in for the pause process. */
 export class Sandbox {
@@ -14,6 +16,9 @@ export class Sandbox {
   ips: readonly string[] = []
   /** The current limits of the pod's cgroup. */
   resources: ContainerResources | undefined
+  memory: PodMemory | undefined
+  /** /dev/shm, which the pod's containers share. Created on first access. */
+  shm: Tmpfs | undefined
 
   constructor(id: string, config: PodSandboxConfig, createdAt: number) {
     this.id = id

@@ -11,6 +11,7 @@ import {
   localStorageViolation,
   rankForEviction,
   rankingView,
+  type PodContainerUsage,
   type PodUsage,
 } from './ranking.ts'
 import {
@@ -259,17 +260,16 @@ export class EvictionManager {
 
   /** The resource usage of each active pod. */
   #usages(footprint: Pick<MachineFootprint, 'containers' | 'volumes'>): PodUsage[] {
-    const byPod = new Map<
-      string,
-      PodUsage & { containers: Map<string, { memoryBytes: number; processes: number; storageBytes: number }> }
-    >()
+    const byPod = new Map<string, PodUsage & { containers: Map<string, PodContainerUsage> }>()
     for (const worker of this.#options.workers()) {
       if (worker.state !== 'sync') continue
       const scratch = new Map(footprint.volumes.get(worker.uid) ?? [])
       byPod.set(worker.uid, { pod: worker.pod, containers: new Map(), volumes: scratch })
     }
-    for (const { podUid, name, memoryBytes, processes, writtenBytes, logBytes } of footprint.containers)
-      byPod.get(podUid)?.containers.set(name, { memoryBytes, processes, storageBytes: writtenBytes + logBytes })
+    for (const { podUid, name, memoryBytes, tmpfsBytes, processes, writtenBytes, logBytes } of footprint.containers)
+      byPod
+        .get(podUid)
+        ?.containers.set(name, { memoryBytes, tmpfsBytes, processes, storageBytes: writtenBytes + logBytes })
     return [...byPod.values()]
   }
 }

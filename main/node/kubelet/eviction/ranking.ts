@@ -17,6 +17,7 @@ export interface PodUsage {
 
 export interface PodContainerUsage {
   readonly memoryBytes: number
+  readonly tmpfsBytes?: number
   readonly processes: number
   readonly storageBytes: number
 }
@@ -79,8 +80,19 @@ function usageOf(signal: EvictionSignal, { pod, containers, volumes }: PodUsage)
   for (const each of containers.values())
     sum +=
       signal === 'memory.available' ? each.memoryBytes : signal === 'pid.available' ? each.processes : each.storageBytes
-  if (signal !== 'memory.available' && signal !== 'pid.available') sum += localVolumeBytes(pod, volumes)
-  return sum
+  if (signal === 'pid.available') return sum
+  return (
+    sum + (signal === 'memory.available' ? leftoverBytes({ pod, containers, volumes }) : localVolumeBytes(pod, volumes))
+  )
+}
+
+/** What exited containers left in memory-backed volumes. It stays charged to the pod. */
+function leftoverBytes({ pod, containers, volumes }: PodUsage): number {
+  let bytes = 0
+  for (const { name, emptyDir } of pod.spec?.volumes ?? [])
+    if (emptyDir?.medium === 'Memory') bytes += volumes.get(name) ?? 0
+  for (const { tmpfsBytes = 0 } of containers.values()) bytes -= tmpfsBytes
+  return Math.max(0, bytes)
 }
 
 /** The total size of the volumes that use the node's disk. */

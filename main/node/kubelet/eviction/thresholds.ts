@@ -64,7 +64,7 @@ export function observe(
   let disk = systemDiskBytes + footprint.imageBytes + footprint.fileBytes
   let processes = systemProcesses
   for (const container of footprint.containers) {
-    memory += container.memoryBytes
+    memory += container.memoryBytes - (container.tmpfsBytes ?? 0)
     disk += container.writtenBytes + container.logBytes
     processes += container.processes
   }

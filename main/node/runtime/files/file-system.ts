@@ -10,6 +10,7 @@ import { inSharedFolder } from './shared-folder.ts'
 import { defaultUmask } from './umask.ts'
 import { inodeBytes, type FileQuota } from '../processes/budget/file-budget.ts'
 import { allCapabilities, type Capabilities } from '../security/capabilities.ts'
+import { Tmpfs, type TmpfsCharge } from './tmpfs.ts'
 
 /** Mount points by path. Unlike a Map, it may create them lazily. */
 export interface MountTable extends Iterable<readonly [string, MountPoint]> {
@@ -95,6 +96,8 @@ export class FileSystem {
   readonly #medium: Medium | undefined
   /** Set for programs' writes. Cluster components have no quota. */
   quota: FileQuota | undefined
+  /** Set for a container, whose writes to a tmpfs count as its memory. */
+  readonly #charge: TmpfsCharge | undefined
   /** Called when a file is created, changed, removed, or closed after writing. */
   onChange: (() => void) | undefined
   /** Applies to new files and directories without an explicit mode. `withUmask` sets it. */
@@ -114,6 +117,7 @@ export class FileSystem {
     type?: string
     medium?: Medium
     quota?: FileQuota
+    charge?: TmpfsCharge
   }) {
     this.#root = options.root
     this.mounts = options.mounts ?? noMounts
@@ -126,6 +130,7 @@ export class FileSystem {
     this.#type = options.type ?? 'overlay'
     this.#medium = options.medium
     this.quota = options.quota
+    this.#charge = options.charge
   }
 
   /** Only root has effective capabilities: Kubernetes sets no ambient ones. */
@@ -154,6 +159,14 @@ export class FileSystem {
     this.quota?.take(inodeBytes, place.path)
     inode.quota = this.quota
     return inode
+  }
+
+  #mediumOf(file: FileInode, medium: Medium | undefined): FileInode['medium'] {
+    return this.#charge && medium instanceof Tmpfs ? this.#charge.mediumOf(file, medium) : medium
+  }
+
+  #chargeTree(inode: Inode, { medium, path }: Place): void {
+    if (medium instanceof Tmpfs) this.#charge?.takeTree(inode, medium, path)
   }
 
   /** The inode at an absolute path, or undefined. Follows symlinks. */
@@ -228,7 +241,7 @@ export class FileSystem {
       if (found.readOnly || found.inode.generated) throw new FileError(found.readOnly ? 'EROFS' : 'EACCES', path)
       this.require(found.inode, 2, path)
       const own = found.inode.shared ? (this.#own(found.path) as FileInode) : found.inode
-      own.medium = found.medium
+      own.medium = this.#mediumOf(own, found.medium)
       if (own.quota !== this.quota) this.quota?.adopt(own.storedBytes)
       own.quota = this.quota
       this.onChange?.()
@@ -242,7 +255,7 @@ export class FileSystem {
       gid: this.#groupIn(place.directory),
       mtime: this.now(),
     })
-    inode.medium = place.medium
+    inode.medium = this.#mediumOf(inode, place.medium)
     place.directory.set(place.name, this.#counted(inode, place))
     place.directory.mtime = this.now()
     // A shared folder stores a copy, so look the inode up again.
@@ -329,7 +342,9 @@ export class FileSystem {
     }
     // The mount would hide the moved file.
     if (target && inSharedFolder(target) && this.mounts.has(place.path)) throw new FileError('EBUSY', to)
-    place.directory.set(place.name, inSharedFolder(found.inode) ? found.inode.copy() : found.inode)
+    const moved = inSharedFolder(found.inode) ? found.inode.copy() : found.inode
+    if (place.medium !== source.medium) this.#chargeTree(moved, place)
+    place.directory.set(place.name, moved)
     if (place.directory !== source.directory || place.name !== source.name) source.directory.delete(source.name)
     source.directory.mtime = place.directory.mtime = this.now()
   }
@@ -374,6 +389,7 @@ export class FileSystem {
   place(path: string, inode: Inode): void {
     if (inSharedFolder(inode.kind === 'block' ? inode.data : inode)) throw new FileError('EXDEV', path)
     const place = this.#placeForChange(path)
+    this.#chargeTree(inode, place)
     place.directory.set(place.name, inode)
     place.directory.mtime = this.now()
   }
@@ -452,6 +468,7 @@ export class FileSystem {
     return new FileSystem({
       root,
       quota: this.quota,
+      charge: this.#charge,
       mounts: mountsBelow(this.mounts, found.path),
       now: this.now,
       uid: this.uid,
@@ -471,6 +488,7 @@ export class FileSystem {
       // Both views must see each other's changes, so they share a root of their own.
       root: this.mounts.has('/') ? this.#root : this.ownRoot(),
       quota: this.quota,
+      charge: this.#charge,
       mounts: this.mounts,
       now: this.now,
       capabilities: this.capabilities,

@@ -66,7 +66,7 @@ export class FileInode extends Node {
   /** Called after every write. */
   onWrite: (() => void) | undefined
   /** The storage that the file counts against. Set when it is opened for writing. */
-  medium: Medium | undefined
+  medium: Pick<Medium, 'take'> | undefined
   /** Counts writes, which need not change the size or mtime. */
   #revision = 0
   #appends = 0

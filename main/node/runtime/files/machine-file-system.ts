@@ -3,9 +3,10 @@ import { FileError } from '../../file-error.ts'
 import { fileSystemOn, format } from './formatted-device.ts'
 import { FileSystem } from './file-system.ts'
 import { heldBytes } from './held-bytes.ts'
-import { DirectoryInode } from './inode.ts'
+import type { DirectoryInode } from './inode.ts'
 import { MachineMounts } from './machine-mounts.ts'
-import { Medium } from './medium.ts'
+import type { Medium } from './medium.ts'
+import { Tmpfs } from './tmpfs.ts'
 
 /** A node's own file system: its disk and mounts. Container volumes are parts of it. */
 export class MachineFileSystem extends FileSystem implements MachineFiles {
@@ -21,17 +22,7 @@ export class MachineFileSystem extends FileSystem implements MachineFiles {
   }
 
   mountMemory(path: string, sizeBytes: number): void {
-    // A new tmpfs has mode 1777, whatever the mount point's mode.
-    const root = new DirectoryInode(new Map(), { mode: 0o1777, mtime: this.now() })
-    this.mount(path, {
-      type: 'tmpfs',
-      readOnly: false,
-      root: () => root,
-      medium: new Medium(
-        () => sizeBytes,
-        () => heldBytes(root),
-      ),
-    })
+    this.mount(path, new Tmpfs(sizeBytes, this.now()).mountPoint())
   }
 
   mountDevice(device: string, path: string, type: string): void {

@@ -28,6 +28,8 @@ import { FileQuota } from './budget/file-budget.ts'
 import { labBudget, type LabBudget } from './budget/lab-budget.ts'
 import { caps } from './budget/limits.ts'
 import { PodPidTable, type PidTable } from './pid-table.ts'
+import type { PodMemory } from './pod-memory.ts'
+import { TmpfsCharge } from '../files/tmpfs.ts'
 
 export interface PidNamespaceOptions {
   readonly kernel: Kernel
@@ -44,6 +46,7 @@ export interface PidNamespaceOptions {
   readonly rights?: Pick<ContainerConfig, 'privileged' | 'noNewPrivileges' | 'oomScoreAdj' | 'seccomp'>
   /** The node's memory, shared with other namespaces. */
   readonly memory?: MachineMemory
+  readonly podMemory?: PodMemory
   /** Whether the pod has reached its PID limit. Unlimited if unset. */
   readonly isFull?: () => boolean
   readonly programs: ProgramLookup
@@ -83,6 +86,7 @@ export class PidNamespace {
   readonly startedAt: number
   readonly budget: LabBudget
   readonly cpu = new CpuAccount()
+  readonly tmpfs = new TmpfsCharge((bytes) => this.#admitTmpfs(bytes))
   /** Undefined unless the PID namespace is shared. */
   pids: PidTable | undefined
   /** The PID of the container's main process, or 0 before it starts. */
@@ -389,6 +393,12 @@ export class PidNamespace {
     return sum
   }
 
+  /** The memory of the processes and of their tmpfs files, as the container's cgroup counts it. */
+  get workingSetBytes(): number {
+    return this.memoryBytes + this.tmpfs.recount()
+  }
+
+  /** The memory of the processes. */
   get memoryBytes(): number {
     let sum = 0
     for (const process of this.#processes.values()) sum += process.memoryBytes
@@ -399,9 +409,22 @@ export class PidNamespace {
   /** Kills the whole container if it exceeds its memory limit (memory.oom.group). */
   checkMemory(): void {
     this.#countMemory()
+    if (!this.#over && this.#exceedsLimit(0)) this.killForMemory()
+  }
+
+  #exceedsLimit(moreBytes: number): boolean {
     const limit = this.limits.memoryLimitBytes
-    if (limit <= 0 || this.#over || this.memoryBytes <= limit) return
+    const roomBytes = limit > 0 ? limit - this.memoryBytes - moreBytes : Infinity
+    if (this.tmpfs.boundBytes > roomBytes && this.tmpfs.recount() > roomBytes) return true
+    return this.#options.podMemory?.exceeds(moreBytes) ?? false
+  }
+
+  #admitTmpfs(bytes: number): boolean {
+    if (this.#over) return !this.#outOfMemory
+    this.#options.podMemory?.add(this.tmpfs)
+    if (!this.#exceedsLimit(bytes)) return true
     this.killForMemory()
+    return false
   }
 
   /** OOM-kills the container. */
@@ -459,6 +482,7 @@ export class PidNamespace {
     if (!this.isLogin) this.#files?.quota?.close()
     this.killAll()
     if (this.pids instanceof PodPidTable) this.pids.leave(this)
+    this.#options.podMemory?.release(this.tmpfs)
     this.#options.onEnd(
       process.exitCode,
       process.endSignal,

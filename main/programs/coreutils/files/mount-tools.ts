@@ -1,9 +1,8 @@
 import { FileError } from '../../../node/file-error.ts'
 import { deviceOf, type MountPoint } from '../../../node/runtime/files/file-system.ts'
 import { fileSystemOn, format } from '../../../node/runtime/files/formatted-device.ts'
-import { heldBytes } from '../../../node/runtime/files/held-bytes.ts'
-import { BlockInode, DeviceInode, DirectoryInode, FileInode } from '../../../node/runtime/files/inode.ts'
-import { Medium } from '../../../node/runtime/files/medium.ts'
+import { BlockInode, DeviceInode, FileInode } from '../../../node/runtime/files/inode.ts'
+import { Tmpfs } from '../../../node/runtime/files/tmpfs.ts'
 import { nullFile } from '../../../node/runtime/processes/open-file.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { readOptions, sizeOf } from '../../lib/options.ts'
@@ -58,17 +57,8 @@ export const mount: Program = async (context) => {
     if (options.flags.has('B') || options.flags.has('R') || asked.has('bind') || asked.has('rbind'))
       files.bind(context.path(source), path, readOnly)
     else if (options.values.get('t') === 'tmpfs') {
-      const root = new DirectoryInode(new Map(), { mode: 0o1777, mtime: files.now() })
       const capacity = asked.has('size') ? sizeOf(asked.get('size')!) : context.limits.machineMemoryBytes / 2
-      files.mount(path, {
-        type: 'tmpfs',
-        readOnly,
-        root: () => root,
-        medium: new Medium(
-          () => capacity,
-          () => heldBytes(root),
-        ),
-      })
+      files.mount(path, new Tmpfs(capacity, files.now()).mountPoint(readOnly))
     } else {
       const device = files.find(context.path(source))
       if (device?.kind !== 'block')
