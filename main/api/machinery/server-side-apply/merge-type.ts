@@ -100,7 +100,7 @@ function fieldMergeType(field: Field): MergeType {
   if (type.is === 'list') {
     if (merge?.how === 'set') return { how: 'set', items: typeMerge(type.items) }
     if (merge?.how === 'keys')
-      return listMap(merge.keys, typeMerge(type.items), (key) => itemField(type.items, key)?.default)
+      return listMap(merge.keys, typeMerge(type.items), (key) => keyDefault(itemField(type.items, key)))
     return { how: 'atomic', inner: { how: 'list', items: typeMerge(type.items) } }
   }
   if (type.is === 'map') {
@@ -151,6 +151,12 @@ function typeMerge(type: SchemaType): MergeType {
           return deduced
       }
   }
+}
+
+/** Upstream's OpenAPI gives a field that Go always writes its zero value as the default. */
+function keyDefault(field: Field | undefined): unknown {
+  if (!field || field.default !== undefined || field.pointer || !field.keepsZero) return field?.default
+  return field.type.is === 'scalar' && field.type.scalar.startsWith('int') ? 0 : ''
 }
 
 function listMap(keys: readonly string[], items: MergeType, defaultOf: (key: string) => unknown): ListMapMerge {
