@@ -6,6 +6,7 @@ import type { KubeObject } from '../machinery/object.ts'
 import type { Availability } from '../machinery/feature-gates/gates.ts'
 import type { Release } from '../machinery/releases.ts'
 import type { Note } from '../../kernel/not-simulated.ts'
+import type { ResourceList } from '../machinery/quantity.ts'
 
 /**
  * The single declaration of an API kind. The API server, discovery, OpenAPI, kubectl and the UI all read it, so shared
@@ -184,6 +185,8 @@ export interface StrategyContext {
   /** Generators for uids and name suffixes, seeded by the simulation. */
   readonly uuid: () => string
   readonly suffix: (length: number) => string
+  /** Adds a Warning header, for what `warnings` can no longer see. */
+  readonly warn?: (text: string) => void
 }
 
 /**
@@ -196,6 +199,8 @@ export interface StrategyContext {
 export interface Strategy<T extends KubeObject> {
   /** May mutate `object`. Also runs on objects read from storage, so it must be idempotent. */
   defaults?(object: T): void
+  /** The lists whose amounts are rounded up to thousandths after `defaults`. */
+  resourceLists?(object: T): readonly (ResourceList | undefined)[]
   /** Clears fields that a client cannot set on create, such as status. May mutate `object`. */
   prepareForCreate?(object: T, context: StrategyContext): void
   /** Restores fields that this endpoint cannot change, such as status. May mutate `object`. */
@@ -204,6 +209,11 @@ export interface Strategy<T extends KubeObject> {
   validate?(object: T): FieldError[]
   /** Runs instead of `validate` on update, so it must include the create checks that still apply. */
   validateUpdate?(object: T, old: T): FieldError[]
+  /**
+   * Tolerates the errors that the stored object already has, or on create its stored controller. An earlier release of
+   * Orrery had fewer rules, and the workloads that it stored must keep running.
+   */
+  readonly ratchets?: boolean
   /** Messages for Warning headers. */
   warnings?(object: T, old: T | undefined): string[]
   /** What the object asks for that nothing acts on. Clients get each note as a warning. */

@@ -111,6 +111,9 @@ export function fieldPath(name: string, ...more: string[]): FieldPath {
   return new FieldPath(name).child(...more)
 }
 
+/** How upstream prints the path of an error that concerns the whole object. */
+export const emptyPath = '[]'
+
 type At = FieldPath | string
 
 function fieldError(type: FieldErrorType, at: At, badValue: unknown, detail: string): FieldError {

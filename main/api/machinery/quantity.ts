@@ -114,9 +114,10 @@ export function formatQuantity(quantity: Quantity): string {
   const { nano } = quantity
   if (nano === 0n) return '0'
   let { format } = quantity
-  if (format === 'BinarySI' && nano > -1024n * billion && nano < 1024n * billion) format = 'DecimalSI'
+  const isSmall = nano > -1024n * billion && nano < 1024n * billion
+  if (format === 'BinarySI' && (isSmall || nano % billion !== 0n)) format = 'DecimalSI'
   if (format === 'BinarySI') {
-    let amount = divideUp(nano, billion)
+    let amount = nano / billion
     let step = 0
     while (amount % 1024n === 0n && step < binarySuffixes.length - 1) {
       amount /= 1024n
@@ -139,6 +140,12 @@ export function formatQuantity(quantity: Quantity): string {
 export function canonicalQuantity(text: string | number): string {
   const parsed = parseQuantity(text)
   return parsed ? formatQuantity(parsed) : String(text)
+}
+
+/** Rounds a canonical quantity away from zero to thousandths: `500u` -> `1m`. */
+export function roundToMillis(text: string): string {
+  const parsed = /[un]$|e-/.test(text) ? parseQuantity(text) : undefined
+  return parsed ? formatQuantity({ ...parsed, nano: divideUp(parsed.nano, 1_000_000n) * 1_000_000n }) : text
 }
 
 /** Sum; the format is the first's, or the second's when the first is zero. */

@@ -11,6 +11,7 @@ import { defineKind } from '../kind.ts'
 import { keepStatus, statusSubresource, isRewritten } from '../spec-and-status.ts'
 import { validateDaemonSet, validateDaemonSetStatusUpdate, validateDaemonSetUpdate } from './daemon-set-validation.ts'
 import { podSpecNotes } from '../core/pod/pod-notes.ts'
+import { podResourceLists } from '../core/pod/pod-resource-lists.ts'
 
 const noStatus = () => ({ currentNumberScheduled: 0, desiredNumberScheduled: 0, numberMisscheduled: 0, numberReady: 0 })
 
@@ -22,6 +23,10 @@ function defaultDaemonSet(set: DaemonSet): void {
   if (spec.updateStrategy.type === 'RollingUpdate') {
     spec.updateStrategy.rollingUpdate ??= {}
     spec.updateStrategy.rollingUpdate.maxUnavailable ??= 1
+    spec.updateStrategy.rollingUpdate.maxSurge ??= 0
+  } else if (spec.updateStrategy.rollingUpdate) {
+    // Upstream's internal type cannot leave these unset.
+    spec.updateStrategy.rollingUpdate.maxUnavailable ??= 0
     spec.updateStrategy.rollingUpdate.maxSurge ??= 0
   }
   spec.revisionHistoryLimit ??= 10
@@ -82,6 +87,8 @@ export const daemonSetKind = defineKind<DaemonSet>({
         templateGenerationOf(old) + (decodedEqual(set.spec?.template, old.spec?.template) ? 0 : 1),
       )
     },
+    resourceLists: ({ spec }) => podResourceLists(spec?.template?.spec),
+    ratchets: true,
     validate: validateDaemonSet,
     validateUpdate: validateDaemonSetUpdate,
     warnings: (set, old) =>

@@ -16,6 +16,7 @@ import {
 } from './deployment-validation.ts'
 import { replicasHealth } from './replicas-health.ts'
 import { podSpecNotes } from '../core/pod/pod-notes.ts'
+import { podResourceLists } from '../core/pod/pod-resource-lists.ts'
 
 const status = 'io.k8s.api.apps.v1.DeploymentStatus'
 
@@ -59,6 +60,8 @@ export const deploymentKind = defineKind<Deployment>({
       deployment.status = {}
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => podResourceLists(spec?.template?.spec),
+    ratchets: true,
     validate: validateDeployment,
     validateUpdate: validateDeploymentUpdate,
     warnings: (deployment, old) => namedTemplateWarnings(deployment, old, deployment.spec?.template, 'spec.template'),

@@ -15,6 +15,7 @@ import {
 } from './replica-set-validation.ts'
 import { replicasHealth } from './replicas-health.ts'
 import { podSpecNotes } from '../core/pod/pod-notes.ts'
+import { podResourceLists } from '../core/pod/pod-resource-lists.ts'
 
 const spec = 'io.k8s.api.apps.v1.ReplicaSetSpec'
 const status = 'io.k8s.api.apps.v1.ReplicaSetStatus'
@@ -47,6 +48,8 @@ export const replicaSetKind = defineKind<ReplicaSet>({
       set.status = { replicas: 0 }
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => podResourceLists(spec?.template?.spec),
+    ratchets: true,
     validate: validateReplicaSet,
     validateUpdate: validateReplicaSetUpdate,
     warnings: (set, old) => namedTemplateWarnings(set, old, set.spec?.template, 'spec.template'),

@@ -10,7 +10,6 @@ import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { decodedEqual } from '../../machinery/equality.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { isDns1123Label } from '../../machinery/names.ts'
-import { validateAnnotations, validateLabels } from '../core/fields/label-validation.ts'
 import {
   isZero,
   nonNegative,
@@ -18,7 +17,11 @@ import {
   notMoreThan100Percent,
 } from '../core/fields/number-validation.ts'
 import { claimSpecErrors } from '../core/volume/persistent-volume-claim-validation.ts'
-import { longRunningErrors, validatePodTemplate } from '../core/pod-template/pod-template-validation.ts'
+import {
+  longRunningErrors,
+  templateLabelAndAnnotationErrors,
+  validatePodTemplate,
+} from '../core/pod-template/pod-template-validation.ts'
 import { selectedTemplateErrors } from './selector-validation.ts'
 
 /** Immutable fields are validated only on create (`isNew`). */
@@ -68,8 +71,7 @@ function templateErrors({ template, volumeClaimTemplates = [] }: StatefulSetSpec
   ]
   return [
     ...validatePodTemplate({ ...template, spec: claims.length > 0 ? { ...spec, volumes } : spec }, at),
-    ...validateLabels(template.metadata?.labels, at.child('labels')),
-    ...validateAnnotations(template.metadata?.annotations, at.child('annotations')),
+    ...templateLabelAndAnnotationErrors(template, at),
   ]
 }
 

@@ -6,7 +6,7 @@ import { disabledPodFields } from '../core/pod/disabled-pod-fields.ts'
 import { defaultPodTemplate } from '../core/pod/pod-defaults.ts'
 import { templateColumns } from '../core/pod-template/pod-template-columns.ts'
 import { templateWarnings } from '../core/pod/pod-warnings.ts'
-import { canonicalizeResources } from '../core/resources/resource-defaults.ts'
+import { canonicalizeResources, claimResourceLists } from '../core/resources/resource-defaults.ts'
 import { claimSizeWarnings } from '../core/volume/volume-warnings.ts'
 import { ageColumn, column, nameColumn } from '../columns.ts'
 import { defineKind } from '../kind.ts'
@@ -19,6 +19,7 @@ import {
 } from './stateful-set-validation.ts'
 import { podSpecNotes } from '../core/pod/pod-notes.ts'
 import { isGateOn } from '../serving-release.ts'
+import { podResourceLists } from '../core/pod/pod-resource-lists.ts'
 
 function defaultStatefulSet(set: StatefulSet): void {
   const spec = (set.spec ??= { selector: {}, template: {} })
@@ -80,6 +81,11 @@ export const statefulSetKind = defineKind<StatefulSet>({
       set.status = { replicas: 0, availableReplicas: 0 }
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => [
+      ...podResourceLists(spec?.template?.spec),
+      ...(spec?.volumeClaimTemplates ?? []).flatMap(claimResourceLists),
+    ],
+    ratchets: true,
     validate: validateStatefulSet,
     validateUpdate: validateStatefulSetUpdate,
     warnings: statefulSetWarnings,

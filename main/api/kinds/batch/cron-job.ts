@@ -17,6 +17,8 @@ import { jobWarnings } from './job.ts'
 import { validateJobSpec } from './job-validation.ts'
 import { defaultFailurePolicy } from './job.ts'
 import { podSpecNotes } from '../core/pod/pod-notes.ts'
+import { podResourceLists } from '../core/pod/pod-resource-lists.ts'
+import { isTimeZoneName } from './time-zone-names.ts'
 
 const spec = 'io.k8s.api.batch.v1.CronJobSpec'
 const status = 'io.k8s.api.batch.v1.CronJobStatus'
@@ -61,7 +63,7 @@ function specErrors(cronJob: CronJob, old: CronJob | undefined): FieldError[] {
   const at = fieldPath('spec')
   const it = cronJob.spec ?? { schedule: '', jobTemplate: {} }
   const errors = it.schedule
-    ? scheduleErrors(it.schedule, old?.spec.schedule, at.child('schedule'))
+    ? scheduleErrors(it, old?.spec.schedule, at.child('schedule'))
     : [fieldRequired(at.child('schedule'))]
   if (it.startingDeadlineSeconds !== undefined)
     errors.push(...nonNegative(it.startingDeadlineSeconds, at.child('startingDeadlineSeconds')))
@@ -82,7 +84,7 @@ function specErrors(cronJob: CronJob, old: CronJob | undefined): FieldError[] {
 }
 
 /** A time zone in the schedule is allowed only if the old schedule had one. */
-function scheduleErrors(schedule: string, old: string | undefined, at: FieldPath): FieldError[] {
+function scheduleErrors({ schedule, timeZone }: CronJob['spec'], old: string | undefined, at: FieldPath): FieldError[] {
   const errors: FieldError[] = []
   try {
     parseCronSchedule(schedule)
@@ -91,13 +93,17 @@ function scheduleErrors(schedule: string, old: string | undefined, at: FieldPath
   }
   if (schedule.includes('TZ') && !old?.includes('TZ'))
     errors.push(fieldInvalid(at, schedule, 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'))
+  else if (schedule.includes('TZ') && timeZone !== undefined)
+    errors.push(fieldInvalid(at, schedule, 'cannot use both timeZone field and TZ or CRON_TZ in schedule'))
   return errors
 }
 
 function timeZoneErrors(zone: string, at: FieldPath): FieldError[] {
   if (zone === '') return [fieldInvalid(at, zone, 'timeZone must be nil or non-empty string')]
-  if (zone.toLowerCase() === 'local') return [fieldInvalid(at, zone, zoneMustBeExplicit)]
-  return isTimeZone(zone) ? [] : [fieldInvalid(at, zone, `unknown time zone ${zone}`)]
+  const errors = zone.toLowerCase() === 'local' ? [fieldInvalid(at, zone, zoneMustBeExplicit)] : []
+  // Go resolves `Local` itself. The controller is more lenient, so that CronJobs stored with other spellings still run.
+  const isKnown = zone === 'Local' || (isTimeZoneName(zone) && isTimeZone(zone))
+  return isKnown ? errors : [...errors, fieldInvalid(at, zone, `unknown time zone ${zone}`)]
 }
 
 export const cronJobKind = defineKind<CronJob>({
@@ -123,6 +129,8 @@ export const cronJobKind = defineKind<CronJob>({
       cronJob.status = {}
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => podResourceLists(spec?.jobTemplate?.spec?.template?.spec),
+    ratchets: true,
     validate: validateCronJob,
     validateUpdate: specErrors,
     warnings: (cronJob, old) => [

@@ -12,12 +12,13 @@ import {
 import type { FieldError, FieldPath } from '../../machinery/field-error.ts'
 import { internalForm } from '../../machinery/internal-form.ts'
 import { matchesSelector, selectorOf, sortedLabels } from '../../machinery/labels.ts'
-import { isDns1123Label, isDns1123Subdomain } from '../../machinery/names.ts'
+import { isDns1123Label } from '../../machinery/names.ts'
 import { validateLabelSelector } from '../core/fields/label-validation.ts'
 import { nonNegative } from '../core/fields/number-validation.ts'
 import { validatePodTemplate } from '../core/pod-template/pod-template-validation.ts'
 import { podFailurePolicyErrors, successPolicyErrors } from './job-policy-validation.ts'
 import { isGateOn } from '../serving-release.ts'
+import { domainPathErrors } from '../../machinery/domain-path.ts'
 
 const specPath = fieldPath('spec')
 const indexedParallelismMax = 100_000
@@ -150,14 +151,7 @@ export function validateJobSpec(spec: JobSpec, at: FieldPath): FieldError[] {
 
 function managedByErrors(managedBy: string | undefined, at: FieldPath): FieldError[] {
   if (managedBy === undefined) return []
-  if (managedBy === '') return [fieldRequired(at)]
-  const errors: FieldError[] = []
-  const slash = managedBy.indexOf('/')
-  if (slash <= 0 || slash === managedBy.length - 1)
-    errors.push(fieldInvalid(at, managedBy, 'must be a domain-prefixed path (such as "acme.io/foo")'))
-  else
-    for (const message of isDns1123Subdomain(managedBy.slice(0, slash)))
-      errors.push(fieldInvalid(at, managedBy.slice(0, slash), message))
+  const errors = domainPathErrors(managedBy, at)
   if (managedBy.length > managedByLengthMax) errors.push(fieldTooLong(at, managedByLengthMax))
   return errors
 }
@@ -235,7 +229,16 @@ export function validateJobUpdate(job: Job, old: Job): FieldError[] {
       )
   }
   fixed('selector')
-  fixed('template', comparedTemplate(job, old))
+  const template = comparedTemplate(job, old)
+  if (!hasMutableTemplate(old) || !isGateOn('MutablePodResourcesForSuspendedJobs')) fixed('template', template)
+  else if (!decodedEqual(spec.template.spec, template.spec))
+    errors.push(
+      fieldInvalid(
+        specPath.child('template', 'spec'),
+        internalForm(spec.template.spec, 'core.PodSpec'),
+        fieldIsImmutable,
+      ),
+    )
   for (const field of [
     'completionMode',
     'podFailurePolicy',
@@ -251,27 +254,25 @@ export function validateJobUpdate(job: Job, old: Job): FieldError[] {
 function completionsErrors(spec: JobSpec, was: JobSpec): FieldError[] {
   const at = specPath.child('completions')
   if (spec.completions === was.completions) return []
-  if (spec.completionMode !== 'Indexed' || spec.completions === undefined || was.completions === undefined)
-    return [fieldInvalid(at, spec.completions ?? null, fieldIsImmutable)]
-  return spec.completions === spec.parallelism
+  if (spec.completionMode !== 'Indexed') return [fieldInvalid(at, spec.completions ?? null, fieldIsImmutable)]
+  return spec.completions === undefined || spec.completions === spec.parallelism
     ? []
     : [fieldInvalid(at, spec.completions, 'can only be modified in tandem with spec.parallelism')]
 }
 
-/**
- * The old template with the mutable fields copied from the new one. Scheduling directives and resources are mutable
- * while the Job is suspended and has no active pods.
- */
+/** Scheduling directives and resources are mutable while the Job is suspended and has no active pods. */
+function hasMutableTemplate({ spec, status }: Job): boolean {
+  if (!spec?.suspend) return false
+  const isNew = status?.startTime === undefined
+  if (!isGateOn('MutableSchedulingDirectivesForSuspendedJobs')) return isNew
+  return (isNew || hasCondition(status.conditions, 'Suspended')) && !status?.active
+}
+
+/** The old template with the mutable fields copied from the new one. */
 function comparedTemplate(job: Job, old: Job): PodTemplateSpec {
   const was = old.spec?.template ?? {}
   const is = job.spec?.template ?? {}
-  const mutable =
-    old.spec?.suspend &&
-    (old.status?.startTime === undefined ||
-      (isGateOn('MutableSchedulingDirectivesForSuspendedJobs') &&
-        hasCondition(old.status.conditions, 'Suspended') &&
-        !old.status.active))
-  if (!mutable || !was.spec || !is.spec) return was
+  if (!hasMutableTemplate(old) || !was.spec || !is.spec) return was
   const { nodeSelector, tolerations, schedulingGates } = is.spec
   const affinity = { ...was.spec.affinity, nodeAffinity: is.spec.affinity?.nodeAffinity }
   const resources = (field: 'containers' | 'initContainers') =>

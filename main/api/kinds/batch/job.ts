@@ -16,6 +16,7 @@ import { isRewritten, keepStatus, statusSubresource } from '../spec-and-status.t
 import { validateJobStatusUpdate } from './job-status-validation.ts'
 import { generatedLabels, validateJob, validateJobUpdate } from './job-validation.ts'
 import { podSpecNotes } from '../core/pod/pod-notes.ts'
+import { podResourceLists } from '../core/pod/pod-resource-lists.ts'
 
 const int32Max = 2147483647
 
@@ -105,6 +106,8 @@ export const jobKind = defineKind<Job>({
       generateSelector(job, job.spec!)
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => podResourceLists(spec?.template?.spec),
+    ratchets: true,
     validate: validateJob,
     validateUpdate: validateJobUpdate,
     warnings: (job, old) => jobWarnings(job, old, job.spec, 'spec'),

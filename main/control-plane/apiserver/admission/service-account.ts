@@ -2,6 +2,7 @@ import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../../a
 import { isNotFound, notFound, serverTimeout } from '../../../api/machinery/status-error.ts'
 import { targetsResource, lookupProblem, admissionForbidden } from './admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
+import { referencesOf } from '../authz/pod-references.ts'
 
 const tokenVolumePrefix = 'kube-api-access-'
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount'
@@ -112,11 +113,12 @@ function secretProblem(spec: PodSpec, { metadata, secrets, imagePullSecrets }: S
     : `imagePullSecrets[${index}].name="${spec.imagePullSecrets![index]!.name ?? ''}" ${because} imagePullSecret`
 }
 
-function checkMirror(attributes: AdmissionAttributes, { spec }: Pod): void {
+function checkMirror(attributes: AdmissionAttributes, pod: Pod): void {
+  const { spec } = pod
   if (spec?.serviceAccountName) throw admissionForbidden(attributes, 'a mirror pod may not reference service accounts')
+  if ([...referencesOf(pod)].some((key) => key.startsWith('secrets/')))
+    throw admissionForbidden(attributes, 'a mirror pod may not reference secrets')
   for (const volume of spec?.volumes ?? []) {
-    if (volume.secret) throw admissionForbidden(attributes, 'a mirror pod may not reference secrets')
-    if (volume.configMap) throw admissionForbidden(attributes, 'a mirror pod may not reference configmaps')
     if (volume.projected?.sources?.some((source) => source.serviceAccountToken))
       throw admissionForbidden(attributes, 'a mirror pod may not use ServiceAccountToken volume projections')
   }

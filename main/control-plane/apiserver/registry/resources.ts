@@ -11,6 +11,7 @@ import { View } from './view.ts'
 import { EventShapes } from './watch-session.ts'
 import type { WatchSession } from './watch-session.ts'
 import type { Encryption, EncryptionRule } from '../storage/encryption/encryption.ts'
+import type { Precedent } from './ratcheting.ts'
 
 /** One kind as this server serves it. */
 export interface ServedResource {
@@ -159,7 +160,11 @@ export class Resources {
   #storedResource(view: View, storedKind: Kind): StoredResource {
     const cache = this.#cacheOf(storedKind)
     const stored = this.#codecOf(storedKind)
-    const store = new Store(view, storedKind, cache, { ...this.#parts, stored })
+    const store = new Store(view, storedKind, cache, {
+      ...this.#parts,
+      stored,
+      controllerOf: (object) => this.#controllerOf(object),
+    })
     return {
       store,
       reader: new Reader(store, this.#storage, stored, storedKind.storagePrefix!),
@@ -168,6 +173,17 @@ export class Resources {
       shapes: new EventShapes(view),
       sessions: new Set(),
     }
+  }
+
+  #controllerOf({ kind: ownKind, metadata }: KubeObject): Precedent | undefined {
+    const reference = metadata.ownerReferences?.find(({ controller }) => controller)
+    if (!reference || reference.kind === ownKind) return undefined
+    for (const { kind, stored } of this.#byPath.values()) {
+      if (!kind.strategy.ratchets || kind.kind !== reference.kind) continue
+      const object = stored?.store.cached(metadata.namespace ?? '', reference.name)
+      if (object?.metadata.uid === reference.uid) return { object, strategy: kind.strategy }
+    }
+    return undefined
   }
 
   #cacheOf(kind: Kind): WatchCache {

@@ -42,6 +42,7 @@ import { exceededLimit } from '../storage/object-limit.ts'
 import { largeIntegerNote } from '../../../api/machinery/codec/large-integers.ts'
 import { noteText, type Note } from '../../../kernel/not-simulated.ts'
 import { withPrivilegedPolicy } from '../../../api/kinds/core/container/privileged-policy.ts'
+import { newErrors, roundAmounts, type Precedent } from './ratcheting.ts'
 
 export interface WriteOptions {
   readonly dryRun: boolean
@@ -100,6 +101,8 @@ export interface StoreParts {
   readonly leases: Leases
   readonly hooksFor: (kind: Kind) => StoreHooks | undefined
   readonly onChange?: ChangeListener | undefined
+  /** The cached controller of an object, if it is of another kind. */
+  readonly controllerOf?: (object: KubeObject) => Precedent | undefined
 }
 
 /**
@@ -151,6 +154,7 @@ export class Store {
     const strategyContext = this.#strategyContext(context, options.dryRun)
     let object = this.#kept(given)
     this.applyDefaults(object)
+    roundAmounts(object, this.#strategy, () => this.#precedent(object))
     this.#tidyOwners(object, context)
     for (const field of serverOnlyFields) if (field in object.metadata) delete object.metadata[field]
     if (!options.managed)
@@ -215,7 +219,8 @@ export class Store {
       if (strategy.generationOf) metadata.generation = 1
       else if (!metadata.generation) delete metadata.generation
       const errors = strategy.anyMetadata ? [] : validateMetadata(metadata, this.kind.namespaced, strategy, object)
-      if (strategy.validate) errors.push(...this.#validate(() => strategy.validate!(object)))
+      if (strategy.validate)
+        errors.push(...this.#validate(context, object, undefined, () => strategy.validate!(object)))
       this.#throwInvalid(context, metadata.name ?? '', errors)
       if (strategy.anyMetadata || strategy.anyGenerateName)
         this.#throwInvalid(context, metadata.name ?? '', validateMetadata(metadata, this.kind.namespaced, commonRules))
@@ -298,6 +303,7 @@ export class Store {
     let object = this.#kept(plan.transform(this.#shown(old)))
     if (plan.subresource === 'status') this.#defaultBeside(object, old)
     else this.applyDefaults(object)
+    roundAmounts(object, strategy, () => this.#precedent(object, old))
     this.#tidyOwners(object, context)
     if (!options.managed)
       object = this.#tracked(old, object, {
@@ -357,7 +363,8 @@ export class Store {
         object.metadata.generation = (old.metadata.generation ?? 0) + 1
       // prepareForUpdate may have replaced the object's metadata.
       const errors = validateMetadataUpdate(object.metadata, old.metadata, this.kind.namespaced, strategy, object)
-      if (endpoint.validateUpdate) errors.push(...this.#validate(() => endpoint.validateUpdate!(object, old)))
+      if (endpoint.validateUpdate)
+        errors.push(...this.#validate(context, object, old, () => endpoint.validateUpdate!(object, old)))
       this.#throwInvalid(context, name, errors)
       if (plan.subresource === '') this.#warn(context, object, old)
       else this.#note(context, largeIntegerNote((object as { status?: unknown }).status))
@@ -590,6 +597,7 @@ export class Store {
       dryRun,
       uuid: () => random.uuid(),
       suffix: (length) => random.suffix(length),
+      warn: (text) => context.warnings.add(text),
     }
   }
 
@@ -602,8 +610,25 @@ export class Store {
     context.warnings.add('metadata.ownerReferences: duplicate entries were removed')
   }
 
-  #validate<T>(run: () => T): T {
-    return withPrivilegedPolicy(this.#parts.allowsPrivileged ?? true, run)
+  #validate(
+    context: RequestContext,
+    object: KubeObject,
+    old: KubeObject | undefined,
+    run: () => FieldError[],
+  ): FieldError[] {
+    const errors = withPrivilegedPolicy(this.#parts.allowsPrivileged ?? true, run)
+    if (!this.#strategy.ratchets) return errors
+    // The precedent is validated without --allow-privileged=false, which therefore applies to stored workloads too.
+    return newErrors(
+      object,
+      errors,
+      () => this.#precedent(object, old),
+      (text) => context.warnings.add(text),
+    )
+  }
+
+  #precedent(object: KubeObject, old?: KubeObject): Precedent | undefined {
+    return old ? { object: old, strategy: this.#strategy } : this.#parts.controllerOf?.(object)
   }
 
   #throwInvalid({ record }: RequestContext, name: string, errors: readonly FieldError[]): void {

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../api/generated/types.ts'
 import type { Rejection } from './admission.ts'
 import { defaultRelease, existsIn, type Release } from '../../../api/machinery/releases.ts'
+import { normalizeSysctl } from '../../../api/kinds/core/pod/sysctl-validation.ts'
 
 /** The safe sysctls, which cannot affect other pods (pkg/kubelet/sysctl). */
 const safe = [
@@ -22,12 +23,6 @@ const newerSafe = {
   names: ['net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'],
 } as const
 
-/** Converts `kernel/shm_rmid_forced` to `kernel.shm_rmid_forced`. The first separator determines the notation. */
-function normalized(name: string): string {
-  const first = /[./]/.exec(name)?.[0]
-  return first === '/' ? name.replace(/[./]/g, (each) => (each === '/' ? '.' : '/')) : name
-}
-
 /**
  * Returns a rejection if the pod sets a forbidden sysctl. `unsafe` is allowedUnsafeSysctls, which may contain patterns
  * (`net.core.*`).
@@ -38,9 +33,9 @@ export function admitSysctls(
   release: Release = defaultRelease,
 ): Rejection | undefined {
   for (const sysctl of spec?.securityContext?.sysctls ?? []) {
-    const name = normalized(sysctl.name)
+    const name = normalizeSysctl(sysctl.name)
     const allowed = [...safe, ...(existsIn(newerSafe, release) ? newerSafe.names : []), ...unsafe]
-      .map(normalized)
+      .map(normalizeSysctl)
       .find((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each))
     const refuse = (why: string): Rejection => ({
       reason: 'SysctlForbidden',

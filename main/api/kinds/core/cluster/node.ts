@@ -57,6 +57,7 @@ export const nodeKind = defineKind<Node>({
     defaultPropagation: 'Background',
     defaults: defaultNode,
     prepareForUpdate: keepStatus,
+    resourceLists: ({ status }) => [status?.capacity, status?.allocatable],
     validate: validateNode,
     validateUpdate: validateNodeUpdate,
     warnings: nodeWarnings,

@@ -18,6 +18,7 @@ import { claimNameErrors } from '../pod/resource-claim-references.ts'
 import { resourceErrors } from '../resources/resource-validation.ts'
 import { initRestartErrors, resizePolicyErrors, restartErrors } from './restart-validation.ts'
 import { securityContextErrors } from './security-context-validation.ts'
+import { isServed } from '../../serving-release.ts'
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never']
 const messagePolicies = ['File', 'FallbackToLogsOnError']
@@ -52,6 +53,13 @@ function commonErrors(container: Container | EphemeralContainer, podContext: Pod
   append(errors, resizePolicyErrors(container.resizePolicy, podContext.restartPolicy, at.child('resizePolicy')))
   append(errors, securityContextErrors(container.securityContext, at.child('securityContext'), podContext.hostUsers))
   return errors
+}
+
+/** Only pods are checked, because templates may hold a blank image for a tool to fill in. */
+export function imageSpaceErrors({ image = '' }: Pick<Container, 'image'>, at: FieldPath): FieldError[] {
+  return image === image.trim()
+    ? []
+    : [fieldInvalid(at.child('image'), image, 'must not have leading or trailing whitespace')]
 }
 
 function append(errors: FieldError[], more: readonly FieldError[]): void {
@@ -110,7 +118,7 @@ export function initContainersErrors(
           errors.push(
             fieldForbidden(at.child(field), 'may not be set for init containers without restartPolicy=Always'),
           )
-    if (container.restartPolicy === 'Always') continue
+    if (container.restartPolicy === 'Always' || !isServed({ since: '1.36' })) continue
     for (const [i, { restartPolicy }] of (container.resizePolicy ?? []).entries()) {
       if (restartPolicy === 'RestartContainer')
         errors.push(
@@ -145,6 +153,7 @@ export function ephemeralContainersErrors(spec: PodSpec, podContext: PodContext,
   for (const [index, container] of spec.ephemeralContainers.entries()) {
     const at = path.index(index)
     append(errors, commonErrors(container, podContext, at))
+    append(errors, imageSpaceErrors(container, at))
     if (names.has(container.name)) errors.push(fieldDuplicate(at.child('name'), container.name))
     names.add(container.name)
     if (container.targetContainerName && !own.has(container.targetContainerName))

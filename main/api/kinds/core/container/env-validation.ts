@@ -14,6 +14,7 @@ import {
   isDns1123Subdomain,
   isEnvVarName,
   isQualifiedName,
+  maskTrailingDash,
 } from '../../../machinery/names.ts'
 import { upwardPathErrors } from '../fields/path-validation.ts'
 import { canonical } from '../resources/resource-defaults.ts'
@@ -98,7 +99,8 @@ export function envFromErrors(sources: readonly EnvFromSource[] | undefined, pat
       count++
       if (!ref.name) errors.push(fieldRequired(at.child(field, 'name')))
       else
-        for (const message of isDns1123Subdomain(ref.name))
+        // Upstream validates this name as a prefix.
+        for (const message of isDns1123Subdomain(maskTrailingDash(ref.name)))
           errors.push(fieldInvalid(at.child(field, 'name'), ref.name, message))
     }
     if (count === 0) errors.push(fieldInvalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'))
@@ -125,28 +127,22 @@ export const volumeFields = [
   'metadata.namespace',
   'metadata.uid',
 ]
-const known = new Set([
-  ...envFields,
-  ...volumeFields,
-  'spec.restartPolicy',
-  'spec.schedulerName',
-  'status.phase',
-  'status.nominatedNodeName',
-])
+const known = new Set([...envFields, ...volumeFields, 'spec.restartPolicy', 'spec.schedulerName', 'status.phase'])
 
 /** Validates a fieldRef: `metadata.labels['app']` or one of `supported`. */
 export function fieldRefErrors(ref: ObjectFieldSelector, supported: readonly string[], at: FieldPath): FieldError[] {
   if (!ref.apiVersion) return [fieldRequired(at.child('apiVersion'))]
   if (!ref.fieldPath) return [fieldRequired(at.child('fieldPath'))]
   const path = at.child('fieldPath')
-  const subscripted = /^(.*)\['(.*)'\]$/.exec(ref.fieldPath)
-  const field = subscripted?.[1] ?? ref.fieldPath
-  if (ref.apiVersion !== 'v1')
-    return [fieldInvalid(path, ref.fieldPath, `error converting fieldPath: unsupported pod version: ${ref.apiVersion}`)]
-  if (!known.has(field) || (subscripted && field !== 'metadata.annotations' && field !== 'metadata.labels')) {
-    if (subscripted && known.has(field)) return [fieldInvalid(at, field, 'does not support subscript')]
-    return [fieldInvalid(path, ref.fieldPath, `error converting fieldPath: field label not supported: ${field}`)]
-  }
+  const subscripted = /^(.+?)\['(.*)'\]$/.exec(ref.fieldPath)
+  const field = subscripted?.[1] ?? (ref.fieldPath === 'spec.host' ? 'spec.nodeName' : ref.fieldPath)
+  const unconvertible = (why: string): FieldError[] => [
+    fieldInvalid(path, ref.fieldPath, `error converting fieldPath: ${why}`),
+  ]
+  if (ref.apiVersion !== 'v1') return unconvertible(`unsupported pod version: ${ref.apiVersion}`)
+  if (subscripted && field !== 'metadata.annotations' && field !== 'metadata.labels')
+    return unconvertible(`field label does not support subscript: ${ref.fieldPath}`)
+  if (!known.has(field)) return unconvertible(`field label not supported: ${field}`)
   if (subscripted) {
     const key = subscripted[2] as string
     return isQualifiedName(field === 'metadata.annotations' ? key.toLowerCase() : key).map((message) =>
@@ -168,23 +164,18 @@ const byteDivisors = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1G
 
 /** Validates a resourceFieldRef. In volumes, containerName is required. */
 export function resourceFieldErrors(ref: ResourceFieldSelector, inVolume: boolean, at: FieldPath): FieldError[] {
-  if (inVolume && !ref.containerName) return [fieldRequired(at.child('containerName'))]
-  if (!ref.resource) return [fieldRequired(at.child('resource'))]
-  const hugePages = /^(limits|requests)\.hugepages-/.test(ref.resource)
-  if (!resourceFields.includes(ref.resource) && !hugePages)
-    return [fieldNotSupported(at.child('resource'), ref.resource, resourceFields)]
+  const { resource = '' } = ref
+  const hugePages = /^(limits|requests)\.hugepages-/.test(resource)
+  const isKnown = hugePages || resourceFields.includes(resource)
+  const errors: FieldError[] = []
+  if (inVolume && !ref.containerName) errors.push(fieldRequired(at.child('containerName')))
+  else if (!resource) errors.push(fieldRequired(at.child('resource')))
+  else if (!isKnown) errors.push(fieldNotSupported(at.child('resource'), resource, resourceFields))
   const divisor = canonical(ref.divisor ?? '0')
-  if (divisor === '0') return []
-  const [allowed, noun] = ref.resource.endsWith('.cpu')
+  if (divisor === '0' || !isKnown) return errors
+  const [allowed, noun] = resource.endsWith('.cpu')
     ? [['1m', '1'], 'cpu']
-    : [byteDivisors, ref.resource.endsWith('.memory') ? 'memory' : hugePages ? 'hugepages' : 'local ephemeral storage']
-  return allowed.includes(divisor)
-    ? []
-    : [
-        fieldInvalid(
-          at.child('divisor'),
-          divisor,
-          `only divisor's values ${noun === 'cpu' ? '1m and 1' : '1, 1k, 1M, 1G, 1T, 1P, 1E, 1Ki, 1Mi, 1Gi, 1Ti, 1Pi, 1Ei'} are supported with the ${noun} resource`,
-        ),
-      ]
+    : [byteDivisors, resource.endsWith('.memory') ? 'memory' : hugePages ? 'hugepages' : 'local ephemeral storage']
+  const detail = `only divisor's values ${allowed.join(noun === 'cpu' ? ' and ' : ', ')} are supported with the ${noun} resource`
+  return allowed.includes(divisor) ? errors : [...errors, fieldInvalid(at.child('divisor'), resource, detail)]
 }

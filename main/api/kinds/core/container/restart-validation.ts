@@ -2,13 +2,15 @@
 import type { Container, ContainerResizePolicy } from '../../../generated/types.ts'
 import {
   fieldDuplicate,
+  fieldForbidden,
   fieldInvalid,
   fieldNotSupported,
   fieldRequired,
+  fieldTooLong,
   fieldTooMany,
 } from '../../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
-import { isGateOn } from '../../serving-release.ts'
+import { isGateOn, isServed } from '../../serving-release.ts'
 
 const policies = ['Always', 'Never', 'OnFailure']
 const operators = ['In', 'NotIn']
@@ -19,6 +21,9 @@ type Restart = Pick<Container, 'restartPolicy' | 'restartPolicyRules'>
 
 const missing = 'must specify restartPolicy when restart rules are used'
 
+const tooMany = (at: FieldPath, count: number, countMax: number): FieldError =>
+  isServed({ since: '1.36' }) ? fieldTooMany(at, count, countMax) : fieldTooLong(at, countMax)
+
 /** Validates a container's restartPolicy and restartPolicyRules. */
 export function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }: Restart, at: FieldPath): FieldError[] {
   const errors: FieldError[] = []
@@ -27,7 +32,7 @@ export function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }:
     errors.push(fieldRequired(at.child('restartPolicy'), missing))
   } else if (!policies.includes(restartPolicy))
     errors.push(fieldNotSupported(at.child('restartPolicy'), restartPolicy, policies))
-  if (rules.length > rulesMax) errors.push(fieldTooMany(at.child('restartPolicyRules'), rules.length, rulesMax))
+  if (rules.length > rulesMax) errors.push(tooMany(at.child('restartPolicyRules'), rules.length, rulesMax))
   const actions = isGateOn('RestartAllContainersOnContainerExits') ? ['Restart', 'RestartAllContainers'] : ['Restart']
   for (const [index, { action = '', exitCodes }] of rules.entries()) {
     const path = at.child('restartPolicyRules').index(index)
@@ -37,7 +42,7 @@ export function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }:
       if (!operators.includes(exitCodes.operator ?? ''))
         errors.push(fieldNotSupported(path.child('exitCodes', 'operator'), exitCodes.operator ?? '', operators))
       const count = exitCodes.values?.length ?? 0
-      if (count > exitCodesMax) errors.push(fieldTooMany(path.child('exitCodes', 'values'), count, exitCodesMax))
+      if (count > exitCodesMax) errors.push(tooMany(path.child('exitCodes', 'values'), count, exitCodesMax))
     }
   }
   return errors
@@ -45,8 +50,13 @@ export function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }:
 
 /** An init container's rules are validated only if it has a restartPolicy. */
 export function initRestartErrors(container: Restart, at: FieldPath): FieldError[] {
+  const hasRules = Boolean(container.restartPolicyRules?.length)
+  if (container.restartPolicy === 'Always' && hasRules && !isGateOn('RestartAllContainersOnContainerExits')) {
+    const detail = 'restartPolicyRules are not allowed for init containers with restart policy Always'
+    return [fieldForbidden(at.child('restartPolicyRules'), detail)]
+  }
   if (container.restartPolicy !== undefined) return restartErrors(container, at)
-  return container.restartPolicyRules?.length ? [fieldRequired(at.child('restartPolicy'), missing)] : []
+  return hasRules ? [fieldRequired(at.child('restartPolicy'), missing)] : []
 }
 
 const resizable = ['cpu', 'memory']
@@ -61,6 +71,7 @@ export function resizePolicyErrors(
   if (!list) return []
   const errors: FieldError[] = []
   const names = new Set<string>()
+  const owner = isServed({ since: '1.36' }) ? 'pod ' : ''
   const oneOf = (value: string, allowed: readonly string[]): void => {
     if (value === '') errors.push(fieldRequired(at))
     else if (!allowed.includes(value)) errors.push(fieldNotSupported(at, value, allowed))
@@ -71,7 +82,7 @@ export function resizePolicyErrors(
     oneOf(resourceName, resizable)
     oneOf(restartPolicy, resizes)
     if (podRestartPolicy === 'Never' && restartPolicy !== 'NotRequired')
-      errors.push(fieldInvalid(at, restartPolicy, "must be 'NotRequired' when pod `restartPolicy` is 'Never'"))
+      errors.push(fieldInvalid(at, restartPolicy, `must be 'NotRequired' when ${owner}\`restartPolicy\` is 'Never'`))
   }
   return errors
 }

@@ -4,15 +4,28 @@ import { fieldForbidden, fieldNotSupported, fieldRequired } from '../../../machi
 import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
 import { validateAnnotations, validateLabels } from '../fields/label-validation.ts'
 import { validatePodSpec } from '../pod/pod-spec-validation.ts'
+import { podAnnotationErrors } from '../pod/annotation-validation.ts'
+import { profileMismatchErrors } from '../pod/profile-annotations.ts'
 
 export function validatePodTemplate(template: PodTemplateSpec, at: FieldPath): FieldError[] {
-  const spec = at.child('spec')
-  const errors = validateLabels(template.metadata?.labels, at.child('labels'))
-  errors.push(...validateAnnotations(template.metadata?.annotations, at.child('annotations')))
-  errors.push(...validatePodSpec(template.spec ?? { containers: [] }, spec))
-  if (template.spec?.ephemeralContainers?.length)
-    errors.push(fieldForbidden(spec.child('ephemeralContainers'), 'ephemeral containers not allowed in pod template'))
+  const { metadata, spec = { containers: [] } } = template
+  const path = at.child('spec')
+  const errors = [
+    ...templateLabelAndAnnotationErrors(template, at),
+    ...validatePodSpec(spec, path),
+    ...profileMismatchErrors(metadata?.annotations, spec, path),
+  ]
+  if (spec.ephemeralContainers?.length)
+    errors.push(fieldForbidden(path.child('ephemeralContainers'), 'ephemeral containers not allowed in pod template'))
   return errors
+}
+
+export function templateLabelAndAnnotationErrors({ metadata, spec }: PodTemplateSpec, at: FieldPath): FieldError[] {
+  return [
+    ...validateLabels(metadata?.labels, at.child('labels')),
+    ...validateAnnotations(metadata?.annotations, at.child('annotations')),
+    ...podAnnotationErrors(metadata?.annotations, spec ?? { containers: [] }, at.child('annotations')),
+  ]
 }
 
 /** Validates the template of a controller for long-running pods. */

@@ -9,6 +9,7 @@ import { defaultPodTemplate } from '../pod/pod-defaults.ts'
 import { containerImages, containerNames } from './pod-template-columns.ts'
 import { validatePodTemplate } from './pod-template-validation.ts'
 import { templateWarnings } from '../pod/pod-warnings.ts'
+import { podResourceLists } from '../pod/pod-resource-lists.ts'
 
 function validateTemplate({ template }: PodTemplate): FieldError[] {
   return validatePodTemplate(template ?? {}, fieldPath('template'))
@@ -32,6 +33,8 @@ export const podTemplateKind = defineKind<PodTemplate>({
     defaults({ template }) {
       defaultPodTemplate(template)
     },
+    resourceLists: ({ template }) => podResourceLists(template?.spec),
+    ratchets: true,
     validate: validateTemplate,
     validateUpdate: validateTemplate,
     warnings: (object, old) => templateWarnings(object, old, object.template, 'template'),

@@ -15,6 +15,7 @@ import {
   validateReplicationControllerUpdate,
 } from './replication-controller-validation.ts'
 import { podSpecNotes } from '../pod/pod-notes.ts'
+import { podResourceLists } from '../pod/pod-resource-lists.ts'
 
 const spec = 'io.k8s.api.core.v1.ReplicationControllerSpec'
 const status = 'io.k8s.api.core.v1.ReplicationControllerStatus'
@@ -53,6 +54,8 @@ export const replicationControllerKind = defineKind<ReplicationController>({
       controller.status = { replicas: 0 }
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => podResourceLists(spec?.template?.spec),
+    ratchets: true,
     validate: validateReplicationController,
     validateUpdate: validateReplicationControllerUpdate,
     // On update, upstream checks the old template.

@@ -5,6 +5,7 @@ import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
 import { byteLength } from '../../../machinery/go-text.ts'
 import { isDns1123Subdomain } from '../../../machinery/names.ts'
 import { containersOf } from './pod-containers.ts'
+import { allowsPrivileged } from '../container/privileged-policy.ts'
 
 const notOnWindows = {
   pod: [
@@ -107,6 +108,7 @@ export function hostProcessErrors(spec: PodSpec, at: FieldPath): FieldError[] {
         'hostNetwork must be true if pod contains any hostProcess containers',
       ),
     )
+  if (!allowsPrivileged()) errors.push(fieldForbidden(at, 'hostProcess containers are disallowed by cluster policy'))
   return errors
 }
 

@@ -34,7 +34,6 @@ export function defaultPodTemplate(template: PodTemplateSpec | undefined): void 
   template.metadata ??= {}
   template.spec ??= { containers: [] }
   defaultPodSpec(template.spec)
-  if (template.spec.hostNetwork) hostPortsFromContainerPorts(template.spec)
 }
 
 /** The spec defaults plus the pod-only ones: requests from limits, service links and host ports. */

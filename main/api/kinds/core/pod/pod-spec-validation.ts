@@ -1,6 +1,7 @@
 /** Validation of a pod spec, in a pod or a template. */
 import type { PodSpec, Volume } from '../../../generated/types.ts'
 import {
+  emptyPath,
   fieldDuplicate,
   fieldForbidden,
   fieldInvalid,
@@ -29,8 +30,12 @@ import type { VolumesOwner } from '../volume/volume-validation.ts'
 const restartPolicies = ['Always', 'OnFailure', 'Never']
 const int32Max = 2147483647
 
+interface SpecOwner extends VolumesOwner {
+  readonly isMirror?: boolean
+}
+
 /** Checks run in upstream's order, which determines the order of the errors. */
-export function validatePodSpec(spec: PodSpec, at: FieldPath, owner: VolumesOwner = {}): FieldError[] {
+export function validatePodSpec(spec: PodSpec, at: FieldPath, owner: SpecOwner = {}): FieldError[] {
   const volumes = new Map<string, Volume>()
   const ofVolumes = volumesErrors(spec.volumes, owner, volumes, at.child('volumes'))
   const claims = new Set((spec.resourceClaims ?? []).flatMap(({ name }) => name || []))
@@ -43,7 +48,9 @@ export function validatePodSpec(spec: PodSpec, at: FieldPath, owner: VolumesOwne
   }
   return [
     ...ofVolumes,
-    ...podClaimErrors(spec.resourceClaims, at.child('resourceClaims')),
+    ...(owner.isMirror && spec.resourceClaims?.length
+      ? [fieldForbidden(emptyPath, 'static pods do not support resource claims')]
+      : podClaimErrors(spec.resourceClaims, at.child('resourceClaims'))),
     ...containersErrors(spec.containers, podContext, at.child('containers')),
     ...initContainersErrors(spec.initContainers, spec.containers, podContext, at.child('initContainers')),
     ...ephemeralContainersErrors(spec, podContext, at.child('ephemeralContainers')),
@@ -156,8 +163,8 @@ function hostnameOverrideErrors(
 }
 
 /**
- * A pod with hostUsers false cannot share other host namespaces. `HostPID` and `HostIPC` are capitalized as in
- * upstream.
+ * A pod with hostUsers false cannot share other host namespaces or use block devices. `HostPID` and `HostIPC` are
+ * capitalized as in upstream.
  */
 function hostUsersErrors(spec: PodSpec, at: FieldPath): FieldError[] {
   if (spec.hostUsers !== false) return []
@@ -166,6 +173,9 @@ function hostUsersErrors(spec: PodSpec, at: FieldPath): FieldError[] {
     ...(spec.hostNetwork ? [refuse(at.child('hostNetwork'))] : []),
     ...(spec.hostPID ? [refuse(at.child('HostPID'))] : []),
     ...(spec.hostIPC ? [refuse(at.child('HostIPC'))] : []),
+    ...containersOf(spec, at).flatMap(({ container, at: path }) =>
+      container.volumeDevices?.length ? [refuse(path.child('volumeDevices'))] : [],
+    ),
   ]
 }
 

@@ -28,6 +28,7 @@ import { byteLength } from '../../../machinery/go-text.ts'
 import { internalForm } from '../../../machinery/internal-form.ts'
 import { inclusiveRangeError, isDns1123Label, isDns1123Subdomain, isQualifiedName } from '../../../machinery/names.ts'
 import { ipErrors, isIpv4, isIpv6 } from '../fields/ip-validation.ts'
+import { podAnnotationUpdateErrors } from './annotation-validation.ts'
 
 const noSpec: PodSpec = { containers: [] }
 const idMax = 2147483647
@@ -48,7 +49,10 @@ export function validatePodStatusUpdate(pod: Pod, old: Pod): FieldError[] {
   // The old object may be missing any field.
   const spec = { ...noSpec, ...pod.spec }
   const was = old.status ?? {}
-  const errors = conditionErrors(status.conditions, statusPath.child('conditions'))
+  const errors = [
+    ...podAnnotationUpdateErrors(pod, old),
+    ...conditionErrors(status.conditions, statusPath.child('conditions')),
+  ]
   if ((spec.nodeName ?? '') !== (old.spec?.nodeName ?? ''))
     errors.push(fieldForbidden(statusPath.child('nodeName'), 'may not be changed directly'))
   if (status.nominatedNodeName && status.nominatedNodeName !== was.nominatedNodeName) {

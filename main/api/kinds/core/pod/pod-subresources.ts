@@ -31,39 +31,30 @@ export function keepNonEphemeral(pod: Pod, old: Pod): void {
 }
 
 /**
- * The resize subresource takes only pod-level resources, container resources and resize policies from the request.
- * Containers are matched by name.
+ * The resize subresource takes only pod-level resources, container resources and resize policies from the request. A
+ * list with other containers is taken whole, so that validation refuses it.
  */
 export function keepNonResized(pod: Pod, old: Pod): void {
-  const asked = new Map(
-    [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])].map((container) => [
-      container.name,
-      container,
-    ]),
-  )
-  const resized = (container: Container): Container => {
-    const wanted = asked.get(container.name)
-    if (!wanted) return container
-    return {
-      ...container,
-      resources: wanted.resources ?? {},
-      ...(wanted.resizePolicy ? { resizePolicy: wanted.resizePolicy } : {}),
-    }
-  }
-  const spec: PodSpec = { ...(old.spec ?? { containers: [] }) }
+  const [asked, was] = [pod.spec ?? { containers: [] }, old.spec ?? { containers: [] }]
+  const spec: PodSpec = { ...was, containers: resized(asked.containers, was.containers) }
+  if (asked.initContainers ?? was.initContainers)
+    spec.initContainers = resized(asked.initContainers, was.initContainers)
   if (isGateOn('InPlacePodLevelResourcesVerticalScaling')) {
-    if (pod.spec?.resources) spec.resources = pod.spec.resources
+    if (asked.resources) spec.resources = asked.resources
     else delete spec.resources
   }
-  const { containers = [] } = spec
   pod.metadata = {
     ...old.metadata,
     ...(pod.metadata.managedFields ? { managedFields: pod.metadata.managedFields } : {}),
   }
-  pod.spec = {
-    ...spec,
-    containers: containers.map(resized),
-    ...(spec.initContainers ? { initContainers: spec.initContainers.map(resized) } : {}),
-  }
+  pod.spec = spec
   pod.status = old.status ?? {}
+}
+
+function resized(asked: Container[] = [], old: readonly Container[] = []): Container[] {
+  if (asked.length !== old.length || asked.some(({ name }, index) => name !== old[index]!.name)) return asked
+  return asked.map(({ resources = {}, resizePolicy }, index) => {
+    const { resizePolicy: _old, ...container } = old[index]!
+    return { ...container, resources, ...(resizePolicy && { resizePolicy }) }
+  })
 }

@@ -1,15 +1,16 @@
-/** Validation of pod updates, through the main resource and each subresource. */
+/** Validation of pod updates, through the main resource and ephemeralcontainers. */
 import type { Container, Pod, PodSpec, Toleration } from '../../../generated/types.ts'
-import { fieldForbidden, fieldInvalid, fieldPath, fieldRequired } from '../../../machinery/field-error.ts'
+import { emptyPath, fieldForbidden, fieldInvalid, fieldPath, fieldRequired } from '../../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
 import { decodedEqual, jsonEqual } from '../../../machinery/equality.ts'
 import { internalForm } from '../../../machinery/internal-form.ts'
 import { inclusiveRangeError } from '../../../machinery/names.ts'
 import { unifiedDiff } from './pod-diff.ts'
-import { podQosClass } from './pod-qos.ts'
 import { validatePodMetadataAndSpec } from './pod-validation.ts'
 import { validateTolerations } from './toleration-validation.ts'
-import { isGateOn } from '../../serving-release.ts'
+import { imageSpaceErrors } from '../container/container-validation.ts'
+import { isMirrorPod, podAnnotationUpdateErrors } from './annotation-validation.ts'
+import { gatedPodErrors, withNodeAffinityOf } from './gated-pod-validation.ts'
 
 const specPath = fieldPath('spec')
 const int32Max = 2147483647
@@ -25,7 +26,7 @@ const updatable = [
 
 /** A pod update can only change images and activeDeadlineSeconds, add tolerations and remove scheduling gates. */
 export function validatePodUpdate(pod: Pod, old: Pod): FieldError[] {
-  const errors = validatePodMetadataAndSpec(pod)
+  const errors = [...validatePodMetadataAndSpec(pod), ...podAnnotationUpdateErrors(pod, old)]
   const spec = pod.spec ?? noSpec
   const was = old.spec ?? noSpec
   // Fast path: most updates change only metadata.
@@ -36,8 +37,10 @@ export function validatePodUpdate(pod: Pod, old: Pod): FieldError[] {
     if ((spec[field]?.length ?? 0) !== (was[field]?.length ?? 0)) return errors
   }
   const deadline = deadlineErrors(spec, was)
-  if (deadline.length > 0) return [...errors, ...deadline]
+  errors.push(...deadline)
+  if (deadline.length > 0 && spec.activeDeadlineSeconds !== undefined) return errors
   errors.push(...tolerationErrors(spec.tolerations ?? [], was.tolerations ?? []), ...schedulingGateErrors(spec, was))
+  if (was.schedulingGates?.length) errors.push(...gatedPodErrors(spec, was))
   const munged = withUpdatable(spec, was)
   if (!decodedEqual(munged, was))
     errors.push(
@@ -56,13 +59,11 @@ function imageErrors(
 ): FieldError[] {
   if ((containers?.length ?? 0) !== (old?.length ?? 0))
     return [fieldForbidden(path, 'pod updates may not add or remove containers')]
-  return (containers ?? []).flatMap(({ image = '' }, index) => {
-    const at = path.index(index).child('image')
-    if (image === '') return [fieldRequired(at)]
-    return image !== image.trim() && image !== old?.[index]?.image
-      ? [fieldInvalid(at, image, 'must not have leading or trailing whitespace')]
-      : []
-  })
+  return (containers ?? []).flatMap((container, index) =>
+    container.image
+      ? imageSpaceErrors(container, path.index(index))
+      : [fieldRequired(path.index(index).child('image'))],
+  )
 }
 
 function deadlineErrors(spec: PodSpec, was: PodSpec): FieldError[] {
@@ -117,18 +118,16 @@ function withUpdatable(spec: PodSpec, was: PodSpec): PodSpec {
   if (spec.initContainers) munged.initContainers = images(spec.initContainers, was.initContainers)
   if ((was.terminationGracePeriodSeconds ?? 0) < 0 && spec.terminationGracePeriodSeconds === 1)
     munged.terminationGracePeriodSeconds = was.terminationGracePeriodSeconds
-  if (was.schedulingGates?.length) {
-    // A pod with scheduling gates can still add nodeSelector entries.
-    if (Object.entries(was.nodeSelector ?? {}).every(([key, value]) => spec.nodeSelector?.[key] === value))
-      munged.nodeSelector = was.nodeSelector
-    if (!was.affinity?.nodeAffinity) munged.affinity = was.affinity
-  }
-  return JSON.parse(JSON.stringify(munged)) as PodSpec
+  const compared = was.schedulingGates?.length
+    ? { ...withNodeAffinityOf(munged, was), nodeSelector: was.nodeSelector }
+    : munged
+  return JSON.parse(JSON.stringify(compared)) as PodSpec
 }
 
 /** Ephemeral containers may be added, never changed or removed. */
 export function validateEphemeralContainersUpdate(pod: Pod, old: Pod): FieldError[] {
-  const errors = validatePodMetadataAndSpec(pod)
+  if (isMirrorPod(old)) return [fieldForbidden(emptyPath, 'static pods do not support ephemeral containers')]
+  const errors = [...validatePodMetadataAndSpec(pod), ...podAnnotationUpdateErrors(pod, old)]
   const path = specPath.child('ephemeralContainers')
   const containers = pod.spec?.ephemeralContainers ?? []
   for (const before of old.spec?.ephemeralContainers ?? []) {
@@ -142,68 +141,6 @@ export function validateEphemeralContainersUpdate(pod: Pod, old: Pod): FieldErro
           `existing ephemeral containers "${before.name}" may not be changed\n${unifiedDiff(internalForm(before, 'core.EphemeralContainer'), internalForm(containers[index], 'core.EphemeralContainer'))}`,
         ),
       )
-  }
-  return errors
-}
-
-function podLevelResizeErrors(now: PodSpec['resources'], before: PodSpec['resources']): FieldError[] {
-  const at = specPath.child('resources')
-  if (before && !now) return [fieldForbidden(at, 'pod-level resources cannot be removed')]
-  const errors: FieldError[] = []
-  for (const list of ['requests', 'limits'] as const) {
-    if (Object.keys(before?.[list] ?? {}).some((name) => now?.[list]?.[name] === undefined))
-      errors.push(fieldForbidden(at.child(list), `pod-level resource ${list} cannot be removed`))
-  }
-  const others = (resources: PodSpec['resources']): unknown =>
-    (['requests', 'limits'] as const).map((list) =>
-      Object.fromEntries(
-        Object.entries(resources?.[list] ?? {}).filter(([name]) => name !== 'cpu' && name !== 'memory'),
-      ),
-    )
-  if (!jsonEqual(others(now), others(before)))
-    errors.push(fieldForbidden(specPath, 'only cpu and memory resources are mutable at pod-level'))
-  return errors
-}
-
-function gatedResizeErrors(spec: PodSpec, was: PodSpec): FieldError[] {
-  const { requests, limits } = was.resources ?? {}
-  if (!isGateOn('InPlacePodLevelResourcesVerticalScaling') && Object.keys({ ...requests, ...limits }).length > 0)
-    return [
-      fieldForbidden(
-        fieldPath(''),
-        'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled',
-      ),
-    ]
-  if (isGateOn('InPlacePodVerticalScalingInitContainers')) return []
-  return (spec.initContainers ?? [])
-    .filter((each, index) => each.restartPolicy !== 'Always' && !decodedEqual(each, was.initContainers?.[index]))
-    .map(() => fieldForbidden(specPath, 'resources for non-sidecar init containers are immutable'))
-}
-
-/** A resize can change only CPU and memory, and must keep the QoS class. */
-export function validatePodResize(pod: Pod, old: Pod): FieldError[] {
-  const errors = validatePodMetadataAndSpec(pod)
-  const spec = pod.spec ?? noSpec
-  const before = old.status?.qosClass ?? podQosClass(old.spec ?? noSpec)
-  const after = podQosClass(spec)
-  if (after !== before)
-    errors.push(fieldInvalid(specPath, after, 'Pod QOS Class may not change as a result of resizing'))
-  errors.push(...gatedResizeErrors(spec, old.spec ?? noSpec))
-  errors.push(...podLevelResizeErrors(spec.resources, old.spec?.resources))
-  for (const field of ['containers', 'initContainers'] as const) {
-    for (const [index, container] of (spec[field] ?? []).entries()) {
-      const was = old.spec?.[field]?.[index]?.resources ?? {}
-      const at = specPath.child(field).index(index).child('resources')
-      for (const list of ['limits', 'requests'] as const) {
-        const names = new Set([...Object.keys(was[list] ?? {}), ...Object.keys(container.resources?.[list] ?? {})])
-        for (const name of names) {
-          if (name !== 'cpu' && name !== 'memory' && was[list]?.[name] !== container.resources?.[list]?.[name])
-            errors.push(fieldForbidden(at, 'only cpu and memory resources are mutable'))
-          else if (was[list]?.[name] !== undefined && container.resources?.[list]?.[name] === undefined)
-            errors.push(fieldForbidden(at.child(list), `resource ${list} cannot be removed`))
-        }
-      }
-    }
   }
   return errors
 }

@@ -1,16 +1,19 @@
 /** Validation of a pod on create. */
-import type { Pod, PodSpec } from '../../../generated/types.ts'
-import { fieldForbidden, fieldInvalid, fieldPath } from '../../../machinery/field-error.ts'
+import type { Pod } from '../../../generated/types.ts'
+import { fieldForbidden, fieldPath } from '../../../machinery/field-error.ts'
 import type { FieldError } from '../../../machinery/field-error.ts'
 import { validatePodSpec } from './pod-spec-validation.ts'
+import { imageSpaceErrors } from '../container/container-validation.ts'
+import { isMirrorPod, podAnnotationErrors } from './annotation-validation.ts'
+import { profileMismatchErrors } from './profile-annotations.ts'
 
 const specPath = fieldPath('spec')
 
 /** The checks shared by create and update. */
 export function validatePodMetadataAndSpec(pod: Pod): FieldError[] {
   const { spec = { containers: [] }, metadata } = pod
-  const errors = annotationErrors(metadata.annotations, spec)
-  errors.push(...validatePodSpec(spec, specPath, { isPod: true, podName: metadata.name }))
+  const errors = podAnnotationErrors(metadata.annotations, spec, fieldPath('metadata', 'annotations'))
+  errors.push(...validatePodSpec(spec, specPath, { isPod: true, podName: metadata.name, isMirror: isMirrorPod(pod) }))
   if (!spec.serviceAccountName) {
     for (const [index, { projected }] of (spec.volumes ?? []).entries()) {
       for (const [i, source] of (projected?.sources ?? []).entries()) {
@@ -29,41 +32,17 @@ export function validatePodMetadataAndSpec(pod: Pod): FieldError[] {
       }
     }
   }
-  return errors
-}
-
-const mirror = 'kubernetes.io/config.mirror'
-const deletionCost = 'controller.kubernetes.io/pod-deletion-cost'
-
-/** Validates the annotations that the server interprets. */
-function annotationErrors(annotations: Readonly<Record<string, string>> | undefined, spec: PodSpec): FieldError[] {
-  const at = fieldPath('metadata', 'annotations')
-  const errors: FieldError[] = []
-  const ofMirror = annotations?.[mirror]
-  if (ofMirror !== undefined && !spec.nodeName)
-    errors.push(fieldInvalid(at.key(mirror), ofMirror, 'must set spec.nodeName if mirror pod annotation is set'))
-  const cost = annotations?.[deletionCost]
-  if (cost !== undefined && (!/^(?:0|-?[1-9]\d*)$/.test(cost) || Number(cost) !== (Number(cost) | 0)))
-    errors.push(fieldInvalid(at.key(deletionCost), cost, 'must be a 32bit integer'))
+  for (const list of ['containers', 'initContainers'] as const)
+    for (const [index, container] of (spec[list] ?? []).entries())
+      errors.push(...imageSpaceErrors(container, specPath.child(list).index(index)))
   return errors
 }
 
 export function validatePod(pod: Pod): FieldError[] {
   const errors = validatePodMetadataAndSpec(pod)
-  const containers = [...(pod.spec?.containers ?? []).entries()]
-  for (const [index, { image = '' }] of containers) {
-    if (image !== image.trim())
-      errors.push(
-        fieldInvalid(
-          specPath.child('containers').index(index).child('image'),
-          image,
-          'must not have leading or trailing whitespace',
-        ),
-      )
-  }
   if (pod.spec?.ephemeralContainers?.length)
     errors.push(fieldForbidden(specPath.child('ephemeralContainers'), 'cannot be set on create'))
   if (pod.spec?.nodeName && pod.spec.schedulingGates?.length)
     errors.push(fieldForbidden(specPath.child('nodeName'), 'cannot be set until all schedulingGates have been cleared'))
-  return errors
+  return [...errors, ...profileMismatchErrors(pod.metadata.annotations, pod.spec ?? { containers: [] }, specPath)]
 }

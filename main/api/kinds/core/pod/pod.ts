@@ -10,10 +10,13 @@ import { podHealth, podRelations } from './pod-health.ts'
 import { podQosClass } from './pod-qos.ts'
 import { keepNonEphemeral, keepNonResized, preparePodStatus } from './pod-subresources.ts'
 import { validatePodStatusUpdate } from './pod-status-validation.ts'
-import { validateEphemeralContainersUpdate, validatePodResize, validatePodUpdate } from './pod-update-validation.ts'
+import { validateEphemeralContainersUpdate, validatePodUpdate } from './pod-update-validation.ts'
 import { validatePod } from './pod-validation.ts'
 import { podWarnings } from './pod-warnings.ts'
 import { podSpecNotes } from './pod-notes.ts'
+import { validatePodResize } from './pod-resize-validation.ts'
+import { podResourceLists } from './pod-resource-lists.ts'
+import { copyAppArmorAnnotations } from './profile-annotations.ts'
 
 const eviction = { group: 'policy', version: 'v1', kind: 'Eviction', schema: 'io.k8s.api.policy.v1.Eviction' }
 const binding = { group: '', version: 'v1', kind: 'Binding', schema: 'io.k8s.api.core.v1.Binding' }
@@ -48,8 +51,11 @@ export const podKind = defineKind<Pod>({
     returnsDeleted: true,
     generationOf: (pod) => pod.spec,
     defaults: defaultPod,
-    prepareForCreate(pod, { timestamp }) {
+    resourceLists: ({ spec }) => podResourceLists(spec),
+    ratchets: true,
+    prepareForCreate(pod, { timestamp, warn }) {
       mergePodLabelKeys(pod)
+      for (const warning of copyAppArmorAnnotations(pod)) warn?.(warning)
       pod.status = { phase: 'Pending', qosClass: podQosClass(pod.spec ?? { containers: [] }) }
       if (pod.spec?.schedulingGates?.length) {
         pod.status.conditions = [

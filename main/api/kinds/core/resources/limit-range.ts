@@ -34,6 +34,14 @@ export const limitRangeKind = defineKind<LimitRange>({
     prepareForCreate(limitRange, context) {
       if (!limitRange.metadata.name && !limitRange.metadata.generateName) limitRange.metadata.name = context.uuid()
     },
+    resourceLists: ({ spec }) =>
+      (spec?.limits ?? []).flatMap((limit) => [
+        limit.max,
+        limit.min,
+        limit.default,
+        limit.defaultRequest,
+        limit.maxLimitRequestRatio,
+      ]),
     validate: validateLimitRange,
     validateUpdate: validateLimitRange,
   },

@@ -1,5 +1,6 @@
+import type { PersistentVolumeClaim } from '../../../generated/types.ts'
 import { memoize } from '../../../machinery/memoize.ts'
-import { canonicalQuantity } from '../../../machinery/quantity.ts'
+import { canonicalQuantity, type ResourceList } from '../../../machinery/quantity.ts'
 
 const knownCanonical = memoize(canonicalQuantity, 2000)
 
@@ -14,4 +15,11 @@ export function canonicalizeResources(list: { [resource: string]: string } | und
     const result = canonical(list[name] as string)
     if (result !== list[name]) list[name] = result
   }
+}
+
+export function claimResourceLists({
+  spec,
+  status,
+}: Pick<PersistentVolumeClaim, 'spec' | 'status'>): (ResourceList | undefined)[] {
+  return [spec?.resources?.requests, spec?.resources?.limits, status?.capacity, status?.allocatedResources]
 }

@@ -44,6 +44,7 @@ export const resourceQuotaKind = defineKind<ResourceQuota>({
       quota.status = {}
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec, status }) => [spec?.hard, status?.hard, status?.used],
     validate: validateResourceQuota,
     validateUpdate: validateResourceQuotaUpdate,
   },

@@ -16,6 +16,7 @@ import {
   validatePersistentVolumeClaimUpdate,
 } from './persistent-volume-claim-validation.ts'
 import { claimSizeWarnings } from './volume-warnings.ts'
+import { claimResourceLists } from '../resources/resource-defaults.ts'
 
 const spec = 'io.k8s.api.core.v1.PersistentVolumeClaimSpec'
 const status = 'io.k8s.api.core.v1.PersistentVolumeClaimStatus'
@@ -34,8 +35,8 @@ function isClaimOrSnapshot({ apiGroup = '', kind }: TypedLocalObjectReference): 
 function normalizeDataSources(claim: PersistentVolumeClaimSpec, old: PersistentVolumeClaimSpec | undefined): void {
   // Sources in other namespaces are behind a gate that is off by default.
   if (claim.dataSourceRef?.namespace && !old?.dataSourceRef) delete claim.dataSourceRef
-  if (!old?.dataSource && !old?.dataSourceRef && claim.dataSource && !isClaimOrSnapshot(claim.dataSource))
-    delete claim.dataSource
+  const isLegacy = !claim.dataSourceRef && !old?.dataSource && !old?.dataSourceRef
+  if (isLegacy && claim.dataSource && !isClaimOrSnapshot(claim.dataSource)) delete claim.dataSource
   if (claim.dataSource && !claim.dataSourceRef) claim.dataSourceRef = { ...claim.dataSource }
   else if (claim.dataSourceRef && !claim.dataSource && !claim.dataSourceRef.namespace) {
     const { namespace: _, ...reference } = claim.dataSourceRef
@@ -72,6 +73,7 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
       keepStatus(claim, old)
       normalizeDataSources((claim.spec ??= {}), old.spec)
     },
+    resourceLists: claimResourceLists,
     validate: validatePersistentVolumeClaim,
     validateUpdate: validatePersistentVolumeClaimUpdate,
     warnings: (claim) => [

@@ -39,6 +39,7 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
       volume.status = { phase: 'Pending', lastPhaseTransitionTime: context.timestamp }
     },
     prepareForUpdate: keepStatus,
+    resourceLists: ({ spec }) => [spec?.capacity],
     validate: validatePersistentVolume,
     validateUpdate: validatePersistentVolumeUpdate,
     warnings: volumeWarnings,
