@@ -139,7 +139,9 @@ test('tabs and the node pageâ€™s routes show resources, CRI calls and a Serviceâ
     .waitFor()
   await go('nodes/worker-1/lifecycle')
   // Earlier tests may have left pods on this node.
-  const web = await named('option', /^default\/web-/).first().textContent()
+  const web = await named('option', /^default\/web-/)
+    .first()
+    .textContent()
   await named('combobox', 'Pod').selectOption(web)
   await named('list', 'CRI calls')
     .filter({ hasText: /RunPodSandbox.*PullImage.*CreateContainer.*StartContainer/ })
