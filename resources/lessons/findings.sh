@@ -1,12 +1,15 @@
 # Says why a line of the checklist failed. lesson.sh loads this in a subshell, and only after a failure. Each function
-# prints what is there, and never what was expected, so that repairs can use it too. Nothing here changes the cluster.
+# prints what is there. Only those for exams add what was expected, which would give a repair away. Nothing here changes
+# the cluster.
 
 # _explain COMMAND...: prints the " # found: …" part of the failed command's line.
 _explain() {
   local note errors output sentence
   note=$(< "$_notes.note") errors=$(< "$_notes.errors") output=$(< "$_notes.output")
   _notes=''
-  if [ -n "$note" ]; then sentence=$(eval "$note"); else sentence=$(_failed "$@"); fi
+  if [ -n "${_show_expected-}" ]; then sentence=$(eval "_with_expected $note")
+  elif [ -n "$note" ]; then sentence=$(eval "$note")
+  else sentence=$(_failed "$@"); fi
   sentence=${sentence//[$'\n\r']/ }
   sentence=${sentence//' # '/' '}
   [[ -z $sentence || $sentence == *[.?!] ]] || sentence+=.
@@ -45,6 +48,7 @@ _name() {
     crd | customresourcedefinition) kind=CustomResourceDefinition ;;
     quota | resourcequota) kind=ResourceQuota ;;
     httproute) kind=HTTPRoute ;;
+    volumesnapshot) kind=VolumeSnapshot ;;
     *.*) ;;
     *)
       local word
@@ -271,11 +275,12 @@ _not_ready() {
 # _not_rolled_out OBJECT COUNT [KUBECTL FLAGS]
 _not_rolled_out() {
   local selector summary
-  { read -r selector && read -r summary; } <<< "$(_get "$1" -o json "${@:3}" | jq -r --arg count "$2" '
+  { read -r selector && read -r summary; } <<< "$(_get "$1" -o json "${@:3}" | jq -r --arg count "$2" \
+    --arg expected "${_show_expected:+; expected $2}" '
     def replicas: "\(.) replica\(if . == 1 then "" else "s" end)";
     .spec.replicas as $wanted | (.status.readyReplicas // 0) as $ready | "\(.kind) \(.metadata.name)" as $name
     | (.spec.selector.matchLabels // {} | to_entries | map("\(.key)=\(.value)") | join(",")),
-      if "\($wanted)" != $count then "\($name) is set to \($wanted | replicas)."
+      if "\($wanted)" != $count then "\($name) is set to \($wanted | replicas)\($expected)."
       elif .status.observedGeneration != .metadata.generation then "Nothing has acted on the latest change to \($name)."
       elif .spec.paused then "The rollout of \($name) is paused."
       elif $ready >= $wanted then "The rollout of \($name) has not finished."
@@ -360,7 +365,7 @@ _reworded() {
   [ "$1" = _unwanted ] && shift
   case $1 in
     _unsatisfied | satisfies | _changed) object=("$2" "${@:4}") ;;
-    _has_value | equals) object=("$3" "${@:5}") ;;
+    _has_value | _differs | equals) object=("$3" "${@:5}") ;;
     _not_ready) object=("${@:2}") ;;
     _not_rolled_out) object=("$2" "${@:4}") ;;
     _quantity) output=$2 ;;
@@ -401,4 +406,132 @@ _more_rights() {
   extra=$(grep -Ev -- "^($2)\$" <<< "$1" | sort -u |
     awk 'NR <= 3 { printf "%s%s", (NR > 1 ? ", " : ""), $0 } END { if (NR > 3) printf " and %d more", NR - 3 }')
   echo "In the namespace $4, $who has rights that it should not: $extra"
+}
+
+# _with_expected NOTE...: after `show_expected`. Notes that could only guess at the condition give no sentence.
+_with_expected() {
+  case "$1 $2" in
+    '_printed responds') echo "$("$@"); expected \"${_last_pattern//[$^]/}\"" ;;
+    ' ' | '_printed '* | '_unsatisfied '* | '_unwanted '* | '_quantity '* | '_not_in_history '*) _api_problem ;;
+    '_changed '*) _change "${@:2}" ;;
+    *) "$@" ;;
+  esac
+}
+
+# _nonconforming FAULT OBJECT [KUBECTL FLAGS]
+_nonconforming() {
+  local name='The cluster' fault=$1 part='^(has .*) in ((the|a) [a-zA-Z]+ [^;]+)(; expected .*)'
+  if [[ $2 == */* ]]; then name=$(_name "$2")
+  elif [[ $1 =~ $part ]]; then name=${BASH_REMATCH[2]} fault=${BASH_REMATCH[1]}${BASH_REMATCH[4]} # An item of the list.
+  elif [[ " ${*:3} " == *' -n '* ]]; then name="The namespace $(_namespace "${@:3}")"; fi
+  echo "${name^} $fault"
+}
+
+# _differs EXPECTED OBJECT JSONPATH [KUBECTL FLAGS]: of several fields, it names only the first that is wrong.
+_differs() {
+  local expected=$1 paths=$3 path=$3 word=$1 value name
+  while [[ $paths == *'} {'* ]]; do
+    path=${paths%%'} {'*} word=${expected%% *}
+    [ "$(field "$2" "$path" "${@:4}")" = "$word" ] || break
+    paths=${paths#*'} {'} expected=${expected#* }
+    path=$paths word=$expected
+  done
+  value=$(field "$2" "$path" "${@:4}") name=$(_name "$2")
+  if [ -z "$value" ]; then value="no $(_fields "$path")"; else value="$(_fields "$path") $(_quote "$value")"; fi
+  if [ -z "$word" ]; then word=none; else word=$(_quote "$word"); fi
+  echo "${name^} has $value; expected $word"
+}
+
+# _change OBJECT JSONPATH [KUBECTL FLAGS]: quotes the first part that differs from the start.
+_change() {
+  local name before now
+  name=$(_name "$1") before=$(cat "$(remembered_file "$@")") now=$(field "$@")
+  name=${name^}
+  if [[ $2 == .metadata.uid* && ${before%% *} != "${now%% *}" ]]; then
+    echo "$name was deleted and created again; expected the original"
+  elif [[ $2 == *.deletionTimestamp ]]; then echo "$name is being deleted; expected it to stay"
+  elif [[ $2 == *.uid ]]; then echo "One of the ${1//,/ and } was added, deleted or replaced; expected the original ones"
+  elif [[ $2 == *.generation || $name == Secret* ]]; then echo "${name/The list of/One of the} was edited; expected no change"
+  else
+    jq -nr --arg name "${name/The list of/One of the}" --arg before "$before" --arg now "$now" '
+      def parts: gsub("\\\\n"; ",") | [splits(",|(?<=[]}]) ") | gsub("[]{}[\"\\\\]"; "") | select(. != "")];
+      def quoted: "\"\(.[:3] | join(", ") | if length > 90 then .[:90] + "…" end)\"";
+      ($before | parts) as $old | ($now | parts) as $new | ($new - $old) as $added | ($old - $new) as $lost
+      | $name + if $added != [] and $lost != [] then " now has \($added | quoted); expected \($lost | quoted), as at the start"
+        elif $added != [] then " has gained \($added | quoted); expected no change"
+        elif $lost != [] then " has lost \($lost | quoted); expected no change"
+        else " has changed since the start; expected no change" end'
+  fi
+}
+
+# _why_failed SUBJECT: fails if the check printed no error.
+_why_failed() {
+  local reason
+  _request_problem "$1" "$errors" && return
+  case $errors in
+    *'name may not be empty'* | *'or --filename must be specified'*) reason='there is no such pod' ;;
+    *'is not valid for pod'*) reason='the pod has no such container' ;;
+    *'(NotFound)'* | *'o such file'*) reason=$(_absent) ;;
+  esac
+  [ -n "$reason" ] || reason=$(_error) || return
+  reason=${reason#The check got this error: }
+  [[ $reason != The* ]] || reason=${reason,}
+  reason=${reason#*' denied request: '}
+  ((${#reason} <= 150)) || reason="${reason:0:150}…"
+  echo "$1 fails (${reason%.})"
+}
+
+_tool_error='^(wget|curl|[Ee]rror)[: ]'
+
+# _outcome SUBJECT EXPECTED OUTPUT
+_outcome() {
+  local result
+  [[ ! $3 =~ $_tool_error ]] || errors+=$3
+  if [[ -n $3 && $errors != *"$3" ]]; then result="$1 gives $(_quote "$3")"
+  else result=$(_why_failed "$1") || result="$1 gives nothing"; fi
+  echo "$result; expected $2"
+}
+
+# _failure SUBJECT OUTPUT
+_failure() {
+  [[ ! $2 =~ $_tool_error ]] || errors+=$2
+  echo "$(_why_failed "$1" || echo "$1 fails"); expected it to succeed"
+}
+
+# _other_text SUBJECT EXPECTED TEXT [VERB]: of several lines, it quotes the first that is missing or extra.
+_other_text() {
+  jq -nr --arg subject "$1" --arg expected "$2" --arg text "${3:0:20000}" --arg verb "${4:-is}" '
+    def quoted: "\"\(if length > 110 then .[:110] + "…" end)\"";
+    ($expected | split("\n")) as $wanted | ($text | split("\n")) as $lines
+    | $subject + if $text == "" then " is empty; expected \($wanted | join(", ") | quoted)"
+      elif ($wanted + $lines | length) <= 2 then " \($verb) \($text | quoted); expected \($expected | quoted)"
+      elif $wanted - $lines != [] then " lacks the expected line \(($wanted - $lines)[0] | quoted)"
+      elif $lines - $wanted != [] then " has the line \(($lines - $wanted)[0] | quoted), which does not belong there"
+      else " repeats or reorders lines; expected \($wanted | join(", ") | quoted)" end'
+}
+
+# _other_content FILE EXPECTED TEXT
+_other_content() {
+  if [[ -f $1 && -s $1 ]]; then _other_text "The file $1" "$2" "${3:-$(< "$1")}" holds
+  else echo "$(_file "$1"); expected it to hold $(_quote "$2")"; fi
+}
+
+# _access 'may [not]' EXPECTED USER VERB RESOURCE [FLAGS]
+_access() {
+  local who="The user $3" what="$4 $5" group='--as-group=([^ ]+)' part='--subresource=([^ ]+)'
+  _api_problem && return
+  [[ $3 != system:serviceaccount:* ]] || who="ServiceAccount ${3##*:}"
+  [[ ! $* =~ $group ]] || who="The group ${BASH_REMATCH[1]}"
+  [[ ! $* =~ $part ]] || what+="/${BASH_REMATCH[1]}"
+  case " ${*:6} " in
+    *' -A '*) what+=' in all namespaces' ;;
+    *' -n '*) what+=" in the namespace $(_namespace "${@:6}")" ;;
+  esac
+  echo "$who $1 $what; expected that to be $2"
+}
+
+_present() {
+  local name
+  name=$(_name "$1")
+  echo "${name^} exists; expected it not to"
 }

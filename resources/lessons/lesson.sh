@@ -82,6 +82,7 @@ not() {
 prints() {
   local pattern=$1
   shift
+  _last_pattern=$pattern
   _forget_all
   if [ -z "${_notes-}" ]; then
     "$@" | grep -Eq -- "$pattern"
@@ -131,7 +132,10 @@ field() {
 # equals VALUE OBJECT JSONPATH [KUBECTL FLAGS]
 equals() {
   local value
-  value=$(field "${@:2}") && { [ "$value" = "$1" ] || _note _has_value "$value" "${@:2}"; }
+  value=$(field "${@:2}") || return
+  [ "$value" != "$1" ] || return 0
+  if [ -n "${_show_expected-}" ]; then _note _differs "$@"; else _note _has_value "$value" "${@:2}"; fi
+  return 1
 }
 
 # ready OBJECT [KUBECTL FLAGS]: a pod or node is Ready.
@@ -288,4 +292,103 @@ selector_of() {
       | if .operator == "Exists" then .key elif .operator == "DoesNotExist" then "!" + .key
         else "\(.key) \(.operator | ascii_downcase) (\(.values | join(",")))" end)]
     | select(length > 0) | join(",")' <<< "$json"
+}
+
+# The helpers below say what was expected too. That suits an exam's review, but would give a repair away.
+
+# show_expected: makes the helpers above do the same. A failure that the script has not worded gets no sentence, since
+# the last error of a compound command often belongs to a part that was right.
+show_expected() { _show_expected=1; }
+
+# Each condition yields nothing if it holds, and otherwise the end of a sentence. docs/writing-lessons.md lists them.
+_conditions='
+  def pod: .spec.template.spec;
+  def main: pod.containers[0];
+  def one(f): [try f catch null][0];
+  def named($name): one(.[] | select(.name == $name));
+  def mounted($path): one(.volumes as $volumes | .containers[0].volumeMounts[]
+    | select(.mountPath | rtrimstr("/") == $path) | . + (.name as $name | $volumes | named($name)));
+  def shown: if IN(null, [], {}, "") then "none" elif type == "array" then map(shown) | join(", ")
+    elif type == "object" then "{" + (to_entries | map("\(.key): \(.value | shown)") | join(", ")) + "}" else tojson end;
+  def label_of(f): one(path(f) | map(strings)
+    | if last | IN("name", "type", "path", "port", "cpu", "memory", "storage") then .[-2:] else .[-1:] end
+    | . - ["spec"] | join("."));
+  def must(test; sentence): if one(test) then empty else sentence end;
+  def accept(what; f; test; expected): one(f) as $value | must($value | test;
+    if $value | IN(null, [], {}, "") then "has no \(what)"
+    else "has \(what) \($value | shown | if length > 130 then .[:130] + "…" end)" end + "; expected \(expected)");
+  def accept(f; test; expected): accept(label_of(f); f; test; expected);
+  def want(what; f; $value): accept(what; f; . == $value; $value | shown);
+  def want(f; $value): want(label_of(f); f; $value);
+  def milli: tostring | capture("^(?<number>[0-9.]+(e[0-9]+)?)(?<unit>.*)") | (.number | tonumber) * 1000 * {"": 1, m: 1e-3,
+    k: 1e3, M: 1e6, G: 1e9, T: 1e12, Ki: 1024, Mi: 1048576, Gi: 1073741824, Ti: 1099511627776}[.unit] | round;
+  def amount(what; f; $low; $high): accept(what; f; milli | . >= ($low | milli) and . <= ($high | milli);
+    if $low == $high then $low else "\($low) to \($high)" end);
+  def amount(f; $value): amount(label_of(f); f; $value; $value);
+  def within($part; conditions): conditions | sub("; expected"; " in \($part); expected");'
+
+# conforms OBJECT CONDITIONS [KUBECTL FLAGS]: the object, or the list if OBJECT is a kind, meets each condition.
+conforms() {
+  local _json _fault
+  _forget
+  _json=$(kubectl get "$1" -o json --request-timeout=3s "${@:3}") || _note _unreadable "$1" "${@:3}" || return
+  _fault=$(_first_fault "$2" <<< "$_json")
+  [ -z "$_fault" ] || _note _nonconforming "$_fault" "$1" "${@:3}"
+}
+
+# json_conforms SUBJECT CONDITIONS JSON: the same for a JSON text.
+json_conforms() {
+  local _fault='is missing or cannot be read'
+  [[ -z $3 || $3 == null ]] || _fault=$(_first_fault "$2" <<< "$3")
+  [ -z "$_fault" ] || found "$1 $_fault"
+}
+
+_first_fault() { jq -r "$_conditions first($1)" || echo 'does not have the expected structure'; }
+
+# yields SUBJECT LINE COMMAND...: the command prints this line. SUBJECT starts the sentence, as in "A request for /".
+yields() {
+  local _output
+  _forget_all
+  _output=$("${@:3}")
+  grep -Fxq -- "$2" <<< "$_output" || _or_note _outcome "$1" "\"$2\"" "${_output:0:2000}"
+}
+
+# yields_match SUBJECT REGEX EXPECTED COMMAND...: its output matches. EXPECTED is the pattern in words.
+yields_match() {
+  local _output
+  _forget_all
+  _output=$("${@:4}")
+  grep -Eq -- "$2" <<< "$_output" || _or_note _outcome "$1" "$3" "${_output:0:2000}"
+}
+
+# times_out SUBJECT COMMAND...: a wget, whose errors the command prints on stdout, is blocked.
+times_out() { yields_match "$1" 'timed out' 'a policy to block it' "${@:2}"; }
+
+# succeeds SUBJECT COMMAND...
+succeeds() {
+  local _output
+  _forget_all
+  _output=$("${@:2}") || _or_note _failure "$1" "${_output:0:2000}"
+}
+
+# same_text SUBJECT EXPECTED TEXT
+same_text() { [ "$2" = "$3" ] || _note _other_text "$@"; }
+
+# file_holds FILE EXPECTED TEXT: TEXT, which the script has taken from the file, is as expected.
+file_holds() { [ "$2" = "$3" ] || _note _other_content "$@"; }
+
+# allowed|forbidden USER VERB RESOURCE [FLAGS OF kubectl auth can-i]
+allowed() { _can "$@" || _note _access 'may not' allowed "$@"; }
+forbidden() { ! _can "$@" || _note _access may forbidden "$@"; }
+_can() { _forget && kubectl auth can-i --request-timeout=3s --as "$@"; }
+
+# absent OBJECT [KUBECTL FLAGS]
+absent() { not kubectl get "$@" || _note _present "$1"; }
+
+# intact CHECKSUMS: the files that md5sum or sha256sum has listed there are unchanged.
+intact() {
+  local _tool=md5sum _report
+  ! grep -Eq '^[0-9a-f]{64}' "$1" || _tool=sha256sum
+  _report=$($_tool -c "$1") ||
+    found "The file $(sed -n 's/: FAILED.*//p' <<< "$_report" | head -1) was changed or removed; expected no change"
 }

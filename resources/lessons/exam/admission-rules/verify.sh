@@ -1,14 +1,12 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 wiki_runs() {
-  rolled_out deployment/wiki {{param.most}} $ns && satisfies deployment/wiki \
-    '.metadata.labels["{{param.label}}"] == "docs" and .spec.template.spec.containers[0].image == "nginx:1.27"' $ns
+  rolled_out deployment/wiki {{param.most}} $ns && conforms deployment/wiki \
+    'want("label {{param.label}}"; .metadata.labels["{{param.label}}"]; "docs"), want(main.image; "nginx:1.27")' $ns
 }
-forum_runs() {
-  rolled_out deployment/forum 1 $ns &&
-    between 192Mi 192Mi "$(field deployment/forum '.spec.template.spec.containers[0].resources.limits.memory' $ns)"
-}
-answer() { sed 's|.*/||' "answers/$1" 2>/dev/null | xargs; }
+forum_runs() { rolled_out deployment/forum 1 $ns && conforms deployment/forum 'amount(main.resources.limits.memory; "192Mi")' $ns; }
+answer() { file_holds answers/$1 $2 "$(sed 's|.*/||' answers/$1 | xargs)"; }
 rules_are_kept() {
   for name in house-rules pod-budget service-rules; do
     unchanged validatingadmissionpolicybindings '.items[*].spec' --field-selector=metadata.name=$name-governed || return
@@ -18,12 +16,14 @@ rules_are_kept() {
 }
 check 'wiki runs with as many replicas as are allowed' wiki_runs
 check 'forum runs with the highest memory limit' forum_runs
-check 'policy.txt names the policy that warns' test "$(answer policy.txt)" = service-rules
-check 'user.txt names who may change the limit' test "$(answer user.txt)" = {{param.user.can}}
+check 'policy.txt names the policy that warns' answer policy.txt service-rules
+check 'user.txt names who may change the limit' answer user.txt {{param.user.can}}
 {{#hard}}
 node_port() { kubectl -n $1 create service nodeport trial --tcp=80 --dry-run=server 2>&1; }
 rejects_in_prod() {
-  prints "'service-rules'.* denied" node_port {{param.ns}}-prod && node_port {{param.ns}} && node_port default
+  yields_match 'Creating a NodePort Service in {{param.ns}}-prod' "'service-rules'.* denied" 'service-rules to deny it' \
+    node_port {{param.ns}}-prod && succeeds 'Creating a NodePort Service in {{param.ns}}' node_port {{param.ns}} &&
+    succeeds 'Creating a NodePort Service in default' node_port default
 }
 check 'That policy rejects requests in {{param.ns}}-prod only' rejects_in_prod
 {{/hard}}

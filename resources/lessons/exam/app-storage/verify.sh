@@ -1,35 +1,32 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 inside() { kubectl exec deployment/photos $ns -- "$@"; }
-# volume PATH FILTER: prints the filter's value for the volume that the pod mounts at PATH.
+# volume PATH CONDITIONS: the volume that the pod mounts at PATH meets them.
 volume() {
-  rolled_out deployment/photos 1 $ns && kubectl get deployment photos -o json $ns |
-    jq -er --arg path "$1" '.spec.template.spec |
-    (.containers[0].volumeMounts[]? | select(.mountPath | rtrimstr("/") | test("^" + $path + "$")) | .name) as $name |
-    .volumes[] | select(.name == $name) | '"$2"
+  rolled_out deployment/photos 1 $ns && conforms deployment/photos "pod | mounted(\"$1\")"' |
+    must(.; "mounts nothing at '$1'; expected a volume there"), within("the volume at '$1'"; '"$2)" $ns
 }
-on_claim() { volume /data '.persistentVolumeClaim.claimName == "photos-data"'; }
+on_claim() { volume /data 'want(.persistentVolumeClaim.claimName; "photos-data")'; }
 claimed() {
-  on_claim && between {{param.size}} {{param.size}} "$(field pvc/photos-data .spec.resources.requests.storage $ns)" &&
-    equals 'standard {{param.access.mode}}' pvc/photos-data '.spec.storageClassName} {.spec.accessModes[*]' $ns
+  on_claim && conforms pvc/photos-data '.spec | amount(.resources.requests.storage; "{{param.size}}"),
+    want(.storageClassName; "standard"), want(.accessModes; ["{{param.access.mode}}"])' $ns
 }
-kept() { on_claim && [ "$(inside cat /data/catalog.db)" = "$(cat /opt/orrery/catalog.db)" ]; }
-in_memory() {
-  between {{param.cache}} {{param.cache}} "$(volume /cache '.emptyDir | select(.medium == "Memory").sizeLimit')"
-}
+kept() { on_claim && same_text '/data/catalog.db in the pod' "$(cat /opt/orrery/catalog.db)" "$(inside cat /data/catalog.db)"; }
+in_memory() { volume /cache '.emptyDir | want(.medium; "Memory"), amount(.sizeLimit; "{{param.cache}}")'; }
 # A template without a class gets the default, which is standard.
 per_pod() {
-  between 1Gi 1Gi "$(volume /scratch \
-    '.ephemeral.volumeClaimTemplate.spec |
-    select((.storageClassName // "standard") == "standard").resources.requests.storage')"
+  volume /scratch '.ephemeral.volumeClaimTemplate.spec | must(.; "has no claim template; expected an ephemeral volume"),
+    want("class"; .storageClassName // "standard"; "standard"), amount(.resources.requests.storage; "1Gi")'
 }
 has_info() {
-  volume '/etc/pod(/info)?' 'tostring | contains("{{param.info.path}}")' &&
-    prints '{{param.info.expect}}' inside cat /etc/pod/info
+  rolled_out deployment/photos 1 $ns && conforms deployment/photos 'pod | mounted("/etc/pod/info") // mounted("/etc/pod") |
+    accept("volume for /etc/pod/info"; .; tostring | contains("{{param.info.path}}"); "one with the field {{param.info.path}}")' $ns &&
+    yields_match 'Reading /etc/pod/info' '{{param.info.expect}}' "the pod's {{param.info.text}}" inside cat /etc/pod/info
 }
 check 'photos-data has the size, class and access mode, and is mounted at /data' claimed
 check 'catalog.db is on the claim, with its content' kept
-check 'An update stops the old pod first' equals Recreate deployment/photos .spec.strategy.type $ns
+check 'An update stops the old pod first' conforms deployment/photos 'want(.spec.strategy.type; "Recreate")' $ns
 check '/cache is in memory, and limited to {{param.cache}}' in_memory
 {{#hard}}
 check '/scratch is a generic ephemeral volume of 1Gi' per_pod

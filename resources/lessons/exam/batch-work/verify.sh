@@ -1,37 +1,39 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 ran_once() {
-  satisfies job/digest-manual '.status.succeeded == 1' $ns &&
-    prints '^digest sent$' kubectl logs job/digest-manual $ns &&
-    equals "$(field job/digest-manual .spec.template.spec.containers $ns)" \
+  conforms job/digest-manual 'want("succeeded pods"; .status.succeeded; 1)' $ns &&
+    yields 'The log of digest-manual' 'digest sent' kubectl logs job/digest-manual $ns &&
+    saying 'The containers of digest-manual differ from those of the CronJob; expected a Job created from it' \
+      equals "$(field job/digest-manual .spec.template.spec.containers $ns)" \
       cronjob/digest .spec.jobTemplate.spec.template.spec.containers $ns
 }
 reindexed() {
   local index
-  satisfies job/reindex '.spec.completionMode == "Indexed" and .spec.parallelism == 2 and
-    .spec.completions == {{param.shards}} and .status.succeeded == {{param.shards}}' $ns || return 1
+  conforms job/reindex '(.spec | want(.completionMode; "Indexed"), want(.parallelism; 2), want(.completions; {{param.shards}})),
+    want("succeeded pods"; .status.succeeded; {{param.shards}})' $ns || return
   for ((index = 0; index < {{param.shards}}; index++)); do
-    [ "$(kubectl logs -l job-name=reindex,batch.kubernetes.io/job-completion-index=$index $ns | sort -u)" = \
-      "shard $index" ] ||
-      return 1
+    same_text "The log of the pod with index $index" "shard $index" \
+      "$(kubectl logs -l job-name=reindex,batch.kubernetes.io/job-completion-index=$index $ns | sort -u)" || return
   done
 }
 replaced() {
-  not kubectl get pod node-stats $ns &&
-    satisfies daemonset/node-stats '.status.numberReady == 1 and (.spec.template.spec |
-    .nodeName == null and .nodeSelector == null and any(.tolerations[]?; . == {operator: "Exists"}) and
-    any(.volumes[]?; .hostPath.path == "/var/log") and (.containers[0] | any(.env[]?; .name == "INTERVAL") and
-    any(.volumeMounts[]?; .mountPath == "/host/log" and .readOnly)))' $ns
+  absent pod/node-stats $ns && conforms daemonset/node-stats '(pod | want(.nodeName; null), want(.nodeSelector; null),
+    accept(.tolerations; any(. == {operator: "Exists"}); "one with only operator: Exists"),
+    accept("hostPath"; [.volumes[].hostPath.path | values]; index(["/var/log"]); "/var/log, as in the pod")),
+    (main | accept("variables"; [.env[].name]; index(["INTERVAL"]); "INTERVAL, as in the pod"),
+      accept("read-only mount"; [.volumeMounts[] | select(.readOnly).mountPath]; index(["/host/log"]); "/host/log, as in the pod")),
+    want(.status.numberReady; 1)' $ns
 }
-check 'digest has the schedule and time zone' satisfies cronjob/digest \
-  '.spec | (.schedule | ascii_downcase | test("{{param.when.test}}")) and .timeZone == "Europe/Lisbon" and
-    (.suspend | not)' $ns
+check 'digest has the schedule and time zone' conforms cronjob/digest '.spec |
+  accept(.schedule; ascii_downcase | test("{{param.when.test}}"); "{{param.when.cron}}"),
+  want(.timeZone; "Europe/Lisbon"), accept(.suspend; not; "false")' $ns
 check 'It has the policy for overlapping runs, and the history limits' \
   equals '{{param.overlap.policy}} 2 4' cronjob/digest \
   '.spec.concurrencyPolicy} {.spec.successfulJobsHistoryLimit} {.spec.failedJobsHistoryLimit' $ns
 check 'Each run has {{param.deadline}} seconds, and one retry in a new pod' \
-  satisfies cronjob/digest '.spec.jobTemplate.spec |
-  .activeDeadlineSeconds == {{param.deadline}} and .backoffLimit == 1 and .template.spec.restartPolicy == "Never"' $ns
+  conforms cronjob/digest '.spec.jobTemplate.spec | within("its Job spec";
+  want(.activeDeadlineSeconds; {{param.deadline}}), want(.backoffLimit; 1), want(.template.spec.restartPolicy; "Never"))' $ns
 check 'digest-manual ran the command of digest' ran_once
 {{#hard}}
 check 'reindex completed {{param.shards}} numbered pods, 2 at a time' reindexed

@@ -1,16 +1,18 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx 2>/dev/null)
-request() { curl -s -m 1 --resolve "{{param.host}}:80:$address" --resolve "{{param.host}}:443:$address" "$@"; }
+request() { curl -sS -m 1 --resolve "{{param.host}}:80:$address" --resolve "{{param.host}}:443:$address" "$@"; }
 # goes PATH BACKEND [CURL FLAGS]
-goes() { prints "^$2 $1\$" request -k "https://{{param.host}}$1" "${@:3}"; }
+goes() { yields "An HTTPS request for $1${3:+ as clerk}" "$2 $1" request -k "https://{{param.host}}$1" "${@:3}"; }
 site() { goes / web && goes /shows/12 web; }
 assets() { goes /static assets && goes /static/css/main.css assets; }
 {{#hard}}
+status() { request -k -o /dev/null -w '%{http_code}' "$@"; }
 office() {
   goes /office/sales office -u clerk:matinee && goes / web &&
-    prints 401 request -k -o /dev/null -w '%{http_code}' https://{{param.host}}/office &&
-    prints 401 request -k -o /dev/null -w '%{http_code}' -u clerk:guess https://{{param.host}}/office/sales
+    yields 'A request for /office without a password' 401 status https://{{param.host}}/office &&
+    yields 'A request for /office/sales with a wrong password' 401 status -u clerk:guess https://{{param.host}}/office/sales
 }
 {{/hard}}
 untouched() {
@@ -22,9 +24,10 @@ untouched() {
 }
 check 'web answers the site' site
 check 'assets answers /static and the paths below it' assets
-check 'The host presents its certificate' saying 'It presents another certificate, or none' \
+check 'The host presents its certificate' succeeds 'A request that trusts only the certificate for {{param.host}}' \
   request --cacert /opt/orrery/site.crt https://{{param.host}}/
-check 'HTTP is redirected to HTTPS' prints '^[Ll]ocation: https://{{param.host}}/shows' request -i http://{{param.host}}/shows
+check 'HTTP is redirected to HTTPS' yields_match 'An HTTP request for /shows' '^[Ll]ocation: https://{{param.host}}/shows' \
+  'a redirect to https://{{param.host}}/shows' request -i http://{{param.host}}/shows
 {{#hard}}
 check 'Only /office asks for the password' office
 {{/hard}}

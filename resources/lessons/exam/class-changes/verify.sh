@@ -1,14 +1,16 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 volume=pv/$(field pvc/uploads .spec.volumeName -n $ns 2>/dev/null)
 # The volume's size, because the claim's status follows only at the kubelet's next sync.
 grown() {
-  between {{param.size}} {{param.size}} "$(field pvc/uploads .spec.resources.requests.storage -n $ns)" &&
-    between {{param.size}} {{param.size}} "$(field $volume .spec.capacity.storage)"
+  conforms pvc/uploads 'amount(.spec.resources.requests.storage; "{{param.size}}")' -n $ns &&
+    conforms $volume 'amount(.spec.capacity.storage; "{{param.size}}")'
 }
 reports_runs() {
-  local claim defaults='[.items[].metadata | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name]'
-  saying "The default classes are: \\($defaults | words)" satisfies storageclasses "$defaults == [\"bulk\"]" &&
+  local claim
+  conforms storageclasses 'want("default class";
+    [.items[].metadata | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name]; ["bulk"])' &&
     claim=$(mounted_claim /data deployment/reports -n $ns) &&
     equals 'bulk Bound' "pvc/$claim" '.spec.storageClassName} {.status.phase' -n $ns && rolled_out deployment/reports 1 -n $ns
 }

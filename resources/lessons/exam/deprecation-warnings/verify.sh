@@ -1,29 +1,30 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 objects=$(yq -o json relay.yaml 2>/dev/null | jq -s 'map(.items[]? // .)')
-in_file() { jq -en --argjson objects "$objects" "\$objects | $1"; }
-# migrated KIND FILTER: the filter is true of an object of that kind in the file, and of one in the cluster.
+# migrated KIND CONDITIONS: an object of that kind in the file meets them, and so does one in the cluster.
 migrated() {
-  saying "relay.yaml has no such $1" in_file "any(.[]; .kind == \"$1\" and ($2))" &&
-    saying "relay.yaml has the $1, but the namespace differs" satisfies "$1" "any(.items[]; $2)" $ns
+  local some='map(select(.kind == "'$1'")) | must(length > 0; "has no '$1'; expected one"),
+    (map(first(within("the '$1' \(.metadata.name)"; '"$2"')) // null) | select(all) | last | values)'
+  json_conforms relay.yaml "$some" "$objects" && conforms "$1" ".items | $some" $ns
 }
 has_slice() {
-  saying 'relay.yaml still has the Endpoints' in_file 'all(.[]; .kind != "Endpoints")' &&
-    not kubectl get endpoints/mainframe $ns && migrated Service '.metadata.name == "mainframe"' && migrated EndpointSlice '
-      .metadata.labels["kubernetes.io/service-name"] == "mainframe" and [.endpoints[]?.addresses[]] == ["{{param.address}}"]
-      and [.ports[] | .name, .port] == ["ledger", 7010]'
+  json_conforms relay.yaml 'must(all(.[]; .kind != "Endpoints"); "still has the Endpoints; expected an EndpointSlice instead")' "$objects" &&
+    absent endpoints/mainframe $ns && migrated Service 'want(.metadata.name; "mainframe")' && migrated EndpointSlice '
+      want(.metadata.labels["kubernetes.io/service-name"]; "mainframe"),
+      want("addresses"; [.endpoints[]?.addresses[]]; ["{{param.address}}"]), want("port"; [.ports[] | .name, .port]; ["ledger", 7010])'
 }
 check 'An EndpointSlice has replaced the Endpoints' has_slice
 check 'relay has its seccomp profile in a field' migrated Deployment '.spec.template |
-  .metadata.annotations["seccomp.security.alpha.kubernetes.io/pod"] == null and
-  (.spec | .containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).type == "RuntimeDefault"'
+  want(.metadata.annotations["seccomp.security.alpha.kubernetes.io/pod"]; null), want("seccomp profile";
+    (.spec | .containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).type; "RuntimeDefault")'
 check 'manifest runs at 06:15 in {{param.zone}}' migrated CronJob \
-  '.spec | .timeZone == "{{param.zone}}" and (.schedule | test("^15 0?6 [*] [*] [*]$"))'
+  '.spec | want(.timeZone; "{{param.zone}}"), accept(.schedule; test("^15 0?6 [*] [*] [*]$"); "15 6 * * *")'
 check 'The Berth uses v1, and keeps its size' migrated Berth \
-  '.apiVersion == "port.example/v1" and .metadata.name == "north" and .spec.capacity == {{param.size}}'
+  'want(.apiVersion; "port.example/v1"), want(.metadata.name; "north"), want(.spec.capacity; {{param.size}})'
 {{#hard}}
 check 'relay spreads by the stable zone label' migrated Deployment \
-  '[.spec.template.spec.topologySpreadConstraints[]?.topologyKey] == ["topology.kubernetes.io/zone"]'
-check 'crd.txt names the other definition' \
-  test "$(sed 's|.*/||' answers/crd.txt 2>/dev/null | xargs)" = moorings.port.example
+  'want("topologyKey"; [pod.topologySpreadConstraints[]?.topologyKey]; ["topology.kubernetes.io/zone"])'
+check 'crd.txt names the other definition' file_holds answers/crd.txt moorings.port.example \
+  "$(sed 's|.*/||' answers/crd.txt 2>/dev/null | xargs)"
 {{/hard}}

@@ -1,24 +1,31 @@
 . /opt/orrery/lesson.sh
+show_expected
 sender() { timeout 6 kubectl -n {{param.ns}} exec deployment/sender -- "$@"; }
 service_has_pods() {
-  satisfies endpointslices '[.items[] | select([.ports[]? | select(.port == 53).protocol] | sort == ["TCP", "UDP"])
-    | .endpoints[]?] | length >= 2' -l kubernetes.io/service-name=kube-dns -n kube-system
+  conforms endpointslices '.items | accept("endpoints of kube-dns"; [.[].endpoints[]?.addresses[0]]; length >= 2; "2"),
+    must([.[] | select([.ports[]? | select(.port == 53).protocol] | sort == ["TCP", "UDP"]) | .endpoints[]?] | length >= 2;
+      "has endpoints of kube-dns on \([.[].ports[]? | "\(.port)/\(.protocol)"] | shown); expected 53/UDP and 53/TCP")' \
+    -l kubernetes.io/service-name=kube-dns -n kube-system
 }
 kubelet_is_right() {
-  kubectl get --raw /api/v1/nodes/node01/proxy/configz --request-timeout=3s |
-    jq -e '.kubeletconfig | .clusterDNS == ["10.96.0.10"] and .clusterDomain == "cluster.local"'
+  json_conforms "The running kubelet's configuration" \
+    '.kubeletconfig | want(.clusterDNS; ["10.96.0.10"]), want(.clusterDomain; "cluster.local")' \
+    "$(kubectl get --raw /api/v1/nodes/node01/proxy/configz --request-timeout=3s)"
 }
 # Asks a DNS pod directly, so that this point does not depend on the Service.
 forwards() {
   local server
-  server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system) &&
+  server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system) || found 'There is no DNS pod; expected 2' || return
+  saying 'A DNS pod does not resolve files.{{param.zone.name}} to 192.0.2.32; expected it to ask {{param.zone.server}}' \
     prints 192.0.2.32 sender nslookup files.{{param.zone.name}}. "$server" &&
-    prints 'forward +\. +/etc/resolv\.conf' field configmap/coredns .data.Corefile -n kube-system
+    conforms configmap/coredns 'must(.data.Corefile | test("forward +\\. +/etc/resolv\\.conf");
+      "no longer forwards other names to /etc/resolv.conf; expected that to stay")' -n kube-system
 }
 check 'CoreDNS has 2 ready replicas' rolled_out deployment/coredns 2 -n kube-system
 check 'The Service kube-dns leads to them, on UDP and TCP' service_has_pods
 check 'The kubelet on node01 gives pods the right DNS settings' kubelet_is_right
-check 'sender reaches http://relay' prints nginx sender wget -q -T 2 -O - http://relay
+check 'sender reaches http://relay' yields_match 'A request from sender to http://relay' nginx 'the page of nginx' \
+  sender wget -q -T 2 -O - http://relay
 {{#hard}}
 check 'Only queries for {{param.zone.name}} go to its own server' forwards
 {{/hard}}

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 inside() { rolled_out deployment/$1 1 -n $ns >/dev/null && timeout 4 kubectl -n $ns exec deployment/$1 -- "${@:2}"; }
 address=$(field service/inventory .spec.clusterIP -n depot)
@@ -7,30 +8,47 @@ servers=$(field endpointslices '.items[*].endpoints[?(@.conditions.ready==true)]
 # Asks each replica, since they load a new Corefile at different times.
 answers() {
   local server
-  [ -n "$servers" ] || return
-  for server in $servers; do dig +short +time=1 +tries=1 "@$server" "$1" | grep -Fx "$2" || return; done
+  [ -n "$servers" ] || found 'No DNS pod is ready; expected CoreDNS to run' || return
+  for server in $servers; do
+    yields "Asking the DNS pod $server for $1" "$2" dig +short +time=1 +tries=1 "@$server" "$1" || return
+  done
 }
-has_alias() { answers {{param.alias}} "$address" && not prints "$address\\b" field configmap/coredns .data -n kube-system; }
+has_alias() {
+  answers {{param.alias}} "$address" &&
+    saying "The Corefile has the address $address; expected the name of the Service, which follows a change" \
+      not prints "$address\\b" field configmap/coredns .data -n kube-system
+}
 logs_queries() {
   answers kubernetes.default.svc.cluster.local 10.96.0.1 &&
-    prints 'A IN kubernetes\.default\.svc\.cluster\.local\.' kubectl -n kube-system logs -l k8s-app=kube-dns --tail=20
+    saying 'A query left no line in the logs of CoreDNS; expected its log plugin to write one' \
+      prints 'A IN kubernetes\.default\.svc\.cluster\.local\.' kubectl -n kube-system logs -l k8s-app=kube-dns --tail=20
 }
 crawler_searches() {
-  local file
-  file=$(inside crawler cat /etc/resolv.conf) && grep -Eq 'ndots:{{param.ndots}}\b' <<< "$file" &&
-    grep -Eq "^search.* $ns\.svc\.cluster\.local" <<< "$file" && grep -Eq '^search.* depot\.svc\.cluster\.local' <<< "$file" &&
-    prints nginx inside crawler wget -q -T 2 -O - http://inventory
+  local file domain
+  rolled_out deployment/crawler 1 -n $ns || return
+  file=$(timeout 4 kubectl -n $ns exec deployment/crawler -- cat /etc/resolv.conf)
+  yields_match "Reading crawler's resolver options" 'ndots:{{param.ndots}}\b' ndots:{{param.ndots}} grep ndots <<< "$file" || return
+  for domain in {$ns,depot}.svc.cluster.local; do
+    yields_match "Reading crawler's search domains" " $domain" "$domain among them" grep ^search <<< "$file" || return
+  done
+  yields_match 'A request from crawler to http://inventory' nginx 'the page of nginx' inside crawler wget -q -T 2 -O - http://inventory
 }
 monitor_resolves() {
   equals true deployment/monitor .spec.template.spec.hostNetwork -n $ns &&
-    prints nginx inside monitor wget -q -T 2 -O - http://inventory.depot.svc.cluster.local
+    yields_match 'A request from monitor to inventory by its full name' nginx 'the page of nginx' \
+      inside monitor wget -q -T 2 -O - http://inventory.depot.svc.cluster.local
 }
 {{#hard}}
 has_host() {
-  prints '^{{param.address}}\s.*license\.vendor\.example' inside crawler cat /etc/hosts &&
-    not answers license.vendor.example {{param.address}}
+  yields_match 'Looking for license.vendor.example in /etc/hosts of crawler' '^{{param.address}}\s' {{param.address}} \
+    inside crawler grep 'license\.vendor\.example' /etc/hosts &&
+    saying "The cluster's DNS answers that name too; expected only crawler to know it" not answers license.vendor.example {{param.address}}
 }
-has_own_server() { [ "$(inside outpost cat /etc/resolv.conf | grep -E '^(nameserver|search) +\S')" = 'nameserver 192.0.2.53' ]; }
+has_own_server() {
+  local file
+  file=$(inside outpost cat /etc/resolv.conf) &&
+    same_text '/etc/resolv.conf of outpost' 'nameserver 192.0.2.53' "$(grep -E '^(nameserver|search) +\S' <<< "$file")"
+}
 {{/hard}}
 check '{{param.alias}} follows the Service inventory' has_alias
 check 'CoreDNS logs queries' logs_queries

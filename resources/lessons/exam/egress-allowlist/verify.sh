@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 declare -A address
 while read -r name ip; do address[$name]=$ip; done < <(
@@ -7,8 +8,8 @@ while read -r name ip; do address[$name]=$ip; done < <(
 inside() { timeout 3 kubectl $ns exec "$1" -- "${@:2}" 2>&1; }
 request() { inside "$1" wget -q -T 1 -O - "http://${address[$2]}:$3"; }
 # open|closed FROM TO PORT
-open() { saying "$1 cannot connect to port $3 of $2" prints '^up$' request "$@"; }
-closed() { saying "$1 can connect to port $3 of $2" prints 'timed out' request "$@"; }
+open() { yields "A request from $1 to port $3 of $2" up request "$@"; }
+closed() { times_out "A request from $1 to port $3 of $2" request "$@"; }
 # names_pods: a jq filter that is true of a peer with a pod selector that is not empty.
 names_pods='(.podSelector | (.matchLabels | length) + (.matchExpressions | length) > 0)'
 
@@ -16,22 +17,22 @@ isolated() { closed payout clerk 8080 && open clerk payout 8080 && open clerk dr
 dns_only() {
   local server
   server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system)
-  saying 'payout can connect to port 9153 of a DNS pod' not inside payout nc -z -w 1 "$server" 9153 &&
-    saying 'payout cannot connect to TCP port 53 of a DNS pod' inside payout nc -z -w 1 "$server" 53 &&
-    saying 'payout cannot look up a name' inside payout nslookup kubernetes.default.svc.cluster.local &&
-    saying 'A rule allows every destination' satisfies networkpolicies 'all(.items[].spec.egress[]?; (.to | length) > 0)' $ns &&
-    saying 'Port 53 is open to more than the DNS pods' satisfies networkpolicies \
-      "all(.items[].spec.egress[]? | select(any(.ports[]?; .port == 53)).to[]; $names_pods)" $ns
+  saying 'payout can connect to port 9153 of a DNS pod; expected port 53 only' not inside payout nc -z -w 1 "$server" 9153 &&
+    succeeds 'Connecting from payout to TCP port 53 of a DNS pod' inside payout nc -z -w 1 "$server" 53 &&
+    succeeds 'A lookup over UDP in payout' inside payout nslookup kubernetes.default.svc.cluster.local &&
+    conforms networkpolicies '.items[] | within("the policy \(.metadata.name)"; .spec.egress[]? |
+      must(.to | length > 0; "has a rule for every destination; expected each rule to name its peers"),
+      (select(any(.ports[]?; .port == 53)).to[]? | accept("the peer for port 53"; .; '"$names_pods"'; "only the DNS pods")))' $ns
 }
 # Most of the range has no server, so the blocks are evaluated for it and for the addresses around it.
 bank() {
   open payout bank {{param.bank.port}} && closed payout bank {{param.bank.other}} && closed payout bank 7000 &&
-    saying 'The IP blocks allow other addresses than those of the task' satisfies networkpolicies '
+    conforms networkpolicies '
     def number: split(".") | reduce (.[] | tonumber) as $byte (0; . * 256 + $byte);
     def holds($ip): split("/") | pow(2; 32 - (.[1] | tonumber)) as $size | (.[0] | number / $size | floor) == ($ip / $size | floor);
-    ("192.168.64.0" | number) as $base | [.items[].spec.egress[]?.to[]?.ipBlock | select(.)] as $blocks
-    | [range(-1; 257) | select(($base + .) as $ip | any($blocks[]; (.cidr | holds($ip)) and (any(.except[]?; holds($ip)) | not)))]
-    == [range(256) | select(. < {{param.gap.first}} or . > {{param.gap.last}})]' $ns
+    ("192.168.64.0" | number) as $base | accept("IP blocks"; [.items[].spec.egress[]?.to[]?.ipBlock | select(.)]; . as $blocks
+      | [range(-1; 257) | select(($base + .) as $ip | any($blocks[]; (.cidr | holds($ip)) and (any(.except[]?; holds($ip)) | not)))]
+      == [range(256) | select(. < {{param.gap.first}} or . > {{param.gap.last}})]; "192.168.64.0/24 except {{param.gap.cidr}}")' $ns
 }
 ledger() {
   closed payout ledger {{param.bank.port}} && open payout ledger 7000 && closed payout drafts 7000 && closed payout copy 7000
@@ -39,9 +40,9 @@ ledger() {
 {{#hard}}
 audit() {
   closed payout copy 9501 && open payout copy 9000 && open payout copy 9250 && open payout copy 9500 &&
-    closed payout copy 8443 && closed payout ledger 9000 &&
-    saying 'No rule selects all pods of the namespaces by the label audit' satisfies networkpolicies \
-      'any(.items[].spec.egress[]?.to[]?; (.namespaceSelector | tojson | contains("\"audit\"")) and ('"$names_pods | not))" $ns
+    closed payout copy 8443 && closed payout ledger 9000 && conforms networkpolicies \
+      'must(any(.items[].spec.egress[]?.to[]?; (.namespaceSelector | tojson | contains("\"audit\"")) and ('"$names_pods"' | not));
+        "has no rule for all pods of the namespaces with the label audit; expected a namespaceSelector alone")' $ns
 }
 {{/hard}}
 same_labels() {

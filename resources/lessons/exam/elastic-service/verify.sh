@@ -1,31 +1,35 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
-hpa() { satisfies hpa/search "$1" -n $ns; }
+hpa() { conforms hpa/search "$1" -n $ns; }
 has_metrics() {
-  satisfies deployment/search '[.spec.template.spec.containers[] | {(.name): .resources.requests.cpu}] | add
-    == {app: "100m", shipper: "50m"}' -n $ns &&
-    hpa '.status.currentReplicas >= 2 and any(.status.currentMetrics[]; .resource.current.averageUtilization != null)'
+  conforms deployment/search 'want("CPU requests"; [pod.containers[] | {(.name): .resources.requests.cpu}] | add;
+    {app: "100m", shipper: "50m"})' -n $ns && hpa '.status | accept(.currentReplicas; . >= 2; "at least 2"),
+      must(any(.currentMetrics[]; .resource.current.averageUtilization != null); "reports no utilization; expected one for the CPU")'
 }
 replaced() {
-  rolled_out deployment/sessions 1 -n $ns && satisfies pods 'all(.items[]; .metadata.name != "sessions")' -n $ns &&
-    satisfies deployment/sessions '.spec.template.spec.containers[0]
-      | .image == "redis:7.4" and .args == ["--maxmemory", "48mb"]' -n $ns &&
-    satisfies endpointslices 'any(.items[]; .ports[0].port == 6379 and any(.endpoints[]; .conditions.ready))' \
+  rolled_out deployment/sessions 1 -n $ns && absent pod/sessions -n $ns &&
+    conforms deployment/sessions 'main | want(.image; "redis:7.4"), want(.args; ["--maxmemory", "48mb"])' -n $ns &&
+    conforms endpointslices 'must(any(.items[]; .ports[0].port == 6379 and any(.endpoints[]?; .conditions.ready));
+      "has no ready endpoint of sessions on port 6379; expected the labels and the port of the former pod")' \
       -l kubernetes.io/service-name=sessions -n $ns
 }
-check 'The autoscaler has the right range and both targets' hpa '.spec
-  | .scaleTargetRef.kind == "Deployment" and .scaleTargetRef.name == "search"
-  and .minReplicas == 2 and .maxReplicas == {{param.max}} and ([.metrics[].resource | {(.name): .target}] | add
-    | .cpu.averageUtilization == {{param.cpu}} and .memory.averageValue == "200Mi")'
+check 'The autoscaler has the right range and both targets' \
+  hpa '.spec | want("target kind"; .scaleTargetRef.kind; "Deployment"),
+  want(.scaleTargetRef.name; "search"), want(.minReplicas; 2), want(.maxReplicas; {{param.max}}),
+  (one([.metrics[].resource | {(.name): .target}] | add) |
+    want("CPU utilization target"; .cpu.averageUtilization; {{param.cpu}}), want("average memory target"; .memory.averageValue; "200Mi"))'
 check 'It may {{param.rate.text}} a minute' hpa '.spec.behavior.{{param.rate.direction}}
   | {type: "Pods", value: {{param.rate.pods}}, periodSeconds: 60} as $limit
-  | any(.policies[]; . == $limit) and (.selectPolicy == "Min" or (.selectPolicy == "Max" and .policies == [$limit]))'
+  | accept("{{param.rate.direction}} policies"; .policies; any(. == $limit); $limit | shown),
+    must(.selectPolicy == "Min" or (.selectPolicy == "Max" and .policies == [$limit]);
+      "has selectPolicy \(.selectPolicy), under which that policy is not the limit; expected Min, or that policy alone")'
 check 'It computes the CPU utilization of at least 2 replicas' has_metrics
-check 'app has the liveness probe' satisfies deployment/search '.spec.template.spec.containers[]
-  | select(.name == "app").livenessProbe | .periodSeconds == 5 and .failureThreshold == 2
-  and ({{param.probe.test}}.port | . == 80 or . == "http")' -n $ns
+check 'app has the liveness probe' conforms deployment/search 'pod.containers | named("app").livenessProbe |
+  must(.; "has no liveness probe in app; expected one"), within("the probe"; want(.periodSeconds; 5), want(.failureThreshold; 2),
+    accept({{param.probe.test}}.port; IN(80, "http"); 80))' -n $ns
 {{#hard}}
 check 'A Deployment has replaced the pod behind the Service sessions' replaced
-check 'Its updates stop the old pod first' equals Recreate deployment/sessions .spec.strategy.type -n $ns
+check 'Its updates stop the old pod first' conforms deployment/sessions 'want(.spec.strategy.type; "Recreate")' -n $ns
 guard 'The Service sessions is unchanged' unchanged service/sessions .spec -n $ns
 {{/hard}}

@@ -1,14 +1,26 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
-saved() { etcdutl snapshot status /root/before-restore.db && grep -aFq "$(cat /opt/orrery/hotfix-uid)" /root/before-restore.db; }
+saved() {
+  succeeds 'Reading the snapshot /root/before-restore.db' etcdutl snapshot status /root/before-restore.db &&
+    saying 'The snapshot lacks the original ConfigMap hotfix; expected one taken before the restore' \
+      grep -aFq "$(cat /opt/orrery/hotfix-uid)" /root/before-restore.db
+}
 restored() { unchanged deployment/rates .metadata.uid -n $ns; }
 on_new_directory() {
-  test -d /var/lib/{{param.dir}}/member && kubectl get --raw /readyz --request-timeout=3s &&
-    prints '^/var/lib/{{param.dir}}/?$' yq '.spec.volumes[].hostPath.path' /etc/kubernetes/manifests/etcd.yaml
+  [ -d /var/lib/{{param.dir}}/member ] || found '/var/lib/{{param.dir}} has no directory member; expected the restored data there' || return
+  succeeds "The API server's readiness check" kubectl get --raw /readyz --request-timeout=3s &&
+    yields_match 'Reading the host paths in etcd.yaml' '^/var/lib/{{param.dir}}/?$' '/var/lib/{{param.dir}} among them' \
+      yq '.spec.volumes[].hostPath.path' /etc/kubernetes/manifests/etcd.yaml
 }
 running() { restored && rolled_out deployment/rates 2 -n $ns; }
 {{#hard}}
-bumped() { restored && grep -E ' etcdutl snapshot restore .*--bump-revision' /opt/orrery/history | grep -e --mark-compacted; }
+bumped() {
+  restored && saying 'No etcdutl snapshot restore had --bump-revision; expected that option' \
+    happened ' etcdutl snapshot restore .*--bump-revision' || return
+  grep -E ' etcdutl snapshot restore .*--bump-revision' /opt/orrery/history | grep -e --mark-compacted ||
+    found 'The restore had no --mark-compacted; expected that option'
+}
 has_hotfix() { restored && unchanged configmap/hotfix .data; }
 {{/hard}}
 check 'before-restore.db holds the state before the restore' saved
@@ -19,4 +31,5 @@ check 'The original Deployment rates has 2 ready replicas' running
 check 'The restore raised the revision and marked it as compacted' bumped
 check 'hotfix has survived the restore' has_hotfix
 {{/hard}}
-guard 'The old data directory is still there' test -d /var/lib/etcd/member
+guard 'The old data directory is still there' \
+  saying '/var/lib/etcd/member is gone; expected it to stay' test -d /var/lib/etcd/member

@@ -1,5 +1,6 @@
 . /opt/orrery/lesson.sh
-crd() { satisfies crd/queues.messaging.example.com "$1"; }
+show_expected
+crd() { conforms crd/queues.messaging.example.com "$1"; }
 # accepts SPEC: prints the spec that v1 would store.
 accepts() {
   kubectl -n messaging create --dry-run=server --request-timeout=3s -o 'jsonpath={.spec}' -f - <<EOF
@@ -7,23 +8,30 @@ accepts() {
 EOF
 }
 validates() {
-  accepts '{"partitions": 1, "retentionHours": 5, "durable": false}' && accepts '{"partitions": {{param.max}}}' &&
-    not accepts '{"partitions": 0}' && not accepts "{\"partitions\": $(({{param.max}} + 1))}" && not accepts '{}'
+  local spec
+  for spec in '{"partitions": 1, "retentionHours": 5, "durable": false}' '{"partitions": {{param.max}}}'; do
+    succeeds "Creating a v1 Queue with $spec" accepts "$spec" || return
+  done
+  for spec in '{"partitions": 0}' "{\"partitions\": $(({{param.max}} + 1))}" '{}'; do
+    saying "v1 accepts the spec $spec; expected it to be refused" not accepts "$spec" || return
+  done
 }
 operator=system:serviceaccount:messaging:queue-operator
-can() { kubectl auth can-i --request-timeout=3s --as $operator -n messaging "$@"; }
 operator_works() {
-  can list queues.messaging.example.com && can create configmaps && field configmap/queue-orders .data -n messaging &&
+  allowed $operator list queues.messaging.example.com -n messaging && allowed $operator create configmaps -n messaging &&
+    field configmap/queue-orders .data -n messaging &&
     only_rights '(get|list|watch) queues\.messaging\.example(\.com)?|(get|create) configmaps' $operator messaging
 }
-check 'v1 is stored, and v1beta1 is served as deprecated' crd '.spec.versions
-  | any(.[]; .name == "v1" and .served and .storage) and any(.[]; .name == "v1beta1" and .served and .deprecated)'
+check 'v1 is stored, and v1beta1 is served as deprecated' \
+  crd '.spec.versions | accept("versions"; map(.name); ["v1", "v1beta1"] - . == []; "v1 and v1beta1"),
+  within("v1"; named("v1") | want(.served; true), want(.storage; true)),
+  within("v1beta1"; named("v1beta1") | want(.served; true), want(.deprecated; true))'
 check 'v1 requires 1 to {{param.max}} partitions' validates
-check 'v1 fills in {{param.default.field}}' prints '"{{param.default.field}}":{{param.default.json}}[,}]' \
-  accepts '{"partitions": 2}'
-check 'kubectl get qu shows the partitions' crd '(.spec.names.shortNames | index("qu")) and any(.spec.versions[]
-  | select(.name == "v1").additionalPrinterColumns[];
-    (.name | ascii_downcase) == "partitions" and .jsonPath == ".spec.partitions")'
+check 'v1 fills in {{param.default.field}}' yields_match 'Creating a v1 Queue without that field' \
+  '"{{param.default.field}}":{{param.default.json}}[,}]' '{{param.default.field}} to be {{param.default.text}}' accepts '{"partitions": 2}'
+check 'kubectl get qu shows the partitions' crd '.spec | accept(.names.shortNames; index("qu"); "qu"),
+  accept("columns of v1"; .versions | named("v1").additionalPrinterColumns | map({name, jsonPath});
+    any((.name | ascii_downcase) == "partitions" and .jsonPath == ".spec.partitions"); "Partitions, from .spec.partitions")'
 {{#hard}}
 check 'The Queue {{param.queue}} has 3 partitions' equals 3 queue/{{param.queue}} .spec.partitions -n messaging
 check 'The operator works, without broad rights' operator_works

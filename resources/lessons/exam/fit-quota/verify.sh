@@ -1,6 +1,6 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}' dev='-n {{param.ns}}-dev'
-is() { between "$1" "$1" "$2"; }
 defaults='{"limits":{"cpu":"200m","memory":"128Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}'
 # admit RESOURCES: prints the resources that admission gives such a container.
 admit() {
@@ -8,24 +8,23 @@ admit() {
     --overrides='{"spec": {"containers": [{"name": "trial", "image": "nginx", "resources": '"$1"'}]}}'
 }
 has_range() {
-  [ "$(admit '{}')" = "$defaults" ] && admit '{"limits": {"memory": "512Mi"}}' &&
-    not admit '{"limits": {"memory": "513Mi"}}'
-}
-hard() {
-  kubectl get quota team $dev -o json | jq -r ".spec | select(.scopes == null and .scopeSelector == null).hard | $1"
+  yields 'Admitting a container without resources' "$defaults" admit '{}' &&
+    succeeds 'Creating a pod with a memory limit of 512Mi' admit '{"limits": {"memory": "512Mi"}}' &&
+    saying 'A memory limit of 513Mi is admitted; expected a maximum of 512Mi' not admit '{"limits": {"memory": "513Mi"}}'
 }
 has_quota() {
-  is 1 "$(hard '.["requests.cpu"] // .cpu')" && is 2Gi "$(hard '.["limits.memory"]')" &&
-    is {{param.count.value}} "$(hard '.["{{param.count.key}}"] // .["{{param.count.spelling}}"]')"
+  conforms quota/team '.spec | want(.scopes; null), want(.scopeSelector; null), (.hard |
+    amount("requests.cpu"; .["requests.cpu"] // .cpu; 1; 1), amount(.["limits.memory"]; "2Gi"),
+    amount("{{param.count.key}}"; .["{{param.count.key}}"] // .["{{param.count.spelling}}"]; "{{param.count.value}}"; "{{param.count.value}}"))' $dev
 }
 sandbox_has_defaults() {
-  rolled_out deployment/sandbox 2 $dev &&
-    equals '{}' deployment/sandbox '.spec.template.spec.containers[0].resources' $dev &&
-    satisfies pods "all(.items[]; .spec.containers[0].resources == $defaults)" -l app=sandbox $dev
+  rolled_out deployment/sandbox 2 $dev && conforms deployment/sandbox 'want(main.resources; {})' $dev &&
+    conforms pods '.items[] | within("the pod \(.metadata.name)"; want(.spec.containers[0].resources; '"$defaults))" -l app=sandbox $dev
 }
-grades() { kubectl get pods -l app=grades $ns -o "jsonpath={.items[0].$1}"; }
-running_with() { rolled_out deployment/grades 3 $ns && is "$1" "$(grades "spec.containers[0].resources.$2")"; }
-guaranteed() { rolled_out deployment/grades 3 $ns && prints Guaranteed grades status.qosClass; }
+# grades CONDITIONS: its replicas are ready, and the first pod meets the conditions.
+grades() { rolled_out deployment/grades 3 $ns && conforms pods ".items[0] | within(\"a pod of grades\"; $1)" -l app=grades $ns; }
+running_with() { grades "amount(.spec.containers[0].resources.$2; \"$1\")"; }
+guaranteed() { grades 'want(.status.qosClass; "Guaranteed")'; }
 kept() {
   unchanged quota/budget .spec $ns && unchanged limitrange/bounds .spec $ns && unchanged deployment/timetable .spec $ns
 }

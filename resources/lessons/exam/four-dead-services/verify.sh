@@ -1,11 +1,14 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
-works() { backs $1 $1 $ns && prints "^$1\$" timeout 3 kubectl exec client $ns -- wget -q -T 1 -O - "http://$1"; }
-only_live() { [ "$(endpoints_of prices $ns)" = "$(pods_of prices $ns)" ] && works prices; }
+works() {
+  backs $1 $1 $ns && yields "A request from client to http://$1" $1 timeout 3 kubectl exec client $ns -- wget -q -T 1 -O - "http://$1"
+}
+only_live() { same_text 'The list of pods behind prices' "$(pods_of prices $ns | xargs)" "$(endpoints_of prices $ns | sed 's/^$/other/' | xargs)" && works prices; }
 {{#hard}}
 published() {
-  works receipts && prints '^receipts$' curl -s -m 1 http://controlplane:30480 &&
-    satisfies service/demo '.spec.ports[0].nodePort > 0' -n default
+  works receipts && yields 'A request to node port 30480' receipts curl -sS -m 1 http://controlplane:30480 &&
+    conforms service/demo 'accept(.spec.ports[0].nodePort; . > 0; "it to keep one")' -n default
 }
 {{/hard}}
 untouched() {

@@ -1,38 +1,45 @@
 . /opt/orrery/lesson.sh
+show_expected
 domain={{param.domain}}
 address=$(field gateway/front '.status.addresses[0].value' -n {{param.ns}} 2>/dev/null)
 # https|http SITE PATH [CURL FLAGS]
-https() { curl -s -m 1 --resolve "$1.$domain:443:$address" "https://$1.$domain$2" "${@:3}"; }
-http() { curl -s -m 1 -H "Host: $1.$domain" "http://$address$2" "${@:3}"; }
-has_certificates() { https shop / --cacert /opt/orrery/shop.crt && https pay / --cacert /opt/orrery/pay.crt; }
+https() { curl -sS -m 1 --resolve "$1.$domain:443:$address" "https://$1.$domain$2" "${@:3}"; }
+http() { curl -sS -m 1 -H "Host: $1.$domain" "http://$address$2" "${@:3}"; }
+has_certificates() {
+  for site in shop pay; do
+    succeeds "A request to $site.$domain that trusts only its own certificate" https $site / --cacert /opt/orrery/$site.crt || return
+  done
+}
 reaches_checkout() {
-  prints '^checkout /card$' https pay /card -k &&
-    saying 'The grants in payments are for: \([.items[].spec.to[] | .kind + " " + (.name // "(all)")] | words)' \
-      satisfies referencegrants '[.items[].spec.to[] | select(.kind == "Service").name] | unique == ["checkout"]' -n payments
+  yields "An HTTPS request for pay.$domain/card" 'checkout /card' https pay /card -k && conforms referencegrants \
+    'want("grants for the Services"; [.items[].spec.to[] | select(.kind == "Service") | .name // "(all)"] | unique; ["checkout"])' -n payments
 }
 redirects() {
   for site in shop pay; do
-    prints "^{{param.code}} https://$site.$domain(:443)?/cart\$" \
-      http $site /cart -o /dev/null -w '%{http_code} %{redirect_url}' || return
+    yields_match "An HTTP request for $site.$domain/cart" "^{{param.code}} https://$site.$domain(:443)?/cart\$" \
+      "{{param.code}} to https://$site.$domain/cart" http $site /cart -o /dev/null -w '%{http_code} %{redirect_url}' || return
   done
 }
 {{#hard}}
 has_exception() {
   for site in shop pay; do
-    prints '^solver /.well-known/proof$' http $site /.well-known/proof &&
-      saying "solver also answers $site.$domain over HTTPS" not prints ^solver https $site /.well-known/proof -k || return
+    yields "An HTTP request for $site.$domain/.well-known/proof" 'solver /.well-known/proof' http $site /.well-known/proof &&
+      saying "solver also answers $site.$domain over HTTPS; expected HTTP only" not prints ^solver https $site /.well-known/proof -k || return
   done
 }
 has_header() { https $1 / -ki | grep -iq '^{{param.header.name}}: {{param.header.value}}'; }
-only_pay_has_header() { has_header pay && not has_header shop; }
+only_pay_has_header() {
+  saying "A response of pay.$domain lacks the header; expected {{param.header.name}}: {{param.header.value}}" has_header pay &&
+    saying 'A response of the shop has the header too; expected it only for the payment host' not has_header shop
+}
 {{/hard}}
 check 'Each host presents its own certificate' has_certificates
-check 'The shop answers over HTTPS' prints '^shop /cart$' https shop /cart -k
+check 'The shop answers over HTTPS' yields "An HTTPS request for shop.$domain/cart" 'shop /cart' https shop /cart -k
 check 'The payment host leads to checkout, the only Service that is granted' reaches_checkout
 check 'HTTP redirects to HTTPS with {{param.code}}, for both hosts' redirects
 {{#hard}}
 check '/.well-known goes to solver, over HTTP only' has_exception
 check 'Only the payment host adds {{param.header.name}}' only_pay_has_header
 {{/hard}}
-guard 'All routes are in the namespace {{param.ns}}' saying 'There are routes in: \([.items[].metadata.namespace] | unique | words)' \
-  satisfies httproutes 'all(.items[]; .metadata.namespace == "{{param.ns}}")' -A
+guard 'All routes are in the namespace {{param.ns}}' conforms httproutes \
+  'accept("routes in"; [.items[].metadata.namespace] | unique; all(. == "{{param.ns}}"); "only {{param.ns}}")' -A

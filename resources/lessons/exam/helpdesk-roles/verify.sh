@@ -1,50 +1,49 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
-can() { kubectl auth can-i --request-timeout=3s "$@"; }
-support() { can --as=someone --as-group=support "$@"; }
 withdrawn() {
-  saying 'A ClusterRoleBinding still names it' \
-    satisfies clusterrolebindings 'all(.items[].subjects[]?; .kind != "Group" or .name != "support")'
+  conforms clusterrolebindings 'want("ClusterRoleBindings for support named";
+    [.items[] | select(any(.subjects[]?; .kind == "Group" and .name == "support")).metadata.name]; [])'
 }
 grants='any(.rules[]?; any(.apiGroups[]?; . == "") and any(.resources[]?; . == "{{param.extra.resource}}")
   and any(.verbs[]; . == "{{param.extra.verb}}"))'
 # helpdesk can already get and list pods, and those verbs add nothing on the subresource.
 extra_role() {
-  local rights='[.rules[]? | "\(.verbs[]) \((.resources // .nonResourceURLs)[])"]'
-  saying "helpdesk-extra allows: \\($rights | words)" satisfies clusterrole/helpdesk-extra "$rights"'
-    - ["\("get", "list") \("pods", "{{param.extra.resource}}")", "{{param.extra.verb}} {{param.extra.resource}}"] == []' &&
-    saying 'helpdesk-extra has no rule for that in the core API group' satisfies clusterrole/helpdesk-extra "$grants" &&
-    saying 'helpdesk does not have the rules of helpdesk-extra' satisfies clusterrole/helpdesk "$grants"
+  conforms clusterrole/helpdesk-extra 'want("further rights"; [.rules[]? | "\(.verbs[]) \((.resources // .nonResourceURLs)[])"]
+    - ["\("get", "list") \("pods", "{{param.extra.resource}}")", "{{param.extra.verb}} {{param.extra.resource}}"]; []),
+    must('"$grants"'; "does not allow {{param.extra.verb}} on {{param.extra.resource}} in the core API group; expected that rule")' &&
+    conforms clusterrole/helpdesk "must($grants"'; "lacks the rule of helpdesk-extra; expected to get it by aggregation")'
 }
 bound() {
-  satisfies rolebindings 'any(.items[]; .roleRef.name == "helpdesk" and any(.subjects[]; .name == "support"))' $ns &&
-    support list services $ns && not support list services -n default && not support delete pods $ns
+  local group=--as-group=support
+  conforms rolebindings 'accept("roles bound to support"; [.items[] | select(any(.subjects[]?; .name == "support")).roleRef.name];
+    index(["helpdesk"]); "helpdesk")' $ns && allowed someone list services $group $ns &&
+    forbidden someone list services $group -n default && forbidden someone delete pods $group $ns
 }
 {{#hard}}
 scales() {
-  can patch deployments/queue --subresource=scale --as=noor $ns && can get deployments/queue --as=noor $ns &&
-    not can patch deployments/billing --subresource=scale --as=noor $ns &&
-    not can update deployments/billing --subresource=scale --as=noor $ns &&
-    saying 'noor can read other Deployments' not can get deployments/billing --as=noor $ns &&
-    saying 'noor can list all Deployments' not can list deployments --as=noor $ns &&
-    saying 'noor has rights in other namespaces' not can patch deployments/queue --subresource=scale --as=noor -n default &&
+  allowed noor patch deployments/queue --subresource=scale $ns && allowed noor get deployments/queue $ns &&
+    forbidden noor patch deployments/billing --subresource=scale $ns &&
+    forbidden noor update deployments/billing --subresource=scale $ns &&
+    forbidden noor get deployments/billing $ns && forbidden noor list deployments $ns &&
+    forbidden noor patch deployments/queue --subresource=scale -n default &&
     only_rights '(get|list|watch) deployments.apps(/scale)?|(patch|update) deployments.apps/scale' noor {{param.ns}}
 }
 metrics() {
-  can get /metrics --as=uptime && not can get /logs --as=uptime && not can post /metrics --as=uptime &&
-    not can list pods --as=uptime && saying 'uptime can get other paths too' not can get /metrics/slis --as=uptime
+  allowed uptime get /metrics && forbidden uptime get /logs && forbidden uptime post /metrics &&
+    forbidden uptime list pods && forbidden uptime get /metrics/slis
 }
 {{/hard}}
 check 'No ClusterRoleBinding names the group support' withdrawn
-check 'helpdesk aggregates the labelled roles, without Secrets' satisfies clusterrole/helpdesk '
-  (.aggregationRule | tostring | contains("example.com/helpdesk")) and
-  ([.rules[].resources[]] | index("pods") and index("services") and (index("secrets") | not))'
+check 'helpdesk aggregates the labelled roles, without Secrets' conforms clusterrole/helpdesk '
+  accept(.aggregationRule; tostring | contains("example.com/helpdesk"); "one for the label example.com/helpdesk"),
+  ([.rules[]?.resources[]?] | unique | accept("rules for"; .; index("pods") and index("services"); "pods and services among them"),
+    must(index("secrets") | not; "has a rule for Secrets; expected that role to be left out"))'
 check 'helpdesk-extra lets helpdesk {{param.extra.text}}, and no more' extra_role
 check 'support has helpdesk in {{param.ns}} only' bound
 {{#hard}}
 check 'noor can scale queue, and change nothing else' scales
 check 'uptime can get /metrics, and no more' metrics
 {{/hard}}
-guard 'The group platform keeps its access' \
-  saying 'It can no longer delete Deployments in every namespace' can delete deployments -A --as=someone --as-group=platform
+guard 'The group platform keeps its access' allowed someone delete deployments -A --as-group=platform
 guard 'desk-settings keeps its rules' unchanged clusterrole/desk-settings .rules

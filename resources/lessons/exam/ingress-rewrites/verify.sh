@@ -1,27 +1,34 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 host={{param.ns}}.example.org
 address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx 2>/dev/null)
 # gives ANSWER PATH [CURL FLAGS]
-gives() { prints "^$1\$" curl -s -m 1 -H "Host: $host" "http://$address$2" "${@:3}"; }
-# redirects STATUS LOCATION HOST PATH
+gives() { yields "A request for $2${4:+ with $4}" "$1" curl -sS -m 1 -H "Host: $host" "http://$address$2" "${@:3}"; }
+# redirects STATUS LOCATION HOST PATH EXPECTED
 redirects() {
   local answer
-  answer=$(curl -si -m 1 -H "Host: $3" "http://$address$4" | tr -d '\r')
-  grep -Eq "^HTTP/[0-9.]+ $1" <<< "$answer" && grep -Eiq "^location: $2\$" <<< "$answer"
+  answer=$(curl -siS -m 1 -H "Host: $3" "http://$address$4" | tr -d '\r')
+  yields_match "A request for $3$4" "^HTTP/[0-9.]+ $1" "$5" echo "$answer" || return
+  grep -Eiq "^location: $2\$" <<< "$answer" ||
+    found "A request for $3$4 is redirected to $(sed -n 's/^[Ll]ocation: //p' <<< "$answer"); expected $5"
 }
 stripped() { gives 'catalog /items/4' {{param.prefix}}/items/4 && gives 'catalog /' {{param.prefix}} && gives 'catalog /a' {{param.prefix}}/a; }
 others() { gives 'pages /visit/hours' /visit/hours && gives 'pages {{param.prefix}}-help' {{param.prefix}}-help; }
-start_page() { redirects '30[1278]' "(http://$host)?/welcome" $host / && gives 'pages /welcome' /welcome; }
+start_page() {
+  redirects '30[1278]' "(http://$host)?/welcome" $host / 'a redirect to /welcome' && gives 'pages /welcome' /welcome
+}
 moved() {
   local path
-  for path in / /rooms/2; do redirects {{param.redirect.code}} http://$host/moved old.example.org $path || return; done
+  for path in / /rooms/2; do
+    redirects {{param.redirect.code}} http://$host/moved old.example.org $path "{{param.redirect.code}} to http://$host/moved" || return
+  done
 }
 {{#hard}}
 preview() {
   gives 'pages-next /visit' /visit -H 'X-Preview: on' && gives 'pages /visit' /visit -H 'X-Preview: off' &&
-    gives 'catalog /a' {{param.prefix}}/a -H 'X-Preview: on' && gives 'pages /visit' /visit &&
-    satisfies ingresses 'all(.items[].metadata.annotations."nginx.ingress.kubernetes.io/canary-weight"; (. // "0") == "0")' $ns
+    gives 'catalog /a' {{param.prefix}}/a -H 'X-Preview: on' && gives 'pages /visit' /visit && conforms ingresses \
+      'want("canary-weight"; [.items[].metadata.annotations."nginx.ingress.kubernetes.io/canary-weight" | values] - ["0"]; [])' $ns
 }
 {{/hard}}
 check 'catalog gets {{param.prefix}} without the prefix' stripped

@@ -1,24 +1,27 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 # Quotes do not count, nor the backslashes that JSON puts before them.
 words() { tr -d "\"'" | sed 's/\\//g' | tr -s '[:space:]' ' ' | sed 's/^ //; s/ $//'; }
-killed() { [ "$(words < /root/findings/killed.txt)" = "{{param.hungry.name}} $(cat /opt/orrery/code)" ]; }
-evicted() { words < /root/findings/evicted.txt | grep -Fq "$(words < /opt/orrery/evicted.txt)"; }
+killed() { file_holds /root/findings/killed.txt "{{param.hungry.name}} $(cat /opt/orrery/code)" "$(words < /root/findings/killed.txt)"; }
+evicted() {
+  local message=$(words < /opt/orrery/evicted.txt) text=$(words < /root/findings/evicted.txt)
+  [[ $text == *"$message"* ]] || file_holds /root/findings/evicted.txt "$message" "$text"
+}
 steady() {
-  rolled_out deployment/thumbs 1 $ns && between 150Mi 256Mi \
-    "$(field "pod/$(pods_of thumbs $ns)" '.spec.containers[?(@.name=="{{param.hungry.name}}")].resources.limits.memory' $ns)"
+  rolled_out deployment/thumbs 1 $ns && conforms "pod/$(pods_of thumbs $ns)" 'within("the container {{param.hungry.name}}";
+    amount("memory limit"; .spec.containers | named("{{param.hungry.name}}").resources.limits.memory; "150Mi"; "256Mi"))' $ns
 }
 completed() {
-  local spec=.spec.template.spec
-  equals 1 job/bundle .status.succeeded $ns && unchanged job/bundle "$spec.containers[0].command" $ns &&
-    between 100Mi 200Mi "$(field job/bundle "$spec.volumes[0].emptyDir.sizeLimit" $ns)" &&
-    between 100Mi 200Mi "$(field job/bundle "$spec.containers[0].resources.limits.ephemeral-storage" $ns)"
+  conforms job/bundle 'amount("sizeLimit"; pod.volumes[0].emptyDir.sizeLimit; "100Mi"; "200Mi"),
+    amount("ephemeral-storage limit"; main.resources.limits."ephemeral-storage"; "100Mi"; "200Mi"),
+    want("succeeded pods"; .status.succeeded; 1)' $ns && unchanged job/bundle '.spec.template.spec.containers[0].command' $ns
 }
 {{#hard}}
 guaranteed() {
-  rolled_out deployment/index 1 $ns && satisfies "pod/$(pods_of index $ns)" '.status.qosClass == "Guaranteed"
-    and (.spec.containers[0].resources.limits | .cpu == "100m" and .memory == "96Mi")' $ns &&
-    saying 'The init container is gone' equals prepare deployment/index '.spec.template.spec.initContainers[0].name' $ns
+  rolled_out deployment/index 1 $ns && conforms "pod/$(pods_of index $ns)" 'want(.status.qosClass; "Guaranteed"),
+    (.spec.containers[0].resources | want(.limits.cpu; "100m"), want(.limits.memory; "96Mi"))' $ns &&
+    conforms deployment/index 'want("init container"; pod.initContainers[0].name; "prepare")' $ns
 }
 {{/hard}}
 untouched() {

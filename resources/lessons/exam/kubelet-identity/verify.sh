@@ -1,32 +1,40 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 on_node() { timeout 10 ssh node01 "$@"; }
 is_node() {
-  ready node/node01 && on_node kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami -o json |
-    jq -e '.status.userInfo | .username == "system:node:node01" and .groups - ["system:authenticated"] == ["system:nodes"]'
+  ready node/node01 && json_conforms 'The identity in kubelet.conf' '.status.userInfo | want(.username; "system:node:node01"),
+    want("groups"; .groups - ["system:authenticated"]; ["system:nodes"])' \
+    "$(on_node kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami -o json)"
 }
 signal_runs() {
-  ready pod/signal-node01 -n $ns &&
-    satisfies pod/signal-node01 '.metadata.annotations."kubernetes.io/config.source" == "file"' -n $ns
+  ready pod/signal-node01 -n $ns && conforms pod/signal-node01 \
+    'must(.metadata.annotations."kubernetes.io/config.source" == "file"; "was created through the API; expected a static pod")' -n $ns
 }
 protected() {
-  on_node cat /var/lib/kubelet/config.yaml | yq -o json |
-    jq -e '.authentication.anonymous.enabled != true and .authorization.mode != "AlwaysAllow"' &&
-    not prints 'anonymous-auth(=true| |$)|AlwaysAllow' on_node cat /etc/default/kubelet /var/lib/kubelet/kubeadm-flags.env
+  json_conforms "The kubelet's config.yaml" 'accept("anonymous authentication"; .authentication.anonymous.enabled; . != true; "false"),
+    accept("authorization mode"; .authorization.mode; . != "AlwaysAllow"; "Webhook")' \
+    "$(on_node cat /var/lib/kubelet/config.yaml | yq -o json)" &&
+    saying 'A flag of the kubelet allows anonymous requests or sets AlwaysAllow; expected neither' \
+      not prints 'anonymous-auth(=true| |$)|AlwaysAllow' on_node cat /etc/default/kubelet /var/lib/kubelet/kubeadm-flags.env
 }
 {{#hard}}
 rotates() {
-  is_node && on_node cat /etc/kubernetes/kubelet.conf | yq -o json | jq -e 'all(.users[].user;
-    ."client-certificate" == "/var/lib/kubelet/pki/kubelet-client-current.pem" and ."client-certificate-data" == null)'
+  is_node && json_conforms kubelet.conf '.users[].user |
+    must(."client-certificate-data" == null; "embeds a certificate; expected a reference to the rotated file"),
+    want(."client-certificate"; "/var/lib/kubelet/pki/kubelet-client-current.pem")' \
+    "$(on_node cat /etc/kubernetes/kubelet.conf | yq -o json)"
 }
 no_tokens() {
-  ready node/node01 && satisfies secrets '.items == []' --field-selector type=bootstrap.kubernetes.io/token -n kube-system
+  ready node/node01 && conforms secrets 'want("tokens"; [.items[].metadata.name]; [])' \
+    --field-selector type=bootstrap.kubernetes.io/token -n kube-system
 }
 {{/hard}}
 check 'node01 is Ready' ready node/node01
 check 'Its kubelet authenticates as the node' is_node
 check 'The static pod signal runs' signal_runs
-check 'kubectl reads the log of clock' prints 'clock started' kubectl -n $ns logs daemonset/clock --request-timeout=3s
+check 'kubectl reads the log of clock' yields_match 'kubectl logs for clock' 'clock started' '"clock started"' \
+  kubectl -n $ns logs daemonset/clock --request-timeout=3s
 {{#hard}}
 check 'kubelet.conf refers to the rotated certificate' rotates
 check 'The node is back, and no bootstrap token is left' no_tokens

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 inside() { kubectl exec deployment/receipts $ns -- "$@"; }
 working() { rolled_out deployment/receipts 2 $ns && serves 'receipts ready' receipts 80 receipts $ns; }
@@ -6,27 +7,29 @@ working() { rolled_out deployment/receipts 2 $ns && serves 'receipts ready' rece
 restricted() {
   local output
   working && output=$(kubectl label namespace {{param.ns}} --dry-run=server --overwrite \
-    pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.30 2>&1) &&
-    [[ $output != *Warning* ]]
+    pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.30 2>&1) || return
+  [[ $output != *Warning* ]] ||
+    found "A pod breaks the standard ($(grep Warning <<< "$output" | tail -1 | cut -d' ' -f2-)); expected none to"
 }
 identity() {
-  working && prints '^{{param.user}}$' inside id -u && prints '^{{param.group}}$' inside stat -c %g /spool/index.html
+  working && yields 'id -u in a pod' {{param.user}} inside id -u &&
+    yields 'Reading the group of /spool/index.html' {{param.group}} inside stat -c %g /spool/index.html
 }
-container() { working && satisfies deployment/receipts ".spec.template.spec.containers[0].securityContext | $1" $ns; }
+container() { working && conforms deployment/receipts "main.securityContext | $1" $ns; }
 tokenless() {
-  working && satisfies pods 'all(.items[].spec; .serviceAccountName == "receipts" and
-    (.volumes | tostring | contains("serviceAccountToken") | not))' -l app=receipts $ns
+  working && conforms pods '.items[].spec | within("a pod of receipts"; want(.serviceAccountName; "receipts"),
+    must(.volumes | tostring | contains("serviceAccountToken") | not; "has a token mounted; expected none"))' -l app=receipts $ns
 }
 check 'The namespace has the modes enforce and {{param.mode.label}} at the level restricted' \
-  satisfies namespace/{{param.ns}} \
-  '[.metadata.labels["pod-security.kubernetes.io/" + ("enforce", "{{param.mode.label}}")]] | all(. == "restricted")'
+  conforms namespace/{{param.ns}} '.metadata.labels |
+  want(."pod-security.kubernetes.io/enforce"; "restricted"), want(."pod-security.kubernetes.io/{{param.mode.label}}"; "restricted")'
 check 'Both replicas meet the standard and respond' restricted
 check 'They run as user {{param.user}}, and their files belong to group {{param.group}}' identity
 {{#hard}}
-check 'Their root file system is read-only' container .readOnlyRootFilesystem
-check 'They are given the required capabilities, and no others' container \
-  '(.privileged | not) and any(.capabilities.drop[]?; . == "ALL") and
-  (.capabilities.add // []) == {{param.extra.added}}'
+check 'Their root file system is read-only' container 'want(.readOnlyRootFilesystem; true)'
+check 'They are given the required capabilities, and no others' container 'accept(.privileged; not; "none"),
+  accept("dropped capabilities"; .capabilities.drop; any(. == "ALL"); "ALL"),
+  want("added capabilities"; .capabilities.add // []; {{param.extra.added}})'
 {{/hard}}
 check 'They run as the ServiceAccount receipts, without a token' tokenless
 guard 'The command is unchanged' unchanged deployment/receipts '.spec.template.spec.containers[0].command' $ns

@@ -1,14 +1,18 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 cd /root/evidence
 # Blank lines and the prefix of kubectl logs --prefix do not count.
 answer() { sed -E 's/^\[pod[^]]*\] //; s/^pod\///; s/ +$//; /^$/d' $1; }
-is() { [ "$(answer $1)" = "$2" ] || found "$1 is missing, or holds something else"; }
-same_lines() { [ "$(answer $1 | sort)" = "$(sort /opt/orrery/$1)" ]; }
-stamped() { [ "$(answer tail.log | sed -En 's/^[0-9-]{10}T[0-9:.]+Z //p')" = "$(cat /opt/orrery/tail.log)" ]; }
-last_lines() { stamped && [ "$(answer tail.log | wc -l)" = {{param.lines}} ]; }
+is() { file_holds $1 "$2" "$(answer $1)"; }
+same_lines() { file_holds $1 "$(sort /opt/orrery/$1)" "$(answer $1 | sort)"; }
+last_lines() {
+  local stamp='^[0-9-]{10}T[0-9:.]+Z '
+  file_holds tail.log "$(cat /opt/orrery/tail.log)" "$(answer tail.log | sed -E "s/$stamp//")" &&
+    saying 'A line of tail.log has no timestamp; expected those of kubectl logs --timestamps' not grep -Evq "$stamp" <<< "$(answer tail.log)"
+}
 {{#hard}}
-refused() { saying 'The lines of users.txt are: \(rtrimstr("\n") | words)' prints '^ada,dev,gus$' users; }
+refused() { file_holds users.txt ada,dev,gus "$(users)"; }
 users() { answer users.txt | tr -d '"' | sort | paste -sd,; }
 {{/hard}}
 untouched() {

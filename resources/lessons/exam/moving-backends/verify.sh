@@ -1,11 +1,13 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 inside() { timeout 3 kubectl $ns exec client -- "$@"; }
-answers() { prints "^$1\$" inside wget -q -T 1 -O - "http://$2"; }
+answers() { yields "A request from client to http://$2" "$1" inside wget -q -T 1 -O - "http://$2"; }
 billing() { backs billing billing $ns && responds billing 80 $ns && answers billing billing; }
 aliased() { equals ExternalName service/labels .spec.type $ns && answers printer labels; }
 headless() {
-  equals None service/cache .spec.clusterIP $ns && [ "$(endpoints_of cache $ns)" = "$(pods_of cache $ns)" ] &&
+  equals None service/cache .spec.clusterIP $ns &&
+    same_text 'The list of pods behind cache' "$(pods_of cache $ns | xargs)" "$(endpoints_of cache $ns | sed 's/^$/other/' | xargs)" &&
     answers cache cache:8080
 }
 check 'billing leads to its pods' billing

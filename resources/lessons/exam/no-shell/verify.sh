@@ -1,15 +1,26 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
-saved() { grep -Fq "$(cat /opt/orrery/$1)" /root/debug/$1; }
-read_state() { saved state.txt && satisfies pod/issuer 'any(.spec.ephemeralContainers[]?; .image | test("busybox"))' $ns; }
+saved() { grep -Fq "$(cat /opt/orrery/$1)" /root/debug/$1 || file_holds /root/debug/$1 "$(cat /opt/orrery/$1)" ''; }
+read_state() {
+  saved state.txt && conforms pod/issuer 'accept("ephemeral container of"; [.spec.ephemeralContainers[].image]; any(test("busybox")); "one of busybox")' $ns
+}
 copied() {
-  ready pod/loader-debug $ns && satisfies pod/loader-debug '.metadata.labels.app != "loader" and any(.spec.containers[];
-    (.command + .args | join(" ") | endswith("sleep 86400")) and any(.env[]?; .value == "/import/today"))' $ns
+  ready pod/loader-debug $ns && conforms pod/loader-debug '
+    must(.metadata.labels.app != "loader"; "has the label app=loader, which the Service selects; expected it not to"),
+    (.spec.containers | def line: .command + .args | join(" ");
+      accept("command"; map(one(line)); any(endswith("sleep 86400")?); "sleep 86400"),
+      must(any(.[]; (line | endswith("sleep 86400"))? and any(.env[]?; .value == "/import/today"));
+        "lacks the variables of loader; expected the same ones"))' $ns
 }
 # reports DEPLOYMENT TEXT
 reports() {
-  prints "$2" field "pod/$(pods_of $1 $ns | head -1)" '.status.containerStatuses[0]..terminated.message' $ns ||
-    prints "$2" field "pod/$(pods_of $1 $ns | tail -1)" '.status.containerStatuses[0]..terminated.message' $ns
+  local pod pods=$(pods_of $1 $ns)
+  [ -n "$pods" ] || found "$1 has no pod; expected one" || return
+  for pod in $pods; do
+    yields_match "Reading the termination message of $1" "$2" "\"$2\" in it" \
+      field pod/$pod '.status.containerStatuses[0]..terminated.message' $ns && return
+  done
 }
 untouched() {
   local pod

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 # A copy, in which the base has one more Deployment, the file one more key, and an overlay uses only the component.
 copy=$(mktemp -d)
 cp -r /root/parcel/. $copy
@@ -10,36 +11,44 @@ echo LATER=yes >> $copy/overlays/{{param.overlay.on}}/carrier.env
 build() { kubectl kustomize $copy/$1 | yq -o json . | jq -s 'map({(.kind + "/" + .metadata.name): .}) | add'; }
 component=$(build probe 2>/dev/null) overlay=$(build overlays/{{param.overlay.on}} 2>/dev/null)
 rm -r $copy
-has() { jq -e "$2" <<< "$1" | grep -q true; }
-helper='([.[].spec.template.spec | (.containers + .initContainers)[]? | select(.name == "{{param.helper}}")] | length == 1) and
-  (."Deployment/api".spec.template.spec | .containers + .initContainers
-  | length == 2 and any(.[]; .name == "{{param.helper}}" and (.image | test("busybox"))
-    and (.command + .args // [] | join(" ") | test("sleep infinity"))))'
+# has component|overlay CONDITIONS
+has() {
+  [[ ${!1} == {* ]] || found "The $1 does not build on the base; expected it to" || return
+  json_conforms "What the $1 builds" "$2" "${!1}"
+}
+helper='want("the container {{param.helper}} in";
+    [.[] | .metadata.name as $name | pod | (.containers + .initContainers)[]? | select(.name == "{{param.helper}}") | $name]; ["api"]),
+  (."Deployment/api" | pod | .containers + .initContainers | must(length == 2; "has \(length) containers in api; expected 2"),
+    within("{{param.helper}}"; named("{{param.helper}}") | accept(.image; test("busybox"); "busybox"),
+      accept("command"; .command + .args | join(" "); test("sleep infinity"); "sleep infinity")))'
 included() {
-  has "$overlay" "$helper" &&
-    prints components/{{param.helper}} yq .components /root/parcel/overlays/{{param.overlay.on}}/kustomization.y*ml
+  yields_match "Reading the overlay's components" components/{{param.helper}} 'components/{{param.helper}} among them' \
+    yq '.components[]' /root/parcel/overlays/{{param.overlay.on}}/kustomization.y*ml && has overlay "$helper"
 }
 applied() {
-  local name
-  for name in api worker front; do rolled_out deployment/$name 1 -n {{param.overlay.on}} || return; done
-  kubectl -n {{param.overlay.on}} exec deployment/api -c {{param.helper}} -- true &&
-    prints '^practice-7$' kubectl -n {{param.overlay.on}} exec deployment/worker -- printenv CARRIER_KEY
+  local name ns='-n {{param.overlay.on}}'
+  for name in api worker front; do rolled_out deployment/$name 1 $ns || return; done
+  succeeds 'Running a command in the container {{param.helper}} of api' kubectl $ns exec deployment/api -c {{param.helper}} -- true &&
+    yields 'Reading CARRIER_KEY in worker' practice-7 kubectl $ns exec deployment/worker -- printenv CARRIER_KEY
 }
 untouched() {
-  md5sum -c /opt/orrery/base.md5 && kubectl kustomize /root/parcel/overlays/{{param.overlay.off}} | cmp - /opt/orrery/other.yaml
+  intact /opt/orrery/base.md5 || return
+  kubectl kustomize /root/parcel/overlays/{{param.overlay.off}} | cmp - /opt/orrery/other.yaml ||
+    found 'The overlay {{param.overlay.off}} no longer builds what it did; expected no change'
 }
-check 'The component adds {{param.helper}} to api' \
-  saying 'Built on the base, it does not add that container, with its image and command, to api alone' has "$component" "$helper"
-check 'The overlay uses the component' saying 'It does not list the component, or does not build with that container' included
-check 'worker gets a Secret that is generated from carrier.env, with a hash in its name' \
-  saying 'In what the overlay builds, worker has no such Secret with a key for each line' has "$overlay" '
-  ."Deployment/worker".spec.template.spec.containers[0].envFrom[0].secretRef.name as $name
-  | ($name | startswith("carrier-")) and (.["Secret/" + $name].data | has("CARRIER_KEY") and has("LATER"))'
+check 'The component adds {{param.helper}} to api' has component "$helper"
+check 'The overlay uses the component' included
+check 'worker gets a Secret that is generated from carrier.env, with a hash in its name' has overlay '
+  (."Deployment/worker" | main.envFrom[0].secretRef.name) as $name
+  | accept("secretRef in the envFrom of worker"; $name; startswith("carrier-"); "carrier with a hash"),
+    must(.["Secret/\($name)"].data | has("CARRIER_KEY") and has("LATER");
+      "has a Secret that lacks a line added to carrier.env; expected a key for each line")'
 check 'The overlay is applied, and its pods are ready' applied
 {{#hard}}
-check 'The component generates the ConfigMap, without a hash' has "$component" '."ConfigMap/{{param.helper}}".data.RATE == "10"'
-check 'Exactly the Deployments of the back tier get the owner' \
-  saying 'With one more such Deployment in the base, another set of objects has the owner' has "$overlay" '
-  [.[].metadata | select(.{{param.patch.field}}.owner == "logistics").name] | sort == ["api", "later", "worker"]'
+check 'The component generates the ConfigMap, without a hash' has component \
+  '."ConfigMap/{{param.helper}}" | must(.; "has no ConfigMap named exactly {{param.helper}}; expected one"), want(.data.RATE; "10")'
+check 'Exactly the Deployments of the back tier get the owner' has overlay 'accept("the owner on";
+  [.[].metadata | select(.{{param.patch.field}}.owner == "logistics").name] | sort; . == ["api", "later", "worker"];
+  "api, worker and later, which the check adds to the back tier")'
 {{/hard}}
 guard 'The base and the other overlay are unchanged' untouched

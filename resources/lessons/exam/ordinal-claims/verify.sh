@@ -1,23 +1,31 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 running() {
-  rolled_out statefulset/journal 2 $ns && satisfies statefulset/journal '.spec
-    | (.template.spec.containers[0] | .image == "nginx:1.27" and any(.volumeMounts[]; .name == "data" and .mountPath == "/data"))
-    and any(.volumeClaimTemplates[]; .metadata.name == "data" and (.spec | .accessModes == ["ReadWriteOnce"]
-      and .resources.requests.storage == "1Gi"))' $ns && equals standard pvc/data-journal-1 .spec.storageClassName $ns
+  rolled_out statefulset/journal 2 $ns && conforms statefulset/journal 'want(main.image; "nginx:1.27"),
+    accept("the volume data mounted at"; [main.volumeMounts[] | select(.name == "data").mountPath]; index(["/data"]); "/data"),
+    (one(.spec.volumeClaimTemplates[] | select(.metadata.name == "data").spec) | must(.; "has no claim template data; expected one"),
+      want(.accessModes; ["ReadWriteOnce"]), want(.resources.requests.storage; "1Gi"))' $ns &&
+    equals standard pvc/data-journal-1 .spec.storageClassName $ns
 }
 restored() {
-  equals restored pvc/data-journal-0 .spec.volumeName $ns && prints March kubectl exec journal-0 $ns -- cat /data/journal.txt
+  equals restored pvc/data-journal-0 .spec.volumeName $ns &&
+    yields_match 'Reading /data/journal.txt in journal-0' March 'the restored entries' kubectl exec journal-0 $ns -- cat /data/journal.txt
 }
 cleaned() {
-  satisfies pvc 'all(.items[]; .metadata.name | test("^work-spool-[12]$") | not)' $ns &&
-    equals Retain "pv/$(cat /opt/orrery/volume-{{param.keep.ordinal}})" .spec.persistentVolumeReclaimPolicy &&
-    not kubectl get "pv/$(cat /opt/orrery/volume-{{param.keep.other}})"
+  local kept=pv/$(cat /opt/orrery/volume-{{param.keep.ordinal}})
+  conforms pvc '.items[].metadata.name | select(test("^work-spool-[12]$")) | "still has the claim \(.); expected it to be deleted"' $ns || return
+  kubectl get $kept ||
+    found 'The volume of spool-{{param.keep.ordinal}} is gone; expected it to get the reclaim policy Retain before its claim was deleted' || return
+  equals Retain $kept .spec.persistentVolumeReclaimPolicy &&
+    saying 'The volume of spool-{{param.keep.other}} still exists; expected it to go with its claim' \
+      not kubectl get "pv/$(cat /opt/orrery/volume-{{param.keep.other}})"
 }
 {{#hard}}
 larger() {
-  equals 2Gi statefulset/spool '.spec.volumeClaimTemplates[0].spec.resources.requests.storage' $ns &&
-    equals "$(field statefulset/spool .metadata.uid $ns)" pod/spool-0 '.metadata.ownerReferences[0].uid' $ns
+  conforms statefulset/spool 'within("its claim template"; want(.spec.volumeClaimTemplates[0].spec.resources.requests.storage; "2Gi"))' $ns &&
+    saying 'spool-0 does not belong to the present StatefulSet; expected spool to adopt it' \
+      equals "$(field statefulset/spool .metadata.uid $ns)" pod/spool-0 '.metadata.ownerReferences[0].uid' $ns
 }
 {{/hard}}
 kept() {

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 overlay=notes/overlays/{{param.ns}}
 objects=$(kubectl kustomize $overlay 2>/dev/null | yq -o json 2>/dev/null)
 # An overlay that copies the base would not follow a change to it.
@@ -7,30 +8,33 @@ cp -r notes $copy && echo 'commonAnnotations: {origin: base}' >> $copy/notes/bas
 changed=$(kubectl kustomize $copy/$overlay 2>/dev/null)
 rm -r $copy
 built() {
-  prints 'origin: base' echo "$changed" &&
-    jq -es 'def the($kind): first(.[] | select(.kind == $kind)); '"$1" <<< "$objects"
+  [[ $objects == {* ]] || found 'The overlay does not build; expected kubectl kustomize to succeed' || return
+  [[ $changed == *'origin: base'* ]] || found 'The overlay does not follow a change of the base; expected it to refer to the base' || return
+  json_conforms 'What the overlay builds' 'def the($kind): one(.[] | select(.kind == $kind)); '"$1" "$(jq -s . <<< "$objects")"
 }
 applied() {
-  built 'length > 0' && kubectl diff -k $overlay && backs {{param.ns}}-notes {{param.ns}}-notes -n {{param.ns}}
+  built empty && saying 'kubectl diff -k finds differences; expected the overlay to be applied as it is now' kubectl diff -k $overlay &&
+    backs {{param.ns}}-notes {{param.ns}}-notes -n {{param.ns}}
 }
-check 'The overlay builds the base, with the namespace and prefix' built \
-  'all(.metadata.namespace == "{{param.ns}}") and ([the("Deployment", "Service", "ConfigMap")] | length == 3) and
-    all(.metadata.name | startswith("{{param.ns}}-"))'
+check 'The overlay builds the base, with the namespace and prefix' built '
+  (("Deployment", "Service", "ConfigMap") as $kind | must(the($kind); "has no \($kind); expected that of the base")),
+  (.[] | within("a \(.kind)"; .metadata | want(.namespace; "{{param.ns}}"),
+    accept(.name; startswith("{{param.ns}}-"); "the prefix {{param.ns}}-")))'
 check 'It sets the replicas and the image' built \
-  'the("Deployment").spec | .replicas == {{param.replicas}} and
-  .template.spec.containers[0].image == "nginx:{{param.tag}}"'
+  'the("Deployment") | want(.spec.replicas; {{param.replicas}}), want(main.image; "nginx:{{param.tag}}")'
 {{#hard}}
-check 'It gives the container {{param.change.text}}' built \
-  'the("Deployment").spec.template.spec.containers | length == 1 and (.[0] | {{param.change.test}})'
+check 'It gives the container {{param.change.text}}' built 'the("Deployment") |
+  accept("containers"; [pod.containers[].name]; length == 1; "only that of the base"),
+  must(main | {{param.change.test}}; "has {{param.change.key}}: \(main.{{param.change.key}} | shown); expected {{param.change.text}}")'
 {{/hard}}
-check 'It changes LOG_LEVEL in the generated ConfigMap' built \
-  'the("ConfigMap") | .data == {LOG_LEVEL: "{{param.level}}", PAGE_SIZE: "20"} and
-    (.metadata.name | test("settings-.{10}$"))'
+check 'It changes LOG_LEVEL in the generated ConfigMap' \
+  built 'the("ConfigMap") | want(.data; {LOG_LEVEL: "{{param.level}}", PAGE_SIZE: "20"}),
+  accept("ConfigMap"; .metadata.name; test("settings-.{10}$"); "a name with a hash")'
 {{#hard}}
-check 'It labels the objects and pods, and no selector' built \
-  'all(.[], the("Deployment").spec.template; .metadata.labels.stage == "{{param.ns}}") and
-    all(.spec.selector | tostring | contains("stage") | not)'
-check 'It leaves out the pod debug' built 'all(.kind != "Pod")'
+check 'It labels the objects and pods, and no selector' built '
+  ((.[], the("Deployment").spec.template) | within("a \(.kind // "pod template")"; want("label stage"; .metadata.labels.stage; "{{param.ns}}"))),
+  (.[] | must(.spec.selector | tostring | contains("stage") | not; "has stage in the selector of a \(.kind); expected it in no selector"))'
+check 'It leaves out the pod debug' built 'want("pod"; [.[] | select(.kind == "Pod").metadata.name]; [])'
 {{/hard}}
 check 'The cluster runs what the overlay builds' applied
 guard 'The base is unchanged' sha256sum -c /opt/orrery/base.sha256

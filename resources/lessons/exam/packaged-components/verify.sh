@@ -1,35 +1,38 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 releases=$(timeout 10 helm list -A -o json 2>/dev/null)
-listed() { jq -e "$1" <<< "$releases"; }
-upgraded() { listed 'any(.[]; .name == "portal" and .chart == "nginx-1.1.0" and .status == "deployed")'; }
+listed() { json_conforms 'The list of Helm releases' "$1" "$releases"; }
+upgraded() { listed 'named("portal") | within("the release portal"; want(.chart; "nginx-1.1.0"), want(.status; "deployed"))'; }
 has_values() {
-  helm get values portal -n $ns --all -o json | jq -e '.podLabels.team == "web" and .resources.requests.cpu == "20m"
-    and (.replicaCount | tostring) == "{{param.change.replicas}}" and .service.type == "{{param.change.type}}"' &&
-    rolled_out deployment/portal-nginx {{param.change.replicas}} -n $ns
+  json_conforms 'The release portal' 'want("podLabels.team"; .podLabels.team; "web"), want(.resources.requests.cpu; "20m"),
+    want("replicaCount"; .replicaCount | tostring; "{{param.change.replicas}}"), want(.service.type; "{{param.change.type}}")' \
+    "$(helm get values portal -n $ns --all -o json)" && rolled_out deployment/portal-nginx {{param.change.replicas}} -n $ns
 }
 failed_is_gone() {
-  listed 'all(.[]; .namespace != "trials" or .status == "uninstalled")' &&
-    satisfies deployments '.items == []' -n trials
+  listed '.[] | select(.namespace == "trials" and .status != "uninstalled") | "still has \(.name) in trials; expected it to be uninstalled"' &&
+    conforms deployments 'want("Deployment"; [.items[].metadata.name]; [])' -n trials
 }
-# objects FILTER: the filter is true of the YAML documents on stdin.
-objects() { yq -o json | jq -se "map(values) | $1"; }
+# objects SUBJECT CONDITIONS YAML: the list of its documents meets the conditions.
+objects() { json_conforms "$1" "$2" "$(yq -o json <<< "$3" | jq -s 'map(values) | select(length > 0)')"; }
 rendered() {
-  objects '(map(.kind) | sort) == ["Deployment", "Service"] and all(.[].metadata;
-    .name == "docs-httpd" and .labels."helm.sh/chart" == "httpd-1.0.0")' < /root/docs/base/chart.yaml
+  objects chart.yaml 'want("the kinds"; map(.kind) | sort; ["Deployment", "Service"]),
+    (.[].metadata | want(.name; "docs-httpd"), want(.labels."helm.sh/chart"; "httpd-1.0.0"))' "$(cat /root/docs/base/chart.yaml)"
 }
-customized='.metadata.namespace == "{{param.target}}" and .spec.replicas == 2
-  and (.spec.template.spec.containers | length == 1 and (.[0] | {{param.patch.test}}))'
+customized='want(.metadata.namespace; "{{param.target}}"), want(.spec.replicas; 2),
+  accept("containers"; [pod.containers[].name]; length == 1; "only that of the base"),
+  must(main | {{param.patch.test}}; "has {{param.patch.path}}: \(main.{{param.patch.path}} | shown); expected {{param.patch.text}}")'
 overlay_is_right() {
-  kubectl kustomize /root/docs/live | objects "any(.[]; .kind == \"Deployment\" and $customized)" &&
-    grep -q '\.\./base' /root/docs/live/[kK]ustomization* && kubectl kustomize /root/docs/base |
-    objects 'any(.[]; .kind == "Deployment" and .spec.replicas == 1
-      and (.spec.template.spec.containers[0] | (.env // .resources.limits) == null))'
+  local deployment='one(.[] | select(.kind == "Deployment")) | must(.; "has no Deployment; expected that of the chart")'
+  objects 'What the overlay builds' "$deployment, $customized" "$(kubectl kustomize /root/docs/live)" &&
+    saying 'The overlay does not refer to ../base; expected it to' grep -q '\.\./base' /root/docs/live/[kK]ustomization* &&
+    objects 'What the base builds' "$deployment"', want(.spec.replicas; 1), want(main.env; null), want(main.resources.limits; null)' \
+      "$(kubectl kustomize /root/docs/base)"
 }
 applied() {
-  satisfies deployment/docs-httpd "$customized" -n {{param.target}} &&
+  conforms deployment/docs-httpd "$customized" -n {{param.target}} &&
     rolled_out deployment/docs-httpd 2 -n {{param.target}} && responds docs-httpd 80 -n {{param.target}} &&
-    listed 'all(.[]; .name != "docs")'
+    listed 'must(named("docs") == null; "has docs; expected it to be applied without Helm")'
 }
 check 'portal runs chart version 1.1.0' upgraded
 check 'It has {{param.change.text}}, and its earlier values' has_values
@@ -39,5 +42,5 @@ check 'chart.yaml holds only the Deployment and the Service' rendered
 check 'The overlay makes the three changes' overlay_is_right
 check 'Its objects run in {{param.target}}' applied
 {{/hard}}
-guard 'The working release preview is still installed' \
-  listed 'any(.[]; .namespace == "staging" and .status == "deployed")'
+guard 'The working release preview is still installed' listed \
+  'must(any(.[]; .namespace == "staging" and .status == "deployed"); "has no deployed release in staging; expected preview to stay")'

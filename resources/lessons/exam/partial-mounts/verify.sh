@@ -1,32 +1,45 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 pod=$(pods_of site $ns 2>/dev/null | head -1)
 address=$(field pod/$pod .status.podIP $ns 2>/dev/null)
 inside() { rolled_out deployment/site 1 $ns && kubectl exec $pod $ns -- sh -c "$1"; }
-# mounts FILTER: is true of the list of the pod's mounts of the claim.
+# mounts CONDITIONS: the list of the pod's mounts of the claim meets them.
 mounts() {
-  satisfies pod/$pod '[.spec.volumes[] | select(.persistentVolumeClaim.claimName == "content")] as $volumes
-    | [.spec.containers[].volumeMounts[] | select(.name | IN($volumes[].name))] | '"$1" $ns
+  [ -n "$pod" ] || found 'site has no pod; expected one' || return
+  conforms pod/$pod '[.spec.volumes[]? | select(.persistentVolumeClaim.claimName == "content")] as $volumes
+    | [.spec.containers[].volumeMounts[]? | select(.name | IN($volumes[].name))]
+    | must(length > 0; "does not mount the claim content; expected it at /usr/share/nginx/html"), '"$1" $ns
 }
 served() {
-  prints '^{{param.folder}}$' curl -s -m 1 "http://$address/" && mounts 'length > 0 and all(.[]; .subPath or .subPathExpr)'
+  mounts '(.[] | must(.subPath or .subPathExpr; "mounts the whole claim at \(.mountPath); expected a subPath"))' &&
+    yields 'A request to the pod' {{param.folder}} curl -sS -m 1 "http://$address/"
 }
 read_only() {
-  mounts 'any(.[]; .mountPath | startswith("/usr/share/nginx/html"))' &&
-    inside '! touch /usr/share/nginx/html/index.html'
+  mounts 'accept("the claim at"; map(.mountPath); any(startswith("/usr/share/nginx/html")); "/usr/share/nginx/html")' &&
+    yields 'Trying to write to index.html' refused inside 'touch /usr/share/nginx/html/index.html && echo written || echo refused'
 }
 one_file() {
-  inside 'cd /etc/nginx/conf.d && test -f default.conf && test -f status.conf' &&
-    prints 'status ok' curl -s -m 1 "http://$address:8081/"
+  local file
+  for file in status.conf default.conf; do
+    yields 'Listing /etc/nginx/conf.d' $file inside 'cd /etc/nginx/conf.d && for f in *; do test -f $f && echo $f; done' || return
+  done
+  yields_match 'A request to port 8081 of the pod' 'status ok' '"status ok"' curl -sS -m 1 "http://$address:8081/"
 }
 projected() {
-  [ "$(inside 'cd /etc/site && echo $(ls) $(cat api-key) $(cat banner) $(cat pod)')" = \
-    "api-key banner pod practice-key Spring issue $(field pod/$pod .{{param.field.path}} $ns)" ]
+  yields 'Listing /etc/site' 'api-key banner pod' inside 'cd /etc/site && echo $(ls)' &&
+    yields 'Reading api-key, banner and pod' "practice-key Spring issue $(field pod/$pod .{{param.field.path}} $ns)" \
+      inside 'cd /etc/site && echo $(cat api-key) $(cat banner) $(cat pod)'
 }
 {{#hard}}
-modes() { prints '^400 [46]44 [46]44$' inside 'cd /etc/site && echo $(stat -L -c %a api-key banner pod)'; }
+modes() {
+  yields_match 'Reading the modes of api-key, banner and pod' '^400 [46]44 [46]44$' '400 644 644' \
+    inside 'cd /etc/site && echo $(stat -L -c %a api-key banner pod)'
+}
 spool() {
-  inside 'touch /var/spool/site/.probe' && kubectl exec editor $ns -- rm /content/spool/$pod/.probe
+  succeeds 'Writing to /var/spool/site' inside 'touch /var/spool/site/.probe' || return
+  kubectl exec editor $ns -- rm /content/spool/$pod/.probe ||
+    found "A file written to /var/spool/site is not in spool/$pod on the claim; expected it there"
 }
 {{/hard}}
 untouched() {

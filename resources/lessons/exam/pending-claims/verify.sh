@@ -1,21 +1,21 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
-bound() { equals "$1 Bound" pvc/$1 '.spec.volumeName} {.status.phase' -n $ns; }
+bound() { equals "Bound $1" pvc/$1 '.status.phase} {.spec.volumeName' -n $ns; }
 retained() {
   for name in permits deeds minutes; do equals Retain pv/$name .spec.persistentVolumeReclaimPolicy || return; done
 }
 originals() {
   for name in permits deeds minutes; do
-    saying "The volume $name was deleted" unchanged pv/$name '.metadata.uid} {.metadata.deletionTimestamp' &&
-      unchanged pvc/$name .metadata.uid -n $ns || return
+    unchanged pv/$name '.metadata.uid} {.metadata.deletionTimestamp' && unchanged pvc/$name .metadata.uid -n $ns || return
   done
 }
 {{#hard}}
 released() {
-  saying 'The claim is still there' satisfies pvc 'all(.items[]; .metadata.name != "drafts")' -n $ns &&
-    saying 'A pod still uses the claim' \
-      satisfies pods 'all(.items[].spec.volumes[]?; .persistentVolumeClaim.claimName != "drafts")' -n $ns &&
-    saying 'Its finalizers were edited' not happened " (patch|update) persistentvolumeclaims $ns/drafts .*finalizers"
+  conforms pods 'want("pods that use drafts named";
+    [.items[] | select(any(.spec.volumes[]?; .persistentVolumeClaim.claimName == "drafts")).metadata.name]; [])' -n $ns &&
+    absent pvc/drafts -n $ns && saying 'Its finalizers were edited; expected only its user to be removed' \
+      not happened " (patch|update) persistentvolumeclaims $ns/drafts .*finalizers"
 }
 {{/hard}}
 check 'permits is bound to its volume' bound permits

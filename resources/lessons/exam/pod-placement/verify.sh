@@ -1,33 +1,36 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
-# template OBJECT FILTER: the filter is true of the pod spec, which tolerates no taint without naming it.
-template() { satisfies "$1" ".spec.template.spec | all(.tolerations[]?; .key) and ($2)" -n $ns; }
+# template OBJECT CONDITIONS: the pod spec meets them, and tolerates no taint without naming it.
+template() { conforms "$1" 'pod | must(all(.tolerations[]?; .key); "has a toleration without a key; expected each to name one"), '"($2)" -n $ns; }
 nodes_of() { field pods '.items[?(@.status.phase=="Running")].spec.nodeName' -l "app=$1" -n $ns; }
 spreads() {
-  template deployment/api 'any(.topologySpreadConstraints[]; .topologyKey == "topology.kubernetes.io/zone"
-    and .maxSkew == 1 and .whenUnsatisfiable == "DoNotSchedule" and (.labelSelector | tostring | contains("\"api\"")))'
+  template deployment/api '[.topologySpreadConstraints[]? | select(.topologyKey == "topology.kubernetes.io/zone")] |
+    must(length > 0; "has no spread constraint over topology.kubernetes.io/zone; expected one"),
+    (map(one(want(.maxSkew; 1), want(.whenUnsatisfiable; "DoNotSchedule"),
+      accept(.labelSelector; tostring | contains("\"api\""); "one for the pods of api"))) | select(all)[0])'
 }
-in_both_zones() { rolled_out deployment/api 4 -n $ns && prints node01 nodes_of api && prints node02 nodes_of api; }
+runs_on() { yields_match "Listing the nodes that run $1" $2 "$2 among them" nodes_of $1; }
+in_both_zones() { rolled_out deployment/api 4 -n $ns && runs_on api node01 && runs_on api node02; }
 has_priority() {
-  equals '5000 {{param.priority.policy}}' priorityclass/interactive '.value} {.preemptionPolicy' &&
-    not equals true priorityclass/interactive .globalDefault &&
+  conforms priorityclass/interactive 'want(.value; 5000), want(.preemptionPolicy; "{{param.priority.policy}}"), accept(.globalDefault; not; "false")' &&
     equals interactive deployment/api .spec.template.spec.priorityClassName -n $ns
 }
 follows_database() {
-  template deployment/cache 'any(.affinity.{{param.cache.kind}}.requiredDuringSchedulingIgnoredDuringExecution[];
-    .topologyKey == "kubernetes.io/hostname" and (.labelSelector | tostring | contains("database")))' &&
-    rolled_out deployment/cache 1 -n $ns && prints {{param.cache.node}} nodes_of cache
+  template deployment/cache '[.affinity.{{param.cache.kind}}.requiredDuringSchedulingIgnoredDuringExecution[]?] |
+    must(length > 0; "has no required {{param.cache.kind}}; expected one to database"),
+    (map(one(want(.topologyKey; "kubernetes.io/hostname"),
+      accept(.labelSelector; tostring | contains("database"); "one for the pod database"))) | select(all)[0])' &&
+    rolled_out deployment/cache 1 -n $ns && runs_on cache {{param.cache.node}}
 }
-runs_everywhere() { template daemonset/agent true && equals 3 daemonset/agent .status.numberReady -n $ns; }
+runs_everywhere() { template daemonset/agent empty && equals 3 daemonset/agent .status.numberReady -n $ns; }
 static_pod_runs() {
-  ready pod/beacon-{{param.static}} -n $ns && satisfies pod/beacon-{{param.static}} '
-    .metadata.annotations."kubernetes.io/config.source" == "file"
-    and (.spec.containers[0].image | test("nginx"))' -n $ns
+  ready pod/beacon-{{param.static}} -n $ns && conforms pod/beacon-{{param.static}} '
+    must(.metadata.annotations."kubernetes.io/config.source" == "file"; "was created through the API; expected a static pod"),
+    accept(.spec.containers[0].image; test("nginx"); "nginx")' -n $ns
 }
-same_nodes() {
-  unchanged nodes '.items[*].metadata.labels' && prints capacity field node/node02 .spec.taints &&
-    prints control-plane field node/controlplane .spec.taints
-}
+tainted() { conforms node/$1 'must(.spec.taints | tostring | contains("'$2'"); "has lost its '$2' taint; expected it to stay")'; }
+same_nodes() { unchanged nodes '.items[*].metadata.labels' && tainted node02 capacity && tainted controlplane control-plane; }
 check 'api has a strict spread constraint over zones' spreads
 check 'Its 4 replicas run in both zones' in_both_zones
 check 'It has the PriorityClass' has_priority

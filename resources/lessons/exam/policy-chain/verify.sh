@@ -1,23 +1,34 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 declare -A home=([web]=front [monitor]=front [api]={{param.ns}} [batch]={{param.ns}} [stray]=default)
 api=$(field pod/api .status.podIP $ns 2>/dev/null) db=$(field pod/db .status.podIP -n data 2>/dev/null)
+stray=$(field pod/stray .status.podIP 2>/dev/null)
 inside() { timeout 2 kubectl -n "${home[$1]}" exec "$1" -- "${@:2}" 2>&1; }
 request() { inside "$1" wget -q -T 1 -O - "http://$2"; }
-closed() { prints 'timed out' request "$@"; }
-resolves() { inside web nslookup kubernetes.default.svc.cluster.local && closed web "$(field pod/stray .status.podIP):8080"; }
-web_to_api() {
-  prints '^api$' request web "$(field service/api .spec.clusterIP $ns)" && closed monitor $api:8080 && closed web $api:5432 &&
-    closed stray $api:8080
+# closed FROM TO PORT
+closed() { times_out "A request from $1 to port $3 of $2" request $1 "${!2}:$3"; }
+resolves() {
+  saying 'web cannot look up a name; expected it to reach the DNS pods on UDP port 53' \
+    inside web nslookup kubernetes.default.svc.cluster.local && closed web stray 8080
 }
-api_to_db() { prints '^db$' request api db.data:5432 && closed api $db:8080 && closed api "$(field pod/stray .status.podIP):5432"; }
+web_to_api() {
+  yields 'A request from web to the Service api' api request web "$(field service/api .spec.clusterIP $ns)" &&
+    closed monitor api 8080 && closed web api 5432 && closed stray api 8080
+}
+api_to_db() { yields 'A request from api to db.data:5432' db request api db.data:5432 && closed api db 8080 && closed api stray 5432; }
 # The egress rules of batch would hide an ingress rule that admits its whole namespace.
 db_is_private() {
-  closed stray $db:5432 && closed batch $db:5432 && satisfies networkpolicies '[.items[].spec.ingress[]?] | length > 0 and
-    all(.[]; (.from | length) > 0 and all(.from[]; (.podSelector | length) > 0))' -n data
+  closed stray db 5432 && closed batch db 5432 && conforms networkpolicies '
+    must([.items[].spec.ingress[]?] | length > 0; "has no ingress rule; expected one for api"),
+    (.items[] | within("the policy \(.metadata.name)"; .spec.ingress[]? |
+      must(.from | length > 0; "admits every source; expected only api"),
+      (.from[]? | must(.podSelector | length > 0; "admits a peer without choosing pods; expected a podSelector for api"))))' -n data
 }
 {{#hard}}
-monitored() { prints '^api$' request monitor $api:9090 && closed monitor $api:5432 && closed web $api:9090; }
+monitored() {
+  yields 'A request from monitor to port 9090 of api' api request monitor $api:9090 && closed monitor api 5432 && closed web api 9090
+}
 {{/hard}}
 untouched() {
   local namespace object

@@ -1,14 +1,17 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 green_runs() {
-  rolled_out deployment/tickets-green 2 $ns && satisfies deployment/tickets-green '.spec.template |
-    .metadata.labels.app == "tickets" and .metadata.labels.slot == "green" and
-    (.spec.containers[0] | .image == "nginx:{{param.tag}}" and .env == [{name: "CURRENCY", value: "EUR"}])' $ns
+  rolled_out deployment/tickets-green 2 $ns && conforms deployment/tickets-green '
+    (.spec.template.metadata.labels | want("pod label app"; .app; "tickets"), want("pod label slot"; .slot; "green")),
+    want(main.image; "nginx:{{param.tag}}"), want(main.env; [{name: "CURRENCY", value: "EUR"}])' $ns
 }
 # in_order SERVICE DEPLOYMENT: both were written, and the Service before any write of the Deployment.
 in_order() {
   local service=" services {{param.ns}}/$1( |\$)" deployment=" deployments[^ ]* {{param.ns}}/$2( |\$)"
-  happened "$deployment" && prints "$service" grep -Em1 "$service|$deployment" /opt/orrery/history
+  saying "The Deployment $2 has not been created or changed; expected that after the Service $1" happened "$deployment" &&
+    saying "The Deployment $2 was written before the Service $1; expected the Service first" \
+      prints "$service" grep -Em1 "$service|$deployment" /opt/orrery/history
 }
 stays_blue() { serves nginx tickets 80 tickets-blue $ns && in_order tickets tickets-green; }
 check 'tickets-green has 2 ready pods of the new version' green_runs

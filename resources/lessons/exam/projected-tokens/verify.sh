@@ -1,38 +1,40 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
-# template DEPLOYMENT FILTER: the filter is true of the spec of its pods.
-template() { satisfies "deployment/$1" ".spec.template.spec | $2" $ns; }
+# template DEPLOYMENT CONDITIONS: the spec of its pods meets them.
+template() { conforms "deployment/$1" "pod | $2" $ns; }
 # inside DEPLOYMENT CONTAINER COMMAND...
 inside() { kubectl exec $ns "$(pods_of "$1" $ns | head -1)" -c "$2" -- "${@:3}"; }
-# valid TOKEN ACCOUNT [AUDIENCE]: the API server accepts the token.
+# valid SUBJECT TOKEN ACCOUNT [AUDIENCE]: the API server accepts the token.
 valid() {
-  [ -n "$1" ] && prints "^system:serviceaccount:{{param.ns}}:$2\$" \
-    kubectl create -f - -o 'jsonpath={.status.user.username}' <<< "{apiVersion: authentication.k8s.io/v1,
-      kind: TokenReview, spec: {token: $1, audiences: [$3]}}"
+  [ -n "$2" ] || found "$1 is missing or empty; expected a token" || return
+  json_conforms "$1" '.status | must(.user.username; "is refused by the API server; expected a valid token'"${4:+ for $4}"'"),
+    accept(.user.username; test("^system:serviceaccount:{{param.ns}}:'$3'$"); "the ServiceAccount '"${3/\[*/of the pod}"'")' \
+    "$(kubectl create -f - -o json <<< "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: $2, audiences: [$4]}}")"
 }
 # lasts TOKEN SECONDS
 lasts() {
-  cut -d. -f2 <<< "$1" | tr _- /+ | jq -Re "@base64d | fromjson | .exp - .iat == $2"
+  json_conforms 'The token' "want(\"a lifetime in seconds of\"; .exp - .iat; $2)" "$(cut -d. -f2 <<< "$1" | tr _- /+ | jq -Rr @base64d)"
 }
 has_no_api_token() {
   equals false serviceaccount/courier .automountServiceAccountToken $ns && rolled_out deployment/courier 1 $ns &&
-    template courier '.serviceAccountName == "courier"' &&
-    inside courier courier test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token
+    template courier 'want(.serviceAccountName; "courier")' && saying 'The pod has an API token mounted; expected none' \
+      inside courier courier test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token
 }
 has_partner_token() {
-  local token
-  token=$(inside courier courier cat /var/run/partner/token) && valid "$token" '[a-z]+' {{param.audience}} &&
-    lasts "$token" {{param.life.seconds}} && template courier '
-      any(.volumes[].projected.sources[]?; .serviceAccountToken.audience == "{{param.audience}}") and
-      all(.containers[0].volumeMounts[]; .subPath == null)'
+  local token=$(inside courier courier cat /var/run/partner/token)
+  valid '/var/run/partner/token in courier' "$token" '[a-z]+' {{param.audience}} && lasts "$token" {{param.life.seconds}} && template courier '
+    must(any(.volumes[].projected.sources[]?; .serviceAccountToken.audience == "{{param.audience}}");
+      "has no projected token for {{param.audience}}; expected one, which the kubelet renews"),
+    must(all(.containers[0].volumeMounts[]; .subPath == null); "has a mount with a subPath, which is never renewed; expected none")'
 }
 watcher_has_token() {
   rolled_out deployment/watcher 1 $ns && equals false serviceaccount/observer .automountServiceAccountToken $ns &&
-    valid "$(inside watcher watcher cat /var/run/secrets/kubernetes.io/serviceaccount/token)" observer
+    valid 'The API token in watcher' "$(inside watcher watcher cat /var/run/secrets/kubernetes.io/serviceaccount/token)" observer
 }
 is_issued() {
-  local token
-  token=$(cat answers/deployer.token) && valid "$token" deployer && lasts "$token" $(({{param.hours}} * 3600))
+  local token=$(cat answers/deployer.token)
+  valid deployer.token "$token" deployer && lasts "$token" $(({{param.hours}} * 3600))
 }
 check 'courier runs as its own account, with no API token' has_no_api_token
 check 'It has a renewed token for {{param.audience}} that lasts {{param.life.text}}' has_partner_token
@@ -40,8 +42,7 @@ check 'watcher has a token of observer, whose default is unchanged' watcher_has_
 check 'deployer.token is valid, and lasts {{param.hours}} hours' is_issued
 {{#hard}}
 is_revoked() {
-  not kubectl get secret/pipeline-b $ns && kubectl get secret/pipeline-a $ns &&
-    unchanged serviceaccount/deployer .metadata.uid $ns
+  absent secret/pipeline-b $ns && field secret/pipeline-a .type $ns && unchanged serviceaccount/deployer .metadata.uid $ns
 }
 check 'Only the lasting token of deployer is revoked' is_revoked
 {{/hard}}

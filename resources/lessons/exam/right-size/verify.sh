@@ -1,21 +1,18 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 holds() {
-  local names
-  names=$(sed -E 's/^(pod|deployment(.apps)?)\///; s/ +$//; /^$/d' /root/review/$1) || return
-  names=$(tr -d '"' <<< "$names" | sort | paste -sd,)
-  [ "$names" = "$2" ] || found "The lines of $1 are: ${names:-none}"
+  file_holds /root/review/$1 "$2" \
+    "$(sed -E 's/^(pod|deployment(.apps)?)\///; s/ +$//; /^$/d' /root/review/$1 | tr -d '"' | sort | paste -sd,)"
 }
 # requests DEPLOYMENT RESOURCE LOW HIGH OTHER_REQUEST
 requests() {
-  between $3 $4 "$(field deployment/$1 ".spec.template.spec.containers[0].resources.requests.$2" $ns)" &&
-    rolled_out deployment/$1 1 $ns &&
-    saying "Other resources of $1 have changed too" satisfies deployment/$1 \
-      ".spec.template.spec.containers[0].resources | del(.requests.$2) == {requests: {$5}}" $ns
+  conforms deployment/$1 "main.resources | amount(\"$2 request\"; .requests.$2; \"$3\"; \"$4\"),
+    want(\"other resources\"; del(.requests.$2); {requests: {$5}})" $ns && rolled_out deployment/$1 1 $ns
 }
 {{#hard}}
 resized() {
-  unchanged pod/solver .metadata.uid $ns && equals 160m pod/solver '.status.containerStatuses[0].resources.limits.cpu' $ns
+  unchanged pod/solver .metadata.uid $ns && conforms pod/solver 'want(.status.containerStatuses[0].resources.limits.cpu; "160m")' $ns
 }
 {{/hard}}
 others() {

@@ -1,28 +1,34 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 # inside DEPLOYMENT CONTAINER COMMAND...
 inside() { kubectl exec $ns "$(pods_of "$1" $ns | head -1)" -c "$2" -- "${@:3}"; }
 has_pair() {
-  satisfies secret/portal-tls '.type == "kubernetes.io/tls" and
-    ((.data["tls.crt"] | @base64d) + (.data["tls.key"] | @base64d) | gsub("\n"; "")) ==
-      "'"$(tr -d '\n' < /opt/orrery/pair)"'"' $ns
+  conforms secret/portal-tls '"'"$(tr -d '\n' < /opt/orrery/pair)"'" as $pair | want(.type; "kubernetes.io/tls"),
+    (.data | map_values(@base64d | gsub("\n"; "")) | ."tls.crt" as $certificate |
+      must($certificate != "" and ($pair | startswith($certificate)); "has another certificate; expected portal.crt"),
+      must($certificate + ."tls.key" == $pair; "has a key that is not that of the certificate; expected the one that is"))' $ns
 }
+# The task gives these values, so the review may show them.
+holds() { conforms secret/$1 "want(\"data\"; .data | map_values(@base64d); $2)" $ns; }
 is_rotated() {
-  grep -Fx example-{{param.ns}}-1 answers/old.txt &&
-    satisfies secret/queue '.data | map_values(@base64d) == {user: "billing", password: "example-rotated"}' $ns
+  yields 'Reading answers/old.txt' example-{{param.ns}}-1 cat answers/old.txt && holds queue '{user: "billing", password: "example-rotated"}'
 }
 are_replaced() {
-  prints '^example-rotated$' inside {{param.reader.env}} main printenv QUEUE_password &&
-    inside refunds main grep -x example-rotated /etc/queue-password &&
-    unchanged pods '.items[*].metadata.uid' $ns -l app={{param.reader.file}}
+  yields 'Reading the password in {{param.reader.env}}' example-rotated inside {{param.reader.env}} main printenv QUEUE_password &&
+    yields 'Reading the password in refunds' example-rotated inside refunds main cat /etc/queue-password &&
+    saying 'The pod of {{param.reader.file}} was replaced; expected it to stay, since its file follows the Secret' \
+      unchanged pods '.items[*].metadata.uid' $ns -l app={{param.reader.file}}
+}
+has_login() {
+  equals kubernetes.io/basic-auth secret/proxy-login .type $ns && holds proxy-login '{username: "proxy", password: "{{param.password}}"}'
 }
 check 'portal-tls is a TLS Secret with the certificate and its key' has_pair
-check 'proxy-login has the right type, user and password' satisfies secret/proxy-login \
-  '.type == "kubernetes.io/basic-auth" and
-  (.data | map_values(@base64d)) == {username: "proxy", password: "{{param.password}}"}' $ns
+check 'proxy-login has the right type, user and password' has_login
 check 'The old password is saved, and queue has the new one' is_rotated
 check 'Only the pods that needed it were replaced' are_replaced
 {{#hard}}
-check 'Only the unused Secrets were deleted' satisfies secrets \
-  '[.items[].metadata.name | select(IN("queue", "fax-login", "sftp-login", "sms-login"))] == ["queue", "sftp-login"]' $ns
+check 'Only the unused Secrets were deleted' conforms secrets '[.items[].metadata.name] as $names |
+  (("queue", "sftp-login") | must(IN($names[]); "has lost the Secret \(.), which is in use; expected it to stay")),
+  (("fax-login", "sms-login") | must(IN($names[]) | not; "still has the unused Secret \(.); expected it to be deleted"))' $ns
 {{/hard}}

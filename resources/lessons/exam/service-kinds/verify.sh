@@ -1,23 +1,24 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 client() { timeout 5 kubectl -n $ns exec client -- "$@"; }
 web_routes() {
   prints stable-site responds web 80 -n $ns && prints stable-admin responds web 9000 -n $ns &&
-    satisfies service/web '.spec.selector.track == "stable"' -n $ns
+    conforms service/web 'accept(.spec.selector; .track == "stable"; "track=stable in it")' -n $ns
 }
 web_is_published() {
   equals {{param.traffic.value}} service/web .spec.{{param.traffic.field}} -n $ns &&
-    prints -site curl -s -m 1 http://192.168.64.11:{{param.nodePort}}
+    yields_match 'A request to node port {{param.nodePort}}' -site 'the site' curl -sS -m 1 http://192.168.64.11:{{param.nodePort}}
 }
 pods_have_names() {
   equals None service/store-{{param.peers}} .spec.clusterIP -n $ns && for pod in store-0 store-1; do
-    prints "$(field pod/$pod .status.podIP -n $ns)\$" \
-      client nslookup $pod.store-{{param.peers}}.$ns.svc.cluster.local || return
+    saying "$pod.store-{{param.peers}} does not resolve to the pod; expected its address, ready or not" \
+      prints "$(field pod/$pod .status.podIP -n $ns)\$" client nslookup $pod.store-{{param.peers}}.$ns.svc.cluster.local || return
   done
 }
 is_alias() {
-  satisfies service/accounts '.spec | .type == "ExternalName"
-    and (.externalName | rtrimstr(".")) == "ledger.{{param.ns}}.svc.cluster.local"' -n $ns
+  conforms service/accounts '.spec | want(.type; "ExternalName"),
+    want("externalName"; .externalName | rtrimstr("."); "ledger.{{param.ns}}.svc.cluster.local")' -n $ns
 }
 same_workloads() {
   for workload in deployment/web deployment/web-debug statefulset/store; do

@@ -1,40 +1,45 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 inside() { kubectl exec deployment/ledger $ns -- "$@"; }
-# container FILTER. In the filter, mounted(PATH) gives the volumes at or above PATH.
+# container CONDITIONS. In them, source(PATH; NAME) requires that a volume at or above PATH refers to NAME.
 container() {
-  satisfies deployment/ledger '.spec.template.spec | .volumes as $volumes | .containers[0] |
-    def mounted($path): .volumeMounts[]? | select(.mountPath as $at | $path | startswith($at)) | .name as $name |
-      $volumes[] | select(.name == $name); '"$1" $ns
+  conforms deployment/ledger 'pod | .volumes as $volumes | .containers[0] |
+    def source($path; $source): must(any(.volumeMounts[]? | select(.mountPath as $at | $path | startswith($at)) | .name as $name |
+      $volumes | named($name); tostring | contains("\"\($source)\"")); "mounts nothing of \($source) at \($path); expected it there"); '"$1" $ns
 }
 has_settings() {
-  container 'any(.envFrom[]?.configMapRef, .env[]?.valueFrom.configMapKeyRef; .name == "ledger-env")' &&
-    [ "$(inside printenv {{param.prefix}}{CURRENCY,ROUNDING,BATCH_SIZE} | xargs)" = 'EUR half-even 250' ]
+  container 'must(any(.envFrom[]?.configMapRef, .env[]?.valueFrom.configMapKeyRef; .name == "ledger-env");
+    "takes no variables from ledger-env; expected all its keys")' &&
+    same_text 'The list of {{param.prefix}}CURRENCY, {{param.prefix}}ROUNDING and {{param.prefix}}BATCH_SIZE in the pod' 'EUR half-even 250' \
+      "$(inside printenv {{param.prefix}}{CURRENCY,ROUNDING,BATCH_SIZE} | xargs)"
 }
 has_password() {
-  container 'any(.env[]; .name == "DB_PASS" and .valueFrom.secretKeyRef.name == "ledger-db" and
-    .valueFrom.secretKeyRef.key == "password") and (tostring | contains("example$only") | not)' &&
-    [ "$(inside printenv DB_PASS)" = 'example$only 9' ]
+  container '(.env | named("DB_PASS").valueFrom.secretKeyRef | within("the variable DB_PASS"; want("Secret"; .name; "ledger-db"), want(.key; "password"))),
+    must(tostring | contains("example$only") | not; "still contains the password; expected it only in the Secret")' &&
+    same_text 'DB_PASS in the pod' 'example$only 9' "$(inside printenv DB_PASS)"
 }
 has_file() {
-  container 'any(mounted("/etc/{{param.file}}"); tostring | contains("\"ledger-files\""))' &&
-    inside test -f /etc/passwd &&
-    equals "$(inside cat /etc/{{param.file}})" configmap/ledger-files ".data.$(sed 's/\./\\./' <<< {{param.file}})" $ns
+  container 'source("/etc/{{param.file}}"; "ledger-files")' &&
+    succeeds "Finding the image's /etc/passwd in the pod" inside test -f /etc/passwd &&
+    same_text '/etc/{{param.file}} in the pod' "$(field configmap/ledger-files ".data.$(sed 's/\./\\./' <<< {{param.file}})" $ns | grep '' || echo 'the key in ledger-files')" \
+      "$(inside cat /etc/{{param.file}})"
 }
 has_token() {
-  container 'any(mounted("/run/ledger/api-token"); tostring | contains("\"ledger-api\""))' &&
-    [ "$(inside ls /run/ledger)" = api-token ] &&
-    prints '^{{param.mode.stat}}$' inside stat -L -c %a /run/ledger/api-token &&
-    not prints ledger-01 inside cat /run/ledger/api-token
+  container 'source("/run/ledger/api-token"; "ledger-api")' &&
+    same_text 'The list of files in /run/ledger' api-token "$(inside ls /run/ledger | xargs)" &&
+    yields 'Reading the mode of api-token' {{param.mode.stat}} inside stat -L -c %a /run/ledger/api-token &&
+    saying 'api-token holds the key account; expected the key token' not prints ledger-01 inside cat /run/ledger/api-token
 }
-check 'ledger-env holds the three settings and is immutable' satisfies configmap/ledger-env \
-  '.immutable and .data == {CURRENCY: "EUR", ROUNDING: "half-even", BATCH_SIZE: "250"}' $ns
+check 'ledger-env holds the three settings and is immutable' conforms configmap/ledger-env \
+  'want(.data; {CURRENCY: "EUR", ROUNDING: "half-even", BATCH_SIZE: "250"}), want(.immutable; true)' $ns
 check 'The container has them as variables that start with {{param.prefix}}' has_settings
 check 'DB_PASS has the same value, from the Secret ledger-db' has_password
 check '/etc/{{param.file}} comes from the ConfigMap, and hides nothing' has_file
 {{#hard}}
-check 'ledger-api has the new token and its other key' satisfies secret/ledger-api \
-  '.data | map_values(@base64d) == {token: "{{param.token}}", account: "ledger-01"}' $ns
+check 'ledger-api has the new token and its other key' conforms secret/ledger-api \
+  'want("data"; .data | map_values(@base64d); {token: "{{param.token}}", account: "ledger-01"})' $ns
 check 'Only the token is mounted, with the mode {{param.mode.octal}}' has_token
 {{/hard}}
-guard 'The container still has DB_HOST' container 'any(.env[]; .name == "DB_HOST")'
+guard 'The container still has DB_HOST' \
+  container 'must(.env | named("DB_HOST"); "has lost the variable DB_HOST; expected it to stay")'

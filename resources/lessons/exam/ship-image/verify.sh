@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 get() {
   curl -fsS -m 3 "localhost:5000/v2/kiosk/$1" \
@@ -9,27 +10,34 @@ config=$(head -1 <<< "$digests")
 layers=$(tail -n +2 <<< "$digests")
 # The same option reads compressed and plain layers.
 unpack() { get "blobs/$1" | gzip -dcf | tar "${@:2}"; }
-configured() { [ -n "$config" ] && get "blobs/$config" | jq -e ".config | $1"; }
+published() { [ -n "$config" ] || found 'The registry has no image kiosk:{{param.version}}; expected it to be pushed'; }
+configured() { published && json_conforms 'The image' ".config | $1" "$(get "blobs/$config")"; }
 released() {
-  for layer in $layers; do unpack $layer -xOf - app/site/version.txt; done | tail -1 |
-    grep -Fx 'kiosk {{param.version}}'
+  published && same_text 'version.txt in the image' 'kiosk {{param.version}}' \
+    "$(for layer in $layers; do unpack $layer -xOf - app/site/version.txt; done | tail -1)"
 }
 keyless() {
-  [ -n "$layers" ] && not prints 'deploy\.key' eval 'for layer in $layers; do unpack $layer -tf -; done'
+  published && saying 'A layer contains deploy.key; expected it in none, even if a later one removes it' \
+    not prints 'deploy\.key' eval 'for layer in $layers; do unpack $layer -tf -; done'
 }
-archived() { [ -n "$config" ] && prints "${config#sha256:}" tar -xOf answers/kiosk.tar manifest.json; }
+archived() {
+  published && json_conforms 'The archive answers/kiosk.tar' \
+    'must(tostring | contains("'"${config#sha256:}"'"); "holds another image; expected the one in the registry")' \
+    "$(tar -xOf answers/kiosk.tar manifest.json)"
+}
 deployed() {
   equals localhost:5000/kiosk:{{param.version}} deployment/kiosk '.spec.template.spec.containers[0].image' $ns &&
     rolled_out deployment/kiosk 2 $ns && serves Kiosk kiosk 80 kiosk $ns
 }
 check 'The registry has the image, built for release {{param.version}}' released
-check 'It runs as user {{param.uid}}' configured '.User | test("^{{param.uid}}(:|$)")'
-check 'It has {{param.mark.plain}}' configured '{{param.mark.test}}'
+check 'It runs as user {{param.uid}}' configured 'accept("user"; .User; test("^{{param.uid}}(:|$)"); {{param.uid}})'
+check 'It has {{param.mark.plain}}' configured \
+  'must({{param.mark.test}}; "has \({Labels, Env, ExposedPorts} | map_values(values) | shown); expected {{param.mark.plain}}")'
 {{#hard}}
 check 'No layer contains deploy.key' keyless
 check 'The archive holds the same image' archived
 {{/hard}}
 check 'Both replicas run it and respond' deployed
 {{#hard}}
-guard 'deploy.key is still in the source directory' grep -x example-only kiosk/deploy.key
+guard 'deploy.key is still in the source directory' yields 'Reading kiosk/deploy.key' example-only cat kiosk/deploy.key
 {{/hard}}

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 pod() { pods_of $1 $ns | head -1; }
 front=$(pod front 2>/dev/null) mark=m$RANDOM$RANDOM
@@ -7,11 +8,13 @@ curl -s -m 1 -o /dev/null -H "{{param.header.name}}: id-$mark" "http://$address/
 health=$(curl -s -m 1 -H "{{param.header.name}}: health-$mark" "http://$address/healthz?health-$mark")
 sleep 1
 log=$(kubectl logs $front -c nginx $ns 2>/dev/null)
-logged() { grep -q "/page-$mark" <<< "$log" || found 'A request to the pod left no line in its log'; }
-has_header() { logged && saying 'The line lacks its value' grep -q "id-$mark" <<< "$(grep "/page-$mark" <<< "$log")"; }
+logged() { grep -q "/page-$mark" <<< "$log" || found 'A request to the pod left no line in its log; expected one with the path'; }
+has_header() {
+  logged && yields_match "Reading the request's line" "id-$mark" "the header's value id-$mark in it" grep "/page-$mark" <<< "$log"
+}
 quiet_health() {
-  logged && saying '/healthz does not answer as before' test "$health" = ok &&
-    saying 'A request for /healthz is in the log' not grep -q "health-$mark" <<< "$log"
+  logged && same_text 'The answer for /healthz' ok "$health" &&
+    saying 'A request for /healthz is in the log; expected none' not grep -q "health-$mark" <<< "$log"
 }
 # What a new pod of mailer would get: the last value wins, and env comes after envFrom.
 mailer_level() {
@@ -25,19 +28,20 @@ mailer_level() {
         (.valueFrom.configMapKeyRef | values | plain(.key)), (.valueFrom.secretKeyRef | values | secret(.key)))]
     | map(values) | last'
 }
+logs_at() { yields_match "The log of $1" "level $2\$" "level $2" kubectl logs "$(pod $1)" $ns; }
 levels() {
-  prints 'level {{param.level}}$' kubectl logs "$(pod worker)" $ns && prints 'level warn$' kubectl logs "$(pod mailer)" $ns &&
-    saying 'After a restart, mailer would log at \(rtrimstr("\n"))' prints '^warn$' mailer_level
+  logs_at worker {{param.level}} && logs_at mailer warn && same_text 'The level that a new pod of mailer would get' warn "$(mailer_level)"
 }
 {{#hard}}
 streamed() {
   local archiver
   archiver=$(pod archiver)
-  saying 'Its pods have no busybox container named log' satisfies deployment/archiver \
-    '.spec.template.spec | any(.containers[], .initContainers[]?; .name == "log" and (.image | test("busybox")))' $ns &&
-    prints 'box 1$' kubectl logs $archiver -c log $ns &&
-    kubectl exec $archiver -c archiver $ns -- sh -c "echo $mark >> /var/log/archiver/run.log" && sleep 2 &&
-    prints $mark kubectl logs $archiver -c log $ns
+  conforms deployment/archiver 'pod | .containers + .initContainers | named("log") |
+    must(.; "has no container named log; expected one"), within("log"; accept(.image; test("busybox"); "busybox"))' $ns &&
+    yields_match 'The log of the container log' 'box 1$' 'the file from its first line' kubectl logs $archiver -c log $ns &&
+    succeeds 'Writing to run.log in archiver' kubectl exec $archiver -c archiver $ns -- sh -c "echo $mark >> /var/log/archiver/run.log" &&
+    sleep 2 && saying 'A new line of run.log does not appear in the log; expected the container to follow the file' \
+      prints $mark kubectl logs $archiver -c log $ns
 }
 {{/hard}}
 same_programs() {

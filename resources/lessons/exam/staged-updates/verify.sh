@@ -1,13 +1,15 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 staged() {
-  satisfies pods '[.items[].spec.containers[0].image | ltrimstr("nginx:")] | join(" ") == "{{param.stage.images}}"' -l app=shard $ns &&
-    equals 3 statefulset/shard .status.readyReplicas $ns &&
+  conforms pods 'want("pods of shard with the versions"; [.items[].spec.containers[0].image | ltrimstr("nginx:")] | join(" ");
+    "{{param.stage.images}}")' -l app=shard $ns && equals 3 statefulset/shard .status.readyReplicas $ns &&
     equals nginx:1.28 statefulset/shard '.spec.template.spec.containers[0].image' $ns
 }
 held_back() {
-  satisfies statefulset/shard '.spec.updateStrategy.rollingUpdate.partition >= {{param.stage.partition}}' $ns &&
-    equals "$(field statefulset/shard .status.currentRevision $ns)" pod/shard-0 .metadata.labels.controller-revision-hash $ns
+  conforms statefulset/shard 'accept(.spec.updateStrategy.rollingUpdate.partition; . >= {{param.stage.partition}}; {{param.stage.partition}})' $ns &&
+    saying "shard-0 is not at the StatefulSet's current revision, which a replacement would get; expected the old one for both" \
+      equals "$(field statefulset/shard .status.currentRevision $ns)" pod/shard-0 .metadata.labels.controller-revision-hash $ns
 }
 {{#hard}}
 recovered() {
@@ -23,10 +25,11 @@ same_pods() {
 }
 check 'The right pods of shard run the new image' staged
 check 'The others would come back with the old image' held_back
-check 'collector starts a new pod {{param.seconds}} seconds before it stops the old one' satisfies daemonset/collector '.spec
-  | .minReadySeconds == {{param.seconds}} and (.updateStrategy | .type == "RollingUpdate" and (.rollingUpdate.maxUnavailable | IN(0, "0%")))' $ns
-check 'The pods of collector are up to date' satisfies daemonset/collector '
-  .spec.template.spec.containers[0].image == "busybox:1.37" and (.status | .updatedNumberScheduled == 1 and .numberReady == 1)' $ns
+check 'collector starts a new pod {{param.seconds}} seconds before it stops the old one' conforms daemonset/collector '.spec
+  | want(.updateStrategy.type; "RollingUpdate"), want(.minReadySeconds; {{param.seconds}}),
+    accept(.updateStrategy.rollingUpdate.maxUnavailable; IN(0, "0%"); "0, with a surge")' $ns
+check 'The pods of collector are up to date' conforms daemonset/collector 'want(main.image; "busybox:1.37"),
+  want("updated pods"; .status.updatedNumberScheduled; 1), want(.status.numberReady; 1)' $ns
 {{#hard}}
 check 'broker is back on its previous image, and ready' recovered
 {{/hard}}

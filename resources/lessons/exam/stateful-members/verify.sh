@@ -1,18 +1,21 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
-is_replaced() { rolled_out statefulset/tally 3 $ns && ready pod/tally-0 $ns && not kubectl get deployment/tally $ns; }
+is_replaced() {
+  rolled_out statefulset/tally 3 $ns && ready pod/tally-0 $ns && absent deployment/tally $ns &&
+    conforms replicasets '.items[] | select(.spec.replicas > 0 and (.metadata.name | test("^tally-[a-z0-9]+$")) and .metadata.ownerReferences == null)
+      | "still runs the ReplicaSet \(.metadata.name) of the former Deployment; expected it to be deleted"' $ns
+}
 have_identities() {
   local ordinal example={{param.identity.value}}
   for ordinal in 0 1 2; do
-    saying "MEMBER in tally-$ordinal is "'\(rtrimstr("\n") | words)' \
-      prints "^${example%1}$ordinal\$" kubectl exec tally-$ordinal $ns -- printenv MEMBER || return
+    yields "Reading MEMBER in tally-$ordinal" "${example%1}$ordinal" kubectl exec tally-$ordinal $ns -- printenv MEMBER || return
   done
 }
 has_writer() {
-  local selector
-  selector=$(selector_of service/tally-writer '{matchLabels: .spec.selector}' $ns) &&
-    prints 'statefulset.kubernetes.io/pod-name=|apps.kubernetes.io/pod-index=' echo "$selector" &&
-    [ "$(endpoints_of tally-writer $ns)" = tally-{{param.leader}} ] &&
+  conforms service/tally-writer 'accept(.spec.selector; has("statefulset.kubernetes.io/pod-name") or has("apps.kubernetes.io/pod-index");
+    "the pod-name or pod-index label, which a replacement has too")' $ns &&
+    same_text 'The list of pods behind tally-writer' tally-{{param.leader}} "$(endpoints_of tally-writer $ns | sed 's/^$/other/' | xargs)" &&
     prints '^tally-{{param.leader}}$' responds tally-writer 80 $ns
 }
 {{#hard}}
@@ -22,8 +25,8 @@ starts_together() {
 }
 {{/hard}}
 check 'A StatefulSet with 3 ready pods has replaced the Deployment' is_replaced
-check 'The pods reach each other by name' \
-  prints '^tally-1$' kubectl exec tally-0 $ns -- wget -qO- -T 2 http://tally-1.{{param.peers}}:8000
+check 'The pods reach each other by name' yields 'A request from tally-0 to tally-1.{{param.peers}}:8000' tally-1 \
+  kubectl exec tally-0 $ns -- wget -qO- -T 2 http://tally-1.{{param.peers}}:8000
 check 'Each pod has its identity in MEMBER' have_identities
 check 'tally-writer leads to tally-{{param.leader}} alone' has_writer
 {{#hard}}

@@ -1,10 +1,12 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 runs_on_claims() {
-  rolled_out statefulset/journal 2 -n $ns && satisfies statefulset/journal '.spec
-    | any(.volumeClaimTemplates[]; .metadata.name == "data" and .spec.resources.requests.storage == "2Gi")
-    and any(.template.spec.containers[].volumeMounts[]?; .name == "data" and (.mountPath | rtrimstr("/")) == "/data")' \
-    -n $ns && for index in 0 1; do
+  rolled_out statefulset/journal 2 -n $ns && conforms statefulset/journal '
+    (one(.spec.volumeClaimTemplates[] | select(.metadata.name == "data").spec) | must(.; "has no claim template data; expected one"),
+      want(.resources.requests.storage; "2Gi")),
+    accept("the volume data mounted at"; [pod.containers[].volumeMounts[]? | select(.name == "data").mountPath | rtrimstr("/")];
+      index(["/data"]); "/data")' -n $ns && for index in 0 1; do
     equals '{{param.class}} Bound' pvc/data-journal-$index '.spec.storageClassName} {.status.phase' -n $ns || return
   done
 }
@@ -12,24 +14,24 @@ runs_on_claims() {
 has_size() {
   local volume
   volume=$(field "pvc/data-$1" .spec.volumeName -n $ns) || return
-  [ -n "$volume" ] || found "The claim data-$1 is not bound to any volume" || return
-  saying "The volume of $1 has "'\(.spec.capacity.storage)' equals "$2" "pv/$volume" .spec.capacity.storage
+  [ -n "$volume" ] || found "The claim data-$1 is not bound to any volume; expected one of $2" || return
+  saying "The volume of $1 has "'\(.spec.capacity.storage)'"; expected $2" equals "$2" "pv/$volume" .spec.capacity.storage
 }
 grown() { has_size journal-0 3Gi && has_size journal-1 2Gi; }
 check 'The class has the requested driver and settings' \
   equals 'disk.csi.orrery true WaitForFirstConsumer {{param.reclaim.policy}}' storageclass/{{param.class}} \
   '.provisioner} {.allowVolumeExpansion} {.volumeBindingMode} {.reclaimPolicy'
-check 'It is the only default class' satisfies storageclasses '[.items[].metadata
-  | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name] == ["{{param.class}}"]'
+check 'It is the only default class' conforms storageclasses 'want("default class"; [.items[].metadata
+  | select(.annotations."storageclass.kubernetes.io/is-default-class" == "true").name]; ["{{param.class}}"])'
 {{#hard}}
-check 'A quota limits this class alone to {{param.quota}}Gi' satisfies resourcequotas '[.items[].spec.hard] | add
-  | ."{{param.class}}.storageclass.storage.k8s.io/requests.storage" == "{{param.quota}}Gi"
-  and (has("requests.storage") | not)' -n $ns
+check 'A quota limits this class alone to {{param.quota}}Gi' \
+  conforms resourcequotas '[.items[].spec.hard] | add | within("its quotas";
+  want(."{{param.class}}.storageclass.storage.k8s.io/requests.storage"; "{{param.quota}}Gi"), want(."requests.storage"; null))' -n $ns
 {{/hard}}
 check 'journal has 2 ready replicas, each on its own claim' runs_on_claims
 {{#hard}}
-check 'Its claims have the requested retention' equals '{{param.claims.scaled}} {{param.claims.deleted}}' \
-  statefulset/journal '.spec.persistentVolumeClaimRetentionPolicy["whenScaled", "whenDeleted"]' -n $ns
+check 'Its claims have the requested retention' conforms statefulset/journal '.spec.persistentVolumeClaimRetentionPolicy |
+  want(.whenScaled; "{{param.claims.scaled}}"), want(.whenDeleted; "{{param.claims.deleted}}")' -n $ns
 {{/hard}}
 check 'Only the volume of journal-0 has grown to 3Gi' grown
 guard 'The class standard still exists' field storageclass/standard .metadata.name

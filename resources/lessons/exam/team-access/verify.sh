@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 dev={{param.ns}}-dev prod={{param.ns}}-prod
 # Turns rules into one line for each permission: VERB GROUP/RESOURCE NAME.
 flat='.[] | "\(.verbs[]) \(.apiGroups[]?)/\(.resources[]?) \((.resourceNames // ["*"])[])"'
@@ -10,33 +11,44 @@ EOF
     jq -r ".status.resourceRules | $flat" | grep -Ev 'selfsubject|clustertrustbundles' | sort -u
 }
 rules() { kubectl get clusterrole "$1" -o json --request-timeout=3s | jq -r ".rules | $flat" | sort -u; }
-same() { [ "$(sort -u <<< "$1")" = "$2" ]; }
-can() { kubectl auth can-i --request-timeout=3s -n $prod --as "$@"; }
+# same SUBJECT EXPECTED RIGHTS
+same() {
+  local missing extra
+  missing=$(grep -Fxv -e "$3" <<< "$2" | head -1) extra=$(grep -Fxv -e "$2" <<< "$3" | head -1)
+  [ -z "$missing" ] || found "$1 lacks the right to ${missing% \*}; expected to have it" || return
+  [ -z "$extra" ] || found "$1 has the right to ${extra% \*}; expected no more than was asked"
+}
 
 operator=$(printf '%s\n' {get,list,{{param.verb}}}' apps/'{deployments,{{param.workload.resource}}}' *')
 group_is_bound() {
   local as='--as someone --as-group {{param.group}}' granted
   granted=$(rules workload-operator)
-  [ -n "$granted" ] && same "$granted" "$(rights $dev $as)" && same "$granted" "$(rights $prod $as)" &&
-    [ -z "$(rights default $as)" ]
+  [ -n "$granted" ] || found 'There is no ClusterRole workload-operator with rules; expected one to bind' || return
+  same "In $dev, the group" "$granted" "$(rights $dev $as)" && same "In $prod, the group" "$granted" "$(rights $prod $as)" &&
+    same 'In default, the group' '' "$(rights default $as)"
 }
 publisher_is_narrow() {
   local as="--as system:serviceaccount:$dev:publisher"
-  field serviceaccount/publisher .metadata.name -n $dev && [ -z "$(rights $dev $as)" ] &&
-    same "$(printf '%s /configmaps release\n' get {{param.verb}})" "$(rights $prod $as)"
+  field serviceaccount/publisher .metadata.name -n $dev && same "In $dev, publisher" '' "$(rights $dev $as)" &&
+    same "In $prod, publisher" "$(printf '%s /configmaps release\n' get {{param.verb}})" "$(rights $prod $as)"
 }
 contractor_is_out() {
-  can contractor list pods && not prints ' (\*|)/(secrets|\*) ' rights $prod --as contractor
+  allowed contractor list pods -n $prod &&
+    same "In $prod, contractor" '' "$(rights $prod --as contractor | grep -E ' (\*|)/(secrets|\*) ')"
 }
 view_is_extended() {
   local before added
   before=$(jq -r ".rules | $flat" /opt/orrery/view.json)
   added=$(printf '%s {{param.extra.group}}/{{param.extra.resource}} *\n' get list watch)
-  field clusterrole/view .aggregationRule | grep -q aggregate-to-view && same "$before"$'\n'"$added" "$(rules view)"
+  conforms clusterrole/view 'accept(.aggregationRule; tostring | contains("aggregate-to-view"); "the built-in one")' &&
+    same view "$before"$'\n'"$added" "$(rules view)"
 }
-others_keep_access() { can on-call get secrets && can on-call list services && can auditor list secrets -A; }
+others_keep_access() {
+  allowed on-call get secrets -n $prod && allowed on-call list services -n $prod && allowed auditor list secrets -A
+}
 
-check 'workload-operator allows exactly what was asked' same "$operator" "$(rules workload-operator 2>/dev/null)"
+is_operator() { field clusterrole/workload-operator .kind && same workload-operator "$operator" "$(rules workload-operator)"; }
+check 'workload-operator allows exactly what was asked' is_operator
 check 'The group has it in the two namespaces, and nothing else' group_is_bound
 check 'publisher can get and {{param.verb}} the ConfigMap release, and nothing else' publisher_is_narrow
 check 'contractor can list pods, and cannot read Secrets' contractor_is_out

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns={{param.ns}}
 declare -A home=([scraper]=metrics [dashboard]=metrics [visitor]=sandbox) address
 while read -r name ip; do address[$name]=$ip; done < <(
@@ -7,19 +8,21 @@ while read -r name ip; do address[$name]=$ip; done < <(
 inside() { timeout 3 kubectl -n "${home[$1]:-$ns}" exec "$1" -- "${@:2}" 2>&1; }
 request() { inside "$1" wget -q -T 1 -O - "http://${address[$2]}:$3"; }
 # open|closed FROM TO PORT
-open() { prints "^$2\$" request "$@"; }
-closed() { prints 'timed out' request "$@"; }
+open() { yields "A request from $1 to port $3 of $2" $2 request "$@"; }
+closed() { times_out "A request from $1 to port $3 of $2" request "$@"; }
 
 denies_all() {
-  satisfies networkpolicies '[.items[].spec | select((.podSelector.matchLabels // .podSelector.matchExpressions // [])
-    | length == 0) | .policyTypes[]] | unique == ["Egress", "Ingress"]' -n $ns &&
+  conforms networkpolicies 'want("policy for all pods of the types"; [.items[].spec
+    | select((.podSelector.matchLabels // .podSelector.matchExpressions // []) | length == 0) | .policyTypes[]] | unique;
+    ["Egress", "Ingress"])' -n $ns &&
     closed batch visitor 8080 && closed visitor batch 8080 && closed visitor web 8080 && closed batch web 8080
 }
 dns_only() {
   local server
   server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system)
-  closed batch visitor 53 && inside batch nslookup kubernetes.default.svc.cluster.local &&
-    inside batch nc -z -w 1 "$server" 53 && not inside batch nc -z -w 1 "$server" 9153
+  closed batch visitor 53 && succeeds 'A lookup over UDP in batch' inside batch nslookup kubernetes.default.svc.cluster.local &&
+    succeeds 'Connecting from batch to TCP port 53 of a DNS pod' inside batch nc -z -w 1 "$server" 53 &&
+    saying 'batch can connect to port 9153 of a DNS pod; expected port 53 only' not inside batch nc -z -w 1 "$server" 9153
 }
 web_to_api() {
   open web api {{param.api.port}} && closed web api {{param.api.other}} && closed batch api {{param.api.port}} &&

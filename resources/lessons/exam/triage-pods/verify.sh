@@ -1,20 +1,20 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
 # Ignores blank lines, their order, and the prefix that kubectl logs --prefix adds.
 answer() { sed -E 's/^\[pod[^]]*\] //; s/^pod\///; s/ +$//; /^$/d' answers/$1 | sort; }
-answers() { [ "$(answer $1)" = "$2" ]; }
+answers() { file_holds answers/$1 "$2" "$(answer $1)"; }
 # A debug container is not started again after it has ended, or after its node has restarted.
 inspects() {
-  satisfies pod/gateway 'any(.spec.ephemeralContainers[]?; .name == "inspector" and .targetContainerName == "auth" and
-    (.image | contains("busybox"))) and
-    any(.status.ephemeralContainerStatuses[]?; .name == "inspector" and .containerID)' $ns
+  conforms pod/gateway '(.spec.ephemeralContainers | named("inspector") | must(.; "has no ephemeral container inspector; expected one"),
+      within("inspector"; want(.targetContainerName; "auth"), accept(.image; contains("busybox"); "busybox"))),
+    must(.status.ephemeralContainerStatuses | named("inspector").containerID; "has never started inspector; expected it to run")' $ns
 }
 repaired() {
-  rolled_out deployment/mailer 1 $ns &&
-    satisfies deployment/mailer '.spec.template.spec | .serviceAccountName == "mailer" and
-    any(.containers[0].env[]?; .name == "SMTP_HOST" and .valueFrom.configMapKeyRef.name == "mailer")' $ns &&
-    prints '^mail.internal$' kubectl exec deployment/mailer $ns -- printenv SMTP_HOST &&
-    prints nginx kubectl exec deployment/mailer $ns -- curl -fs -m 1 localhost
+  rolled_out deployment/mailer 1 $ns && conforms deployment/mailer 'want(pod.serviceAccountName; "mailer"),
+    want("SMTP_HOST from the ConfigMap"; main.env | named("SMTP_HOST").valueFrom.configMapKeyRef.name; "mailer")' $ns &&
+    yields 'Reading SMTP_HOST in mailer' mail.internal kubectl exec deployment/mailer $ns -- printenv SMTP_HOST &&
+    yields_match 'A request to localhost in mailer' nginx 'the page of nginx' kubectl exec deployment/mailer $ns -- curl -fsS -m 1 localhost
 }
 same_pods() {
   local pod

@@ -1,23 +1,33 @@
 . /opt/orrery/lesson.sh
+show_expected
 ns='-n {{param.ns}}'
-answers() { prints "^$1-" timeout 3 kubectl exec client $ns -- wget -q -T 1 -O - "http://$1"; }
+answers() {
+  yields_match "A request from client to http://$1" "^$1-" 'the name of one of its pods' \
+    timeout 3 kubectl exec client $ns -- wget -q -T 1 -O - "http://$1"
+}
 routes() {
   # A command must be one wget, so that it cannot hide a failure.
-  saying 'Its readiness probe does not request /ready' satisfies deployment/routes '.spec.template.spec.containers[0].readinessProbe
-    | .httpGet.path == "/ready" or (.exec.command // [] | join(" ")
-      | test("^((/bin/)?sh -c )?wget [^;|&]*(localhost|127[.]0[.]0[.]1):8080/ready( [^;|&]*)?$"))' $ns &&
+  conforms deployment/routes 'accept("readiness probe"; main.readinessProbe | {httpGet, tcpSocket, exec} | map_values(values);
+    .httpGet.path == "/ready" or (.exec.command // [] | join(" ")
+      | test("^((/bin/)?sh -c )?wget [^;|&]*(localhost|127[.]0[.]0[.]1):8080/ready( [^;|&]*)?$")); "a request for /ready")' $ns &&
     rolled_out deployment/routes 1 $ns && answers routes
 }
 ready_only() {
-  satisfies service/tickets '.spec | .publishNotReadyAddresses != true and .selector == {app: "tickets"}' $ns &&
+  conforms service/tickets '.spec | accept(.publishNotReadyAddresses; not; "false"), want(.selector; {app: "tickets"})' $ns &&
     answers tickets
 }
 # A node reaches its own node port whatever the policy, so each asks the other.
 every_node() {
-  prints ^alerts- ssh node01 curl -s -m 1 http://controlplane:{{param.port}} && prints ^alerts- curl -s -m 1 http://node01:{{param.port}}
+  yields_match 'A request from node01 to the node port of controlplane' ^alerts- 'an answer from alerts' \
+    ssh node01 curl -sS -m 1 http://controlplane:{{param.port}} &&
+    yields_match 'A request from controlplane to the node port of node01' ^alerts- 'an answer from alerts' \
+      curl -sS -m 1 http://node01:{{param.port}}
 }
 {{#hard}}
-spread() { equals None service/times .spec.sessionAffinity $ns && [ "$(endpoints_of times $ns | wc -l)" = 2 ] && answers times; }
+spread() {
+  equals None service/times .spec.sessionAffinity $ns &&
+    same_text 'The number of pods behind times' 2 "$(endpoints_of times $ns | wc -l)" && answers times
+}
 {{/hard}}
 untouched() {
   local object

@@ -1,13 +1,16 @@
 . /opt/orrery/lesson.sh
+show_expected
 declare -A pod=([cpu]={{param.pods.cpu}} [memory]={{param.pods.memory}}) container=([CPU]=parse [memory]=store)
-holds() { [ "$(tr -d '[:space:]' < "/root/report/$1")" = "$2" ]; }
-can() { kubectl auth can-i --request-timeout=3s --as system:serviceaccount:kube-system:metrics-server "$@"; }
+holds() { file_holds "/root/report/$1" "$2" "$(tr -d '[:space:]' < "/root/report/$1")"; }
 may_scrape() {
-  can get nodes --subresource=metrics && can list pods -A && not can list secrets -A && not can delete nodes
+  local account=system:serviceaccount:kube-system:metrics-server
+  allowed $account get nodes --subresource=metrics && allowed $account list pods -A &&
+    forbidden $account list secrets -A && forbidden $account delete nodes
 }
-has_lines() { [ "$(grep . /root/report/requests.log | sort)" = "$(cat /opt/orrery/requests.log)" ]; }
+has_lines() { file_holds /root/report/requests.log "$(cat /opt/orrery/requests.log)" "$(grep . /root/report/requests.log | sort)"; }
 check 'metrics-server has the rights that it needs, and no broad ones' may_scrape
-check 'kubectl top shows the usage of nodes' prints '^node01 +[0-9]+m' kubectl top nodes --request-timeout=5s
+check 'kubectl top shows the usage of nodes' yields_match 'kubectl top nodes' '^node01 +[0-9]+m' 'the usage of node01' \
+  kubectl top nodes --no-headers --request-timeout=5s
 check 'pod.txt names the metered pod that uses the most {{param.measure.text}}' \
   holds pod.txt "${pod[{{param.measure.sort}}]}"
 check 'container.txt names the container that uses the most {{param.measure.container}}' \

@@ -1,22 +1,25 @@
 . /opt/orrery/lesson.sh
+show_expected
 # try NAMESPACE LABEL
 try() { kubectl -n $1 run trial --image=nginx -l $2 --dry-run=server --request-timeout=5s 2>&1; }
-admits() { try "$@" || found "A pod with the label $2 is refused in $1"; }
+admits() { succeeds "Creating a pod with the label $2 in $1" try "$@"; }
 unwanted=webhook-e2e-test=webhook-disallow
 exempts() {
-  field validatingwebhookconfiguration/gatekeeper .webhooks | grep . && admits policy $unwanted && admits kube-system $unwanted
+  conforms validatingwebhookconfiguration/gatekeeper 'accept(.webhooks; length > 0; "its webhook to stay")' &&
+    admits policy $unwanted && admits kube-system $unwanted
 }
 enforces() {
   equals Fail validatingwebhookconfiguration/gatekeeper '.webhooks[*].failurePolicy' &&
     for namespace in default kube-public kube-node-lease {{param.ns}}; do
-      admits $namespace app=trial && saying "A pod with the label is not denied in $namespace" \
-        prints 'denied the request' try $namespace $unwanted || return
+      admits $namespace app=trial && yields_match "Creating a pod with the unwanted label in $namespace" 'denied the request' \
+        'the webhook to deny it' try $namespace $unwanted || return
     done
 }
 {{#hard}}
 cleared() {
-  satisfies namespaces,apiservices 'all(.items[].metadata.name; . != "metering" and . != "v1alpha1.usage.example.com")' &&
-    not happened ' (patch|update) namespaces(/finalize)? metering'
+  absent apiservice/v1alpha1.usage.example.com && absent namespace/metering &&
+    saying 'The namespace metering was edited; expected only the cause to be removed' \
+      not happened ' (patch|update) namespaces(/finalize)? metering'
 }
 {{/hard}}
 check 'The pod of gatekeeper is ready' rolled_out deployment/gatekeeper 1 -n policy

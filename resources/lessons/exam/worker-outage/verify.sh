@@ -1,20 +1,25 @@
 . /opt/orrery/lesson.sh
+show_expected
 reports() {
   local renewed
-  renewed=$(field lease/node01 .spec.renewTime -n kube-node-lease) && (($(date +%s) - $(date -d "$renewed" +%s) < 30))
+  renewed=$(field lease/node01 .spec.renewTime -n kube-node-lease) || return
+  (($(date +%s) - $(date -d "$renewed" +%s) < 30)) || found "The kubelet has stopped renewing the node's Lease; expected a renewal every 10 seconds"
 }
 runs_on_worker() {
-  rolled_out deployment/render 2 -n {{param.ns}} &&
-    satisfies pods 'all(.items[]; .spec.nodeName == "node01" and (.spec.hostNetwork | not))' \
-      -l app=render -n {{param.ns}}
+  rolled_out deployment/render 2 -n {{param.ns}} && conforms pods '.items[] | within("the pod \(.metadata.name)";
+    .spec | want(.nodeName; "node01"), accept(.hostNetwork; not; "none"))' -l app=render -n {{param.ns}}
 }
-check 'The container runtime on node01 answers' timeout 10 ssh node01 crictl ps
+start_at_boot() {
+  for unit in containerd kubelet; do
+    yields_match "systemctl is-enabled $unit" '^(enabled|static|alias|indirect|generated)' enabled ssh node01 systemctl is-enabled $unit || return
+  done
+}
+check 'The container runtime on node01 answers' succeeds 'crictl ps on node01' timeout 10 ssh node01 crictl ps
 check 'The kubelet reports to the API server' reports
 check 'node01 is Ready' ready node/node01
 check 'Both replicas of render are ready on node01' runs_on_worker
 {{#hard}}
-check 'The runtime and the kubelet start at boot' \
-  ssh node01 'systemctl is-enabled containerd && systemctl is-enabled kubelet'
+check 'The runtime and the kubelet start at boot' start_at_boot
 check 'node01 has room for {{param.pods}} pods' equals {{param.pods}} node/node01 .status.capacity.pods
 {{/hard}}
 guard 'node01 was not joined again' unchanged node/node01 .metadata.uid
