@@ -85,8 +85,9 @@ export const useDiscovery = defineStore('discovery', () => {
   const error = shallowRef<Error>()
   const loaded = computed(() => resources.value.length > 0)
   let attempt = 0
+  let latest: Promise<void> | undefined
 
-  const refresh = async (): Promise<void> => {
+  const load = async (): Promise<void> => {
     const ownAttempt = ++attempt
     try {
       const lists = await Promise.all(['/api', '/apis'].map((path) => readJson<DiscoveryList>(path, aggregated)))
@@ -98,6 +99,11 @@ export const useDiscovery = defineStore('discovery', () => {
       error.value = cause as Error
       setTimeout(() => ownAttempt === attempt && void refresh(), 1_000)
     }
+  }
+  /** A newer refresh discards this one's answer, so the caller waits for the newest. */
+  const refresh = async (): Promise<void> => {
+    latest = load()
+    for (let awaited; awaited !== latest;) await (awaited = latest)
   }
   bridge().onState((state) => {
     if (state === 'open') void refresh()
