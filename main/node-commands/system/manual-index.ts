@@ -65,6 +65,7 @@ ip: show addresses, routes and network namespaces
 iptables: list packet rules: [-t nat|filter] -L|-S [CHAIN]
 iptables-save: print all packet rules: [-t nat|filter]
 ipvsadm: list IPVS services: -Ln
+join: join the lines of two sorted files on a field: FILE1 FILE2
 journalctl: show the logs of services
 jq: process JSON
 kill: send a signal to processes: [-SIGNAL] PID...
@@ -97,6 +98,7 @@ nc: open or accept TCP and UDP connections
 netstat: show sockets
 nft: list nftables rules: list ruleset
 nice: run a command at another priority
+nl: number lines: [FILE...]
 nohup: run a command that ignores hangups: COMMAND [ARGUMENT...]
 nproc: print the number of processors:
 nsenter: run a program in another process's namespaces

@@ -1,11 +1,13 @@
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { readOptions } from '../lib/options.ts'
-import { posixPattern } from '../lib/posix-pattern.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { isBusybox } from '../lib/distribution.ts'
 import { printError, linesOf } from '../lib/text-input.ts'
-import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
 import { edOptions } from './options.ts'
+import { systemDialect } from '../lib/regexp/dialects.ts'
+import { PatternError } from '../lib/regexp/nodes.ts'
+import type { Pattern } from '../lib/regexp/pattern.ts'
+import { posixPattern } from '../lib/regexp/posix.ts'
 
 /** ed: the line editor, with its addresses and the commands a c d i j k m p n l s t w q Q e r f =. */
 export const ed: Program = async (context) => {
@@ -16,7 +18,15 @@ export const ed: Program = async (context) => {
   let lines: string[] = []
   let current = 0
   let changed = false
-  let pattern: RegExp | undefined
+  let pattern: Pattern | undefined
+  const compile = (source: string): Pattern | undefined => {
+    try {
+      return posixPattern(source, systemDialect(context, false), { utf8: true })
+    } catch (error) {
+      if (error instanceof PatternError) return undefined
+      throw error
+    }
+  }
   const marks = new Map<string, string>()
   const size = (): number => encodeBytes(lines.map((line) => `${line}\n`).join('')).length
   const read = async (path: string, at: number): Promise<void> => {
@@ -52,7 +62,7 @@ export const ed: Program = async (context) => {
     if (line === undefined) return 0
     let rest = line.trim()
     const search = (text: string, step: 1 | -1): number => {
-      if (text !== '') pattern = posixPattern(text, false)
+      if (text !== '') pattern = compile(text)
       for (let count = 1; count <= lines.length; count++) {
         const at = (((current - 1 + step * count) % lines.length) + lines.length) % lines.length
         if (pattern?.test(lines[at]!)) return at + 1
@@ -157,20 +167,18 @@ export const ed: Program = async (context) => {
         await reportBadCommand()
         continue
       }
-      if (parts[2] !== '') pattern = posixPattern(parts[2]!, false)
+      if (parts[2] !== '') pattern = compile(parts[2]!)
       const flags = parts[4] ?? ''
       let hit = false
       for (let at = first; at <= last && pattern; at++) {
-        const fresh = lines[at - 1]!.replace(
-          new MeteredRegExp(pattern.source, flags.includes('g') ? 'g' : ''),
-          (...found) =>
-            parts[3]!.replace(/\\(\d)|\\(.)|&/g, (mark, digit: string | undefined, char: string | undefined) =>
-              digit !== undefined
-                ? String(found[Number(digit)] ?? '')
-                : (char ?? (mark === '&' ? String(found[0]) : mark)),
-            ),
-        )
-        if (fresh === lines[at - 1]) continue
+        const expand = (found: RegExpExecArray): string =>
+          parts[3]!.replace(
+            /\\(\d)|\\(.)|&/g,
+            (_, digit?: string, char?: string) => char ?? found[Number(digit ?? 0)] ?? '',
+          )
+        const nth = Number(/\d+/.exec(flags)?.[0] ?? 1)
+        const fresh = pattern.replace(lines[at - 1]!, expand, nth, flags.includes('g') ? Infinity : nth)
+        if (fresh === undefined) continue
         lines.splice(at - 1, 1, ...fresh.split('\n'))
         current = at
         hit = changed = true

@@ -1,14 +1,15 @@
 import { FileError } from '../../node/file-error.ts'
-import { posixPattern } from '../lib/posix-pattern.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { forEachInput, printError, nameOf, openInput, readText } from '../lib/text-input.ts'
 import { isPiped } from './child-shell.ts'
 import { Keyboard } from './keyboard.ts'
 import { Screen, visible } from './screen.ts'
-import { MeteredRegExp } from '../lib/regexp/metered-regexp.ts'
 import { refusal } from '../lib/option-scan.ts'
 import { readOptions } from '../lib/options.ts'
 import { lessOptions, moreOptions } from './options.ts'
+import { extended } from '../lib/regexp/dialects.ts'
+import type { Pattern } from '../lib/regexp/pattern.ts'
+import { posixPattern } from '../lib/regexp/posix.ts'
 
 /**
  * less and more. If the output is not a terminal, they copy their input as cat does. A pipe is read to its end first.
@@ -105,7 +106,7 @@ class Less {
   #top = 0
   #left = 0
   #message: string
-  #pattern: RegExp | undefined
+  #pattern: Pattern | undefined
   #forward = true
   #typing: string | undefined
 
@@ -237,11 +238,8 @@ class Less {
   #search(pattern: string, forward: boolean): void {
     if (pattern !== '') {
       try {
-        this.#pattern = posixPattern(
-          pattern,
-          true,
-          this.#options.ignoreCase && pattern === pattern.toLowerCase() ? 'i' : '',
-        )
+        const ignoreCase = this.#options.ignoreCase && pattern === pattern.toLowerCase()
+        this.#pattern = posixPattern(pattern, extended, { ignoreCase, utf8: true })
       } catch {
         this.#message = 'Invalid pattern'
         return
@@ -286,7 +284,7 @@ class Less {
   async #draw(): Promise<void> {
     const rows: string[] = []
     const { columns } = this.#screen
-    const every = this.#pattern && new MeteredRegExp(this.#pattern.source, `${this.#pattern.flags}g`)
+    const marked = ([found]: RegExpExecArray): string => (found === '' ? '' : `\x1b[7m${found}\x1b[27m`)
     for (let row = this.#top; row < this.#top + this.#height; row++) {
       const line = this.#lines[row]
       if (line === undefined) {
@@ -295,9 +293,7 @@ class Less {
       }
       const number = this.#options.numbers ? `${String(row + 1).padStart(7)} ` : ''
       const text = visible(line.replace(/\x1b\[[0-9;]*m/g, '')).slice(this.#left, this.#left + columns - number.length)
-      rows.push(
-        number + (every ? text.replace(every, (found) => (found === '' ? '' : `\x1b[7m${found}\x1b[27m`)) : text),
-      )
+      rows.push(number + (this.#pattern?.replace(text, marked) ?? text))
     }
     const atEnd = this.#top + this.#height >= this.#lines.length
     const bottom =

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { NodeUnderTest } from '../../../main/node/runtime/testing/node-under-test.ts'
 
 /** Runs a script with the host's real tools, in a scratch folder, and in a simulated container. */
@@ -39,7 +39,10 @@ const latin1 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin
 
 function runReal(system: System, scratch: string, { script, files = {} }: Case): Outcome {
   const folder = fs.mkdtempSync(join(scratch, 'case-'))
-  for (const [name, text] of Object.entries(files)) fs.writeFileSync(join(folder, name), text, 'latin1')
+  for (const [name, text] of Object.entries(files)) {
+    fs.mkdirSync(dirname(join(folder, name)), { recursive: true })
+    fs.writeFileSync(join(folder, name), text, 'latin1')
+  }
   const { status, stdout, stderr } = spawnSync(system.shell, ['-c', script], {
     cwd: folder,
     env: { PATH: system === busybox ? join(scratch, 'bin') : '/usr/bin:/bin', HOME: folder, LC_ALL: system.locale },
@@ -76,6 +79,12 @@ export class Simulation {
     return this.#node.kernel.notes.list().entries.map(({ feature }) => feature)
   }
 
+  /** How many commands have failed with a note. */
+  get refusals(): number {
+    const { entries } = this.#node.kernel.notes.list()
+    return entries.reduce((sum, { instead, count }) => sum + (instead === 'the command fails' ? count : 0), 0)
+  }
+
   async run({ script, files = {} }: Case): Promise<Outcome> {
     const node = this.#node
     const { image, shell, locale } = this.#system
@@ -84,8 +93,10 @@ export class Simulation {
     const name = `/work/${++this.#cases}`
     const folder = `/srv${name}`
     node.files.makeDirectory(folder)
-    for (const [file, text] of Object.entries(files))
+    for (const [file, text] of Object.entries(files)) {
+      if (file.includes('/')) node.files.makeDirectory(dirname(`${folder}/${file}`))
       node.files.write(`${folder}/${file}`, new Uint8Array(Buffer.from(text, 'latin1')))
+    }
     const command = ['sh', '-c', `cd ${name}; export LC_ALL=${locale}; exec ${shell} -c "$0"`, script]
     const { exitCode, stdout, stderr } = await node.settle(node.client.execSync(this.#container, command, 60_000))
     const left = node.files.list(folder).map((file) => {
@@ -100,33 +111,40 @@ export class Simulation {
   }
 }
 
-/** The cases whose real and simulated outcomes differ after `view` is applied. */
-export async function differences(
+/** The real and the simulated outcome of each case. */
+export async function runBoth(
   system: System,
   cases: readonly Case[],
-  view: (outcome: Outcome) => unknown = (outcome) => outcome,
-): Promise<string[]> {
+  simulation = new Simulation(system),
+): Promise<(readonly [Outcome, Outcome])[]> {
   const scratch = fs.mkdtempSync(join(tmpdir(), 'orrery-differential-'))
   try {
     if (system === busybox) {
       fs.mkdirSync(join(scratch, 'bin'))
       execFileSync('busybox', ['--install', '-s', join(scratch, 'bin')])
     }
-    const simulation = new Simulation(system)
-    const found: string[] = []
-    for (const each of cases) {
-      const [real, ours] = [runReal(system, scratch, each), await simulation.run(each)].map((outcome) =>
-        JSON.stringify(view(outcome)),
-      )
-      if (real !== ours) found.push(`${JSON.stringify(each)}\n  real ${real}\n  ours ${ours}`)
-    }
-    if (process.env.ORRERY_TOOLS_REPORT)
-      fs.appendFileSync(
-        join(process.env.ORRERY_TOOLS_REPORT, `${system.name}.txt`),
-        found.map((each) => `${each}\n`).join(''),
-      )
-    return found
+    const outcomes: (readonly [Outcome, Outcome])[] = []
+    for (const each of cases) outcomes.push([runReal(system, scratch, each), await simulation.run(each)])
+    return outcomes
   } finally {
     fs.rmSync(scratch, { recursive: true })
   }
+}
+
+/** The cases whose real and simulated outcomes differ after `view` is applied. */
+export async function differences(
+  system: System,
+  cases: readonly Case[],
+  view: (outcome: Outcome) => unknown = (outcome) => outcome,
+): Promise<string[]> {
+  const found = (await runBoth(system, cases)).flatMap((outcomes, index) => {
+    const [real, ours] = outcomes.map((outcome) => JSON.stringify(view(outcome)))
+    return real === ours ? [] : [`${JSON.stringify(cases[index])}\n  real ${real}\n  ours ${ours}`]
+  })
+  if (process.env.ORRERY_TOOLS_REPORT)
+    fs.appendFileSync(
+      join(process.env.ORRERY_TOOLS_REPORT, `${system.name}.txt`),
+      found.map((each) => `${each}\n`).join(''),
+    )
+  return found
 }

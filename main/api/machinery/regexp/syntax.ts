@@ -1,10 +1,14 @@
 /** The structure of a regular expression. Characters, classes and anchors stay source text for the native engine. */
 export type PatternNode =
-  | { readonly type: 'atom'; readonly source: string }
+  | { readonly type: 'atom'; readonly source: string; readonly ignoreCase?: boolean }
   | { readonly type: 'sequence' | 'choice'; readonly items: readonly PatternNode[] }
   | { readonly type: 'group'; readonly index: number; readonly body: PatternNode }
   | { readonly type: 'look'; readonly behind: boolean; readonly negated: boolean; readonly body: PatternNode }
-  | { readonly type: 'reference'; readonly group: string }
+  | { readonly type: 'reference'; readonly group: string; readonly ignoreCase?: boolean }
+  /** Perl's `(?>…)`, which is never backtracked into. */
+  | { readonly type: 'atomic'; readonly body: PatternNode }
+  /** Perl's `\K`, which moves the start of the match. */
+  | { readonly type: 'keep' }
   | {
       readonly type: 'repeat'
       readonly min: number
@@ -78,6 +82,7 @@ export function pathCount(node: PatternNode, length: number): number {
   switch (node.type) {
     case 'atom':
     case 'reference':
+    case 'keep':
       return 1
     case 'sequence':
       return node.items.reduce((product, item) => product * pathCount(item, length), 1)

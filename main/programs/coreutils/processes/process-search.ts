@@ -1,11 +1,14 @@
 import type { ProcessContext, ProcessEntry, Program } from '../../../node/runtime/processes/program.ts'
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'
-import { posixPattern, regexErrorMessage } from '../../lib/posix-pattern.ts'
 import { commandText } from './ps.ts'
 import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import { isBusybox, usageError, fail } from '../../lib/distribution.ts'
 import { nameOf } from '../../lib/text-input.ts'
 import { killallOptions, pgrepOptions, pidofOptions, pkillOptions } from './options.ts'
+import { systemDialect } from '../../lib/regexp/dialects.ts'
+import { PatternError } from '../../lib/regexp/nodes.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
+import { posixPattern } from '../../lib/regexp/posix.ts'
 
 const shortName = ({ command }: ProcessEntry): string => (command[0] ?? '').split('/').at(-1)!.split(':')[0]!
 
@@ -69,15 +72,13 @@ async function matching(
   { flags, values, operands }: ParsedOptions,
 ): Promise<ProcessEntry[]> {
   if (operands.length > 1) return usageError(context, 'only one pattern can be provided', 2)
-  let pattern: RegExp
+  let pattern: Pattern
   try {
-    pattern = posixPattern(
-      flags.has('x') ? `^(${operands[0] ?? '.*'})$` : (operands[0] ?? '.*'),
-      true,
-      flags.has('i') ? 'i' : '',
-    )
+    const whole = flags.has('x') ? 'line' : undefined
+    pattern = posixPattern(operands[0] ?? '.*', systemDialect(context, true), { whole, ignoreCase: flags.has('i') })
   } catch (error) {
-    return fail(context, `regex error: ${regexErrorMessage(error as Error)}`, undefined, 2)
+    if (!(error instanceof PatternError)) throw error
+    return fail(context, `regex error: ${error.message}`, undefined, 2)
   }
   const allows = (key: string, ...own: (string | number)[]): boolean =>
     values

@@ -5,56 +5,47 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { byteLinesOf, forEachInput, linesOf, openInput } from '../../lib/text-input.ts'
 import { cutOptions, foldOptions, pasteOptions } from './options.ts'
+import { busyboxRanges, disjointRanges, gnuRanges } from './cut-ranges.ts'
 
 /** Column tools: cut, paste and fold. */
 
 export const cut: Program = async (context) => {
   const options = await readOptions(context, cutOptions)
   const busybox = isBusybox(context)
+  if (!busybox && options.all.get('d')?.some((each) => splitBytes(each).length > 1))
+    return usageError(context, 'the delimiter must be a single character')
   const lists = ['f', 'c', 'b'].filter((letter) => options.values.has(letter))
   if (lists.length === 0) {
     if (busybox) return fail(context, '', 'expected a list of bytes, characters, or fields')
     return usageError(context, 'you must specify a list of bytes, characters, or fields')
   }
-  if (lists.length > 1) return usageError(context, 'only one list may be specified')
+  if (lists.length > 1 || (!busybox && options.all.get(lists[0]!)!.length > 1))
+    return usageError(context, 'only one list may be specified')
   const byFields = lists[0] === 'f'
   const given = splitBytes(options.values.get('d') ?? '\t')
-  if (!busybox && [...given].length > 1) return usageError(context, 'the delimiter must be a single character')
   const delimiter = given === '' ? '\0' : [...given][0]!
-  const ranges: (readonly [number, number])[] = []
-  for (const part of options.values.get(lists[0]!)!.split(/[,\s]+/)) {
-    const found = /^(\d*)(?:(-)(\d*))?$/.exec(part)
-    if (!found || part === '-' || part === '')
-      return busybox
-        ? fail(context, '', `invalid number '${part}'`)
-        : usageError(
-            context,
-            part === '-'
-              ? 'invalid range with no endpoint: -'
-              : byFields
-                ? `invalid field value '${part}'`
-                : `invalid byte/character position '${part}'`,
-          )
-    const from = found[1] === '' ? 1 : Number(found[1])
-    const to = found[2] === undefined ? from : found[3] === '' ? Infinity : Number(found[3])
-    if (!busybox && (from === 0 || to === 0))
-      return usageError(
-        context,
-        byFields ? 'fields are numbered from 1' : 'byte/character positions are numbered from 1',
-      )
-    if (to < from)
-      return busybox ? fail(context, '', `${to}<${from - 1}`) : usageError(context, 'invalid decreasing range')
-    ranges.push([from, to])
-  }
-  const complement = options.flags.has('complement')
-  const chosen = (index: number): boolean => ranges.some(([from, to]) => index >= from && index <= to) !== complement
-  const joint = options.values.get('output-delimiter') ?? options.values.get('O') ?? (byFields ? delimiter : '')
+  if (!byFields && options.flags.has('d'))
+    return busybox
+      ? fail(context, 'a delimiter may be specified only when operating on fields')
+      : usageError(context, 'an input delimiter may be specified only when operating on fields')
+  if (!byFields && options.flags.has('s'))
+    return busybox
+      ? fail(context, 'suppressing non-delimited lines makes sense only when operating on fields')
+      : usageError(context, 'suppressing non-delimited lines makes sense\n\tonly when operating on fields')
+  const ranges = await (busybox ? busyboxRanges : gnuRanges)(context, options.values.get(lists[0]!)!, byFields)
+  const spans = disjointRanges(ranges, options.flags.has('complement'))
+  const chosen = (index: number): boolean => spans.some(([from, to]) => index >= from && index <= to)
+  const joint =
+    options.values.get('output-delimiter')?.replace(/^$/, '\0') ??
+    options.values.get('O') ??
+    (byFields ? delimiter : '')
   const end = options.flags.has('z') ? '\0' : '\n'
   context.bufferOutput()
   return forEachInput(context, options.operands, async (reader) => {
     for await (const { text } of byteLinesOf(reader, end)) {
       if (!byFields) {
-        await context.stdout.write([...text].filter((_, index) => chosen(index + 1)).join(joint) + end)
+        const pieces = spans.filter(([from]) => from <= text.length).map(([from, to]) => text.slice(from - 1, to))
+        await context.stdout.write(pieces.join(joint) + end)
         continue
       }
       const fields = text.split(delimiter)

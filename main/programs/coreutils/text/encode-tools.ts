@@ -26,28 +26,53 @@ function encoded(bytes: Uint8Array, bits: 5 | 6): string {
   return text.padEnd(Math.ceil(text.length / (bits === 6 ? 4 : 8)) * (bits === 6 ? 4 : 8), '=')
 }
 
-/** Decodes base64 or base32. `whole` is false if only part of the input was valid. */
+/** A block, of which the padding leaves whole bytes. */
+const validBlocks = {
+  6: /^[^=]{2}(?:==|[^=]=|[^=]{2})$/,
+  5: /^(?:[^=]{2}={6}|[^=]{4}={4}|[^=]{5}={3}|[^=]{7}=|[^=]{8})$/,
+} as const
+
+/** Decodes base64 or base32 by blocks, so padded values may follow each other. `whole` is false after invalid input. */
 function decoded(text: string, bits: 5 | 6): { readonly bytes: Uint8Array; readonly whole: boolean } {
-  const result: number[] = []
-  let held = 0
-  let count = 0
-  let letters = 0
-  for (const char of text) {
-    if (char === '=') {
-      letters++
-      continue
+  const size = bits === 6 ? 4 : 8
+  const bytes = new Uint8Array(text.length)
+  let length = 0
+  for (let start = 0; start < text.length; start += size) {
+    const block = text.slice(start, start + size)
+    if (bits === 5 && block.length < size) return { bytes: bytes.subarray(0, length), whole: false }
+    let [held, count, letters] = [0, 0, 0]
+    for (; letters < block.length; letters++) {
+      const value = alphabets[bits].indexOf(block[letters]!)
+      if (value < 0) break
+      held = ((held << bits) | value) & 0xffff
+      count += bits
+      if (count >= 8) bytes[length++] = held >> (count -= 8)
     }
-    const value = alphabets[bits].indexOf(char)
-    if (value < 0) return { bytes: Uint8Array.from(result), whole: false }
-    letters++
-    held = ((held << bits) | value) & 0xffff
-    count += bits
-    if (count >= 8) {
-      count -= 8
-      result.push((held >> count) & 0xff)
-    }
+    if (letters < size && (block[letters] !== '=' || !validBlocks[bits].test(block)))
+      return { bytes: bytes.subarray(0, length), whole: false }
   }
-  return { bytes: Uint8Array.from(result), whole: letters % (bits === 6 ? 4 : 8) === 0 }
+  return { bytes: bytes.subarray(0, length), whole: true }
+}
+
+const garbageOf = (bits: 5 | 6): RegExp => new RegExp(`[^${alphabets[bits]}=]`, 'g')
+
+/** BusyBox skips garbage, and decodes at most one padded value for each word or 64 characters that it reads. */
+function busyboxDecoded(text: string, bits: 5 | 6): ReturnType<typeof decoded> {
+  const size = bits === 6 ? 4 : 8
+  const garbage = garbageOf(bits)
+  const parts: Uint8Array[] = []
+  let held = ''
+  for (let at = 0; at <= text.length;) {
+    const room = 64 - held.length
+    const [word] = /^[^\0- ]*/.exec(text.slice(at, at + room))!
+    at += word.length + Number(word.length < room)
+    held += word.replace(garbage, '')
+    const padding = held.indexOf('=')
+    const blocks = Math.min(Math.floor(held.length / size), padding < 0 ? Infinity : Math.floor(padding / size) + 1)
+    parts.push(decoded(held.slice(0, blocks * size), bits).bytes)
+    held = held.slice(blocks * size)
+  }
+  return { bytes: joinBytes(parts), whole: held === '' }
 }
 
 /** Encodes a stream. A `width` of 0 disables line wrapping and the final newline. */
@@ -78,25 +103,26 @@ export const base64: Program = async (context) => {
   const bits = nameOf(context) === 'base32' ? 5 : 6
   const busybox = isBusybox(context)
   const width = Number(options.values.get('w') ?? 76)
-  if (!(width >= 0))
+  if (!/^\s*\+?\d+$/.test(options.values.get('w') ?? '0'))
     return fail(
       context,
       `invalid wrap size: '${options.values.get('w')}'`,
       `invalid number '${options.values.get('w')}'`,
     )
+  if (options.operands.length > 1) return usageError(context, `extra operand '${options.operands[1]}'`)
   let damaged = false
   const code = await forEachInput(context, options.operands, async (reader) => {
     if (options.flags.has('d')) {
       const bytes = await readAll(reader, 'text')
       context.charge(0, bytes.length / 20_000)
-      let text = new TextDecoder().decode(bytes).replace(/\s/g, '')
-      if (options.flags.has('i') || busybox) text = text.replace(/[^A-Za-z0-9+/=]/g, '')
-      const { bytes: plain, whole } = decoded(text, bits)
-      await context.stdout.write(busybox && !whole ? plain.subarray(0, Math.floor(plain.length / 3) * 3) : plain)
+      const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
+      const garbage = options.flags.has('i') ? garbageOf(bits) : '\n'
+      const { bytes: plain, whole } = busybox ? busyboxDecoded(text, bits) : decoded(text.replaceAll(garbage, ''), bits)
+      await context.stdout.write(plain)
       damaged ||= !whole
       return
     }
-    await writeEncoded(context, reader, bits, Math.floor(width))
+    await writeEncoded(context, reader, bits, width)
   })
   if (damaged) await printError(context, busybox ? 'truncated input' : 'invalid input')
   return damaged ? 1 : code

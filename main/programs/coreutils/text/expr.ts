@@ -1,7 +1,9 @@
-import { posixPattern } from '../../lib/posix-pattern.ts'
-import type { Program } from '../../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
-import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import { systemDialect } from '../../lib/regexp/dialects.ts'
+import { PatternError } from '../../lib/regexp/nodes.ts'
+import { posixPattern } from '../../lib/regexp/posix.ts'
+import { isUtf8Locale, localeView } from '../../lib/locale.ts'
 
 /** expr, which evaluates the expression in its arguments. */
 
@@ -32,7 +34,8 @@ export const expr: Program = async (context) => {
     let left = binary(level + 1)
     while (at < words.length && operators[level]!.includes(words[at]!)) {
       const operator = words[at++]!
-      left = apply(left, operator, binary(level + 1))
+      const right = binary(level + 1)
+      left = operator === ':' ? match(context, left, right) : apply(left, operator, right)
     }
     return left
   }
@@ -46,7 +49,7 @@ export const expr: Program = async (context) => {
     }
     if (at >= words.length) return word
     if (word === 'length') return String([...next()].length)
-    if (word === 'match') return apply(next(), ':', next())
+    if (word === 'match') return match(context, next(), next())
     if (word === 'index') {
       const [text, chars] = [next(), next()]
       return String([...text].findIndex((char) => chars.includes(char)) + 1)
@@ -68,14 +71,23 @@ export const expr: Program = async (context) => {
   }
 }
 
+function match(context: ProcessContext, text: string, source: string): string {
+  const view = localeView(context)
+  const dialect = { ...systemDialect(context, false), ...(!isBusybox(context) && { lenient: true, emptyRanges: true }) }
+  try {
+    const pattern = posixPattern(view(source), dialect, { anchored: true, utf8: isUtf8Locale(context) })
+    const found = pattern.exec(view(text))
+    return pattern.groups > 0 ? (found?.[1] ?? '') : String([...(found?.[0] ?? '')].length)
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error
+    throw new ExprError(error.message, `bad regex '${source}': ${error.message}`)
+  }
+}
+
 function apply(a: string, operator: string, b: string): string {
   const given = (text: string): boolean => text !== '' && !/^-?0+$/.test(text)
   if (operator === '|') return given(a) ? a : given(b) ? b : '0'
   if (operator === '&') return given(a) && given(b) ? a : '0'
-  if (operator === ':') {
-    const match = new MeteredRegExp(`^(?:${posixPattern(b, false).source})`).exec(a)
-    return b.includes('\\(') ? (match?.[1] ?? '') : String(match?.[0].length ?? 0)
-  }
   const numeric = isNumber(a) && isNumber(b)
   if ('<=>!'.includes(operator[0]!)) {
     const order = numeric ? (BigInt(a) < BigInt(b) ? -1 : BigInt(a) > BigInt(b) ? 1 : 0) : a < b ? -1 : a > b ? 1 : 0

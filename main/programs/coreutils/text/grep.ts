@@ -2,24 +2,15 @@ import { hasRawBytes, splitBytes } from '../../../kernel/byte-text.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { joinPath } from '../../../node/runtime/files/path.ts'
 import { readOptions } from '../../lib/options.ts'
-import { posixPattern, regexErrorMessage } from '../../lib/posix-pattern.ts'
 import type { ByteReader, Program } from '../../../node/runtime/processes/program.ts'
-import { escapeRegExp, matchGlob } from '../../shell/expansion/glob.ts'
+import { matchGlob } from '../../shell/expansion/glob.ts'
 import { fail, hint, isBusybox } from '../../lib/distribution.ts'
 import { isUtf8Locale, localeView } from '../../lib/locale.ts'
 import { printError, isOwnOutput, keptLinesOf, linesOf, nameOf, openInput } from '../../lib/text-input.ts'
-import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
 import { checkValue, refusal } from '../../lib/option-scan.ts'
 import { grepOptions } from './options.ts'
-
-const red = (text: string): string => `\x1b[01;31m\x1b[K${text}\x1b[m\x1b[K`
-
-/** In the C locale, `\xe9` is that byte, as in the search for non-ASCII text `[^\x00-\x7f]`. */
-function perlPattern(pattern: string, utf8: boolean): string {
-  return utf8
-    ? pattern
-    : pattern.replace(/\\(?:x([89a-f][\da-f])|.)/gi, (whole, hex?: string) => (hex ? `\\udc${hex}` : whole))
-}
+import { GrepOutput, type GrepLine } from './grep-output.ts'
+import { grepPattern } from './grep-pattern.ts'
 
 export const grep: Program = async (context) => {
   const busybox = isBusybox(context)
@@ -36,6 +27,11 @@ export const grep: Program = async (context) => {
     simulated: 'binary text without-match',
     exitCode: 2,
   })
+  for (const [key, value] of options.given) {
+    if (!/^[ABCm]$/.test(key) || (key === 'm' && !busybox ? /^\s*[-+]?\d+$/ : /^\s*\+?\d+$/).test(value)) continue
+    const gnu = key === 'm' ? 'invalid max count' : `${value}: invalid context length argument`
+    return fail(context, gnu, `invalid number '${value}'`, 2, 2)
+  }
   const operands = [...options.operands]
   const patterns = (options.all.get('e') ?? []).flatMap((pattern) => pattern.split('\n'))
   for (const path of options.all.get('f') ?? []) {
@@ -47,52 +43,26 @@ export const grep: Program = async (context) => {
     }
   }
   if (!values.has('e') && !values.has('f')) {
-    const pattern = operands.shift()
-    if (pattern === undefined) {
+    const text = operands.shift()
+    if (text === undefined) {
       await context.stderr.write(
         busybox ? hint(context) : `Usage: ${nameOf(context)} [OPTION]... PATTERNS [FILE]...\n${hint(context)}`,
       )
       return 2
     }
-    patterns.push(...pattern.split('\n'))
+    patterns.push(...text.split('\n'))
   }
-  const extended = flags.has('E') || nameOf(context) === 'egrep'
-  const fixed = flags.has('F') || nameOf(context) === 'fgrep'
-  const insensitive = flags.has('i') || flags.has('y')
   const view = localeView(context)
   const binaryFiles = flags.has('I') ? 'without-match' : flags.has('a') || busybox ? 'text' : values.get('binary-files')
   const checksEncoding = binaryFiles !== 'text' && isUtf8Locale(context)
   const printsLines = !['q', 'l', 'L', 'c'].some((letter) => flags.has(letter))
   if (!flags.has('line-buffered')) context.bufferOutput()
-  let matcher: RegExp
-  try {
-    const sources = patterns
-      .map(view)
-      .map((pattern) =>
-        fixed
-          ? escapeRegExp(pattern)
-          : flags.has('P')
-            ? perlPattern(pattern, isUtf8Locale(context))
-            : posixPattern(pattern, extended).source,
-      )
-    let source = sources.length === 1 ? sources[0]! : sources.map((each) => `(?:${each})`).join('|')
-    if (flags.has('w')) source = `(?<!\\w)(?:${source})(?!\\w)`
-    if (flags.has('x')) source = `^(?:${source})$`
-    matcher = new MeteredRegExp(patterns.length === 0 ? '(?!)' : source, insensitive ? 'gi' : 'g')
-  } catch (error) {
-    const why = regexErrorMessage(error as Error)
-    await printError(context, busybox ? `bad regex '${patterns[0]}': ${why}` : why)
-    return 2
-  }
-  const matches = (text: string): boolean => {
-    matcher.lastIndex = 0
-    return matcher.test(text)
-  }
+  const pattern = await grepPattern(context, patterns, flags)
   const recursive = flags.has('r') || flags.has('R')
-  const before = Number(values.get('B') ?? values.get('C') ?? 0)
-  const after = Number(values.get('A') ?? values.get('C') ?? 0)
-  const grouped = ['A', 'B', 'C'].some((letter) => values.has(letter)) && !flags.has('o')
-  const limit = Number(values.get('m') ?? Infinity)
+  const before = printsLines ? Number(values.get('B') ?? values.get('C') ?? 0) : 0
+  const after = printsLines ? Number(values.get('A') ?? values.get('C') ?? 0) : 0
+  const grouped = busybox ? before + after > 0 : ['A', 'B', 'C'].some((letter) => values.has(letter))
+  const limit = Number(values.get('m') ?? -1) < 0 ? Infinity : Number(values.get('m'))
   const colours =
     /always|yes|force/.test(when) || (/auto|tty/.test(when) && context.descriptors[1]?.terminal !== undefined)
   const picks = (name: string): boolean =>
@@ -100,7 +70,7 @@ export const grep: Program = async (context) => {
     !(options.all.get('exclude') ?? []).some((glob) => matchGlob(glob, name))
   let matched = false
   let failed = false
-  if (limit === 0 && !busybox) return 1
+  if (limit === 0 && !busybox && !flags.has('L')) return 1
   const paths: string[] = []
   const collect = async (path: string, depth: number): Promise<void> => {
     await context.work(0.01)
@@ -117,11 +87,14 @@ export const grep: Program = async (context) => {
     }
   }
   for (const path of operands.length > 0 ? operands : [recursive ? '.' : '-']) await collect(path, 0)
-  const named = flags.has('H') || ((paths.length > 1 || operands.length > 1 || recursive) && !flags.has('h'))
+  const naming = [...flags].findLast((flag) => flag === 'H' || flag === 'h')
+  const hasFolder = recursive && paths[0] !== operands[0]
+  const named = naming === undefined ? paths.length > 1 || operands.length > 1 || hasFolder : naming === 'H'
   if (flags.has('T') && (named || flags.has('n') || flags.has('b'))) throw refusal(context, '-T with a prefix', 2)
+  const output = new GrepOutput(pattern, options, named, colours)
   let wrote = false
   for (const path of paths) {
-    const label = path === '-' ? '(standard input)' : path
+    const label = path === '-' ? (values.get('label') ?? '(standard input)') : path
     if (busybox && path !== '-' && context.files.find(context.path(path))?.kind === 'directory') continue
     try {
       if (!busybox && printsLines && limit > 1 && isOwnOutput(context, path)) {
@@ -145,24 +118,20 @@ export const grep: Program = async (context) => {
       let offset = 0
       let printAfter = 0
       let lastShown = -1
-      const kept: { readonly text: string; readonly number: number }[] = []
-      const end = flags.has('z') ? '\0' : '\n'
-      const prefix = (mark: string, line: number, at: number): string =>
-        `${named ? `${label}${mark}` : ''}${flags.has('n') ? `${line}${mark}` : ''}${flags.has('b') ? `${at}${mark}` : ''}`
-      const show = async (text: string, line: number, mark: string, at: number): Promise<void> => {
-        if (checksEncoding && hasRawBytes(text)) return void (withheld = true)
-        if (grouped && (!busybox || before + after > 0) && wrote && line !== lastShown + 1)
-          await context.stdout.write('--\n')
+      const kept: GrepLine[] = []
+      const show = async (line: GrepLine, isSelected: boolean): Promise<void> => {
+        if (checksEncoding && !flags.has('o') && hasRawBytes(line.text)) return void (withheld = true)
+        const separator = grouped && wrote && line.number !== lastShown + 1 ? output.groupSeparator : ''
         wrote = true
-        lastShown = line
-        await context.stdout.write(`${prefix(mark, line, at)}${text}${end}`)
+        lastShown = line.number
+        const text = separator + output.line(label, line, isSelected)
+        if (text !== '') await context.stdout.write(text)
       }
-      for await (const line of linesOf(reader, end)) {
+      for await (const read of linesOf(reader, flags.has('z') ? '\0' : '\n')) {
         if (binary && binaryFiles === 'without-match') break
-        const text = view(line.text)
-        number++
-        const isPastLimit = limit > 0 && count >= limit
-        if (!isPastLimit && matches(text) !== flags.has('v')) {
+        const line = { text: view(read.text), number: ++number, offset }
+        const isPastLimit = count >= limit && !(busybox && limit === 0)
+        if (!isPastLimit && pattern.test(line.text) !== flags.has('v')) {
           count++
           matched = true
           if (flags.has('q')) return 0
@@ -171,44 +140,27 @@ export const grep: Program = async (context) => {
             withheld = true
             break
           }
-          if (!flags.has('c')) {
-            for (const each of kept.splice(0)) await show(each.text, each.number, '-', 0)
-            if (flags.has('o')) {
-              matcher.lastIndex = 0
-              if (!flags.has('v'))
-                for (const found of text.matchAll(matcher))
-                  if (found[0] !== '')
-                    await context.stdout.write(
-                      `${prefix(':', number, offset + splitBytes(flags.has('b') ? text.slice(0, found.index) : '').length)}${colours ? red(found[0]) : found[0]}\n`,
-                    )
-            } else {
-              matcher.lastIndex = 0
-              await show(
-                colours && !flags.has('v') ? text.replace(matcher, (found) => (found === '' ? '' : red(found))) : text,
-                number,
-                ':',
-                offset,
-              )
-            }
+          if (printsLines) {
+            for (const each of kept.splice(0)) await show(each, false)
+            await show(line, true)
             printAfter = after
           }
         } else if (printAfter > 0) {
           printAfter--
-          await show(text, number, '-', offset)
+          await show(line, false)
         } else if (before > 0) {
-          kept.push({ text, number })
+          kept.push(line)
           if (kept.length > before) kept.shift()
         }
         // After its last match, GNU grep still prints the trailing context.
-        if (count > 0 && count >= limit && (busybox || flags.has('o') || printAfter === 0)) break
-        if (flags.has('b')) offset += splitBytes(text).length + 1
+        if (count > 0 && count >= limit && (busybox || printAfter === 0)) break
+        if (flags.has('b')) offset += splitBytes(line.text).length + 1
       }
       if (withheld && binaryFiles !== 'without-match') await printError(context, `${label}: binary file matches`)
-      const ending = flags.has('Z') ? '\0' : '\n'
-      if (flags.has('c') && !flags.has('l') && !flags.has('L'))
-        await context.stdout.write(`${named ? `${label}:` : ''}${count}\n`)
-      if (flags.has('l') && count > 0) await context.stdout.write(label + ending)
-      if (flags.has('L') && count === 0) await context.stdout.write(label + ending)
+      if (flags.has('q')) continue
+      const listing = [...flags].findLast((flag) => flag === 'l' || flag === 'L')
+      if (listing === (count > 0 ? 'l' : 'L')) await context.stdout.write(output.fileName(label))
+      else if (listing === undefined && flags.has('c')) await context.stdout.write(output.count(label, count))
     } catch (error) {
       if (!(error instanceof FileError) || error.code === 'ENOSPC') throw error
       if (!flags.has('s')) await printError(context, `${path === '' ? "''" : path}: ${error.message}`)

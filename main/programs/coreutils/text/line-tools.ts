@@ -1,9 +1,12 @@
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
-import { posixPattern } from '../../lib/posix-pattern.ts'
-import { isBusybox } from '../../lib/distribution.ts'
+import { fail, isBusybox } from '../../lib/distribution.ts'
 import { printError, byteLinesOf, forEachInput, linesOf } from '../../lib/text-input.ts'
 import { dos2unixOptions, expandOptions, nlOptions, unexpandOptions } from './options.ts'
+import { systemDialect } from '../../lib/regexp/dialects.ts'
+import { PatternError } from '../../lib/regexp/nodes.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
+import { posixPattern } from '../../lib/regexp/posix.ts'
 
 /** Line numbering and whitespace conversion: nl, expand, unexpand and dos2unix. */
 
@@ -13,7 +16,14 @@ export const nl: Program = async (context) => {
   const options = await readOptions(context, nlOptions)
   const { values } = options
   const styles = { header: values.get('h') ?? 'n', body: values.get('b') ?? 't', footer: values.get('f') ?? 'n' }
+  const patterns = new Map<string, Pattern>()
   for (const style of Object.values(styles)) {
+    try {
+      if (style.startsWith('p')) patterns.set(style, posixPattern(style.slice(1), systemDialect(context, false)))
+    } catch (error) {
+      if (!(error instanceof PatternError)) throw error
+      return fail(context, error.message)
+    }
     if (/^(?:[atn]$|p)/.test(style)) continue
     await printError(context, `invalid body numbering style: '${style}'`)
     return 1
@@ -35,10 +45,7 @@ export const nl: Program = async (context) => {
         continue
       }
       const style = styles[part]
-      const counts =
-        style === 'a' ||
-        (style === 't' && text !== '') ||
-        (style.startsWith('p') && posixPattern(style.slice(1), false).test(text))
+      const counts = style === 'a' || (style === 't' && text !== '') || patterns.get(style)?.test(text)
       if (!counts) await context.stdout.write(`${' '.repeat(width + separator.length)}${text}\n`)
       else {
         const shown =

@@ -132,10 +132,10 @@ export const grepOptions: OptionTable = {
     -l,--files-with-matches -m,--max-count= -n,--line-number -o,--only-matching -q,--quiet,--silent
     -R,--dereference-recursive -r,--recursive -s,--no-messages -v,--invert-match -w,--word-regexp -x,--line-regexp -y
     -Z,--null -z,--null-data --binary-files= --color[=],--colour[=] --exclude= --exclude-dir= --include=
-    --line-buffered`,
-  noEffect: '-G,--basic-regexp -U,--binary',
+    --line-buffered -G,--basic-regexp --group-separator= --no-group-separator --label=`,
+  noEffect: '-U,--binary',
   notSimulated: `-0 -1 -2 -3 -4 -5 -6 -7 -8 -9 -D,--devices= -X= -d,--directories= -u,--unix-byte-offsets
-    --exclude-from= --group-separator= --no-group-separator --no-ignore-case --label=`,
+    --exclude-from= --no-ignore-case`,
   version: ['-V,--version', 'grep (GNU grep) 3.8'],
   exitCode: 2,
   busybox: {

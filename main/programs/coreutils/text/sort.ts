@@ -6,147 +6,62 @@ import { fail, isBusybox } from '../../lib/distribution.ts'
 import { printError, keptLinesOf, openInput } from '../../lib/text-input.ts'
 import { mergeSort } from '../../lib/merge-sort.ts'
 import { sortOptions } from './options.ts'
+import { keyText, parseKey, type Key } from './sort-keys.ts'
+import { busyboxOrders, byText, gnuOrders, type Order } from './sort-orders.ts'
 
-const months = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC']
-const suffixes = ' KMGTPE'
-
-/** A position in a sort key: 1-based field and character numbers. Character 0 means the end of the field. */
-interface Place {
-  readonly field: number
-  readonly char: number
-}
-interface Key {
-  readonly from: Place
-  readonly to: Place | undefined
-  readonly letters: string
-}
-
-/** Parses a key definition such as `2`, `2.3n` or `1,1r`. Returns an error message if it is invalid. */
-function keyOf(text: string): Key | string {
-  const found = /^(\d+)(?:\.(\d+))?([a-zA-Z]*)(?:,(\d+)(?:\.(\d+))?([a-zA-Z]*))?$/.exec(text)
-  if (!found) return `invalid number at field start: invalid count at start of '${text}'`
-  if (found[1] === '0') return `field number is zero: invalid field specification '${text}'`
-  return {
-    from: { field: Number(found[1]), char: Number(found[2] ?? 1) },
-    to: found[4] === undefined ? undefined : { field: Number(found[4]), char: Number(found[5] ?? 0) },
-    letters: found[3]! + (found[6] ?? ''),
-  }
-}
-
-const isBlank = (character: string | undefined): boolean =>
-  character === ' ' || character === '\t' || character === '\n'
-
-/** The index at which a field starts. Without a separator, leading blanks belong to the field. */
-function fieldStart(line: string, field: number, separator: string | undefined): number {
-  let at = 0
-  for (let count = 1; count < field && at < line.length; count++) {
-    if (separator !== undefined) {
-      const next = line.indexOf(separator, at)
-      at = next < 0 ? line.length : next + 1
-    } else {
-      while (at < line.length && isBlank(line[at])) at++
-      while (at < line.length && !isBlank(line[at])) at++
-    }
-  }
-  return at
-}
-
-function keyText(line: string, key: Key, separator: string | undefined): string {
-  const blanks = (at: number): number => {
-    while (at < line.length && isBlank(line[at])) at++
-    return at
-  }
-  let start = fieldStart(line, key.from.field, separator)
-  if (key.letters.includes('b')) start = blanks(start)
-  start += key.from.char - 1
-  let end = line.length
-  if (key.to) {
-    if (key.to.char === 0) {
-      end = fieldStart(line, key.to.field + 1, separator)
-      if (separator !== undefined && end < line.length) end--
-      else if (separator !== undefined && line.endsWith(separator) && line.split(separator).length > key.to.field) end--
-    } else end = fieldStart(line, key.to.field, separator) + key.to.char
-  }
-  return line.slice(start, Math.max(start, end))
-}
-
-const numberOf = (text: string): number => Number(/^[ \t]*(-?(?:\d+\.?\d*|\.\d+))/.exec(text)?.[1] ?? 0)
-
-/** Version sort order: runs of digits compare numerically, and other text compares as strings. */
-function versionOrder(a: string, b: string): number {
-  const [left, right] = [a.match(/\d+|\D+/g) ?? [], b.match(/\d+|\D+/g) ?? []]
-  for (let index = 0; index < Math.max(left.length, right.length); index++) {
-    const [one, other] = [left[index], right[index]]
-    if (one === undefined || other === undefined) return one === undefined ? -1 : 1
-    const order = /^\d/.test(one) && /^\d/.test(other) ? Number(one) - Number(other) : byText(one, other)
-    if (order !== 0) return order
-  }
-  return 0
-}
-
-const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
-
-function order(a: string, b: string, letters: string, randomKey: (text: string) => number): number {
-  if (letters.includes('n')) return numberOf(a) - numberOf(b)
-  if (letters.includes('g')) return (parseFloat(a) || 0) - (parseFloat(b) || 0)
-  if (letters.includes('h')) {
-    const size = (text: string): number => {
-      const found = /^\s*(-?\d+(?:\.\d+)?)([KkMGTPE]?)/.exec(text)
-      return found ? Number(found[1]) * 1024 ** Math.max(0, suffixes.indexOf(found[2]!.toUpperCase() || ' ')) : 0
-    }
-    return size(a) - size(b)
-  }
-  if (letters.includes('M'))
-    return months.indexOf(a.trim().slice(0, 3).toUpperCase()) - months.indexOf(b.trim().slice(0, 3).toUpperCase())
-  if (letters.includes('V')) return versionOrder(a, b)
-  if (letters.includes('R')) return randomKey(a) - randomKey(b)
-  const plain = (text: string): string => {
-    let result = letters.includes('b') ? text.replace(/^[ \t]+/, '') : text
-    if (letters.includes('d')) result = result.replace(/[^A-Za-z0-9 \t]/g, '')
-    if (letters.includes('i')) result = result.replace(/[^ -~]/g, '')
-    return letters.includes('f') ? result.toUpperCase() : result
-  }
-  return byText(plain(a), plain(b))
+/** The key's ordering options, if they exclude each other. */
+function incompatibleOptions({ letters }: Key): string | undefined {
+  if ([/n/, /g/, /h/, /M/, /[VRdi]/].filter((kind) => kind.test(letters)).length < 2) return undefined
+  return [...'dfghiMnRV']
+    .filter((letter) => letters.includes(letter) && !(letter === 'i' && letters.includes('d')))
+    .join('')
 }
 
 export const sort: Program = async (context) => {
   const options = await readOptions(context, sortOptions)
   const busybox = isBusybox(context)
   const { flags, values } = options
-  const separator = values.get('t') === '\\0' ? '\0' : values.get('t')
+  const separator = values.has('t') ? splitBytes(values.get('t')!).replace(/^\\0$/, '\0') : undefined
   if (separator !== undefined && separator.length !== 1)
     return fail(
       context,
-      separator === '' ? 'empty tab' : `multi-character tab '${separator}'`,
+      separator === '' ? 'empty tab' : `multi-character tab '${separator.replaceAll('\\', '\\\\')}'`,
       'bad -t parameter',
       2,
       2,
     )
-  const global = [...flags].join('')
+  const tabs = options.all.get('t') ?? []
+  if ((busybox ? tabs.length : new Set(tabs).size) > 1) return fail(context, 'incompatible tabs', 'only one -t', 2, 2)
+  const global = [...flags].filter((flag) => /^[bdfghiMnRrV]$/.test(flag)).join('')
   const keys: Key[] = []
-  for (const text of options.all.get('k') ?? []) {
-    const key = keyOf(text)
+  for (const text of options.all.get('k') ?? ['1']) {
+    const key = parseKey(text, global)
     if (typeof key === 'string') return fail(context, key, 'bad field specification', 2, 2)
     keys.push(key)
   }
+  const clash = busybox ? undefined : keys.map(incompatibleOptions).find((letters) => letters !== undefined)
+  if (clash !== undefined) return fail(context, `options '-${clash}' are incompatible`, undefined, 2)
   const randomKeys = new Map<string, number>()
   const randomKey = (text: string): number => {
     let value = randomKeys.get(text)
     if (value === undefined) randomKeys.set(text, (value = context.random.float()))
     return value
   }
+  const orders = { ...(busybox ? busyboxOrders : gnuOrders), R: (a: string, b: string) => randomKey(a) - randomKey(b) }
+  const comparisons = keys.map((key): Order => {
+    const order = Object.entries(orders).findLast(([letter]) => key.letters.includes(letter))?.[1] ?? byText
+    const direction = key.letters.includes('r') ? -1 : 1
+    return (a, b) => direction * order(keyText(a, key, separator), keyText(b, key, separator))
+  })
   const byKeys = (a: string, b: string): number => {
-    for (const key of keys) {
-      const own = key.letters.replace('b', '') !== ''
-      const letters = own ? key.letters : global + key.letters
-      const result = order(keyText(a, key, separator), keyText(b, key, separator), letters, randomKey)
-      if (result !== 0) return letters.includes('r') ? -result : result
+    for (const comparison of comparisons) {
+      const result = comparison(a, b)
+      if (result !== 0) return result
     }
-    if (keys.length > 0) return 0
-    return order(a, b, global, randomKey) * (flags.has('r') ? -1 : 1)
+    return 0
   }
   const compare = (a: string, b: string): number =>
-    byKeys(a, b) || (flags.has('s') || flags.has('u') ? 0 : byText(a, b) * (flags.has('r') ? -1 : 1))
+    byKeys(a, b) || (flags.has('s') || (flags.has('u') && !busybox) ? 0 : byText(a, b) * (flags.has('r') ? -1 : 1))
   const end = flags.has('z') ? '\0' : '\n'
   const files: string[][] = []
   for (const path of options.operands.length > 0 ? options.operands : ['-']) {

@@ -1,78 +1,11 @@
-import { encodeBytes } from '../../../kernel/byte-text.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { trOptions } from './options.ts'
+import { printError } from '../../lib/text-input.ts'
+import { bytesOf, complementOf, InvalidSetError, parseSet, setProblem } from './tr-sets.ts'
 
-const ascii = Array.from({ length: 128 }, (_, code) => code)
-const classOf = (pattern: RegExp): readonly number[] => ascii.filter((code) => pattern.test(String.fromCharCode(code)))
-
-/** Members of `[:name:]`, in order. */
-const classes: Readonly<Record<string, readonly number[]>> = {
-  alnum: classOf(/[0-9A-Za-z]/),
-  alpha: classOf(/[A-Za-z]/),
-  blank: classOf(/[ \t]/),
-  cntrl: ascii.filter((code) => code < 32 || code === 127),
-  digit: classOf(/\d/),
-  graph: classOf(/[!-~]/),
-  lower: classOf(/[a-z]/),
-  print: classOf(/[ -~]/),
-  punct: classOf(/[!-/:-@[-`{-~]/),
-  space: classOf(/[\t-\r ]/),
-  upper: classOf(/[A-Z]/),
-  xdigit: classOf(/[0-9A-Fa-f]/),
-}
-const escapes: Readonly<Record<string, number>> = { n: 10, t: 9, r: 13, f: 12, v: 11, a: 7, b: 8, '\\': 92 }
-
-class InvalidSetError extends Error {}
-
-/** Expands a tr set into bytes. A `[x*]` repeat pads the set to `length`. Throws BadSet. */
-function bytesOf(text: string, strict: boolean, length: number): number[] {
-  const source = encodeBytes(text)
-  const char = (at: number): string => String.fromCharCode(source[at] ?? 0)
-  const result: number[] = []
-  let at = 0
-  const one = (): number => {
-    if (char(at) !== '\\' || at + 1 >= source.length) return source[at++]!
-    const octal = /^[0-7]{1,3}/.exec(char(at + 1) + char(at + 2) + char(at + 3))?.[0]
-    if (octal !== undefined) {
-      at += 1 + octal.length
-      return parseInt(octal, 8) & 0xff
-    }
-    at += 2
-    return escapes[char(at - 1)] ?? source[at - 1]!
-  }
-  while (at < source.length) {
-    const rest = String.fromCharCode(...source.subarray(at))
-    const named = /^\[:(\w*):\]/.exec(rest)
-    if (named && (classes[named[1]!] || strict)) {
-      const members = classes[named[1]!]
-      if (!members) throw new InvalidSetError(`invalid character class '${named[1]}'`)
-      result.push(...members)
-      at += named[0].length
-      continue
-    }
-    const repeated = strict ? /^\[(.)\*(\d*)\]/.exec(rest) : null
-    if (repeated) {
-      const count = repeated[2] === '' ? Math.max(0, length - result.length) : Number(repeated[2])
-      for (let index = 0; index < count; index++) result.push(repeated[1]!.charCodeAt(0))
-      at += repeated[0].length
-      continue
-    }
-    const start = at
-    const from = one()
-    if (char(at) === '-' && at + 1 < source.length) {
-      at++
-      const to = one()
-      if (to < from)
-        throw new InvalidSetError(
-          `range-endpoints of '${text.slice(start, at)}' are in reverse collating sequence order`,
-        )
-      for (let code = from; code <= to; code++) result.push(code)
-    } else result.push(from)
-  }
-  return result
-}
+const quoted = (operand: string): string => `'${operand.replaceAll('\\', '\\\\')}'`
 
 /** tr operates on bytes, as GNU and BusyBox tr do. */
 export const tr: Program = async (context) => {
@@ -84,33 +17,36 @@ export const tr: Program = async (context) => {
   const busybox = isBusybox(context)
   if (one === undefined) return usageError(context, 'missing operand')
   if (two === undefined && !busybox && !deletes && !squeezes)
-    return usageError(context, `missing operand after '${one}'\nTwo strings must be given when translating.`)
+    return usageError(context, `missing operand after ${quoted(one)}\nTwo strings must be given when translating.`)
   if (two === undefined && !busybox && deletes && squeezes)
     return usageError(
       context,
-      `missing operand after '${one}'\nTwo strings must be given when both deleting and squeezing repeats.`,
+      `missing operand after ${quoted(one)}\nTwo strings must be given when both deleting and squeezing repeats.`,
     )
-  if (operands.length > 2) return usageError(context, `extra operand '${operands[2]}'`)
+  if (operands.length > 2) return usageError(context, `extra operand ${quoted(operands[2]!)}`)
   if (two !== undefined && deletes && !squeezes && !busybox)
     return usageError(
       context,
-      `extra operand '${two}'\nOnly one string may be given when deleting without squeezing repeats.`,
+      `extra operand ${quoted(two)}\nOnly one string may be given when deleting without squeezing repeats.`,
     )
+  for (const text of busybox ? [] : operands)
+    if (/(?<!\\)(?:\\\\)*\\$/.test(text))
+      await printError(context, 'warning: an unescaped backslash at end of string is not portable')
   let first: number[]
   let second: number[] | undefined
   try {
-    first = bytesOf(one, !busybox, 0)
-    if (flags.has('c') || flags.has('C')) {
-      const members = new Set(first)
-      first = Array.from({ length: 256 }, (_, code) => code).filter((code) => !members.has(code))
-    }
-    second = two === undefined ? undefined : bytesOf(two, !busybox, first.length)
+    const [from, to] = operands.map((text) => parseSet(text, busybox))
+    const complements = flags.has('c') || flags.has('C')
+    first = complements ? complementOf(bytesOf(from!)) : bytesOf(from!)
+    second = to && bytesOf(to, first.length)
+    const use = { translates: to !== undefined && !deletes, complements, truncates: flags.has('t') }
+    const problem = busybox ? undefined : setProblem(from!, to ?? [], first.length, use)
+    if (problem !== undefined) throw new InvalidSetError(problem)
   } catch (error) {
     if (!(error instanceof InvalidSetError)) throw error
     return fail(context, error.message)
   }
-  if (second?.length === 0 && !deletes && !busybox)
-    return fail(context, 'when not truncating set1, string2 must be non-empty')
+  if (second?.length === 0 && busybox) return fail(context, 'STRING2 cannot be empty')
   const deleted = new Uint8Array(256)
   const mapped = Uint8Array.from({ length: 256 }, (_, code) => code)
   const squeezed = new Uint8Array(256)

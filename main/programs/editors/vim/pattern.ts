@@ -1,5 +1,5 @@
 import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
-import { characterClasses } from '../../lib/posix-pattern.ts'
+import { characterClasses } from '../../lib/regexp/nodes.ts'
 import { fail, notSimulated } from './errors.ts'
 
 const classes: Readonly<Record<string, string>> = {

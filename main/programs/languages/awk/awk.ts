@@ -1,7 +1,6 @@
 import { splitBytes } from '../../../kernel/byte-text.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
 import { fail, hint, isBusybox } from '../../lib/distribution.ts'
-import { withEscapesResolved } from '../../lib/posix-pattern.ts'
 import { scriptText } from '../../shell/execution/source.ts'
 import { printError } from '../../lib/text-input.ts'
 import { AwkMachine } from './machine.ts'
@@ -10,8 +9,8 @@ import type { AwkProgram } from './syntax.ts'
 import { refusal, checkOption } from '../../lib/option-scan.ts'
 import { readOptions } from '../../lib/options.ts'
 import { awkOptions } from '../tool-options.ts'
-
-const unescaped = (text: string): string => withEscapesResolved(text, '', '\\').replace(/\\([\\"/])/g, '$1')
+import { unescape } from './tokenize.ts'
+import { AwkError } from './values.ts'
 
 /** POSIX awk. */
 export const awk: Program = async (context) => {
@@ -25,9 +24,11 @@ export const awk: Program = async (context) => {
   let at = 0
   for (const [key, text] of given) {
     const value = splitBytes(text)
-    if (key === 'F') separator = unescaped(value)
+    if (key === 'F') separator = unescape(value, busybox)
+    else if (key === 'v' && !/^[A-Za-z_]\w*=/.test(value))
+      return fail(context, `improper assignment: -v ${text}`, undefined, 2)
     else if (key === 'v')
-      variables.push([value.slice(0, value.indexOf('=')), unescaped(value.slice(value.indexOf('=') + 1))])
+      variables.push([value.slice(0, value.indexOf('=')), unescape(value.slice(value.indexOf('=') + 1), busybox)])
     else if (key === 'e') sources.push(value)
     else if (key === 'f') {
       if (!context.files.exists(context.path(text)))
@@ -53,7 +54,7 @@ export const awk: Program = async (context) => {
   }
   let program: AwkProgram
   try {
-    program = parseAwk(sources.join('\n'))
+    program = parseAwk(sources.join('\n'), busybox)
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
     await printError(
@@ -66,7 +67,13 @@ export const awk: Program = async (context) => {
   }
   if (buffers) context.bufferOutput()
   const machine = new AwkMachine(context, program, [context.argv[0] ?? 'awk', ...words.slice(at)])
-  machine.set('FS', separator === 't' ? '\t' : separator)
+  machine.set('FS', separator)
   for (const [name, value] of variables) machine.set(name, { loose: value })
-  return machine.run()
+  try {
+    return await machine.run()
+  } catch (error) {
+    if (!(error instanceof AwkError)) throw error
+    await machine.flush()
+    return fail(context, error.message, error.busybox, 2)
+  }
 }

@@ -3,20 +3,32 @@ import { FileError } from '../../../node/file-error.ts'
 import type { OpenFile } from '../../../node/runtime/processes/open-file.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import { formatDate } from '../../lib/date-text.ts'
-import { posixPattern } from '../../lib/posix-pattern.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { memoryFile } from '../../shell/execution/memory-file.ts'
 import { isBusybox } from '../../lib/distribution.ts'
 import { printError, openInput, readAll } from '../../lib/text-input.ts'
 import type { AwkProgram, Expression, Rule, Statement } from './syntax.ts'
 import { RecordReader } from './records.ts'
-import { compute, formatted, isNumeric, isTrue, nothing, numberOf, textOf, type Value } from './values.ts'
-import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import {
+  AwkError,
+  compute,
+  formatted,
+  isNumeric,
+  isTrue,
+  mawkIntegerMax,
+  nothing,
+  numberOf,
+  textOf,
+  type Value,
+} from './values.ts'
 import { HeapMeter } from '../../../node/runtime/processes/budget/heap-meter.ts'
 import { checkTextLength, LimitExceeded } from '../../../node/runtime/processes/budget/limits.ts'
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
 import { concatenate, spendOnItems } from '../../lib/metered-values.ts'
 import { Pipe } from '../../../node/runtime/processes/pipe.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
+import { patternCompiler } from './patterns.ts'
+import { unescape } from './tokenize.ts'
 
 const callDepthMax = 900
 const elementBytes = 192
@@ -63,7 +75,8 @@ export class AwkMachine {
   /** Buffered output of `print | command`, by command. The command runs when its pipe is closed. */
   readonly #pipes = new Map<string, string>()
   readonly #inputs = new Map<string, RecordReader>()
-  readonly #patterns = new Map<string, RegExp>()
+  readonly #pattern: (source: string) => Pattern
+  readonly #busybox: boolean
   readonly #wholeMax: number
   readonly #word: RegExp
   #frame: Map<string, Cell> | undefined
@@ -81,10 +94,11 @@ export class AwkMachine {
   constructor(context: ProcessContext, program: AwkProgram, words: readonly string[]) {
     this.#context = context
     this.#program = program
+    this.#busybox = isBusybox(context)
+    this.#pattern = patternCompiler(context)
     this.#heap = new HeapMeter(context, () => [this.#globals, this.#frame, this.#callers, this.#fields, this.#pipes])
     this.#word = isBusybox(context) ? /[^ \t-\r]+/g : /[^ \t\n]+/g
-    // mawk prints integers above 2^31 - 1 in floating-point format.
-    this.#wholeMax = isBusybox(context) ? 2 ** 53 : 2 ** 31 - 1
+    this.#wholeMax = isBusybox(context) ? 2 ** 53 : mawkIntegerMax
     for (const [name, value] of [
       ['FS', ' '],
       ['OFS', ' '],
@@ -115,7 +129,8 @@ export class AwkMachine {
   }
 
   async run(): Promise<number> {
-    const { rules } = this.#program
+    const { rules, patterns } = this.#program
+    for (const source of patterns) this.#pattern(source)
     const lineRules = rules.filter((rule) => rule.when === 'line')
     const active = new Set<Rule>()
     try {
@@ -135,7 +150,7 @@ export class AwkMachine {
           }
           const pause = this.#context.work(0.003)
           if (pause) await pause
-          if (this.#output !== '') await this.#flush()
+          if (this.#output !== '') await this.flush()
         }
       }
     } catch (error) {
@@ -148,7 +163,7 @@ export class AwkMachine {
       if (!(error instanceof Exit)) throw error
       if (error.code !== undefined) this.#code = error.code
     }
-    await this.#flush()
+    await this.flush()
     for (const command of [...this.#pipes.keys()]) await this.#close(command)
     return this.#code
   }
@@ -174,17 +189,17 @@ export class AwkMachine {
         const path = this.#nextPath()
         if (path === undefined) return undefined
         try {
-          this.#main = new RecordReader(openInput(this.#context, path))
-          this.#globals.get('FILENAME')!.value = path === '-' ? '' : path
+          this.#main = new RecordReader(openInput(this.#context, path), this.#pattern)
+          this.#globals.get('FILENAME')!.value = path
           this.#globals.get('FNR')!.value = 0
         } catch (error) {
           if (!(error instanceof FileError)) throw error
           await printError(
             this.#context,
-            isBusybox(this.#context) ? `${path}: ${error.message}` : `cannot open ${path} (${error.message})`,
+            this.#busybox ? `${path}: ${error.message}` : `cannot open ${path} (${error.message})`,
           )
-          this.#code = isBusybox(this.#context) ? 1 : 2
-          if (!isBusybox(this.#context)) return undefined
+          this.#code = this.#busybox ? 1 : 2
+          if (!this.#busybox) return undefined
           continue
         }
       }
@@ -202,7 +217,7 @@ export class AwkMachine {
     while (this.#argument < numberOf(this.#globals.get('ARGC')!.value!)) {
       const word = textOf(words.get(String(this.#argument++)) ?? nothing)
       const assignment = /^([A-Za-z_]\w*)=([\s\S]*)$/.exec(word)
-      if (assignment) this.set(assignment[1]!, { loose: assignment[2]!.replace(/\\n/g, '\n').replace(/\\t/g, '\t') })
+      if (assignment) this.set(assignment[1]!, { loose: unescape(assignment[2]!, this.#busybox) })
       else if (word !== '') {
         this.#tookInput = true
         return word
@@ -213,7 +228,7 @@ export class AwkMachine {
     return '-'
   }
 
-  async #flush(): Promise<void> {
+  async flush(): Promise<void> {
     const text = this.#output
     this.#output = ''
     if (text !== '') await this.#context.stdout.write(text)
@@ -225,7 +240,7 @@ export class AwkMachine {
     input: string | undefined,
     captures: boolean,
   ): Promise<{ readonly code: number; readonly text: Uint8Array }> {
-    await this.#flush()
+    await this.flush()
     await this.#context.flushOutput()
     const files = [...this.#context.descriptors]
     if (input !== undefined) files[0] = memoryFile(input)
@@ -272,16 +287,19 @@ export class AwkMachine {
     this.#globals.get('NF')!.value = this.#fields.length - 1
   }
 
-  #pieces(text: string, separator: string): string[] {
+  #pieces(text: string, separator: string, isPattern = false): string[] {
     if (text === '') return []
     spend(text.length / 30_000)
-    if (separator === ' ') return text.match(this.#word) ?? []
+    if (separator === ' ' && !isPattern) return text.match(this.#word) ?? []
     if (separator === '') return [...text]
-    const pieces =
-      separator.length === 1 && separator !== '\\'
-        ? text.split(separator)
-        : text.split(new MeteredRegExp(this.#pattern(separator).source.replace(/\((?!\?)/g, '(?:')))
-    return this.#text('RS') === '' ? pieces.flatMap((piece) => piece.split('\n')) : pieces
+    const pieces = separator.length === 1 && !isPattern ? text.split(separator) : this.#pattern(separator).split(text)
+    return this.#busybox && this.#text('RS') === '' ? pieces.flatMap((piece) => piece.split('\n')) : pieces
+  }
+
+  *#fieldIndex(expression: Expression): Steps<number> {
+    const index = Math.trunc(numberOf(yield* this.#value(expression)))
+    if (index >= 0) return index
+    throw new AwkError(`run time error: negative field index $${index}`, 'cmd. line:1: Access to negative field')
   }
 
   #resize(count: number): void {
@@ -293,13 +311,6 @@ export class AwkMachine {
 
   #rebuild(): void {
     this.#fields[0] = this.#fields.slice(1).join(this.#text('OFS'))
-  }
-
-  #pattern(source: string): RegExp {
-    if (this.#patterns.size > 256) this.#patterns.clear()
-    let pattern = this.#patterns.get(source)
-    if (!pattern) this.#patterns.set(source, (pattern = posixPattern(source, true)))
-    return pattern
   }
 
   #cell(name: string): Cell {
@@ -350,7 +361,7 @@ export class AwkMachine {
       case 'each':
         spend(this.#array(statement.array).size / 50_000)
         for (const key of [...this.#array(statement.array).keys()]) {
-          this.set(statement.name, { loose: key })
+          this.set(statement.name, key)
           if (!(yield* this.#round(statement.body))) return
         }
         return
@@ -391,14 +402,14 @@ export class AwkMachine {
     const values: Value[] = []
     for (const each of statement.given) values.push(yield* this.#value(each))
     const text = statement.formatted
-      ? formatted(textOf(values[0] ?? ''), values.slice(1))
+      ? formatted(textOf(values[0] ?? ''), values.slice(1), this.#busybox)
       : (values.length === 0
           ? this.#fields[0]!
           : values.map((value) => this.#shown(value, 'OFMT')).join(this.#text('OFS'))) + this.#text('ORS')
     spend(0.001 + text.length / 500_000)
     if (!statement.to) {
       this.#output += text
-      if (this.#output.length > 4096) yield this.#flush()
+      if (this.#output.length > 4096) yield this.flush()
       return
     }
     const to = this.#shown(yield* this.#value(statement.to))
@@ -409,11 +420,11 @@ export class AwkMachine {
     }
     if (to === '/dev/stdout' || to === '-') {
       this.#output += text
-      if (this.#output.length > 4096) yield this.#flush()
+      if (this.#output.length > 4096) yield this.flush()
       return
     }
     if (to === '/dev/stderr') {
-      yield this.#flush()
+      yield this.flush()
       yield this.#context.stderr.write(text)
       return
     }
@@ -425,7 +436,7 @@ export class AwkMachine {
         if (!(error instanceof FileError)) throw error
         yield printError(
           this.#context,
-          isBusybox(this.#context) ? `can't open '${to}': ${error.message}` : `cannot open ${to} (${error.message})`,
+          this.#busybox ? `can't open '${to}': ${error.message}` : `cannot open ${to} (${error.message})`,
         )
         throw new Exit(2)
       }
@@ -446,7 +457,7 @@ export class AwkMachine {
     if (target.type === 'variable') this.set(target.name, value)
     else if (target.type === 'element') this.#array(target.name).set(yield* this.#key(target.index), value)
     else if (target.type === 'field') {
-      const index = numberOf(yield* this.#value(target.index))
+      const index = yield* this.#fieldIndex(target.index)
       if (index === 0) this.#split(this.#shown(value))
       else {
         spendOnItems(Math.max(index, this.#fields.length))
@@ -477,7 +488,7 @@ export class AwkMachine {
         return value
       }
       case 'field':
-        return { loose: this.#fields[numberOf(yield* this.#value(expression.index))] ?? '' }
+        return { loose: this.#fields[yield* this.#fieldIndex(expression.index)] ?? '' }
       case 'in':
         return this.#array(expression.array).has(yield* this.#key(expression.index)) ? 1 : 0
       case 'unary': {
@@ -517,7 +528,7 @@ export class AwkMachine {
   }
 
   *#compute(operator: string, a: number, b: number): Steps<number> {
-    if ((operator === '/' || operator === '%') && b === 0 && isBusybox(this.#context)) {
+    if ((operator === '/' || operator === '%') && b === 0 && this.#busybox) {
       yield printError(this.#context, 'cmd. line:1: Division by zero')
       throw new Exit(1)
     }
@@ -566,9 +577,9 @@ export class AwkMachine {
     if (!called) {
       yield printError(
         this.#context,
-        isBusybox(this.#context) ? 'cmd. line:1: Call to undefined function' : `function ${name} never defined`,
+        this.#busybox ? 'cmd. line:1: Call to undefined function' : `function ${name} never defined`,
       )
-      throw new Exit(isBusybox(this.#context) ? 1 : 2)
+      throw new Exit(this.#busybox ? 1 : 2)
     }
     const frame = new Map<string, Cell>()
     for (const [index, parameter] of called.parameters.entries()) {
@@ -610,6 +621,7 @@ export class AwkMachine {
             from === '|'
               ? memoryReader(((yield this.#shell(name, undefined, true)) as { readonly text: Uint8Array }).text)
               : openInput(this.#context, name),
+            this.#pattern,
           )
         } catch (error) {
           if (!(error instanceof FileError)) throw error
@@ -646,19 +658,18 @@ export class AwkMachine {
       case 'length':
         return first ? text(0).length : this.#fields[0]!.length
       case 'substr': {
-        const whole = text(0)
-        let start = Math.round(number(1))
-        // BusyBox clamps a start position below 1 without shortening the length.
-        if (isBusybox(this.#context)) start = Math.max(1, start)
-        const end = given[2] ? start + Math.round(number(2)) : Infinity
-        return whole.slice(Math.max(0, start - 1), Math.max(0, end - 1))
+        const start = Math.trunc(number(1))
+        // A start before the text does not shorten the result. mawk even lengthens it.
+        const length = given[2] ? Math.trunc(number(2)) - (this.#busybox ? 0 : Math.min(0, start)) : Infinity
+        const from = Math.max(0, start - 1)
+        return text(0).slice(from, from + Math.max(0, length))
       }
       case 'index':
         return text(0).indexOf(text(1)) + 1
       case 'split': {
         const target = given[1]
         if (target?.type !== 'variable') return 0
-        const pieces = this.#pieces(text(0), given[2] ? text(2) : this.#text('FS'))
+        const pieces = this.#pieces(text(0), given[2] ? text(2) : this.#text('FS'), given[2]?.type === 'pattern')
         const array = this.#array(target.name)
         array.clear()
         spendOnItems(pieces.length)
@@ -669,29 +680,26 @@ export class AwkMachine {
       case 'sub':
       case 'gsub': {
         const target: Expression = given[2] ?? { type: 'field', index: { type: 'number', value: 0 } }
-        const pattern = posixPattern(text(0), true, name === 'gsub' ? 'g' : '')
         const replacement = text(1)
         let count = 0
-        const result = this.#shown(given[2] ? values[2]! : { loose: this.#fields[0]! }).replace(pattern, (found) => {
+        const expand = ([found]: RegExpExecArray): string => {
           count++
-          return replacement.replace(/\\&|&|\\\\/g, (mark) => (mark === '&' ? found : mark === '\\&' ? '&' : '\\'))
-        })
-        if (count > 0) yield* this.#assign(target, result)
+          return replacement.replace(/\\&|&|\\\\/g, (mark) => (mark === '&' ? found : mark[1]!))
+        }
+        const subject = given[2] ? text(2) : this.#fields[0]!
+        const result = this.#pattern(text(0)).replace(subject, expand, 1, name === 'sub' ? 1 : Infinity)
+        if (result !== undefined) yield* this.#assign(target, result)
         return count
       }
       case 'gensub': {
-        const which = text(2)
-        let count = 0
-        return this.#shown(given[3] ? values[3]! : { loose: this.#fields[0]! }).replace(
-          posixPattern(text(0), true, 'g'),
-          (...found: unknown[]) => {
-            count++
-            if (!/^[gG]/.test(which) && count !== Number(which)) return found[0] as string
-            return text(1).replace(/\\(\d)|\\?&/g, (mark, digit: string | undefined) =>
-              digit !== undefined ? String(found[Number(digit)] ?? '') : mark === '&' ? (found[0] as string) : '&',
-            )
-          },
-        )
+        if (!this.#busybox) this.#context.notSimulated("the lack of gensub in Debian's awk", 'it works as in gawk')
+        const subject = given[3] ? text(3) : this.#fields[0]!
+        const nth = Math.max(1, number(2))
+        const expand = (found: RegExpExecArray): string =>
+          text(1).replace(/\\(\d)|\\?&/g, (mark, digit?: string) =>
+            mark === '\\&' ? '&' : (found[Number(digit ?? 0)] ?? ''),
+          )
+        return this.#pattern(text(0)).replace(subject, expand, nth, /^[gG]/.test(text(2)) ? Infinity : nth) ?? subject
       }
       case 'match': {
         const found = this.#pattern(text(1)).exec(text(0))
@@ -700,7 +708,7 @@ export class AwkMachine {
         return found ? found.index + 1 : 0
       }
       case 'sprintf':
-        return splitBytes(formatted(text(0), values.slice(1)))
+        return splitBytes(formatted(text(0), values.slice(1), this.#busybox))
       case 'tolower':
         return text(0).toLowerCase()
       case 'toupper':
@@ -734,7 +742,7 @@ export class AwkMachine {
       case 'close':
         return (yield this.#close(text(0))) as number
       case 'fflush':
-        yield this.#flush()
+        yield this.flush()
         yield this.#context.flushOutput()
         return 0
       case 'systime':

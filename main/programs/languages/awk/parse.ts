@@ -5,13 +5,15 @@ import { TokenStream } from './token-stream.ts'
 import { tokenize } from './tokenize.ts'
 
 /** Parses a program. Throws SyntaxError. */
-export function parseAwk(source: string): AwkProgram {
-  const tokens = new TokenStream(tokenize(source))
+export function parseAwk(source: string, busybox: boolean): AwkProgram {
+  const all = tokenize(source, busybox)
+  const tokens = new TokenStream(all)
+  const patterns = all.filter(({ kind }) => kind === 'pattern').map(({ text }) => text)
   const rules: Rule[] = []
   const functions = new Map<string, AwkFunction>()
   for (;;) {
     tokens.skipTerminators()
-    if (!tokens.peek()) return { rules, functions }
+    if (!tokens.peek()) return { rules, functions, patterns }
     if (tokens.take('function') || tokens.take('func')) {
       const name = tokens.next()?.text ?? ''
       functions.set(name, functionDefinition(tokens))

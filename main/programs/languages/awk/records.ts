@@ -1,16 +1,18 @@
 import { ByteDecoder, splitBytes } from '../../../kernel/byte-text.ts'
-import { posixPattern } from '../../lib/posix-pattern.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
 import type { ByteReader } from '../../../node/runtime/processes/program.ts'
 import { checkTextLength } from '../../../node/runtime/processes/budget/limits.ts'
 
 /** Splits input into records, using the current value of RS. */
 export class RecordReader {
   readonly #reader: ByteReader
+  readonly #compile: (source: string) => Pattern
   readonly #decoder = new ByteDecoder()
   #held = ''
   #ended = false
 
-  constructor(reader: ByteReader) {
+  constructor(reader: ByteReader, compile: (source: string) => Pattern) {
+    this.#compile = compile
     this.#reader = reader
   }
 
@@ -43,14 +45,14 @@ export class RecordReader {
         if (!(await this.#more())) return this.#rest()
       }
     }
-    const pattern = posixPattern(separator, true)
+    const pattern = this.#compile(separator)
     for (;;) {
       const found = pattern.exec(this.#held)
       // A match at the end of the buffer may continue in input that has not been read yet.
       if (found && found[0] !== '' && (this.#ended || found.index + found[0].length < this.#held.length))
         return this.#take(found.index, found.index + found[0].length)
       if (!(await this.#more()))
-        return found && found[0] !== '' ? this.#take(found.index, found.index + found[0].length) : this.#rest(/\n$/)
+        return found && found[0] !== '' ? this.#take(found.index, found.index + found[0].length) : this.#rest()
     }
   }
 

@@ -64,4 +64,6 @@ export interface AwkFunction {
 export interface AwkProgram {
   readonly rules: readonly Rule[]
   readonly functions: ReadonlyMap<string, AwkFunction>
+  /** The source of every regular expression literal. */
+  readonly patterns: readonly string[]
 }

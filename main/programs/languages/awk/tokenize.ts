@@ -1,4 +1,4 @@
-import { withEscapesResolved } from '../../lib/posix-pattern.ts'
+import { awkEscapeAt } from '../../lib/regexp/escapes.ts'
 
 export interface Token {
   /** `function` is a built-in function's name, and `applied` is a user-defined one's. */
@@ -57,8 +57,12 @@ export const keywords = new Set([
   'getline',
 ])
 
+/** Only mawk allows a bare slash inside brackets. */
+const mawkPattern = /^\/((?:\\.|\[\^?\]?(?:\[:\w+:\]|\\.|(?!\[:\w+:\])[^\]\\\n])*\]|[^[/\\\n])*)\//
+const busyboxPattern = /^\/((?:\\.|[^/\\\n])*)\//
+
 /** Splits a program into tokens. Throws SyntaxError. */
-export function tokenize(source: string): Token[] {
+export function tokenize(source: string, busybox: boolean): Token[] {
   const tokens: Token[] = []
   let at = 0
   while (at < source.length) {
@@ -82,7 +86,7 @@ export function tokenize(source: string): Token[] {
     }
     const text = /^"((?:\\[\s\S]|[^"\\])*)"/.exec(rest)
     if (text) {
-      tokens.push({ kind: 'string', text: unescape(text[1]!) })
+      tokens.push({ kind: 'string', text: unescape(text[1]!, busybox) })
       at += text[0].length
       continue
     }
@@ -94,10 +98,12 @@ export function tokenize(source: string): Token[] {
         (before.kind === 'name' && !keywords.has(before.text)) ||
         before.text === ')' ||
         before.text === ']' ||
+        before.text === '++' ||
+        before.text === '--' ||
         before.text === '$')
-    const pattern = mayDivide ? null : /^\/((?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\\n])*)\//.exec(rest)
+    const pattern = mayDivide ? null : (busybox ? busyboxPattern : mawkPattern).exec(rest)
     if (pattern) {
-      tokens.push({ kind: 'pattern', text: withEscapesResolved(pattern[1]!, '', '\\.*[]^$').replaceAll('\\/', '/') })
+      tokens.push({ kind: 'pattern', text: busybox ? decodeEscapes(pattern[1]!, '/', true) : pattern[1]! })
       at += pattern[0].length
       continue
     }
@@ -124,11 +130,15 @@ export function tokenize(source: string): Token[] {
   return tokens
 }
 
-function unescape(text: string): string {
-  return withEscapesResolved(text, '', '\\').replace(
-    /\\([\s\S])/g,
-    (whole, char: string) =>
-      ({ n: '\n', t: '\t', r: '\r', '\\': '\\', '"': '"', '/': '/', a: '\x07', b: '\b', f: '\f', v: '\v' })[char] ??
-      whole,
-  )
+/** Decodes C escapes, and those of the `quoted` characters. Other escapes lose their backslash unless it is kept. */
+function decodeEscapes(text: string, quoted: string, keepsUnknown: boolean): string {
+  return text.replace(/\\(?:x[\da-fA-F]{1,2}|[0-7]{1,3}|.)/gs, (escape) => {
+    const plain = keepsUnknown && !quoted.includes(escape[1]!) ? escape : escape[1]!
+    return escape === '\\\n' ? '' : (awkEscapeAt(escape, 0)?.[0] ?? plain)
+  })
+}
+
+/** The value of a string literal, or of an assignment on the command line. */
+export function unescape(text: string, busybox: boolean): string {
+  return decodeEscapes(text, '\\"', !busybox)
 }

@@ -7,7 +7,19 @@ export interface Loose {
 }
 export type Value = number | string | Loose
 
+/** A fatal error of a running program. `message` is mawk's text, and `busybox` is BusyBox's. */
+export class AwkError extends Error {
+  readonly busybox: string
+  constructor(mawk: string, busybox = mawk) {
+    super(mawk)
+    this.busybox = busybox
+  }
+}
+
+/** The value of an unset variable, which equals both 0 and the empty string. An empty field equals only the latter. */
 export const nothing: Value = { loose: '' }
+/** mawk prints larger integers in floating-point format, and `%d` stops here. */
+export const mawkIntegerMax = 2 ** 31 - 1
 const numberPattern = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/
 
 /** Converts a value to a string. Numbers use `format`, except integers up to `wholeMax`, which print in full. */
@@ -26,7 +38,7 @@ export function numberOf(value: Value): number {
 export function isNumeric(value: Value): boolean {
   if (typeof value !== 'object') return typeof value === 'number'
   return (
-    value.loose === '' ||
+    value === nothing ||
     (numberPattern.exec(value.loose)?.[0].length === value.loose.trimEnd().length && value.loose.trim() !== '')
   )
 }
@@ -55,7 +67,7 @@ export function compute(operator: string, a: number, b: number): number {
 }
 
 /** awk's printf formatting. `%c` with a number prints the character with that code. */
-export function formatted(format: string, given: readonly Value[]): string {
+export function formatted(format: string, given: readonly Value[], busybox: boolean): string {
   let at = 0
   return format.replace(
     /%(?:%|([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+)?)?[hlLqjzt]*([diouxXcseEfFgG]))/g,
@@ -64,6 +76,8 @@ export function formatted(format: string, given: readonly Value[]): string {
       const words: string[] = []
       if (width === '*') words.push(textOf(given[at++] ?? 0))
       if (precision === '*') words.push(textOf(given[at++] ?? 0))
+      if (at >= given.length && !busybox)
+        throw new AwkError(`run time error: not enough arguments passed to printf("${format}")`)
       const value = given[at++] ?? nothing
       if (kind === 'c')
         words.push(
@@ -71,9 +85,10 @@ export function formatted(format: string, given: readonly Value[]): string {
             ? byteCharacter(Math.trunc(numberOf(value)) & 0xff)
             : textOf(value).slice(0, 1),
         )
-      else if (kind === 's') words.push(textOf(value))
+      else if (kind === 's') words.push(textOf(value, '%.6g', busybox ? 2 ** 53 : mawkIntegerMax))
       else {
-        const number = numberOf(value)
+        const limit = !busybox && 'di'.includes(kind) ? mawkIntegerMax : Infinity
+        const number = Math.max(-limit, Math.min(limit, numberOf(value)))
         words.push(
           'diouxX'.includes(kind)
             ? BigInt(Number.isFinite(number) ? Math.trunc(number) : 0).toString()

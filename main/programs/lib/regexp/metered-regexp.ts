@@ -7,11 +7,21 @@ import { LimitExceeded } from '../../../node/runtime/processes/budget/limits.ts'
 const nativeStepsMax = 1_000_000
 const linearPathsMax = 16
 
-const budget: MatchBudget = {
+export const budget: MatchBudget = {
   spend,
   refuse(reason) {
     throw new LimitExceeded(reason)
   },
+}
+
+/** Whether V8 may search a text of this length. `paths` is the pattern's `pathCount`. */
+export function fitsNativeEngine(paths: number, length: number): boolean {
+  return paths <= linearPathsMax || paths * (length + 1) <= nativeStepsMax
+}
+
+export function chargeNativeSearch(paths: number, text: string, from: number, found: RegExpExecArray | null): void {
+  const scanned = Math.max(0, (found ? found.index + found[0].length : text.length) - from)
+  spend(0.0005 + (scanned * (1 + paths / 20)) / 1_000_000)
 }
 
 /**
@@ -26,10 +36,9 @@ export class MeteredRegExp extends RegExp {
     const syntax = (this.#syntax ??= parsePattern(this.source, this.unicode))
     const from = this.global ? this.lastIndex : 0
     const paths = pathCount(syntax.root, text.length)
-    if (paths > linearPathsMax && paths * (text.length + 1) > nativeStepsMax) return this.execStepwise(text)
+    if (!fitsNativeEngine(paths, text.length)) return this.execStepwise(text)
     const found = super.exec(text)
-    const scanned = Math.max(0, (found ? found.index + found[0].length : text.length) - from)
-    spend(0.0005 + (scanned * (1 + paths / 20)) / 1_000_000)
+    chargeNativeSearch(paths, text, from, found)
     return found
   }
 

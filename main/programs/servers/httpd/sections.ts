@@ -1,6 +1,7 @@
 import type { HttpRequest } from '../../../kernel/http.ts'
 import { matchGlob } from '../../shell/expansion/glob.ts'
-import { compilePcre } from '../pcre.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
+import { perlPattern } from '../../lib/regexp/perl.ts'
 
 /** A request, and the file that it maps to. */
 export interface Target {
@@ -44,10 +45,9 @@ export interface Section {
 export const serverSection = (): Section => ({ rank: 0, covers: () => true, settings: {}, unsimulated: [] })
 
 /** Returns undefined for a pattern that cannot be compiled here. */
-export function patternOf(source: string, ignoreCase = false): RegExp | undefined {
+export function patternOf(source: string, ignoreCase = false): Pattern | undefined {
   try {
-    const pattern = compilePcre(source, ignoreCase)
-    return typeof pattern === 'string' ? undefined : pattern
+    return perlPattern(source, { ignoreCase, dollarEndOnly: true })
   } catch {
     return undefined
   }

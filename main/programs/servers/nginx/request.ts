@@ -5,6 +5,7 @@ import type { Limits } from './limits.ts'
 import type { Location, Site, VirtualServer } from './site.ts'
 import type { SiteTls } from './tls.ts'
 import type { PeerGroups } from './upstream.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
 
 /** A running server with one configuration. A reload makes a new one. */
 export interface Worker {
@@ -71,7 +72,7 @@ export interface Reply {
 export type Outcome = Reply | { readonly error: number; readonly headers?: Reply['headers'] } | { readonly go: string }
 
 /** Matches a pattern, and keeps its captures for `$1` and `$name`. */
-export function capture(request: Pick<Request, 'captures' | 'variables'>, pattern: RegExp, text: string): boolean {
+export function capture(request: Pick<Request, 'captures' | 'variables'>, pattern: Pattern, text: string): boolean {
   const found = pattern.exec(text)
   if (!found) return false
   if (found.length > 1) request.captures = [...found]

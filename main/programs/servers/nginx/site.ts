@@ -2,6 +2,7 @@ import type { Note } from '../../../kernel/not-simulated.ts'
 import { allOf, ConfigError, configError, lastOf, type Blocks, type Directive } from './config.ts'
 import { noteOf, notOpened } from './support.ts'
 import { patternOf } from './values.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
 
 /** An nginx configuration, processed for serving requests. */
 export interface Site {
@@ -25,7 +26,7 @@ export interface VirtualServer {
   }[]
   readonly names: readonly string[]
   /** The names that are regular expressions. */
-  readonly patterns: readonly RegExp[]
+  readonly patterns: readonly Pattern[]
   readonly block: readonly Directive[]
   readonly locations: readonly Location[]
 }
@@ -36,7 +37,7 @@ export interface Location {
    */
   readonly match: '' | '^~' | '=' | '~' | '~*' | '@'
   readonly path: string
-  readonly pattern: RegExp | undefined
+  readonly pattern: Pattern | undefined
   readonly block: readonly Directive[]
   /** Its block, and those that it inherits from. */
   readonly blocks: Blocks
@@ -142,7 +143,7 @@ export function pickServer(
   site: Site,
   port: number,
   host: string,
-  matches = (pattern: RegExp, name: string): boolean => pattern.test(name),
+  matches = (pattern: Pattern, name: string): boolean => pattern.test(name),
 ): VirtualServer | undefined {
   const onPort = site.servers.filter((server) => server.ports.some((each) => each.port === port))
   if (onPort.length === 1 && onPort[0]!.patterns.length === 0) return onPort[0]
@@ -169,7 +170,7 @@ export function pickServer(
 export function pickLocation(
   locations: readonly Location[],
   path: string,
-  matches: (pattern: RegExp) => boolean,
+  matches: (pattern: Pattern) => boolean,
 ): Location | undefined {
   let longest: Location | undefined
   for (const location of locations) {

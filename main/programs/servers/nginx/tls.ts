@@ -12,12 +12,13 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { ConfigError, lastOf } from './config.ts'
 import { pickServer, type Site, type VirtualServer } from './site.ts'
 import { manual } from './support.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
 
 const missingFile = (path: string): string =>
   `BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`
 
 /** The handshake skips a pattern that is not simulated. The request then fails on it. */
-function matchesName(pattern: RegExp, name: string): boolean {
+function matchesName(pattern: Pattern, name: string): boolean {
   try {
     return pattern.test(name)
   } catch (error) {

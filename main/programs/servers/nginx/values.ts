@@ -1,4 +1,6 @@
-import { compilePcre } from '../pcre.ts'
+import { UntranslatablePattern } from '../../lib/regexp/nodes.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
+import { perlPattern } from '../../lib/regexp/perl.ts'
 import { configError, type Directive } from './config.ts'
 import { refusal } from './support.ts'
 
@@ -27,25 +29,26 @@ export function sizeBytes(text: string): number | undefined {
 }
 
 /** A pattern that fails the request which has to be matched against it. */
-function unsimulatedPattern(syntax: string, directive: Directive): RegExp {
+function unsimulatedPattern(syntax: string, directive: Directive): Pattern {
   const exec = (): never => {
     throw refusal(`regular expression syntax "${syntax}"`, directive)
   }
-  return Object.assign(/^/, { exec })
+  return Object.assign(perlPattern(''), { exec, test: exec })
 }
 
-const patterns = new WeakMap<Directive, Map<string, RegExp>>()
+const patterns = new WeakMap<Directive, Map<string, Pattern>>()
 
 /** Compiles a regular expression of a directive, once. Throws ConfigError. */
-export function patternOf(directive: Directive, source: string, ignoreCase = false): RegExp {
-  const own = patterns.get(directive) ?? new Map<string, RegExp>()
+export function patternOf(directive: Directive, source: string, ignoreCase = false): Pattern {
+  const own = patterns.get(directive) ?? new Map<string, Pattern>()
   const known = own.get(source)
   if (known) return known
   try {
-    const pattern = compilePcre(source, ignoreCase)
-    own.set(source, typeof pattern === 'string' ? unsimulatedPattern(pattern, directive) : pattern)
-  } catch {
-    throw configError(`pcre2_compile() failed: error in pattern "${source}"`, directive)
+    own.set(source, perlPattern(source, { ignoreCase }))
+  } catch (error) {
+    if (!(error instanceof UntranslatablePattern))
+      throw configError(`pcre2_compile() failed: error in pattern "${source}"`, directive)
+    own.set(source, unsimulatedPattern(error.construct, directive))
   }
   patterns.set(directive, own)
   return own.get(source)!

@@ -6,6 +6,7 @@ import { lastOf, type Directive } from './config.ts'
 import { capture, type Request } from './request.ts'
 import { refusal, unsimulatedFeature } from './support.ts'
 import { patternOf } from './values.ts'
+import type { Pattern } from '../../lib/regexp/pattern.ts'
 
 export const variablePattern = /\$(?:\{(\w+)\}|([1-9])|(\w+))/g
 
@@ -198,7 +199,7 @@ function mapped(request: Request, map: Directive): string {
   return expand(request, entry?.words[0] ?? '')
 }
 
-export function mapPattern(entry: Directive): RegExp {
+export function mapPattern(entry: Directive): Pattern {
   return patternOf(entry, entry.name.replace(/^~\*?/, ''), entry.name[1] === '*')
 }
 

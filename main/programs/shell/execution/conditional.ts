@@ -3,10 +3,13 @@ import { evaluate } from '../expansion/arithmetic.ts'
 import { attempt } from './compound.ts'
 import { escaped } from '../expansion/fields.ts'
 import type { Interpreter } from './interpreter.ts'
-import { posixPattern } from '../../lib/posix-pattern.ts'
 import { binaryTest, numberComparisons, unaryTest, type ShellTests } from '../builtins/test-expression.ts'
 import { traceCompound } from './trace.ts'
 import { entriesOf, isAll, parseReference } from '../variables/variable.ts'
+import { systemDialect } from '../../lib/regexp/dialects.ts'
+import { PatternError } from '../../lib/regexp/nodes.ts'
+import { posixPattern, quoteExtended } from '../../lib/regexp/posix.ts'
+import { normalizeBytes } from '../../../kernel/byte-text.ts'
 
 /** `[[ … ]]`. */
 export async function runConditional(shell: Interpreter, node: TestCommand): Promise<void> {
@@ -54,7 +57,7 @@ async function statusOf(shell: Interpreter, expression: TestExpression): Promise
       const field = await expansion.field(expression.right)
       const ignoreCase = state.options.has('nocasematch')
       await traceCompound(shell, () => `[[ ${left || "''"} ${operator} ${field.text || "''"} ]]`)
-      if (operator === '=~') return matchRegularExpression(shell, left, escaped(field, escapeRegularExpression))
+      if (operator === '=~') return matchRegularExpression(shell, left, escaped(field, quoteExtended))
       if (operator === '=' || operator === '==' || operator === '!=') {
         const matches = expansion.glob(field, { extended: true, ignoreCase }).matches(expansion.localized(left))
         return matches === (operator === '!=') ? 1 : 0
@@ -66,24 +69,19 @@ async function statusOf(shell: Interpreter, expression: TestExpression): Promise
   }
 }
 
-function escapeRegularExpression(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-}
-
-function matchRegularExpression({ state }: Interpreter, text: string, pattern: string): number {
-  // The C library has no `\d`, `\n` or `(?…)`.
-  const source = pattern.replace(/\\(.)/gs, (whole, letter: string) => ('dDnrt'.includes(letter) ? letter : whole))
-  if (/^[{*+?]|(?<!\\)\(\?/.test(source)) return 2
+function matchRegularExpression({ context, state, expansion }: Interpreter, text: string, source: string): number {
   try {
-    const match = posixPattern(source, true, state.options.has('nocasematch') ? 'i' : '').exec(text)
+    const options = { ignoreCase: state.options.has('nocasematch'), utf8: state.isUtf8 }
+    const pattern = posixPattern(expansion.localized(source), systemDialect(context, true), options)
+    const match = pattern.exec(expansion.localized(text))
     if (state.flavour === 'bash')
       state.variables.setArray(
         'BASH_REMATCH',
-        [...(match ?? [])].map((each) => each ?? ''),
+        [...(match ?? [])].map((each) => normalizeBytes(each ?? '')),
       )
     return match ? 0 : 1
   } catch (error) {
-    if (error instanceof SyntaxError) return 2
+    if (error instanceof PatternError) return 2
     throw error
   }
 }

@@ -1,5 +1,5 @@
 import { spend } from '../../../node/runtime/processes/budget/operation.ts'
-import { characterClasses } from '../../lib/posix-pattern.ts'
+import { characterClasses } from '../../lib/regexp/nodes.ts'
 
 /** Shell patterns: `*`, `?`, `[…]`, backslash escapes and, if `extended`, groups such as `@(a|b)`. */
 
@@ -158,10 +158,6 @@ function bracket(inner: string, { ignoreCase }: GlobOptions): (character: string
     )
   const set = new RegExp(`[${source}]`, ignoreCase ? 'iu' : 'u')
   return (character) => set.test(character) !== negated
-}
-
-export function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
 }
 
 export function escapeGlob(text: string): string {

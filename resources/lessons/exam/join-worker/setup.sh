@@ -14,7 +14,7 @@ swapon /swapfile
 echo '/swapfile none swap sw 0 0' >> /etc/fstab
 EOF
 kubectl delete node node02
-kubeadm token list | awk '/^[a-z0-9]{6}\./ {print $1}' | xargs -r kubeadm token delete
+kubeadm token list | awk '/^[a-z0-9]+\./ {print $1}' | xargs -r kubeadm token delete
 kubeadm token create {{param.token}}.4hq81zr0c6wt5ybn --ttl 0 --description 'rack installation'
 kubeadm token create a5c0le.9dj27fu3s8ge1kvm --ttl 87600h --description autoscaler
 forget_history

@@ -1,13 +1,15 @@
 import type { Inode } from '../../../../node/runtime/files/inode.ts'
 import { fail } from '../../../lib/distribution.ts'
-import { posixPattern, regexErrorMessage } from '../../../lib/posix-pattern.ts'
 import { parseDate, zoneOf } from '../../../lib/date-text.ts'
-import { MeteredRegExp } from '../../../lib/regexp/metered-regexp.ts'
 import { matchGlob } from '../../../shell/expansion/glob.ts'
 import { accountName, inodeNumber, linksOf, sizeOfInode } from '../ls.ts'
 import { changedMode } from '../mode-tools.ts'
 import type { Arguments, Primary } from './arguments.ts'
 import type { Search } from './search.ts'
+import { emacs, systemDialect } from '../../../lib/regexp/dialects.ts'
+import { PatternError } from '../../../lib/regexp/nodes.ts'
+import { posixPattern } from '../../../lib/regexp/posix.ts'
+import { isUtf8Locale, localeView } from '../../../lib/locale.ts'
 
 const kinds: Readonly<Record<string, Inode['kind']>> = {
   f: 'file',
@@ -70,20 +72,24 @@ const byPath: Primary = async (word, args) => {
 const byRegex: Primary = async (word, args, { busybox, context, regexType }) => {
   const text = await args.operand(word)
   const isEmacs = !busybox && /^(emacs|findutils)/.test(regexType)
-  // Emacs' syntax is the basic one, except that + and ? need no backslash.
-  const basic = isEmacs
-    ? text.replace(/\[\^?\]?[^\]]*\]|\\[^+?]|\\?[+?]/g, (part) =>
-        /^[+?]$/.test(part) ? `\\${part}` : /^\\[+?]$/.test(part) ? part[1]! : part,
-      )
-    : text
-  let pattern: RegExp
-  try {
-    const { source } = posixPattern(basic, /extended|egrep|awk/.test(regexType))
-    pattern = new MeteredRegExp(`^(?:${source})$`, word === '-iregex' ? 'i' : '')
-  } catch (error) {
-    return fail(context, `failed to compile regular expression '${text}': ${regexErrorMessage(error as Error)}`)
+  const system = {
+    ...systemDialect(context, /extended|egrep|awk/.test(regexType)),
+    lenient: regexType.endsWith('grep'),
   }
-  return ({ path }) => pattern.test(path)
+  const view = localeView(context)
+  try {
+    const options = { whole: 'line', ignoreCase: word === '-iregex', utf8: isUtf8Locale(context) } as const
+    const pattern = posixPattern(view(text), isEmacs ? emacs : system, options)
+    return ({ path }) => pattern.test(view(path))
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error
+    const { message } = error
+    return fail(
+      context,
+      `failed to compile regular expression '${text}': ${message}`,
+      `bad regex '${text}': ${message}`,
+    )
+  }
 }
 
 const byType: Primary = async (word, args, search) => {
