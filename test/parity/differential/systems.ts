@@ -79,10 +79,10 @@ export class Simulation {
     return this.#node.kernel.notes.list().entries.map(({ feature }) => feature)
   }
 
-  /** How many commands have failed with a note. */
-  get refusals(): number {
-    const { entries } = this.#node.kernel.notes.list()
-    return entries.reduce((sum, { instead, count }) => sum + (instead === 'the command fails' ? count : 0), 0)
+  /** How many notes have been given, repeats included. */
+  get noteCount(): number {
+    const { entries, dropped } = this.#node.kernel.notes.list()
+    return entries.reduce((sum, { count }) => sum + count, dropped)
   }
 
   async run({ script, files = {} }: Case): Promise<Outcome> {

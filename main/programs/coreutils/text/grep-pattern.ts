@@ -35,7 +35,18 @@ export async function grepPattern(
     if (matcher === 'P') return perlPattern(sources[0] ?? '(?!)', { ...options, dollarEndOnly: true })
     const dialect = { ...systemDialect(context, matcher === 'E'), lenient: true, refusesBareClass: !busybox }
     const warn = (message: string): void => void warnings.push(message)
-    const pattern = posixPattern(sources, dialect, { ...options, warn, refusesLeadingBrace: flags.has('o') || busybox })
+    const onLeadingBrace = (): void => {
+      if (flags.has('o') || busybox)
+        context.notSimulated("grep's handling of a leading {", 'it matches a brace; write \\{ for the real grep')
+    }
+    const onEscapedLetter = (letter: string): void =>
+      context.notSimulated(`grep -i's handling of \\${letter}`, `it matches the letter ${letter}, as without -i`)
+    const pattern = posixPattern(sources, dialect, {
+      ...options,
+      warn,
+      onLeadingBrace,
+      ...(!busybox && { onEscapedLetter }),
+    })
     if (!busybox) await printWarnings()
     return pattern
   } catch (error) {

@@ -22,8 +22,10 @@ export interface PosixOptions {
   readonly utf8?: boolean
   /** Receives GNU grep's warnings. */
   readonly warn?: (message: string) => void
-  /** Refuses a `{` that starts a branch: grep selects lines as if it were text, but skips it in the match. */
-  readonly refusesLeadingBrace?: boolean
+  /** Called for a `{` that starts a branch: grep selects lines as if it were text, but skips it in the match. */
+  readonly onLeadingBrace?: () => void
+  /** With this, a stray escape such as `\d` matches its letter when case is ignored. In glibc it matches nothing. */
+  readonly onEscapedLetter?: (letter: string) => void
   /** Called for each interval, such as `{2,3}`. */
   readonly onInterval?: () => void
 }
@@ -203,9 +205,8 @@ export class PosixParser {
     if (library === 'musl' && /[dD]/.test(letter)) return this.#set('0-9', letter === 'D')
     if (library === 'glibc' && this.#options.ignoreCase && /[a-z]/.test(letter)) {
       // glibc compares the text in upper case with the escaped letter as it is. GNU grep's other engine does not.
-      if (this.#dialect.lenient && this.#dialect.refusesBareClass)
-        throw new UntranslatablePattern(`\\${letter} with -i`)
-      return this.#set('', false)
+      if (!this.#options.onEscapedLetter) return this.#set('', false)
+      this.#options.onEscapedLetter(letter)
     }
     return this.#literal(library === 'musl' ? (muslEscapes[letter] ?? letter) : letter)
   }
@@ -217,7 +218,7 @@ export class PosixParser {
     const isInterval = operator === '{' && /^\\?\{[\d,]+\\?\}/.test(this.#source.slice(start))
     this.#take(operator)
     if (operator === '{' && (this.#isMawk || (!isInterval && extended && lenient))) {
-      if (this.#options.refusesLeadingBrace) throw new UntranslatablePattern('{ with nothing to repeat')
+      this.#options.onLeadingBrace?.()
       return this.#literal(operator)
     }
     if (this.#isMawk) throw new PatternError('missing operand')

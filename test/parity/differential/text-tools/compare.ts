@@ -18,8 +18,8 @@ export const suites = [gnu, gnuUtf8, busybox].flatMap((system) =>
 
 export interface Comparison {
   readonly different: string[]
-  /** The commands that failed with a note instead of a result. */
-  readonly refused: string[]
+  /** The commands whose result differs, with a note that says so. */
+  readonly noted: string[]
 }
 
 /** GNU's messages are compared by their first line. Of awk's and BusyBox's, only whether there is one. */
@@ -39,7 +39,7 @@ export async function compare(system: System, commands: readonly Command[]): Pro
       .join('\n'),
     files: Object.fromEntries(batch.map(({ input }, index) => [`${index}/a`, Buffer.from(input).toString('latin1')])),
   }))
-  const comparison: Comparison = { different: [], refused: [] }
+  const comparison: Comparison = { different: [], noted: [] }
   const simulation = new Simulation(system)
   for (const [at, outcomes] of (await runBoth(system, cases, simulation)).entries()) {
     const [real, ours] = outcomes.map(({ out, err }) => [out.split(`${mark}\n`), err.split(`${mark}\n`)] as const)
@@ -48,9 +48,10 @@ export async function compare(system: System, commands: readonly Command[]): Pro
         view(system, line, out[index] ?? 'no result', err[index] ?? ''),
       )
       if (wanted === seen) continue
-      // Notes bypass standard error, so a refusal looks like a silent failure.
-      const isSilentFailure = ours![0][index] === ' 2' && ours![1][index] === ''
-      if (isSilentFailure && comparison.refused.length < simulation.refusals) comparison.refused.push(line)
+      // Notes bypass standard error, so the command runs again alone to see whether it gives one.
+      const { noteCount } = simulation
+      await simulation.run({ script: line, files: { a: Buffer.from(input).toString('latin1') } })
+      if (simulation.noteCount > noteCount) comparison.noted.push(line)
       else comparison.different.push(`${line}\n  file ${JSON.stringify(input)}\n  real ${wanted}\n  ours ${seen}`)
     }
   }

@@ -3,7 +3,7 @@ import { rounds } from '../systems.ts'
 import { compare, suites } from './compare.ts'
 
 test.each(suites)('$system.name: $tool', async ({ system, commands }) => {
-  const { different, refused } = await compare(system, commands(rounds(500)))
+  const { different, noted } = await compare(system, commands(rounds(500)))
   expect(different).toEqual([])
-  expect(refused.length).toBeLessThanOrEqual(rounds(20))
+  expect(noted.length).toBeLessThanOrEqual(rounds(20))
 })
