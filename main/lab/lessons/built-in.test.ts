@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { builtInIds, builtInLesson, examTaskIds } from './format/catalogue.ts'
+import { atLevel } from './format/exam-levels.ts'
 
 describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
   test('has the answers, the debrief and the details of its kind', () => {
@@ -11,6 +12,12 @@ describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
     const headings = finish.text.replace(/^```[^]*?^```/gm, '').match(/^## .*/gm)
     expect(headings).toEqual(['## Solution', '## Diagnosis', '## Common mistake', '## Documentation'])
     expect(finish.text.split('## Documentation')[1]).toContain('](https://kubernetes.io/')
+    // A fragment such as "Deleting the claim first." reads as advice, or as an account of what the learner did.
+    for (const level of ['standard', 'hard'] as const) {
+      expect(atLevel(builtInLesson(id), level).finish.text).toMatch(
+        /## Common mistake\s+(Avoid|Do not|It is a mistake to)\s/,
+      )
+    }
 
     if (kind === 'exam') {
       expect(steps).toHaveLength(1)
