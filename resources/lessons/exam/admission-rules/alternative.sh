@@ -1,7 +1,7 @@
 most=$(kubectl -n governance get configmap ceilings -o jsonpath='{.data.replicas}')
 yq -o json wiki.yaml | jq --argjson most $most '.metadata.labels["{{param.label}}"] = "docs" | .spec.replicas = $most |
   .spec.template.spec.containers[0].image = "nginx:1.27"' | kubectl -n {{param.ns}} create -f -
-kubectl -n {{param.ns}} get deployment/forum -o json |
+kubectl -n {{param.ns}} get deployment/forum -o json | jq 'del(.metadata.resourceVersion)' |
   jq '.metadata.labels["{{param.label}}"] = "docs" |
     .spec.template.spec.containers[0].resources = {requests: {memory: "64Mi"}, limits: {memory: "196608Ki"}}' |
   kubectl replace -f -

@@ -13,6 +13,6 @@ cat >> catalog.yaml <<'EOF'
         volumeMounts: [{name: files, mountPath: /download}]
 EOF
 for namespace in {{param.ns}} {{param.ns}}-test; do kubectl -n $namespace apply -f catalog.yaml; done
-kubectl -n {{param.ns}} get deployment/labels -o json |
+kubectl -n {{param.ns}} get deployment/labels -o json | jq 'del(.metadata.resourceVersion)' |
   jq '.spec.template.spec |= (.initContainers[0].volumeMounts = .containers[0].volumeMounts)' |
   kubectl replace -f -

@@ -1,7 +1,7 @@
 mkdir current
 cp timetables/*.txt current
 kubectl -n {{param.ns}} create configmap timetables --from-file=current
-kubectl -n {{param.ns}} get deployment/signage -o json |
+kubectl -n {{param.ns}} get deployment/signage -o json | jq 'del(.metadata.resourceVersion)' |
   jq '.spec.template.spec |= (.volumes = [
       {name: "a", projected: {sources: [{configMap: {name: "banner", items: [{key: "message", path: "text"}]}}]}},
       {name: "b", configMap: {name: "timetables"}}] |

@@ -1,5 +1,6 @@
 edit() {
-  kubectl -n {{param.ns}} get deployment $1 -o json | jq ".spec.template.spec.containers[0] |= ($2)" | kubectl replace -f -
+  kubectl -n {{param.ns}} get deployment $1 -o json |
+    jq "del(.metadata.resourceVersion) | .spec.template.spec.containers[0] |= ($2)" | kubectl replace -f -
 }
 edit inbox '.readinessProbe.httpGet = {path: "/", port: 80}'
 edit outbox '.readinessProbe.exec.command |= ["sh", "-c", .[0] + " && echo ok"]'

@@ -1,5 +1,5 @@
 # Match expressions, tolerations by key, and a JSON manifest.
-edit() { kubectl -n {{param.ns}} get "$1" -o json | jq ".spec.template.spec += {$2}" | kubectl replace -f -; }
+edit() { kubectl -n {{param.ns}} get "$1" -o json | jq 'del(.metadata.resourceVersion)' | jq ".spec.template.spec += {$2}" | kubectl replace -f -; }
 spot='{key: "capacity", operator: "Exists"}'
 is() { echo "{matchExpressions: [{key: \"$1\", operator: \"In\", values: [\"$2\"]}]}"; }
 kubectl create -f - <<'EOF'

@@ -1,1 +1,1 @@
-kubectl -n shop get deployment storefront -o json | sed 's/sleep 20;/true sleep 20;/' | kubectl replace -f -
+kubectl -n shop get deployment storefront -o json | jq 'del(.metadata.resourceVersion)' | sed 's/sleep 20;/true sleep 20;/' | kubectl replace -f -

@@ -1,3 +1,3 @@
-kubectl get deployment cache -o json |
+kubectl get deployment cache -o json | jq 'del(.metadata.resourceVersion)' |
   jq '.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms =
     [("ssd", "nvme") | {matchExpressions: [{key: "disk", operator: "In", values: [.]}]}]' | kubectl replace -f -

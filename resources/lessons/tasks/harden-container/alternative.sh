@@ -1,4 +1,4 @@
-kubectl get deployment status -o json | jq '.spec.template.spec |= (del(.hostPID)
+kubectl get deployment status -o json | jq 'del(.metadata.resourceVersion)' | jq '.spec.template.spec |= (del(.hostPID)
   | .securityContext = {runAsUser: 65534, runAsGroup: 65534}
   | .volumes = [{name: "srv", emptyDir: {medium: "Memory"}}]
   | .containers[0] += {volumeMounts: [{name: "srv", mountPath: "/srv"}], securityContext:

@@ -1,4 +1,4 @@
-kubectl get deployment web -o json | jq '.spec.strategy = {type: "Recreate"}
+kubectl get deployment web -o json | jq 'del(.metadata.resourceVersion)' | jq '.spec.strategy = {type: "Recreate"}
   | .spec.template.spec.topologySpreadConstraints = [{maxSkew: 1, topologyKey: "topology.kubernetes.io/zone",
       whenUnsatisfiable: "DoNotSchedule", labelSelector: {matchExpressions: [{key: "app", operator: "In",
         values: ["web"]}]}}]' |
