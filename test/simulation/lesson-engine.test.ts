@@ -69,6 +69,14 @@ test('only a built-in lesson fails for a line that does not say what it found', 
   ).rejects.toThrow('does not say what it found after the wrong answer a.sh: second')
 })
 
+test('a built-in exam task fails for a line without a sentence, before any work and after a wrong answer', async () => {
+  const verify = `. /opt/orrery/lesson.sh; show_expected; check first test -f done`
+  const steps = [{ ...step, verify, wrong: [{ file: 'a.sh', script: 'true' }] }]
+  const task = { ...lesson, kind: 'exam', folder: join(builtInFolder(), 'exam', 'a'), steps }
+  await expect(testLesson(task, { only: 'solution' })).rejects.toThrow('what it found before any work: first')
+  await expect(testLesson(task, { only: 'wrong' })).rejects.toThrow('after the wrong answer a.sh: first')
+})
+
 test("a built-in repair fails for a tool's raw error, also before any work", async () => {
   const verify = `. /opt/orrery/lesson.sh; check first kubectl get pv/`
   const builtIn = { ...lesson, kind: 'repair', folder: join(builtInFolder(), 'a'), steps: [{ ...step, verify }] }

@@ -5,7 +5,7 @@ import type { Lesson } from '../format/lesson.ts'
 import { isToolError } from '../runner/tool-errors.ts'
 
 /** In these the sentence is all the guidance that a learner gets unasked, so it is needed from the start, in plain words. */
-const strictKinds: readonly Lesson['kind'][] = ['tour', 'repair', 'incident']
+const strictKinds: readonly Lesson['kind'][] = ['tour', 'repair', 'incident', 'exam']
 
 /** The failed lines that must say what they found, and do not. Only built-in lessons have to. */
 export function unexplainedLines(

@@ -4,8 +4,10 @@ pki=/etc/kubernetes/pki certificate=/etc/kubernetes/pki/{{param.cert.name}}.crt
 answer() { file_holds /root/expiring.txt {{param.cert.name}} "$(xargs < /root/expiring.txt | sed 's/\.crt$//')"; }
 valid_for() { openssl x509 -in $certificate -noout -checkend $(($1 * 86400)); }
 renewed() {
-  valid_for 360 && ! valid_for 370 ||
-    found "{{param.cert.name}} expires on $(openssl x509 -in $certificate -noout -enddate | cut -d= -f2); expected in a year" || return
+  local end
+  end=$(openssl x509 -in $certificate -noout -enddate) || found "$certificate is missing or cannot be read; expected a certificate" || return
+  valid_for 360 || found "{{param.cert.name}} expires on ${end#*=}; expected in a year" || return
+  ! valid_for 370 || found "{{param.cert.name}} lasts until ${end#*=}; expected only a year" || return
   saying 'Another CA has signed the certificate; expected {{param.cert.ca}}.crt' \
     openssl verify -CAfile $pki/{{param.cert.ca}}.crt $certificate
 }

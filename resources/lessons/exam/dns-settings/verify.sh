@@ -45,9 +45,8 @@ has_host() {
     saying "The cluster's DNS answers that name too; expected only crawler to know it" not answers license.vendor.example {{param.address}}
 }
 has_own_server() {
-  local file
-  file=$(inside outpost cat /etc/resolv.conf) &&
-    same_text '/etc/resolv.conf of outpost' 'nameserver 192.0.2.53' "$(grep -E '^(nameserver|search) +\S' <<< "$file")"
+  rolled_out deployment/outpost 1 -n $ns && same_text '/etc/resolv.conf of outpost' 'nameserver 192.0.2.53' \
+    "$(inside outpost cat /etc/resolv.conf | grep -E '^(nameserver|search) +\S')"
 }
 {{/hard}}
 check '{{param.alias}} follows the Service inventory' has_alias

@@ -16,8 +16,9 @@ renders() {
 follows() {
   local line log
   has_pod || return
-  line=$(kubectl exec $pod -c app $ns -- tail -1 /var/log/tracker/{{param.stream.file}}) && [[ $line == parcel* ]] ||
-    found 'app is not running or writes no {{param.stream.file}}; expected it to log as before' || return
+  succeeds 'Running a command in the container app' kubectl exec $pod -c app $ns -- true || return
+  line=$(kubectl exec $pod -c app $ns -- tail -1 /var/log/tracker/{{param.stream.file}})
+  [[ $line == parcel* ]] || found 'app writes no lines to {{param.stream.file}}; expected it to log as before' || return
   sleep 2
   log=$(kubectl logs $pod -c shipper $ns) || found 'The pod has no started container shipper; expected one' || return
   [[ $log == *"$line"* ]] || found 'The log of shipper lacks the newest line of {{param.stream.file}}; expected it to follow the file' || return

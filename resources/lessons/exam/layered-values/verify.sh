@@ -47,7 +47,8 @@ follows_greeting() {
 packaged() {
   local packed
   [ -f dist/kiosk-0.2.0.tgz ] || found 'The file /root/kiosk/dist/kiosk-0.2.0.tgz does not exist; expected the package there' || return
-  packed=$(render dist/kiosk-0.2.0.tgz -f common.yaml) && [ "$packed" = "$(render ./chart -f common.yaml)" ] ||
+  packed=$(render dist/kiosk-0.2.0.tgz -f common.yaml) || found 'The package does not render; expected a working chart in it' || return
+  [ "$packed" = "$(render ./chart -f common.yaml)" ] ||
     found 'The package does not render what the chart does; expected the finished chart in it' || return
   yields_match "Reading the package's version" '^version: "?0.2.0' 0.2.0 grep ^version <<< "$(helm show chart dist/kiosk-0.2.0.tgz)"
 }

@@ -6,8 +6,10 @@ working() { rolled_out deployment/receipts 2 $ns && serves 'receipts ready' rece
 # A dry run of the label warns about each existing pod that breaks the standard. The version makes it a change.
 restricted() {
   local output
-  working && output=$(kubectl label namespace {{param.ns}} --dry-run=server --overwrite \
-    pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.30 2>&1) || return
+  working || return
+  output=$(kubectl label namespace {{param.ns}} --dry-run=server --overwrite \
+    pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.30 2>&1) ||
+    found "The API server refuses a dry run of the label (${output:0:150}); expected it to succeed" || return
   [[ $output != *Warning* ]] ||
     found "A pod breaks the standard ($(grep Warning <<< "$output" | tail -1 | cut -d' ' -f2-)); expected none to"
 }

@@ -19,7 +19,7 @@ reports() {
   [ -n "$pods" ] || found "$1 has no pod; expected one" || return
   for pod in $pods; do
     yields_match "Reading the termination message of $1" "$2" "\"$2\" in it" \
-      field pod/$pod '.status.containerStatuses[0]..terminated.message' $ns && return
+      field pod/$pod '.status.containerStatuses[0]..terminated.message' $ns && return 0
   done
 }
 untouched() {

@@ -37,4 +37,4 @@ check 'It labels the objects and pods, and no selector' built '
 check 'It leaves out the pod debug' built 'want("pod"; [.[] | select(.kind == "Pod").metadata.name]; [])'
 {{/hard}}
 check 'The cluster runs what the overlay builds' applied
-guard 'The base is unchanged' sha256sum -c /opt/orrery/base.sha256
+guard 'The base is unchanged' intact /opt/orrery/base.sha256

@@ -38,9 +38,9 @@ untouched() {
   done
   unchanged networkpolicies '.items[*].spec' -A --field-selector=metadata.name=deny-all
 }
-check 'web resolves names' resolves
+check 'web resolves names, and its other traffic stays blocked' resolves
 check 'Only web reaches the Service api' web_to_api
-check 'api reaches db on port 5432' api_to_db
+check 'api reaches db on port 5432, and no other port or pod' api_to_db
 check 'No other pod reaches db' db_is_private
 {{#hard}}
 check 'Only monitor reaches port 9090 of api' monitored

@@ -32,11 +32,12 @@ base_is_argument() {
 untouched() { intact /opt/orrery/sources && { [ ! -x badge/start.sh ] || found 'start.sh was made executable; expected no change'; }; }
 has_user() {
   local fault
-  fault=$(in_image badge:2 'if [ "$(id -u)" != {{param.uid}} ]; then echo "The image runs as user $(id -u); expected {{param.uid}}"
+  docker inspect badge:2 || found 'There is no image badge:2; expected it to be built' || return
+  fault=$(docker run --rm --entrypoint sh badge:2 -c 'if [ "$(id -u)" != {{param.uid}} ]; then echo "The image runs as user $(id -u); expected {{param.uid}}"
     elif ! touch /srv/cache/new; then echo "The user cannot write to /srv/cache; expected that to work"
     elif [ ! -d /srv/site ]; then echo "The image has no directory /srv/site; expected the site there"
     elif touch /srv/site/new; then echo "The user can write to /srv/site; expected that to fail"; fi') ||
-    found 'There is no image badge:2 that starts; expected it to be built' || return
+    found 'A container of badge:2 cannot run sh; expected it to start' || return
   [ -z "$fault" ] || found "$fault"
 }
 check 'The build writes its argument to edition.txt, or the default' follows_argument
