@@ -300,7 +300,7 @@ selector_of() {
 # the last error of a compound command often belongs to a part that was right.
 show_expected() { _show_expected=1; }
 
-# Each condition yields nothing if it holds, and otherwise the end of a sentence. docs/writing-lessons.md lists them.
+# Each condition yields nothing if it holds, and otherwise the end of a sentence. README.md lists them.
 _conditions='
   def pod: .spec.template.spec;
   def main: pod.containers[0];

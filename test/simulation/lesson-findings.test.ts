@@ -105,6 +105,39 @@ test.each([
   expect({ checks, output }).toEqual({ checks: [{ text: 'a', passed: false, found: sentence }], output: '' })
 })
 
+test.each([
+  ['equals x deployment/web .spec.replicas', 'Deployment web has replicas "2"; expected "x".'],
+  ["equals 'ClusterIP 81' service/web '.spec.type} {.spec.ports[0].port'", 'Service web has port "80"; expected "81".'],
+  ['rolled_out deployment/site 3', 'Deployment site is set to 1 replica; expected 3.'],
+  [
+    `conforms deployment/web 'want(.spec.replicas; 2), want(main.image; "nginx:1.27"), want(.spec.paused; true)'`,
+    'Deployment web has image "ngnix:1.27"; expected "nginx:1.27".',
+  ],
+  [
+    `conforms deployment/web 'within("the container"; amount(main.resources.limits.cpu; "1"))'`,
+    'Deployment web has no limits.cpu in the container; expected 1.',
+  ],
+  [
+    `json_conforms 'The list' 'accept(.size; . > 2; "more than 2")' '{"size": 1}'`,
+    'The list has size 1; expected more than 2.',
+  ],
+  ["yields 'Reading note' bye cat note", 'Reading note gives "hello"; expected "bye".'],
+  ["succeeds 'Reading it' cat absent", 'Reading it fails (the file absent does not exist); expected it to succeed.'],
+  ['file_holds note bye hello', 'The file note holds "hello"; expected "bye".'],
+  [
+    'forbidden system:serviceaccount:default:app delete pods',
+    'ServiceAccount app may delete pods; expected that to be forbidden.',
+  ],
+  ['absent pod/typo', 'Pod typo exists; expected it not to.'],
+  ['unchanged deployment/site .spec.template.metadata.labels', 'Deployment site has gained "a:b"; expected no change.'],
+  ["eval '! ls absent && absent pod/typo'", 'Pod typo exists; expected it not to.'],
+  // The error belongs to the condition that held.
+  ["eval '! ls absent && false'", undefined],
+])('for a review, %s names the condition that failed', async (command, found) => {
+  const { checks, output } = await verify(`show_expected; check a ${command}`)
+  expect({ checks, output }).toEqual({ checks: [{ text: 'a', passed: false, found }], output: '' })
+})
+
 test('explaining changes no result, and a sentence stays with its line', async () => {
   const script = `set -eu
     recovers() { found 'Not this' || seen=yes; }
