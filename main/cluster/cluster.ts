@@ -240,6 +240,7 @@ export class Cluster {
       debugCommand: async () => (await import('../debugger/command.ts')).debugCommand(this.debugger),
       uidRepair: this.#uidRepair,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
+      labNodes: () => [...this.nodes.values()].map((each) => each.seenFrom(machineSpec.name)),
       apiServerStarted: (apiServer, scope) => this.apiServers.started(machineSpec.name, apiServer, scope),
       podRoutes: () =>
         options.spec.cloud

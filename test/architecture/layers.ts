@@ -59,7 +59,9 @@ const addons = [
 const nodeCommands = ['main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
 const simulation = [...nodeCommands, 'main/control-plane']
 /** What the rest of the product sees of the add-ons: never an add-on's folder. */
-const addonTable = ['main/addons/shared/addon.ts', 'main/addons/table.ts']
+const addonTable = ['shared/addon.ts', 'shared/installer.ts', 'shared/object-client.ts', 'table.ts'].map(
+  (part) => `main/addons/${part}`,
+)
 /** The composition root and everything that it composes. */
 const cluster = [
   ...simulation,
@@ -244,6 +246,12 @@ export const layers: readonly Layer[] = [
     may: [...nodeCommands, 'main/cli'],
     packages: ['dockerfile-ast', 'fflate'],
     instead: 'node commands are below main/cluster: pass in what they need from it',
+  },
+  {
+    path: 'main/node-commands/local-cluster',
+    may: [...nodeCommands, 'main/cli/common'],
+    packages: [],
+    instead: 'add what minikube and kind need from the cluster to LabEnvironment, which main/cluster supplies',
   },
   {
     path: 'main/node-commands',

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ClusterSpec } from '../../main/cluster/spec/spec.ts'
 import { Addons } from '../../main/lab/addons/addons.ts'
-import { ObjectClient } from '../../main/lab/addons/object-client.ts'
+import { ObjectClient } from '../../main/addons/shared/object-client.ts'
 import type { AddonName } from '../../preload/contract/addons.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
 

@@ -119,9 +119,9 @@ test('apt-get installs available tools, and unavailable ones suggest an alternat
   const out = await ok('apt-get install -y apt-transport-https ca-certificates curl gpg dnsutils containerd')
   expect(out).toMatch(/gpg is already the newest version[^]*0 upgraded, 0 newly installed/)
   expect(await fails('apt-get install -y tmux')).toMatch(/orrery: the package tmux is not simulated: .*terminal tab/)
-  expect(await ok('minikube start || echo $?')).toMatch(/^minikube: command not found; .*kubectl\n127$/)
+  expect(await ok('k3d cluster create || echo $?')).toMatch(/^k3d: command not found; .*kubectl\n127$/)
   expect(await fails('sudo yum install jq')).toContain('use apt-get')
-  expect(await fails('command -v minikube')).toBe('')
+  expect(await fails('command -v k3d')).toBe('')
 })
 
 describe('man', () => {

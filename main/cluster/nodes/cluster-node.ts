@@ -7,6 +7,7 @@ import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { Random } from '../../kernel/random.ts'
 import { createHost } from '../../node-commands/create-host.ts'
 import type { Host, ClusterDns } from '../../node-commands/host/host.ts'
+import type { LabNode } from '../../node-commands/local-cluster/environment.ts'
 import { Kubelet } from '../../node/kubelet/kubelet.ts'
 import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
@@ -22,9 +23,9 @@ import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
 import { machineKubectl } from '../../node-commands/clients/kubectl.ts'
 import { policyAgentCertificate } from '../../node/network/policy/agent-certificate.ts'
-import type { Program, ProgramLookup, ProgramTable } from '../../node/runtime/processes/program.ts'
+import type { Program, ProgramLookup } from '../../node/runtime/processes/program.ts'
 import { setLabVersion } from '../../node/runtime/processes/release-binary.ts'
-import { lazyContainerTools } from './lazy-container-tools.ts'
+import { lazyContainerTools, type LazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './components/lazy-program.ts'
 import { ManifestFolder } from './components/manifest-folder.ts'
 import { bootstrapKubeconfig, machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
@@ -62,7 +63,7 @@ export class ClusterNode {
   readonly network: NodePodNetwork
   readonly #options: ClusterOptions
   readonly #dependencies: NodeDependencies
-  readonly #containerTools: ProgramTable
+  readonly #containerTools: LazyContainerTools
   readonly #programs: ProgramLookup
   readonly #daemons: NodeDaemons
   #host: Host | undefined
@@ -139,7 +140,13 @@ export class ClusterNode {
       machineCpus: spec.cpuMillis / 1_000,
       machineMemoryBytes: spec.memoryBytes,
     }
-    this.#containerTools = lazyContainerTools({ machine, runtime, images: options.images, host: () => this.host })
+    this.#containerTools = lazyContainerTools({
+      machine,
+      runtime,
+      images: options.images,
+      host: () => this.host,
+      nodes: dependencies.labNodes,
+    })
     this.#daemons = {
       containerd: configuredRuntime(runtime),
       kubelet: (process, invocation) => {
@@ -206,7 +213,8 @@ export class ClusterNode {
       clusterDns: () => this.#clusterDns,
       interfaces: () => this.network.interfaces(),
       programs: new Map([
-        ...this.#containerTools,
+        ...this.#containerTools.programs,
+        ...(['minikube', 'kind'] as const).map((name) => [name, this.#localClusterTool(name)] as const),
         ...daemonPrograms(machine, () => this.host, this.#daemons),
         ...hostComponents(this.#programs),
         ['etcdctl', machineEtcdctl(machine.kernel)],
@@ -245,6 +253,29 @@ export class ClusterNode {
       beforePowerOff: () => this.#shutDownPods(),
       resolveSshTarget: this.#dependencies.resolveSshTarget,
     }))
+  }
+
+  /** This node as the commands of the node `from` see it. */
+  seenFrom(from: string): LabNode {
+    const { machine, spec, systemd } = this
+    return {
+      ...spec,
+      isReachable: machine.poweredOn && !machine.network.isPartitioned(from, spec.name),
+      runsKubelet: () => systemd.status('kubelet').state === 'active',
+      runsApiServer: () => machine.process('kube-apiserver') !== undefined,
+      images: async () => (await this.#containerTools.load()).runtimeImages,
+    }
+  }
+
+  #localClusterTool(name: 'minikube' | 'kind'): Program {
+    return lazyProgram(this.machine.kernel, async () =>
+      (await import('./local-cluster-tools.ts')).localClusterTool(name, this.#options.spec, {
+        host: this.host,
+        nodes: this.#dependencies.labNodes,
+        version: this.#dependencies.clusterVersion,
+        docker: (await this.#containerTools.load()).dockerEngine,
+      }),
+    )
   }
 
   get #fileFacts(): { readonly options: ClusterOptions; readonly machine: MachineSpec; readonly server: Endpoint } {

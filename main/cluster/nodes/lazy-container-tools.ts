@@ -5,8 +5,14 @@ import { lazyProgram } from './components/lazy-program.ts'
 
 const directory = '/var/lib/local-images'
 
+export interface LazyContainerTools {
+  readonly programs: ProgramTable
+  /** Runs outside virtual time. */
+  readonly load: () => Promise<ContainerTools>
+}
+
 /** docker, podman and ctr. They load on first use, or at once if the node has stored images that the kubelet needs. */
-export function lazyContainerTools(options: Omit<ContainerToolsOptions, 'directory'>): ProgramTable {
+export function lazyContainerTools(options: Omit<ContainerToolsOptions, 'directory'>): LazyContainerTools {
   const { machine } = options
   let tools: Promise<ContainerTools> | undefined
   const load = (): Promise<ContainerTools> =>
@@ -15,5 +21,6 @@ export function lazyContainerTools(options: Omit<ContainerToolsOptions, 'directo
     ))
   if (runtimeState(machine).files.exists(`${directory}/runtime`)) machine.kernel.hold(load())
   const names = ['docker', 'podman', 'ctr'] as const
-  return new Map(names.map((name) => [name, lazyProgram(machine.kernel, async () => (await load())[name])]))
+  const programs = new Map(names.map((name) => [name, lazyProgram(machine.kernel, async () => (await load())[name])]))
+  return { programs, load }
 }

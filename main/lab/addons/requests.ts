@@ -14,7 +14,7 @@ export interface AddonRequest {
 /** Performs a request on a running lab, and returns the add-ons as they are afterwards. */
 export async function performAddonRequest(lab: Lab, { addon: verb, name = '' }: AddonRequest): Promise<AddonState[]> {
   const { Addons, addonName } = await import('./addons.ts')
-  const { ObjectClient } = await import('./object-client.ts')
+  const { ObjectClient } = await import('../../addons/shared/object-client.ts')
   const { bridge } = lab
   if (!bridge || !lab.state.server) throw new LabUsageError(`the lab is ${lab.state.phase}; try again`)
   const client = new ObjectClient(

@@ -12,6 +12,7 @@ import { reportFailure, runEngineCommand } from './cli.ts'
 import { loadArchive } from './commands/images.ts'
 import { LocalContainers } from './engine/containers.ts'
 import { LocalImages } from './images/local-images.ts'
+import { mirrorImages, usesDockerEnv, type ImageNode } from './engine/node-images.ts'
 import type { Engine } from './engine/invocation.ts'
 
 export interface ContainerToolsOptions {
@@ -21,9 +22,14 @@ export interface ContainerToolsOptions {
   readonly images: CatalogueData
   /** The directory that holds an OCI image layout for each image store. */
   readonly directory: string
+  readonly nodes: () => readonly ImageNode[]
 }
 
-export type ContainerTools = Readonly<Record<'docker' | 'podman' | 'ctr', Program>>
+export interface ContainerTools extends Readonly<Record<'docker' | 'podman' | 'ctr', Program>> {
+  readonly dockerEngine: Engine
+  /** The images that the kubelet sees. */
+  readonly runtimeImages: LocalImages
+}
 
 /** Creates a node's docker, podman and ctr, and restores its stored images. Runs outside virtual time. */
 export async function containerTools(options: ContainerToolsOptions): Promise<ContainerTools> {
@@ -47,10 +53,10 @@ export async function containerTools(options: ContainerToolsOptions): Promise<Co
         warnings.push(`WARNING: stored images could not be read, and were moved to ${aside}: ${error.message}\n`)
       })
 
-  const engineProgram = (name: Engine['name']): Program => {
+  const engineOf = (name: Engine['name']): Engine => {
     // As on real machines, Docker shares its images with cri-dockerd, and Podman with CRI-O.
     const shares = state.identity.name === (name === 'docker' ? 'docker' : 'cri-o')
-    const engine: Engine = {
+    return {
       name,
       images: imagesOf(shares ? 'runtime' : name),
       containers: new LocalContainers(machine, name, runtime),
@@ -58,11 +64,19 @@ export async function containerTools(options: ContainerToolsOptions): Promise<Co
       registries: runtime.registries,
       servesKubelet: shares && name === 'docker',
     }
-    return async (context) => {
-      for (const warning of warnings.splice(0)) await context.stderr.write(warning)
-      return runEngineCommand(engine, host(), context)
-    }
   }
+  const engineProgram =
+    (engine: Engine): Program =>
+    async (context) => {
+      for (const warning of warnings.splice(0)) await context.stderr.write(warning)
+      if (engine.name !== 'docker' || !usesDockerEnv(context)) return runEngineCommand(engine, host(), context)
+      const images = imagesOf('runtime')
+      const run = (): Promise<number> => runEngineCommand({ ...engine, images }, host(), context)
+      return mirrorImages({ context, host: host() }, images, options.nodes, run).catch((error: unknown) =>
+        reportFailure(context, error),
+      )
+    }
+  const dockerEngine = engineOf('docker')
 
   const storeName = (namespace: string): string => (namespace === 'k8s.io' ? 'runtime' : `ctr-${namespace}`)
   const importImages = async (
@@ -84,8 +98,10 @@ export async function containerTools(options: ContainerToolsOptions): Promise<Co
   }
 
   return {
-    docker: engineProgram('docker'),
-    podman: engineProgram('podman'),
+    dockerEngine,
+    runtimeImages: imagesOf('runtime'),
+    docker: engineProgram(dockerEngine),
+    podman: engineProgram(engineOf('podman')),
     ctr: (context) =>
       ctr(host(), { importImages, list: (namespace) => stores.get(storeName(namespace))?.store.list() ?? [] })(context),
   }

@@ -15,8 +15,8 @@ const serverCommands = `adduser addgroup arch base32 blkid bridge bzip2 busctl c
 
 /** Suggested alternatives for tools that tutorials use but nodes do not have. */
 const advice: Readonly<Record<string, string>> = {
-  'minikube kind k3d k3s microk8s k0s kops eksctl vagrant multipass':
-    'this lab is already a cluster; skip the step and use kubectl',
+  'minikube kind': 'empty machines have no cluster; create a lab from another template',
+  'k3d k3s microk8s k0s kops eksctl vagrant multipass': 'this lab is already a cluster; skip the step and use kubectl',
   'tmux screen byobu': 'open another terminal tab, or use Ctrl-Z and fg',
   'brew yum dnf apk snap zypper pacman rpm choco winget scoop': 'this node runs Debian; use apt-get',
   nerdctl: "use docker or podman, and crictl for the kubelet's containers",

@@ -70,6 +70,7 @@ journalctl: show the logs of services
 jq: process JSON
 kill: send a signal to processes: [-SIGNAL] PID...
 killall: send a signal to processes by name: [-SIGNAL] NAME...
+kind: apply kind's commands to this lab
 kubeadm: set up, join and upgrade nodes
 kubectl k: control a Kubernetes cluster
 kubelet: node agent, started by systemd: --version
@@ -83,6 +84,7 @@ lsns: list namespaces
 lsof: list open sockets
 man: show a command's manual
 md5sum sha1sum sha256sum sha512sum: compute or check checksums
+minikube: apply minikube's commands to this lab
 mkdir: make directories
 mkfifo: make named pipes
 mkfs mkfs.ext4 mkfs.xfs: make a file system

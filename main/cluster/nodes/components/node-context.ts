@@ -1,5 +1,6 @@
 import type { Program as Component, Machine, Process } from '../../../kernel/machine.ts'
 import type { Host } from '../../../node-commands/host/host.ts'
+import type { LabNode } from '../../../node-commands/local-cluster/environment.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { ClusterOptions } from '../../spec/cluster-options.ts'
 import { componentProgram } from './component-programs.ts'
@@ -35,6 +36,8 @@ export interface NodeDependencies {
   readonly uidRepair: UidRepairListener | undefined
   /** Resolves an ssh target to its host, or to an error message. */
   readonly resolveSshTarget: (machine: string) => Host | string
+  /** Every node, the first control-plane node first. */
+  readonly labNodes: () => readonly LabNode[]
   readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void
   /** Routes to other nodes' pod CIDRs. In a cloud, the provider has them instead. */
   readonly podRoutes: () => readonly { readonly destination: string; readonly via: string }[]

@@ -24,6 +24,8 @@ interface BuiltInImage {
 export class LocalImages {
   readonly store: ImageStore
   readonly catalogue: ImageCatalogue
+  /** Called with each name that a command gives to an image, or takes from it. */
+  readonly nameListeners = new Set<(name: string) => void>()
   readonly #files: FileSystem
   readonly #directory: string
   readonly #sources = new Map<string, OciImage>()
@@ -77,15 +79,29 @@ export class LocalImages {
 
   add(image: ImageManifest, names: readonly string[], imported = false): void {
     this.#change(() => this.#name(image, names, imported))
+    this.#announce(names)
+  }
+
+  /** Adds an image of another store, with the same ID. */
+  copyFrom(other: LocalImages, image: ImageManifest, names: readonly string[]): void {
+    const source = other.sourceOf(image)
+    if (source) this.#sources.set(image.id, source)
+    this.add(image, names, source !== undefined)
   }
 
   /** Replaces the image's names. If none remain, removes the image. */
   keepNames(image: ImageManifest, names: readonly string[]): void {
+    const before = this.store.status(image.id)?.repoTags ?? []
     this.#change(() => {
       this.store.remove(image.id)
       if (names.length > 0) this.#name(image, names)
       else this.#sources.delete(image.id)
     })
+    this.#announce(before.filter((name) => !names.includes(name)))
+  }
+
+  #announce(names: readonly string[]): void {
+    for (const listener of this.nameListeners) for (const name of names) listener(name)
   }
 
   #change(change: () => void): void {

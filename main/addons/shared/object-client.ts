@@ -1,6 +1,17 @@
-import type { ApiRequest, ApiResponse } from '../../../preload/contract/api.ts'
-import type { CatalogueClient } from '../../addons/shared/addon.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
+import type { CatalogueClient } from './addon.ts'
+
+interface ApiRequest {
+  readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE'
+  readonly path: string
+  readonly headers?: Readonly<Record<string, string>>
+  readonly body?: string
+}
+
+interface ApiResponse {
+  readonly status: number
+  readonly body: string
+}
 
 /** How long a new CustomResourceDefinition may take to be served. */
 const establishAttempts = 100

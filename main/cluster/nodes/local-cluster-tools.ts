@@ -1,0 +1,36 @@
+import csiDisk from '../../../resources/manifests/csi-disk.yaml?raw'
+import ingressNginx from '../../../resources/manifests/ingress-nginx.yaml?raw'
+import volumeSnapshots from '../../../resources/manifests/volume-snapshots.yaml?raw'
+import { AddonInstaller, type AddonSource } from '../../addons/shared/installer.ts'
+import { ObjectClient } from '../../addons/shared/object-client.ts'
+import { catalogue } from '../../addons/table.ts'
+import type { LabEnvironment } from '../../node-commands/local-cluster/environment.ts'
+import { kind } from '../../node-commands/local-cluster/kind/kind.ts'
+import { minikube } from '../../node-commands/local-cluster/minikube/minikube.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
+import type { ClusterSpec } from '../spec/spec.ts'
+
+/** The samples of the add-ons that minikube has too. */
+const samples: Readonly<Record<string, string>> = {
+  'csi-disk.yaml': csiDisk,
+  'ingress-nginx.yaml': ingressNginx,
+  'volume-snapshots.yaml': volumeSnapshots,
+}
+
+const source: AddonSource = {
+  entry: (name) => catalogue.get(name)!,
+  sample: (file) => samples[file]!,
+  refusal: (message) => new Error(message),
+}
+
+export function localClusterTool(
+  name: 'minikube' | 'kind',
+  spec: ClusterSpec,
+  node: Omit<LabEnvironment, 'spec' | 'addons'>,
+): Program {
+  return { minikube, kind }[name]({
+    ...node,
+    spec,
+    addons: (send, pause) => new AddonInstaller(new ObjectClient(send, pause), source, spec),
+  })
+}

@@ -1,0 +1,46 @@
+import type { KubeObject } from '../../api/machinery/object.ts'
+import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
+import type { Engine } from '../docker/engine/invocation.ts'
+import type { ImageNode } from '../docker/engine/node-images.ts'
+import type { Host } from '../host/host.ts'
+
+export interface LabNode extends ImageNode {
+  readonly role: 'control-plane' | 'worker'
+  readonly address: string
+  readonly cpuMillis: number
+  readonly memoryBytes: number
+  readonly containerRuntime: RuntimeIdentityName
+  runsKubelet(): boolean
+  runsApiServer(): boolean
+}
+
+export interface ApiRequest {
+  readonly method: string
+  readonly path: string
+  readonly headers?: Readonly<Record<string, string>>
+  readonly body?: string
+}
+
+export type SendRequest = (request: ApiRequest) => Promise<{ readonly status: number; readonly body: string }>
+
+/** The lab's add-ons, by the names that `orrery addon` takes. */
+export interface LabAddons {
+  /** `installed` means by the user, from a manifest or a chart. */
+  status(name: string): Promise<'unavailable' | 'disabled' | 'installed' | 'starting' | 'enabled'>
+  enable(name: string, adjust?: (object: KubeObject) => KubeObject): Promise<void>
+  disable(name: string): Promise<void>
+}
+
+/** What minikube and kind need from the lab. `main/cluster` supplies it. */
+export interface LabEnvironment {
+  readonly spec: { readonly bare?: boolean; readonly podCidr: string }
+  /** The machine that the command runs on. */
+  readonly host: Host
+  /** That machine's docker. */
+  readonly docker: Engine
+  /** The first is the primary node, where terminals start. */
+  readonly nodes: () => readonly LabNode[]
+  /** The cluster's Kubernetes version. */
+  readonly version: () => string
+  readonly addons: (send: SendRequest, pause: () => Promise<unknown>) => LabAddons
+}

@@ -1,0 +1,82 @@
+import { nearestRelease, parseVersion, releaseOf } from '../../api/machinery/releases.ts'
+import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
+import { manual, type Call } from './command.ts'
+import type { LabNode } from './environment.ts'
+
+/** The cluster that a command asked for. What it left to a default is undefined. */
+export interface WantedCluster {
+  readonly controlPlanes: number
+  readonly workers: number
+  readonly version?: string
+  readonly runtime?: RuntimeIdentityName
+  /** Of each node. */
+  readonly cpus?: number
+  readonly memoryBytes?: number
+  readonly dualStack?: boolean
+  /** The user will install a CNI plugin. */
+  readonly withoutCni?: boolean
+}
+
+const gibibyte = 1024 ** 3
+const namesMax = 6
+
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+export function nodeNames(nodes: readonly LabNode[]): string {
+  const names = nodes.slice(0, namesMax).map(({ name }) => name)
+  return names.join(', ') + (nodes.length > namesMax ? ` and ${nodes.length - namesMax} more` : '')
+}
+
+/** Says how the lab differs from the wanted cluster, if it does, and how to create one that matches. */
+export function compareWithLab(call: Call, wanted: WantedCluster): void {
+  const { context, lab, say } = call
+  const nodes = lab.nodes()
+  const workers = nodes.filter(({ role }) => role === 'worker')
+  const controlPlanes = nodes.length - workers.length
+  const runsPods = workers[0] ?? nodes[0]!
+  const release = wanted.version === undefined ? undefined : nearestRelease(wanted.version)
+  if (release && releaseOf(wanted.version!) === undefined) {
+    const { major, minor } = parseVersion(wanted.version!)!
+    context.notSimulated(`Kubernetes ${major}.${minor}`, `the nearest release is ${release}`, { manual })
+  }
+  const isSmall = runsPods.cpuMillis < (wanted.cpus ?? 0) * 1_000 || runsPods.memoryBytes < (wanted.memoryBytes ?? 0)
+  const differences = [
+    controlPlanes !== wanted.controlPlanes &&
+      `${counted(controlPlanes, 'control-plane node')}, not ${wanted.controlPlanes}`,
+    workers.length !== wanted.workers && `${counted(workers.length, 'worker')}, not ${wanted.workers}`,
+    release && releaseOf(lab.version()) !== release && `Kubernetes ${lab.version()}`,
+    wanted.runtime && wanted.runtime !== runsPods.containerRuntime && `the runtime ${runsPods.containerRuntime}`,
+    isSmall && `${counted(runsPods.cpuMillis / 1_000, 'CPU')} and ${runsPods.memoryBytes / gibibyte} GiB a node`,
+    wanted.dualStack && !lab.spec.podCidr.includes(',') && 'only IPv4',
+    wanted.withoutCni && !lab.spec.bare && 'a pod network already',
+  ].filter(Boolean)
+  if (differences.length > 0)
+    say(`this lab has ${differences.join('; ')}. If that matters, on your computer ${matchingLab(wanted, release)}`)
+}
+
+function matchingLab(wanted: WantedCluster, release: string | undefined): string {
+  const { controlPlanes, workers, runtime, dualStack, withoutCni } = wanted
+  const [cpu, memoryGiB] = [wanted.cpus ?? 0, Math.ceil((wanted.memoryBytes ?? 0) / gibibyte)]
+  // The first control-plane node has a fixed size, half a worker's.
+  const isLarge = workers === 0 ? cpu > 2 || memoryGiB > 4 : cpu > 4 || memoryGiB > 8
+  if (!isLarge && !withoutCni && (controlPlanes === 1 || controlPlanes === 3)) {
+    const flags = [
+      controlPlanes === 3 && '--spec ha',
+      controlPlanes === 1 && workers === 0 ? '--spec single' : `--nodes ${workers}`,
+      release && `--kubernetes-version ${release}`,
+      runtime && `--container-runtime ${runtime}`,
+      dualStack && '--dual-stack',
+    ]
+    return `run: orrery lab create NAME ${flags.filter(Boolean).join(' ')}`
+  }
+  const machine = `{ cpu: ${Math.max(cpu, 4)}, memoryGiB: ${Math.max(memoryGiB, 8)} }`
+  const fields = [
+    controlPlanes !== 1 && `controlPlanes: ${controlPlanes}`,
+    isLarge ? `machines: [${Array.from({ length: workers || 1 }, () => machine).join(', ')}]` : `nodes: ${workers}`,
+    release && `kubernetesVersion: "${release}"`,
+    runtime && `containerRuntime: ${runtime}`,
+    dualStack && 'ipFamily: dual',
+    withoutCni && 'bare: true',
+  ]
+  return `save { ${fields.filter(Boolean).join(', ')} } as lab.yaml and run: orrery lab create NAME --spec lab.yaml`
+}
