@@ -136,7 +136,10 @@ export class Cluster {
       this.kernel.readings,
     )
     this.#stored = new StoredObjects(options.freeze ?? false)
-    this.#history = new History(() => this.machines.get(spec.machines[0]!.name))
+    this.#history = new History(
+      () => this.machines.get(spec.machines[0]!.name),
+      () => this.apiServers.serverFor(windowSource),
+    )
     this.#uidRepair = options.randomness?.isRestart ? uidRepairListener(this.machines, options.warn) : undefined
     this.images = new LabImages(this)
     this.outsideCalls = new RecordingEgress(
@@ -238,6 +241,7 @@ export class Cluster {
       outbound: this.outsideCalls,
       history: this.#history,
       debugCommand: async () => (await import('../debugger/command.ts')).debugCommand(this.debugger),
+      gradeCommand: () => this.#history.gradeCommand(this.machines),
       uidRepair: this.#uidRepair,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       labNodes: () => [...this.nodes.values()].map((each) => each.seenFrom(machineSpec.name)),

@@ -9,7 +9,7 @@ const backlogBytesMin = 256 * 1024
 
 interface Running {
   readonly machine: string
-  readonly server: Pick<ApiServer, 'handler'>
+  readonly server: Pick<ApiServer, 'handler' | 'cacheOf'>
   readonly scope: Scope
   readonly exchanges: Set<TrackedExchange>
 }
@@ -32,7 +32,7 @@ export class ApiServers {
   }
 
   /** Registers an API server until its scope closes. */
-  started(machine: string, server: Pick<ApiServer, 'handler'>, scope: Scope): void {
+  started(machine: string, server: Running['server'], scope: Scope): void {
     const running: Running = { machine, server, scope, exchanges: new Set() }
     this.#running.set(machine, running)
     scope.onClose(() => {
@@ -64,6 +64,11 @@ export class ApiServers {
       if (weight > best) [best, chosen] = [weight, machine]
     }
     return chosen
+  }
+
+  /** The server that a connection from `source` gets. */
+  serverFor(source: Endpoint): Running['server'] | undefined {
+    return this.#running.get(this.machineFor(source) ?? '')?.server
   }
 
   /** Serves an external request. */

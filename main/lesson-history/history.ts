@@ -1,4 +1,5 @@
 import type { ChangeListener } from '../control-plane/apiserver/registry/store.ts'
+import type { ApiServer } from '../control-plane/apiserver/server.ts'
 import type { Machine } from '../kernel/machine.ts'
 import { FileError } from '../node/file-error.ts'
 import type { FileSystem } from '../node/runtime/files/file-system.ts'
@@ -8,6 +9,9 @@ import { runtimeState } from '../node/runtime/state.ts'
 import { installedVersion } from '../node-commands/packages/package-database.ts'
 import { changeLine, isUserRequest } from './change-line.ts'
 import { commandLine, isRecordedTool } from './command-line.ts'
+import { objectsOf, type Objects } from './grading/objects.ts'
+import { recordStart } from './grading/recorder.ts'
+import { StartState } from './grading/start-state.ts'
 
 const helpersPath = '/opt/orrery/lesson.sh'
 export const historyPath = '/opt/orrery/history'
@@ -22,13 +26,21 @@ const encoder = new TextEncoder()
  */
 export class History {
   readonly #machine: () => Machine | undefined
+  readonly #objects: () => Objects | undefined
+  readonly #start = (): StartState | undefined => StartState.of(this.#machine())
 
-  constructor(machine: () => Machine | undefined) {
+  constructor(machine: () => Machine | undefined, apiServer: () => Pick<ApiServer, 'cacheOf'> | undefined) {
     this.#machine = machine
+    this.#objects = () => objectsOf(apiServer())
   }
 
   readonly recordChange: ChangeListener = (context, resource, change) => {
     if (isUserRequest(context)) this.#append(() => changeLine(context, resource, change))
+    recordStart(this.#start, this.#objects, context, resource, change)
+  }
+
+  async gradeCommand(machines: ReadonlyMap<string, Machine>): Promise<Program> {
+    return (await import('./grading/command.ts')).gradeCommand(() => this.#machine()!, this.#objects, machines)
   }
 
   recordKubeletStart(machine: Machine): void {

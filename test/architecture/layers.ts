@@ -386,6 +386,7 @@ export const layers: readonly Layer[] = [
       'main/console/workspace-folder.node.ts',
       'main/control-plane/apiserver/registry/metadata-validation.ts',
       'main/disk-storage/stored-disks.node.ts',
+      'main/lesson-history/grading/declaration.ts',
       'main/live-traffic/inputs.ts',
       'main/live-traffic/score.ts',
       'main/rehearsal/input',

@@ -220,6 +220,7 @@ export class ClusterNode {
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
         ['orrery-debug', lazyProgram(machine.kernel, this.#dependencies.debugCommand)],
+        ['orrery-grade', lazyProgram(machine.kernel, this.#dependencies.gradeCommand)],
         ['git', lazyProgram(machine.kernel, async () => (await import('../../node-commands/git/git.ts')).git)],
         [
           'helm',

@@ -56,6 +56,7 @@ import { compactEarlierRuns, startCompactor } from './storage/compactor.ts'
 import { Feed } from './storage/feed.ts'
 import { Storage } from './storage/storage.ts'
 import { StoredObjects } from './storage/stored-objects.ts'
+import type { WatchCache } from './storage/watch-cache.ts'
 import { exposeWatchCache } from './storage/watch-cache-view.ts'
 import { repairUids, type UidRepairListener } from './uid-repair/repair.ts'
 import { webhookPlugins } from './webhooks/plugins.ts'
@@ -119,6 +120,8 @@ export interface ApiServer extends Program {
   readonly ready: Promise<void>
   /** The CRD controller. Its `conversionCaller` calls conversion webhooks. */
   readonly customResources: CustomResources | undefined
+  /** A resource's watch cache, for reading without a request. Undefined until the server is ready. */
+  readonly cacheOf?: (group: string, plural: string) => Pick<WatchCache, 'get' | 'scan'> | undefined
 }
 
 /**
@@ -280,6 +283,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       handler,
       ready,
       customResources,
+      cacheOf: (group, plural) => (isReady ? resources.ofGroup(group, plural)?.stored?.cache : undefined),
       async stop() {
         await running.drain(() => endpoints.stop())
       },

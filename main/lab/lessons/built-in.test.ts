@@ -4,7 +4,7 @@ import { atLevel } from './format/exam-levels.ts'
 
 describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
   test('has the answers, the debrief and the details of its kind', () => {
-    const { kind, topics, steps, finish, level, minutes, keywords, prerequisites, weight, parameters } =
+    const { kind, topics, steps, finish, level, minutes, keywords, prerequisites, weight, parameters, mayChange } =
       builtInLesson(id)
     expect(id).toMatch(kind === 'tour' ? /^(tour|internals)\// : new RegExp(`^${kind}s?/`))
     expect(steps.some(({ verify }) => verify)).toBe(true)
@@ -29,6 +29,7 @@ describe.each([...builtInIds(), ...examTaskIds()])('%s', (id) => {
     }
     if (kind === 'tour') return
 
+    expect(mayChange, 'index.json must declare mayChange, if only as []').toBeInstanceOf(Array)
     expect(topics).not.toEqual([])
     for (const { solution, alternative, wrong } of steps) {
       expect(wrong.length).toBeGreaterThan(1)

@@ -108,6 +108,7 @@ nslookup: query DNS: [-type=TYPE] NAME [SERVER]
 od: print bytes in octal and other forms
 openssl: work with keys and certificates: genrsa|genpkey|req|x509|verify|s_client|rand|base64|dgst [OPTION...]
 orrery-debug: hold, step or delay a control loop
+orrery-grade: compare a lesson's cluster with its start
 packet-trace: follow a packet through the cluster: [-u] [--from NAMESPACE/POD] HOST PORT
 paste: join lines of files
 perl: run simple Perl one-liners: -e PROGRAM

@@ -33,6 +33,7 @@ export interface NodeDependencies {
   readonly outbound: Egress
   readonly history: History
   readonly debugCommand: () => Promise<Program>
+  readonly gradeCommand: () => Promise<Program>
   readonly uidRepair: UidRepairListener | undefined
   /** Resolves an ssh target to its host, or to an error message. */
   readonly resolveSshTarget: (machine: string) => Host | string

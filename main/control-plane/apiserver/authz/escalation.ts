@@ -92,7 +92,7 @@ const everything: readonly PolicyRule[] = [
 ]
 
 /** Returns the wanted rules that the held rules do not cover, split into single rules. */
-function lacking(held: readonly PolicyRule[], wanted: readonly PolicyRule[]): PolicyRule[] {
+export function lacking(held: readonly PolicyRule[], wanted: readonly PolicyRule[]): PolicyRule[] {
   return wanted.flatMap(singleRules).filter((rule) => !held.some((own) => covers(own, rule)))
 }
 

@@ -60,6 +60,7 @@ export const planSchema = v.object({
       background: v.optional(v.string()),
       foreground: v.optional(v.string()),
       resume: v.optional(v.string()),
+      mayChange: v.optional(list(v.string())),
       verify: v.string(),
     }),
   ),

@@ -27,6 +27,8 @@ export interface PlannedTask {
   readonly background?: string
   readonly foreground?: string
   readonly resume?: string
+  /** Absent in an exam that release 0.4.0 or an earlier one began. */
+  readonly mayChange?: readonly string[]
   readonly verify: string
   readonly solution: string
   readonly debrief: string
@@ -91,13 +93,13 @@ export function hostOf({ host, spec }: Lesson): string {
 }
 
 /** What a lab and a runner need of a task. */
-export function lessonOf({ id, spec, assets }: PlannedTask): Lesson {
+export function lessonOf({ id, spec, assets, mayChange }: PlannedTask): Lesson {
   const files = assets.map(({ base64, ...asset }) => ({ ...asset, content: Buffer.from(base64, 'base64') }))
-  return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, steps: [] }
+  return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, mayChange, steps: [] }
 }
 
 function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | 'weight'> {
-  const { id, title, topics, spec, assets, steps, finish } = lesson
+  const { id, title, topics, spec, assets, mayChange, steps, finish } = lesson
   const { text, background, foreground, resume, verify, solution = '' } = steps[0]!
   if (!verify) throw new Error(`${id} has no check`)
   return {
@@ -111,6 +113,7 @@ function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | '
     background,
     foreground,
     resume,
+    mayChange,
     verify,
     solution,
     debrief: finish?.text ?? '',

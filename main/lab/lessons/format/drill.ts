@@ -41,6 +41,7 @@ export function drill(seed: number, repairs: readonly Lesson[] = builtInRepairs(
     description: `${first.id}, ${second.id}`,
     kind: 'repair',
     topics: faults.flatMap(({ topics }) => topics),
+    mayChange: faults.flatMap(({ mayChange = [] }) => mayChange),
     spec: faults[0]!.spec,
     assets: faults.flatMap(({ assets }) => assets),
     // The repairs' own tests cover the other answers.

@@ -95,6 +95,7 @@ const index = v.object({
   teaches: list(oneOf(concepts)),
   uses: list(oneOf(concepts)),
   notSimulated: list(string),
+  mayChange: v.optional(list(string).wrapped),
   weight: wholeNumber(100),
   host: optionalString,
   parameters: v.optional(v.record(string, parameter, 'must be an object')),

@@ -70,6 +70,8 @@ export interface Lesson extends Partial<LessonConcepts> {
   readonly keywords?: readonly string[]
   /** The features whose "not simulated" notes its solutions are expected to cause. A final `*` matches any text. */
   readonly notSimulated?: readonly string[]
+  /** What an answer may change. Without it, only the checks decide. */
+  readonly mayChange?: readonly string[]
   /** An exam task's share of the score, relative to the other tasks. */
   readonly weight?: number
   /** The machine on which an exam task is solved. */

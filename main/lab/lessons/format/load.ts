@@ -3,6 +3,7 @@ import { join, posix, resolve } from 'node:path'
 import picomatch from 'picomatch'
 import type { TrafficRequest } from '../../../../preload/contract/traffic.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
+import { Declaration } from '../../../lesson-history/grading/declaration.ts'
 import { checkRequest } from '../../../live-traffic/inputs.ts'
 import { productFolder } from '../../host/paths.ts'
 import { addonAsset } from './addon-assets.ts'
@@ -73,7 +74,8 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     steps,
     finish,
   }
-  folder.inField('parameters', () => variantsOf(lesson))
+  const variants = folder.inField('parameters', () => variantsOf(lesson))
+  for (const { mayChange = [] } of variants) folder.inField('mayChange', () => new Declaration(mayChange))
   folder.inField('details', () => atLevel(lesson, 'hard'))
   return lesson
 }

@@ -28,6 +28,7 @@ export function mapTexts(lesson: Lesson, change: (text: string) => string): Less
     JSON.parse(JSON.stringify(page), (_, value: unknown) => (typeof value === 'string' ? change(value) : value)) as T
   return {
     ...lesson,
+    mayChange: lesson.mayChange?.map((entry) => change(entry)),
     intro: lesson.intro && changePage(lesson.intro),
     steps: lesson.steps.map(changePage),
     finish: lesson.finish && changePage(lesson.finish),

@@ -7,7 +7,7 @@ test.each([true, false])('a check (fast: %s) starts only when the one before has
   const runner = new LessonRunner(async ({ argv }) => {
     const name = argv.at(-1)!.split(' ').at(-1)!
     if (argv[0] === 'sleep') endFirst()
-    else events.push(`start ${name}`)
+    else if (argv[0] !== 'orrery-grade') events.push(`start ${name}`)
     if (name === 'first') {
       await new Promise<void>((resolve) => (endFirst = resolve))
       events.push('end first')

@@ -22,7 +22,7 @@ export class LessonRunner {
   readonly #run: RunCommand
   readonly #score: ScoreTraffic
   #incident: Incident | undefined
-  #checking: Promise<CommandResult> | undefined
+  #checking: Promise<CheckResult> | undefined
 
   constructor(run: RunCommand, score: ScoreTraffic = noTraffic) {
     this.#run = run
@@ -51,9 +51,12 @@ export class LessonRunner {
       const { exitCode, output } = await this.script(installAddons)
       if (exitCode !== 0) throw new Error(`details.addons: an add-on did not start\n${output}`)
     }
-    if (!lesson.isScenario) return
-    const { exitCode, output } = await this.script(readFileSync(join(builtInFolder(), 'killercoda.sh'), 'utf8'))
-    if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
+    if (lesson.isScenario) {
+      const { exitCode, output } = await this.script(readFileSync(join(builtInFolder(), 'killercoda.sh'), 'utf8'))
+      if (exitCode !== 0) throw new Error(`the cluster could not be prepared for a Killercoda scenario\n${output}`)
+    }
+    // The cluster keeps the declaration, so an attempt ends under the rules that it began with.
+    if (lesson.mayChange) await this.#grade(['begin', ...lesson.mayChange])
   }
 
   /** Also for a stored cluster: it has the helpers of the release that made it, and today's checks may need more. */
@@ -71,7 +74,10 @@ export class LessonRunner {
       const { exitCode, output } = await this.script(page[key])
       return exitCode === 0 ? { output } : { output, error: `the ${key} script exited with ${exitCode}\n${output}` }
     }
+    const hasScripts = Boolean(page?.background || page?.foreground)
+    if (hasScripts) await this.#grade(['pause'])
     const [background, foreground] = await Promise.all([run('background'), run('foreground')])
+    if (hasScripts) await this.#grade(['resume'])
     const incident = page?.traffic && (this.#incident = new Incident(page.traffic, this.#score))
     return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
   }
@@ -80,7 +86,9 @@ export class LessonRunner {
   async resume(pages: readonly Pick<Step, 'resume' | 'traffic'>[]): Promise<string[]> {
     const errors: string[] = []
     for (const { resume, traffic } of pages) {
+      if (resume) await this.#grade(['pause'])
       const { exitCode, output } = resume ? await this.script(resume) : { exitCode: 0, output: '' }
+      if (resume) await this.#grade(['resume'])
       if (exitCode !== 0) errors.push(`the resume script exited with ${exitCode}\n${output}`)
       const error = traffic && (await (this.#incident = new Incident(traffic, this.#score)).start())
       if (error) errors.push(error)
@@ -98,11 +106,7 @@ export class LessonRunner {
     const check = async (): Promise<CheckResult> => {
       // The helpers' notes are shared files, so the check of the page before has to end first.
       while (this.#checking) await (fast ? this.skip(1) : this.#checking.catch(() => {}))
-      this.#checking = this.script(script, verifyLimit, fast, explain ? ['ORRERY_EXPLAIN=1'] : []).finally(
-        () => (this.#checking = undefined),
-      )
-      const { exitCode, output } = await this.#checking
-      return parseCheckOutput(exitCode, output)
+      return (this.#checking = this.#check(script, fast, explain).finally(() => (this.#checking = undefined)))
     }
     return this.#incident ? this.#incident.verify(check) : check()
   }
@@ -127,6 +131,21 @@ export class LessonRunner {
   async skip(seconds: number): Promise<void> {
     const { exitCode, output } = await this.#run({ machine: '', argv: ['sleep', `${seconds}`], fast: true })
     if (exitCode !== 0) throw new Error(`cannot skip ahead: ${output.trim() || 'the control-plane node went down'}`)
+  }
+
+  async #check(script: string, fast: boolean, explain: boolean): Promise<CheckResult> {
+    const { exitCode, output } = await this.script(script, verifyLimit, fast, explain ? ['ORRERY_EXPLAIN=1'] : [])
+    const result = parseCheckOutput(exitCode, output)
+    // One mistake must not cost two exam points.
+    if (result.checks.some(({ guard }) => guard)) return result
+    const graded = await this.#grade(result.passed ? ['check', '--passed'] : ['check'], fast)
+    const { checks } = parseCheckOutput(graded.exitCode, graded.output)
+    return checks.length === 0 ? result : { ...result, passed: false, checks: [...result.checks, ...checks] }
+  }
+
+  /** Has no effect in a cluster that began without a declaration. */
+  #grade(args: readonly string[], fast: boolean = true): Promise<CommandResult> {
+    return this.#run({ machine: '', argv: ['orrery-grade', ...args], fast })
   }
 
   async #copy({ machine, path, content, chmod = 'u+r' }: Asset): Promise<void> {

@@ -44,7 +44,8 @@ export interface AnswerCounts {
 }
 
 /** Resolves if each check fails before its solution, accepts the right answers and rejects the wrong ones. Otherwise
- *  rejects, naming the field. Solutions run in every variant; the other answers take the variants in turn. */
+ *  rejects, naming the field and every wrong answer that is at fault.
+ *  Solutions run in every variant; the other answers take the variants in turn. */
 export async function testLesson(lesson: Lesson, options: TestOptions = {}): Promise<AnswerCounts> {
   const { full, standard } = testedVariants(lesson)
   const variants = [...full, ...standard]
@@ -93,11 +94,17 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
     await inVariant(full.length - 1, 'alternative', (test) => test.acceptAll('alternative'))
     accepted += alternatives
   }
+  const failures: Error[] = []
   for (const [step, { wrong = [] }] of wanted('wrong') ? lesson.steps.entries() : []) {
     for (const answer of wrong.keys())
-      await inVariant(answer % full.length, 'wrong', (test) => test.reject(step, answer))
+      await inVariant(answer % full.length, 'wrong', (test) => test.reject(step, answer)).catch((error: Error) =>
+        failures.push(error),
+      )
     rejected += wrong.length
   }
+  // A broken setup fails each answer in the same way.
+  if (failures.length > 0)
+    throw new AggregateError(failures, [...new Set(failures.map(({ message }) => message))].join('\n'))
   return { accepted, rejected }
 }
 

@@ -171,7 +171,9 @@ export class FileSystem {
 
   /** The inode at an absolute path, or undefined. Follows symlinks. */
   find(path: string, followLast = true): Inode | undefined {
-    return this.#walk(path, followLast, 0)?.inode
+    const inode = this.#walk(path, followLast, 0)?.inode
+    if (inode?.kind === 'file') inode.onLookup?.()
+    return inode
   }
 
   /** Like `find`, or throws ENOENT. */

@@ -63,6 +63,8 @@ export class FileInode extends Node {
   readonly settings: unknown
   /** Counts rotations as a log, after each of which its writers start again at its end. */
   declare rotations?: number
+  /** Called when a path leads to this file. */
+  declare onLookup?: () => void
   /** Called after every write. */
   onWrite: (() => void) | undefined
   /** The storage that the file counts against. Set when it is opened for writing. */

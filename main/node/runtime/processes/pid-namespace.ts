@@ -4,6 +4,7 @@ import type { Random } from '../../../kernel/random.ts'
 import type { ContainerConfig } from '../../cri.ts'
 import { findUser } from '../files/accounts.ts'
 import type { FileSystem } from '../files/file-system.ts'
+import { usedManualEdits } from '../files/manual-edits.ts'
 import {
   ExecError,
   type ChildProcess,
@@ -134,6 +135,11 @@ export class PidNamespace {
 
   #reserve(count: number): number {
     return this.pids?.reserve(count) ?? (this.#nextPid += count) - count
+  }
+
+  /** The files that an exec session wrote, and that the container has used since. */
+  get manualEdits(): string[] {
+    return this.#files ? usedManualEdits(this.#files) : []
   }
 
   get files(): FileSystem {

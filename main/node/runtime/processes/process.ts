@@ -7,6 +7,7 @@ import { noteText, NotSimulatedError, type NoteOptions } from '../../../kernel/n
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
 import type { Credentials, FileSystem } from '../files/file-system.ts'
+import { sessionView } from '../files/manual-edits.ts'
 import { missingKernelFile } from '../files/missing-kernel-files.ts'
 import { absolutePath } from '../files/path.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
@@ -206,7 +207,7 @@ export class ContainerProcess implements ProcessContext {
     return typeof this.#env === 'function' ? this.#env() : this.#env
   }
   get files(): FileSystem {
-    const files = this.#root ?? this.#namespace.files
+    const files = this.#root ?? (this.fromExecSession ? sessionView(this.#namespace.files) : this.#namespace.files)
     return this.umask === defaultUmask ? files : withUmask(files, this.umask)
   }
   get stack(): NetworkStack {
