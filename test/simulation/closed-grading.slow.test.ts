@@ -7,8 +7,10 @@ import { testLesson } from '../../main/lab/lessons/tester/tester.ts'
 
 const lesson: Lesson = { id: 'a', title: 'A', description: '', topics: [], spec: lessonSpec(0), assets: [], steps: [] }
 const mayChange = [
-  'deployment default/web resources initContainers',
-  'service default/web',
+  'deployment default/web resources initContainers volumes volumeMounts',
+  'service default/web selector',
+  'namespace default labels',
+  'node * taints',
   'configmap default/mode',
   'rolebinding default/readers',
   'rights user/ada default get,list pods',
@@ -115,7 +117,7 @@ const mistakes = [
   ],
   [
     'kubectl delete configmap mode',
-    'uses ConfigMap mode, which is gone',
+    'uses ConfigMap mode, which has been deleted',
     'kubectl create configmap mode --from-literal=MODE=b',
   ],
   [
@@ -124,6 +126,33 @@ const mistakes = [
     replacePods,
   ],
   [`kubectl exec $pod -- sh -c 'echo 192.0.2.1 db >> /etc/hosts'`, 'uses /etc/hosts', replacePods],
+  [
+    `kubectl exec $pod -- sh -c 'sed -i s/Welcome/Hello/ /usr/share/nginx/html/index.html; curl -f localhost'; sleep 90`,
+    'uses /usr/share/nginx/html/index.html',
+    replacePods,
+  ],
+  [
+    `kubectl patch deployment web -p 'spec: {template: {spec: {volumes: [{name: v, emptyDir: {}}], containers: [{name: nginx, volumeMounts: [{name: v, mountPath: /usr/share/nginx/html}]}]}}}'
+     kubectl rollout status deployment/web; sleep 5; pod=$(kubectl get pods -l app=web -o jsonpath={.items[0].metadata.name})
+     echo hi > page; kubectl cp page $pod:/usr/share/nginx/html/index.html; kubectl exec $pod -- curl -f localhost`,
+    'uses /usr/share/nginx/html/index.html',
+    replacePods,
+  ],
+  [
+    'kubectl run spare --image=nginx; kubectl set selector service web run=spare; sleep 10',
+    'Service web in the namespace default relies on the pod spare, which was created by hand',
+    selectApp,
+  ],
+  [
+    'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted',
+    'could not replace its pods, because Pod Security now refuses them',
+    'kubectl label namespace default pod-security.kubernetes.io/enforce=baseline --overwrite',
+  ],
+  [
+    'kubectl taint node controlplane team=a:NoSchedule',
+    "could not replace its pods, because no node's labels and taints allow them",
+    'kubectl taint node controlplane team-',
+  ],
 ]
 
 test('a check names each change that is not declared, until it is undone', () =>
@@ -149,6 +178,11 @@ test('declared changes, experiments and the work of controllers do no harm', () 
       kubectl debug $pod --image=busybox -- true
       kubectl exec $pod -- sh -c 'curl -so /tmp/page localhost; cat /tmp/page; cd /usr/share/nginx/html
         mv index.html /tmp; mv /tmp/index.html .; curl -f localhost'
+      kubectl exec $pod -- sh -c 'echo trial > /usr/share/nginx/html/trial; curl -f localhost/trial'
+      kubectl delete service web; kubectl expose deployment web --port=80
+      kubectl autoscale deployment db --min=2 --max=2; sleep 60
+      test "$(kubectl get deployment db -o jsonpath={.spec.replicas})" = 2
+      kubectl run spare --image=nginx --labels=app=web
       kubectl cordon controlplane; kubectl uncordon controlplane
       kubectl create role pods --verb=get --resource=pods
       kubectl create rolebinding ada --role=pods --user=ada

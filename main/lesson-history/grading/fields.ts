@@ -16,6 +16,7 @@ const bookkeeping = [
   /\.annotations\.(kubectl\.kubernetes\.io\/(last-applied-configuration|restartedAt)|kubernetes\.io\/change-cause)$/,
   /^metadata\.annotations\.(deployment|pv|volumes?|volume\.beta|csi\.volume|node\.alpha)\.kubernetes\.io\//,
   /^metadata\.annotations\.deprecated\.daemonset\./,
+  /[lL]abels\.(batch\.kubernetes\.io\/)?controller-uid$/,
 ]
 /** A pod that is created again is scheduled again. */
 const podBookkeeping = fieldPattern('spec.nodeName,labels.topology.kubernetes.io/*')

@@ -10,6 +10,8 @@ const incidental = fieldPattern(
   'metadata.labels,metadata.annotations,spec.strategy,spec.minReadySeconds,spec.progressDeadlineSeconds,' +
     'spec.revisionHistoryLimit,terminationGracePeriodSeconds,imagePullPolicy,containerPort,ports.*.name,ports.*.protocol',
 )
+/** A Service that is created again gets another address, and `kubectl expose` copies labels to it. */
+const serviceIncidental = fieldPattern('metadata.labels,spec.clusterIP,spec.clusterIPs')
 /** No answer gains access to a node by being allowed the field around it. */
 const nodeAccess = /\.(privileged|hostPID|hostIPC|hostNetwork|hostPath\.path)$/
 const valueLengthMax = 50
@@ -36,10 +38,17 @@ export function changedObject(
       if (fields === 'all') continue
       return `${describe(before)} was there at the start, and has been deleted.`
     }
-    const changes = changedFields(before, now).filter((change) => !isAllowed(change, fields, before))
+    const changes = changedFields(before, now).filter(
+      (change) => isByUser(change, entry) && !isAllowed(change, fields, before),
+    )
     if (changes.length > 0) return `${describe(now)} differs from the start: ${changeText(changes, now)}.`
   }
   return undefined
+}
+
+/** Controllers also write to an object that a user has edited, as an autoscaler does to a restarted Deployment. */
+function isByUser({ path }: FieldChange, { edited }: StartEntry): boolean {
+  return edited?.some((it) => `${it}.`.startsWith(`${path}.`) || path.startsWith(`${it}.`)) ?? true
 }
 
 function isAllowed(change: FieldChange, fields: ReturnType<Declaration['fieldsOf']>, object: KubeObject): boolean {
@@ -47,8 +56,13 @@ function isAllowed(change: FieldChange, fields: ReturnType<Declaration['fieldsOf
   const access = change.after ? nodeAccess.exec(change.path)?.[1] : undefined
   if (access) return fields !== 'all' && fields.some((field) => field.test(access))
   if (fields === 'all' || fields.some((field) => field.test(change.path))) return true
+  if (object.kind === 'Service') return serviceIncidental.test(change.path) && !isHeadless(change)
   if (!(object as ReplicaSet).spec?.template) return false
   return incidental.test(change.path) || isOnlyPortList(change)
+}
+
+function isHeadless({ before, after }: FieldChange): boolean {
+  return [before, after].flat().includes('None')
 }
 
 /** A container's unnamed ports only document it, unless one is published on the node. */

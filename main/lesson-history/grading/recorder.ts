@@ -4,6 +4,7 @@ import { controllerOf, parseGroupVersion, type KubeObject } from '../../api/mach
 import type { RequestContext } from '../../control-plane/apiserver/pipeline/request-context.ts'
 import { isUserRequest } from '../change-line.ts'
 import { dataOf, readAtStart, runOf } from './configuration.ts'
+import { changedFields } from './fields.ts'
 import { rbacGroup, type Objects } from './objects.ts'
 import type { StartEntry, StartState } from './start-state.ts'
 
@@ -50,6 +51,14 @@ export function recordStart(
   const isKnown = known && (!isOwned || (known.before?.metadata.uid === object.metadata.uid && !change.cause))
   let entry: StartEntry = isKnown ? known : { ...key, ...change }
   if (byUser && entry.cause === 'controller') entry = { ...entry, cause: undefined }
+  if (byUser && entry.before && !isOwned) {
+    const edited = isKnown && !known.cause ? known.edited : []
+    const paths = before && after && !after.metadata.deletionTimestamp && changedFields(before, after)
+    entry = {
+      ...entry,
+      edited: edited && paths ? [...new Set([...edited, ...paths.map(({ path }) => path)])] : undefined,
+    }
+  }
   if (before && byUser && group === '' && (resource === 'configmaps' || resource === 'secrets')) {
     const readers = (objects()?.list<Pod>('', 'pods', key.namespace) ?? []).filter(
       (pod) => controllerOf(pod) && readAtStart(pod, key, dataOf(before)).length > 0,

@@ -1,8 +1,10 @@
 import type { LabelSelector, NetworkPolicySpec, Pod } from '../../api/generated/types.ts'
 import { matchesSelector, selectorOf, type Labels } from '../../api/machinery/labels.ts'
 import { controllerOf, isBeingDeleted, type KubeObject } from '../../api/machinery/object.ts'
+import { isPodReady } from '../../api/machinery/pod.ts'
 import { referencesOf } from '../../control-plane/apiserver/authz/pod-references.ts'
 import type { Container } from '../../node/runtime/container.ts'
+import { blockedReplacement } from './blocked-replacement.ts'
 import { dataOf, readAtStart, runOf } from './configuration.ts'
 import type { Declaration } from './declaration.ts'
 import { changedFields } from './fields.ts'
@@ -30,37 +32,63 @@ export function replacementProblem(
   const counts = (object: KubeObject): boolean =>
     !created.has(object) || declaration.fieldsOf(nameOf(object)) !== undefined
   const running = objects.list<Pod>('', 'pods').filter((pod) => !isBeingDeleted(pod) && pod.status?.phase === 'Running')
-  const pods = running.filter((pod) => {
-    const workload = workloadOf(pod, objects)
-    return workload && counts(workload)
-  })
+  const workloads = new Map(running.map((pod) => [pod, workloadOf(pod, objects)]))
+  const pods = running.filter((pod) => workloads.get(pod) && counts(workloads.get(pod)!))
+  const services = objects.list('', 'services').filter(counts)
   const selecting = [
-    ...objects.list('', 'services').filter(counts),
+    ...services,
     ...objects.list(networkGroup, 'networkpolicies'),
     ...objects.list('policy', 'poddisruptionbudgets'),
   ]
-  for (const entry of entries) {
+  const problemOf = (entry: StartEntry): string | undefined => {
+    const { before } = entry
     const now = objects.get(entry)
-    const isOwned = entry.before !== undefined && controllerOf(entry.before) !== undefined
-    const problem = isOwned
-      ? pods.includes(now as Pod) && changedByHand(entry.before!, now as Pod, selecting)
-      : (staleConfiguration(entry, now, pods) ??
-        (now && selecting.includes(now) ? selectedRevision(now, entry.before) : undefined) ??
-        (now &&
-          (counts(now) || isAddressList(now)) &&
-          fixedAddress(now, entry, now.kind === 'NetworkPolicy' ? running : pods)))
-    if (problem) return problem
+    if (before && controllerOf(before))
+      return pods.includes(now as Pod) ? changedByHand(before, now as Pod, selecting) : undefined
+    const stale = staleConfiguration(entry, now, pods)
+    if (stale || !now) return stale
+    return (
+      (selecting.includes(now) ? selectedRevision(now, before) : undefined) ??
+      (counts(now) || isAddressList(now)
+        ? fixedAddress(now, entry, now.kind === 'NetworkPolicy' ? running : pods)
+        : undefined) ??
+      first(pods, (pod) => blockedReplacement(pod, workloads.get(pod)!, now, before, objects))
+    )
   }
-  return pods.map((pod) => editedFile(pod, containers)).find(Boolean)
+  return (
+    first(entries, problemOf) ??
+    first(services, (service) => standIn(service, running, (pod) => !counts(pod))) ??
+    first(pods, (pod) => editedFile(pod, containers))
+  )
 }
 
-/** Files on volumes are left out: their data is often the point of a task. */
+function first<T>(items: readonly T[], problemOf: (item: T) => string | undefined): string | undefined {
+  for (const item of items) {
+    const problem = problemOf(item)
+    if (problem) return problem
+  }
+  return undefined
+}
+
+/** A Service that works only because the learner started a pod for it. */
+function standIn(service: KubeObject, running: readonly Pod[], isScratch: (pod: Pod) => boolean): string | undefined {
+  const ready = running.filter(
+    (pod) =>
+      isPodReady(pod) &&
+      selectorsOf(service, pod.metadata.namespace).some((it) => matchesSelector(selectorOf(it), pod.metadata.labels)),
+  )
+  if (ready.length === 0 || !ready.every(isScratch)) return undefined
+  return `${describe(service)} relies on the pod ${ready[0]!.metadata.name}, which was created by hand, so nothing would replace it.`
+}
+
+/** Only an emptyDir ends with its pod. The data on other volumes is often the point of a task. */
 function editedFile(pod: Pod, containers: ContainersOf): string | undefined {
   for (const { config, processes } of containers(pod)) {
-    const isOnVolume = (path: string): boolean =>
-      config.mounts.some(({ containerPath }) => `${path}/`.startsWith(`${containerPath.replace(/\/$/, '')}/`))
-    const isOwn = pod.spec?.containers.some(({ name }) => name === config.name)
-    const path = isOwn && processes?.manualEdits.find((path) => !isOnVolume(path))
+    if (pod.spec?.ephemeralContainers?.some(({ name }) => name === config.name)) continue
+    const lasting = config.mounts.filter(({ hostPath }) => !hostPath.includes('/kubernetes.io~empty-dir/'))
+    const lasts = (path: string): boolean =>
+      lasting.some(({ containerPath }) => `${path}/`.startsWith(`${containerPath.replace(/\/$/, '')}/`))
+    const path = processes?.manualEdits.find((path) => !lasts(path))
     if (path)
       return `${describe(pod)} uses ${path}, which was written by hand, and its replacement would not have that.`
   }
@@ -149,8 +177,8 @@ function staleConfiguration(entry: StartEntry, now: KubeObject | undefined, pods
   if (!kind || entry.group !== '') return undefined
   const source = `${kind} ${entry.name}`
   for (const pod of pods.filter(({ metadata }) => metadata.namespace === entry.namespace)) {
-    if (!now && needs(pod, entry))
-      return `${describe(pod)} uses ${source}, which is gone, so its replacement could not start.`
+    if ((!now || isBeingDeleted(now)) && needs(pod, entry))
+      return `${describe(pod)} uses ${source}, which has been deleted, so its replacement could not start.`
     const read = entry.readBy?.[runOf(pod) ?? '']
     const key =
       read && readAtStart(pod, entry, { ...read, ...dataOf(now) }).find((key) => read[key] !== dataOf(now)[key])
@@ -161,6 +189,7 @@ function staleConfiguration(entry: StartEntry, now: KubeObject | undefined, pods
 
 const referenceKinds: ReadonlyMap<string, string> = new Map([
   ['configmaps', 'ConfigMap'],
+  ['persistentvolumeclaims', 'PersistentVolumeClaim'],
   ['secrets', 'Secret'],
   ['serviceaccounts', 'ServiceAccount'],
 ])

@@ -21,6 +21,8 @@ export interface StartEntry extends ObjectKey {
   readonly before?: KubeObject
   /** Set if a controller changed it: 'orphaned' if it lost its owner. */
   readonly cause?: 'controller' | 'orphaned'
+  /** The paths that users' updates changed. Undefined once a user has deleted it, as then every field is theirs. */
+  readonly edited?: readonly string[]
   /** For a ConfigMap or Secret: the data that each pod started with, by `runOf`. */
   readonly readBy?: Readonly<Record<string, Readonly<Record<string, string>>>>
 }

@@ -1,10 +1,13 @@
+import { FileError } from '../../file-error.ts'
 import type { FileSystem } from './file-system.ts'
+import type { Inode } from './inode.ts'
 
 /** What `kubectl exec` and `kubectl cp` have done to a container's files. */
 interface Edits {
   readonly view: FileSystem
   readonly removed: Set<string>
-  readonly used: Set<string>
+  /** The time until which each file counts as in use. */
+  readonly used: Map<string, number>
 }
 
 /** Every lookup of a name reads these, whichever process makes it. */
@@ -16,6 +19,9 @@ const writers: ReadonlyMap<string | symbol, number> = new Map([
   ['rename', 1],
 ])
 const pathsMax = 100
+/** A new file that nothing has read for this long was an experiment. Probes and checks read theirs more often. */
+const idleMaxMs = 60_000
+const logFile = /^\/var\/log\/|\.log$/
 
 const editsOf = new WeakMap<FileSystem, Edits>()
 /** The methods of a FileSystem are synchronous, so this is set for the length of a session's call. */
@@ -23,7 +29,7 @@ let isSessionCall = false
 
 /** The files that an exec session wrote, and that the container's own processes or probes have used since. */
 export function usedManualEdits(files: FileSystem): string[] {
-  return [...(editsOf.get(files)?.used ?? [])]
+  return [...(editsOf.get(files)?.used ?? [])].flatMap(([path, until]) => (files.now() < until ? path : []))
 }
 
 /** The files for the processes of an exec session. They behave the same, and note what is written. */
@@ -38,9 +44,11 @@ export function sessionView(files: FileSystem): FileSystem {
         const wasSessionCall = isSessionCall
         isSessionCall = true
         try {
+          const written = writers.has(key) ? (args[writers.get(key)!] as string) : undefined
+          const old = written === undefined ? undefined : existing(target, written)
           const result: unknown = Reflect.apply(member, target, args)
           if (key === 'remove' || key === 'rename') noteRemoval(edits!, args[0] as string)
-          if (writers.has(key)) noteWrite(edits!, target, args[writers.get(key)!] as string)
+          if (written !== undefined) noteWrite(edits!, target, written, old)
           return result
         } finally {
           isSessionCall = wasSessionCall
@@ -48,21 +56,33 @@ export function sessionView(files: FileSystem): FileSystem {
       }
     },
   })
-  editsOf.set(files, (edits = { view, removed: new Set(), used: new Set() }))
+  editsOf.set(files, (edits = { view, removed: new Set(), used: new Map() }))
   return view
+}
+
+/** The write itself reports a bad path. */
+function existing(files: FileSystem, path: string): Inode | undefined {
+  try {
+    return files.find(path, false)
+  } catch (error) {
+    if (error instanceof FileError) return undefined
+    throw error
+  }
 }
 
 function noteRemoval({ removed, used }: Edits, path: string): void {
   if (!used.delete(path) && removed.size < pathsMax) removed.add(path)
 }
 
-function noteWrite({ removed, used }: Edits, files: FileSystem, path: string): void {
-  const inode = files.find(path, false)
+function noteWrite({ removed, used }: Edits, files: FileSystem, path: string, old: Inode | undefined): void {
+  const inode = existing(files, path)
   // To take a file away and put it back is how one tests a probe.
-  if (inode?.kind !== 'file' || inode.shared || removed.has(path) || used.size >= pathsMax) return
-  if (resolverFiles.includes(path)) used.add(path)
-  else
-    inode.onLookup = () => {
-      if (!isSessionCall && used.size < pathsMax) used.add(path)
-    }
+  if (inode?.kind !== 'file' || inode.shared || removed.has(path) || logFile.test(path)) return
+  // Configuration is read once, and a file that was overwritten stays changed.
+  const lasts = path.startsWith('/etc/') || (old?.kind === 'file' && !old.onLookup)
+  const use = (): void => {
+    if (used.has(path) || used.size < pathsMax) used.set(path, lasts ? Infinity : files.now() + idleMaxMs)
+  }
+  if (resolverFiles.includes(path)) use()
+  else inode.onLookup ??= () => void (isSessionCall || use())
 }
