@@ -105,6 +105,8 @@ export interface ContainerConfig {
   readonly likelyPorts?: readonly number[]
   /** Not in the CRI: no other container or the node needs a port, so a placeholder may answer on any. */
   readonly mayUseAnyPort?: boolean
+  /** Not in the CRI: the commands of its exec probes, which a placeholder passes without its application's files. */
+  readonly probeCommands?: readonly (readonly string[])[]
   /** Not in the CRI: what a placeholder's page shows. */
   readonly declared?: Declared
   readonly user?: string

@@ -117,3 +117,31 @@ test('it has curl and dig, unless its base is known to lack them', async () => {
 test("a failure of the added curl is noted, and does not stop the manifest's scripts", async () => {
   expect(await ok('kubectl logs scripts -c wait')).toMatch(/exit code 7 of curl is ignored\ncurl \d/)
 })
+
+test("a probe passes without the application's file, until that file has existed", async () => {
+  const probed = (name: string, image: string, command: string) =>
+    pod(
+      name,
+      `containers: [{name: a, image: ${image}, readinessProbe: {periodSeconds: 1, exec: {command: ${command}}}}]`,
+    )
+  await ok(
+    apply(
+      probed('file', 'myapp', "[sh, -c, 'test -f /tmp/ready']") +
+        probed('simulated', 'nginx', '[stat, /tmp/ready]') +
+        probed('never', 'myapp', "[sh, -c, 'exit 1']"),
+    ),
+  )
+  const ready = () => ok('sleep 10; kubectl get pod file simulated never -o jsonpath={..containerStatuses[0].ready}')
+  await ok('kubectl wait --for=jsonpath={.status.phase}=Running pod/file pod/simulated pod/never')
+  expect(await ready()).toBe('true false false')
+  expect((await ok('kubectl logs file')).match(/its probe passes without \/tmp\/ready/g)).toHaveLength(1)
+  await ok('kubectl exec file -- touch /tmp/ready; sleep 3; kubectl exec file -- rm /tmp/ready')
+  expect(await ready()).toBe('false false false')
+})
+
+test('jq says why it cannot read the page', async () => {
+  expect(await fails(`curl -s ${ipOf('declared')}:7000 | jq .id`)).toMatch(
+    /parse error.*\n.*JSON of myapp is not simulated/,
+  )
+  expect(await fails('echo text | jq .id')).not.toContain('not simulated')
+})

@@ -3,6 +3,7 @@ import type { Process } from '../../kernel/machine.ts'
 import { CriError, type ExecResult, type StreamSession } from '../cri.ts'
 import type { Container, OutputListener } from './container.ts'
 import { ExecSession } from './exec-session.ts'
+import { probeExitCode } from './placeholder-probes.ts'
 import { nullFile, type OpenFile } from './processes/open-file.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import { Pipe } from './processes/pipe.ts'
@@ -31,7 +32,8 @@ export class ContainerSessions {
     const output: Record<'stdout' | 'stderr', Uint8Array[]> = { stdout: [], stderr: [] }
     const sizes = { stdout: 0, stderr: 0 }
     await this.#spend()
-    const { substitute, state } = this.#container(containerId)
+    const container = this.#container(containerId)
+    const { substitute, state } = container
     const assumed = state === 'running' ? substitute?.exitCodeOf(command) : undefined
     if (assumed !== undefined) return { exitCode: assumed, stdout: new Uint8Array(), stderr: new Uint8Array() }
     const started = this.#startExec(containerId, command, {
@@ -62,7 +64,11 @@ export class ContainerSessions {
       }
       void done.then(settle)
     })
-    return { exitCode, stdout: joinBytes(output.stdout), stderr: joinBytes(output.stderr) }
+    return {
+      exitCode: probeExitCode(this.#process.kernel, container, command, exitCode),
+      stdout: joinBytes(output.stdout),
+      stderr: joinBytes(output.stderr),
+    }
   }
 
   async exec(

@@ -15,6 +15,13 @@ function probedPorts({ startupProbe, readinessProbe, livenessProbe }: Container)
     .filter((port) => typeof port === 'number')
 }
 
+function probeCommands({ startupProbe, readinessProbe, livenessProbe }: Container): ContainerConfig['probeCommands'] {
+  const commands = [startupProbe, readinessProbe, livenessProbe].flatMap((probe) =>
+    probe?.exec?.command ? [probe.exec.command] : [],
+  )
+  return commands.length > 0 ? commands : undefined
+}
+
 function likelyPorts({ spec }: Pod, container: Container): readonly number[] {
   const probed = probedPorts(container)
   // A guessed port must not conflict with another container or the node.
@@ -81,6 +88,7 @@ export function containerConfig(
     ...(runsToCompletion(pod, container)
       ? { runsToCompletion: true }
       : { likelyPorts: likelyPorts(pod, container), mayUseAnyPort: mayUseAnyPort(pod, container) }),
+    probeCommands: probeCommands(container),
     declared: declaredOf(pod, container, environment),
     ...(user !== undefined ? { user: group === undefined ? String(user) : `${user}:${group}` } : {}),
     supplementalGroups: supplementalGroups(pod),

@@ -15,6 +15,7 @@ const loadHostMs = 40
 /** The maximum number of concurrent jq processes, since each uses a host thread. */
 const processLimit = 16
 const errorStatus = 5
+const headBytes = 400
 
 type Request = { readonly output: readonly { readonly fd: number; readonly bytes: Uint8Array }[] } & (
   | { readonly type: 'open'; readonly path: string }
@@ -58,7 +59,15 @@ async function serveSystemCalls(context: ProcessContext): Promise<number> {
       (error: Error) => error,
     )
   }
-  const readers: (ByteReader | undefined)[] = [asUtf8(context.stdin), undefined, undefined]
+  let head: string | undefined
+  const input: ByteReader = {
+    async read() {
+      const bytes = await context.stdin.read()
+      head ??= new TextDecoder().decode(bytes?.subarray(0, headBytes))
+      return bytes
+    },
+  }
+  const readers: (ByteReader | undefined)[] = [asUtf8(input), undefined, undefined]
   const env = [...context.env].map(([name, value]) => `${name}=${value}`)
   const terminals = [0, 1, 2].map((fd) => context.descriptors[fd]?.terminal !== undefined)
   let next = send({ args: context.argv.slice(1), env, terminals, wake }, loadLimitMs)
@@ -70,12 +79,24 @@ async function serveSystemCalls(context: ProcessContext): Promise<number> {
     if (request instanceof Error) return stopped(context, request.message)
     reusable = request.type === 'exit' && request.reusable
     for (const { fd, bytes } of request.output) await context.write(fd, bytes)
-    if (request.type === 'exit') return request.code
+    if (request.type === 'exit') {
+      if (request.code !== 0) notePlaceholderPage(context, head)
+      return request.code
+    }
     if (request.type === 'abort') return stopped(context, request.reason.replace(/^Aborted.*/s, 'aborted'))
     next = send(await replyTo(request, context, readers), computeLimitMs)
     Atomics.add(wake, 0, 1)
     Atomics.notify(wake, 0)
   }
+}
+
+/** Courses pipe their application's JSON to jq, whose parse error does not say that a placeholder answered. */
+function notePlaceholderPage(context: ProcessContext, head = ''): void {
+  const image = /^Placeholder for (\S+) on /.exec(head)?.[1]
+  if (image)
+    context.notSimulated(`the JSON of ${image}`, 'a placeholder answers with text, so leave out jq', {
+      manual: 'images.md#placeholders',
+    })
 }
 
 async function replyTo(
