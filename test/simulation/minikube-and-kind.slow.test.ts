@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { parseYaml } from '../../main/api/machinery/codec/yaml.ts'
 import { parseSpec } from '../../main/cluster/spec/spec.ts'
 import { adminShell } from './admin-shell.ts'
@@ -190,6 +190,46 @@ nodes:
     expect(await outputOn('worker-1', 'kind:1')).toBe('kind')
     expect(await fails('kind load docker-image absent:1')).toBe('ERROR: image: "absent:1" not present locally')
   })
+})
+
+test("kubectl explains minikube's and kind's node names", async () => {
+  for (const line of [
+    'label node minikube a=b',
+    'describe node minikube-m02',
+    'drain demo-worker2',
+    'get node kind-control-plane',
+  ])
+    expect(await fails(`kubectl ${line}`), line).toMatch(
+      /^Error from server \(NotFound\).*\norrery: .*keep the lab's names/,
+    )
+  expect(await fails('kubectl get node worker-9')).toBe('Error from server (NotFound): nodes "worker-9" not found')
+})
+
+test.each([
+  ['minikube', 'storage.googleapis.com/minikube/releases/latest/minikube-linux-amd64'],
+  ['minikube', 'github.com/kubernetes/minikube/releases/latest/download/minikube-linux-amd64'],
+  ['minikube', 'github.com/kubernetes/minikube/releases/download/v1.30.1/minikube-linux-arm64'],
+  ['kind', 'kind.sigs.k8s.io/dl/v0.20.0/kind-$(uname)-amd64'],
+  ['kind', 'github.com/kubernetes-sigs/kind/releases/download/v0.29.0/kind-linux-amd64'],
+])('the built-in %s stands in for %s', async (tool, url) => {
+  const version = await data(`${tool} version`)
+  const install = `curl -fsSLo /tmp/tool https://${url}; install /tmp/tool /usr/local/bin/${tool}`
+  expect(await ok(install)).toMatch(/the built-in v[\d.]+ stands in/)
+  expect(await data(`/usr/local/bin/${tool} version; rm /usr/local/bin/${tool}`)).toBe(version)
+})
+
+test('package managers say that the tools are there', async () => {
+  expect(await fails('brew cask install minikube')).toContain('already has minikube')
+  expect(await fails('brew install tmux')).not.toContain('already has')
+  expect(await fails('apt-get install -y minikube')).toContain('built into every node')
+})
+
+test('the lab that start names for a large node matches', async () => {
+  const start = 'minikube start --cpus 4 --memory 8192'
+  expect(await ok(start)).toContain('save { machines: [{ cpu: 4, memoryGiB: 8 }] }')
+  const matching = await bootedLab({ workers: 1 })
+  onTestFinished(() => matching.cluster.stop())
+  expect(await adminShell(() => matching).ok(start)).not.toContain('orrery lab create')
 })
 
 test('status and load report a node that is down', async () => {

@@ -18,6 +18,10 @@ import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 /** How long kubectl takes from its start to its first request. */
 const startMs = 5
 
+/** Courses name the nodes that minikube and kind create. */
+const localClusterNodeNotFound =
+  /^Error from server \(NotFound\): nodes "(minikube(?:-m\d+)?|[\w.-]+-(?:control-plane|worker)\d*)" not found/
+
 let whole: typeof Whole | undefined
 
 /**
@@ -32,14 +36,25 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
     const { runKubectl, rootCommand } = whole!
     const { streams, flushed } = contextStreams(context)
     const root = { ...rootCommand, subcommands: rootCommand.subcommands!.map(onNode) }
+    let missingNode: string | undefined
+    const err = (text: string): void => {
+      missingNode ??= localClusterNodeNotFound.exec(text)?.[1]
+      streams.err(text)
+    }
     const code = await runKubectl(
       root,
       context.argv.slice(1),
-      streams,
+      { ...streams, err },
       environmentOf(context),
       connectorOf(context, host(), publish, whole!.configStore),
     )
     await flushed()
+    if (missingNode)
+      context.notSimulated(
+        `the node name ${missingNode} of ${missingNode.startsWith('minikube') ? 'minikube' : 'kind'}`,
+        "nodes keep the lab's names; use one from kubectl get nodes, and a worker if pods must run on it",
+        { manual: 'node-shell.md#minikube-and-kind' },
+      )
     return code
   }
 }

@@ -1,6 +1,7 @@
-import type { Program } from '../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { debianCommands, unsimulatedProgram } from '../../node/runtime/images/missing-commands.ts'
 
+const otherPackageManagers = 'brew yum dnf apk snap zypper pacman rpm choco winget scoop'
 const onComputer = 'run it in a "This computer" tab, where it uses this lab'
 
 /** Commands that a Debian server has, or that kubeadm's installation adds, besides those of a Debian image. */
@@ -15,10 +16,10 @@ const serverCommands = `adduser addgroup arch base32 blkid bridge bzip2 busctl c
 
 /** Suggested alternatives for tools that tutorials use but nodes do not have. */
 const advice: Readonly<Record<string, string>> = {
-  'minikube kind': 'empty machines have no cluster; create a lab from another template',
+  'minikube kind': 'it is built into every node except empty machines, which have no cluster',
   'k3d k3s microk8s k0s kops eksctl vagrant multipass': 'this lab is already a cluster; skip the step and use kubectl',
   'tmux screen byobu': 'open another terminal tab, or use Ctrl-Z and fg',
-  'brew yum dnf apk snap zypper pacman rpm choco winget scoop': 'this node runs Debian; use apt-get',
+  [otherPackageManagers]: 'this node runs Debian; use apt-get',
   nerdctl: "use docker or podman, and crictl for the kubelet's containers",
   buildah: 'use podman build',
   'docker-compose': 'nodes have no Compose; use docker run, or kubectl apply',
@@ -61,8 +62,17 @@ export function missingTool(command: string): Program | undefined {
   if (instead === undefined)
     return `${debianCommands} ${serverCommands}`.split(/\s+/).includes(tool) ? unsimulatedProgram : undefined
   return async (context) => {
-    if (foreignTools.test(tool)) await context.stderr.write(`${tool}: command not found; ${instead}\n`)
-    else context.notSimulated(`the command ${tool}`, instead, { manual: 'differences.md#node-tools' })
+    const hint = (otherPackageManagers.split(' ').includes(tool) && alreadyInstalled(context)) || instead
+    if (foreignTools.test(tool)) await context.stderr.write(`${tool}: command not found; ${hint}\n`)
+    else context.notSimulated(`the command ${tool}`, hint, { manual: 'differences.md#node-tools' })
     return 127
   }
+}
+
+/** Advice for a line such as `brew install minikube`, if the node has everything that it names. */
+function alreadyInstalled({ argv, files }: ProcessContext): string | undefined {
+  const at = argv.indexOf('install')
+  const names = at < 0 ? [] : argv.slice(at + 1).filter((word) => !word.startsWith('-'))
+  const hasAll = names.length > 0 && names.every((name) => /^\w[\w-]*$/.test(name) && files.exists(`/usr/bin/${name}`))
+  return hasAll ? `this node already has ${names.join(', ')}; for other packages, use apt-get` : undefined
 }

@@ -40,10 +40,13 @@ export function compareWithLab(call: Call, wanted: WantedCluster): void {
     context.notSimulated(`Kubernetes ${major}.${minor}`, `the nearest release is ${release}`, { manual })
   }
   const isSmall = runsPods.cpuMillis < (wanted.cpus ?? 0) * 1_000 || runsPods.memoryBytes < (wanted.memoryBytes ?? 0)
+  // A single node that is larger than the control plane can be has to be a worker.
+  const hasWorkers =
+    workers.length === wanted.workers || (wanted.workers === 0 && workers.length === 1 && isLarge(wanted))
   const differences = [
     controlPlanes !== wanted.controlPlanes &&
       `${counted(controlPlanes, 'control-plane node')}, not ${wanted.controlPlanes}`,
-    workers.length !== wanted.workers && `${counted(workers.length, 'worker')}, not ${wanted.workers}`,
+    !hasWorkers && `${counted(workers.length, 'worker')}, not ${wanted.workers}`,
     release && releaseOf(lab.version()) !== release && `Kubernetes ${lab.version()}`,
     wanted.runtime && wanted.runtime !== runsPods.containerRuntime && `the runtime ${runsPods.containerRuntime}`,
     isSmall && `${counted(runsPods.cpuMillis / 1_000, 'CPU')} and ${runsPods.memoryBytes / gibibyte} GiB a node`,
@@ -54,12 +57,15 @@ export function compareWithLab(call: Call, wanted: WantedCluster): void {
     say(`this lab has ${differences.join('; ')}. If that matters, on your computer ${matchingLab(wanted, release)}`)
 }
 
+/** Whether the default machines are too small. The first control-plane node has a fixed size, half a worker's. */
+function isLarge({ workers, cpus = 0, memoryBytes = 0 }: WantedCluster): boolean {
+  return workers === 0 ? cpus > 2 || memoryBytes > 4 * gibibyte : cpus > 4 || memoryBytes > 8 * gibibyte
+}
+
 function matchingLab(wanted: WantedCluster, release: string | undefined): string {
   const { controlPlanes, workers, runtime, dualStack, withoutCni } = wanted
   const [cpu, memoryGiB] = [wanted.cpus ?? 0, Math.ceil((wanted.memoryBytes ?? 0) / gibibyte)]
-  // The first control-plane node has a fixed size, half a worker's.
-  const isLarge = workers === 0 ? cpu > 2 || memoryGiB > 4 : cpu > 4 || memoryGiB > 8
-  if (!isLarge && !withoutCni && (controlPlanes === 1 || controlPlanes === 3)) {
+  if (!isLarge(wanted) && !withoutCni && (controlPlanes === 1 || controlPlanes === 3)) {
     const flags = [
       controlPlanes === 3 && '--spec ha',
       controlPlanes === 1 && workers === 0 ? '--spec single' : `--nodes ${workers}`,
@@ -72,7 +78,9 @@ function matchingLab(wanted: WantedCluster, release: string | undefined): string
   const machine = `{ cpu: ${Math.max(cpu, 4)}, memoryGiB: ${Math.max(memoryGiB, 8)} }`
   const fields = [
     controlPlanes !== 1 && `controlPlanes: ${controlPlanes}`,
-    isLarge ? `machines: [${Array.from({ length: workers || 1 }, () => machine).join(', ')}]` : `nodes: ${workers}`,
+    isLarge(wanted)
+      ? `machines: [${Array.from({ length: workers || 1 }, () => machine).join(', ')}]`
+      : `nodes: ${workers}`,
     release && `kubernetesVersion: "${release}"`,
     runtime && `containerRuntime: ${runtime}`,
     dualStack && 'ipFamily: dual',

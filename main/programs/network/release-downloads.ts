@@ -8,7 +8,13 @@ import { joinBytes } from '../../kernel/bytes.ts'
 import { writeTar } from '../../kernel/tar/writer.ts'
 import { cniPlugins } from '../../node/cni.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { containerdVersion, labVersion, releaseBinary } from '../../node/runtime/processes/release-binary.ts'
+import {
+  containerdVersion,
+  kindVersion,
+  labVersion,
+  minikubeVersion,
+  releaseBinary,
+} from '../../node/runtime/processes/release-binary.ts'
 import { GzipWriter } from '../coreutils/archives/gzip.ts'
 
 interface Project {
@@ -25,6 +31,12 @@ const github = (repository: string): string => String.raw`github\.com/(?:${repos
 const releaseUrl = (site: string, file: string): RegExp =>
   new RegExp(
     String.raw`^(?:${site})/v(\d+\.\d+\.\d+(?:-[a-z]+\.?\d+)?)/${file.replaceAll('.', '\\.').replace('ARCH', '(?:amd|arm)64').replace('VERSION', '\\1')}$`,
+  )
+
+/** The URL of a single binary, which guides often fetch as `latest`. `uname` spells the system `Linux`. */
+const toolUrl = (site: string, repository: string, tool: string): RegExp =>
+  new RegExp(
+    String.raw`^(?:${site}|github\.com/${repository}/releases(?:/download)?)/v?(latest|\d+\.\d+\.\d+)(?:/download)?/${tool}-[Ll]inux-(?:amd|arm)64$`,
   )
 
 const nodePrograms = ['kubeadm', 'kubectl', 'kubelet', 'kube-proxy']
@@ -81,6 +93,18 @@ const projects: readonly Project[] = [
     version: 'v1.8.0',
     content: (version) => archive('./', cniPlugins, version, () => 'cni'),
   },
+  {
+    name: 'minikube',
+    url: toolUrl(String.raw`storage\.googleapis\.com/minikube/releases`, 'kubernetes/minikube', 'minikube'),
+    version: minikubeVersion,
+    content: (version) => releaseBinary('minikube', version),
+  },
+  {
+    name: 'kind',
+    url: toolUrl(String.raw`kind\.sigs\.k8s\.io/dl`, 'kubernetes-sigs/kind', 'kind'),
+    version: kindVersion,
+    content: (version) => releaseBinary('kind', version),
+  },
 ]
 
 const stableMarker = new RegExp(String.raw`^${kubernetesSite}/stable(?:-(1|1\.\d+))?\.txt$`)
@@ -99,7 +123,8 @@ export function releaseDownload(context: ProcessContext, url: string): Uint8Arra
     const [, requested, part = ''] = project.url.exec(file) ?? []
     if (requested === undefined) continue
     const version = project.version ?? simulatedVersion(context, `v${requested}`)
-    context.notSimulated(`the download of ${project.name} v${requested}`, `the built-in ${version} stands in`, {
+    const name = requested === 'latest' ? project.name : `${project.name} v${requested}`
+    context.notSimulated(`the download of ${name}`, `the built-in ${version} stands in`, {
       manual,
     })
     const content = project.content(version, part)

@@ -1,5 +1,6 @@
 import { CliError } from '../../../cli/common/cli-error.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
+import { kindVersion } from '../../../node/runtime/processes/release-binary.ts'
 import { adminKubeconfig, contextNames, requireAdmin } from '../api.ts'
 import { toolProgram, type Call, type Command, type Tool } from '../command.ts'
 import type { LabEnvironment, LabNode } from '../environment.ts'
@@ -7,8 +8,7 @@ import { archiveImages, dockerImage, loadOntoNodes, type FoundImage } from '../l
 import { nodeNames } from '../matching-lab.ts'
 import { clusterName, createCluster } from './create-cluster.ts'
 
-/** The release whose flags and output these commands follow. */
-const release = '0.31.0'
+const release = kindVersion.slice(1)
 
 const lines = (names: readonly string[]): string => names.map((name) => `${name}\n`).join('')
 

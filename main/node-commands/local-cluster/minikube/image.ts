@@ -33,7 +33,7 @@ export const dockerEnv: Command = {
     say(
       isUnset
         ? 'after eval, docker has its own images again.'
-        : `after eval, what docker builds, pulls, tags or removes reaches the kubelets of ${nodeNames(lab.nodes())}. ${latestHint}`,
+        : `after eval, what docker builds, pulls, tags or removes reaches the kubelets of ${nodeNames(lab.nodes())}. To list pods' containers, use crictl ps. ${latestHint}`,
     )
     const value = isUnset ? Object.keys(variables) : variables
     if (format === 'json') return print(`${JSON.stringify(value)}\n`)

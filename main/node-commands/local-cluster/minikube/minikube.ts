@@ -1,4 +1,5 @@
 import type { Program } from '../../../node/runtime/processes/program.ts'
+import { minikubeVersion } from '../../../node/runtime/processes/release-binary.ts'
 import { manual, toolProgram, type Command, type Tool } from '../command.ts'
 import type { LabEnvironment } from '../environment.ts'
 import { addons, tunnel, useWindow } from './addons.ts'
@@ -6,9 +7,6 @@ import { dockerEnv, image } from './image.ts'
 import { ip, ssh, status } from './nodes.ts'
 import { service } from './service.ts'
 import { start } from './start.ts'
-
-/** The release whose flags and output these commands follow. */
-const release = 'v1.38.1'
 
 const kubectl: Command = {
   summary: 'Run kubectl',
@@ -34,7 +32,7 @@ const version: Command = {
   flags: { simulated: 'short', refused: 'components output,o=' },
   run({ flags, print, sayOnce }) {
     sayOnce("this minikube is Orrery's own, and acts on the lab; see minikube --help.")
-    return print(flags.bool('short') ? `${release}\n` : `minikube version: ${release}\n`)
+    return print(flags.bool('short') ? `${minikubeVersion}\n` : `minikube version: ${minikubeVersion}\n`)
   },
 }
 

@@ -42,7 +42,7 @@ export const ssh: Command = {
     if (typeof host === 'string') throw new CliError(host)
     const others = lab.nodes().filter((node) => node.name !== name)
     const hint = others.length > 0 ? ` Pods also run on ${nodeNames(others)}; choose one with --node.` : ''
-    call.sayOnce(`minikube ssh logs in to ${name} as root.${hint}`)
+    call.sayOnce(`minikube ssh logs in to ${name} as root, where crictl ps lists the pods' containers.${hint}`)
     const command = args.length > 0 ? { command: args.join(' ') } : {}
     const terminal = context.descriptors[1]?.terminal && context.descriptors[0]?.terminal
     return (await runSession(context, host, { ...command, from: context.stack.address }, terminal)).code

@@ -5,6 +5,9 @@ import type { Network } from '../../../kernel/network/network.ts'
 import type { Inode } from '../files/inode.ts'
 
 export const containerdVersion = 'v2.2.1'
+/** The releases whose flags and output the built-in minikube and kind follow. */
+export const minikubeVersion = 'v1.38.1'
+export const kindVersion = 'v0.31.0'
 
 const bytesMax = 128
 /** Labs store these files, so this must not change. */
@@ -19,7 +22,9 @@ export function readReleaseBinary(
   const text = inode?.kind === 'file' && inode.size <= bytesMax ? decodeBytes(inode.bytes()) : ''
   const match =
     text.startsWith(header) &&
-    /^((?:kube|etcd)[a-z-]*|containerd|ctr|crictl|runc|cni|not-simulated) (v[\d.]+)\n$/.exec(text.slice(header.length))
+    /^((?:kube|etcd)[a-z-]*|containerd|ctr|crictl|runc|cni|minikube|kind|not-simulated) (v[\d.]+)\n$/.exec(
+      text.slice(header.length),
+    )
   return match ? { program: match[1]!, version: match[2]! } : undefined
 }
 
