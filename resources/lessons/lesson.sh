@@ -315,7 +315,7 @@ _conditions='
     | . - ["spec"] | join("."));
   def must(test; sentence): if one(test) then empty else sentence end;
   def accept(what; f; test; expected): one(f) as $value | must($value | test;
-    if $value | IN(null, [], {}, "") then "has no \(what)"
+    if $value | IN(null, [], {}, "") then "has no \(what | sub("^(a|the) "; "") | sub(",? (at|for|from|in|named|numbering|of|on|to)$"; ""))"
     else "has \(what) \($value | shown | if length > 130 then .[:130] + "…" end)" end + "; expected \(expected)");
   def accept(f; test; expected): accept(label_of(f); f; test; expected);
   def want(what; f; $value): accept(what; f; . == $value; $value | shown);

@@ -121,6 +121,7 @@ test.each([
     `json_conforms 'The list' 'accept(.size; . > 2; "more than 2")' '{"size": 1}'`,
     'The list has size 1; expected more than 2.',
   ],
+  [`conforms deployment/web 'want("a volume at"; pod.volumes; "/a")'`, 'Deployment web has no volume; expected "/a".'],
   ["yields 'Reading note' bye cat note", 'Reading note gives "hello"; expected "bye".'],
   ["succeeds 'Reading it' cat absent", 'Reading it fails (the file absent does not exist); expected it to succeed.'],
   ['file_holds note bye hello', 'The file note holds "hello"; expected "bye".'],

@@ -20,8 +20,7 @@ check 'pods.txt names the {{param.class.name}} pods' file_holds answers/pods.txt
 check 'encoder has its new CPU, and did not restart' is_resized
 check 'The pod of mixer is Guaranteed, with the same limits' is_guaranteed
 check 'Only a change of memory restarts mixer' template mixer 'want("a restart on a resize of";
-  [.containers[0].resizePolicy[]? | select(.restartPolicy == "RestartContainer").resourceName]; ["memory"])
-  | sub("no a restart on a resize of"; "no resizePolicy that restarts")'
+  [.containers[0].resizePolicy[]? | select(.restartPolicy == "RestartContainer").resourceName]; ["memory"])'
 {{#hard}}
 has_memory() {
   unchanged pod/subtitles .metadata.uid $ns && conforms pod/subtitles '.status.containerStatuses[0].resources |

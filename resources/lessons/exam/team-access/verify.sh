@@ -15,6 +15,7 @@ rules() { kubectl get clusterrole "$1" -o json --request-timeout=3s | jq -r ".ru
 same() {
   local missing extra
   missing=$(grep -Fxv -e "$3" <<< "$2" | head -1) extra=$(grep -Fxv -e "$2" <<< "$3" | head -1)
+  missing=${missing/ \// } extra=${extra/ \// }
   [ -z "$missing" ] || found "$1 lacks the right to ${missing% \*}; expected to have it" || return
   [ -z "$extra" ] || found "$1 has the right to ${extra% \*}; expected no more than was asked"
 }

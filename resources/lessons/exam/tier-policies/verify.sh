@@ -12,7 +12,7 @@ open() { yields "A request from $1 to port $3 of $2" $2 request "$@"; }
 closed() { times_out "A request from $1 to port $3 of $2" request "$@"; }
 
 denies_all() {
-  conforms networkpolicies 'want("policy for all pods of the types"; [.items[].spec
+  conforms networkpolicies 'want("a policy for all pods, for"; [.items[].spec
     | select((.podSelector.matchLabels // .podSelector.matchExpressions // []) | length == 0) | .policyTypes[]] | unique;
     ["Egress", "Ingress"])' -n $ns &&
     closed batch visitor 8080 && closed visitor batch 8080 && closed visitor web 8080 && closed batch web 8080
