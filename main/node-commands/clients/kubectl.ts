@@ -51,7 +51,7 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
     await flushed()
     if (missingNode)
       context.notSimulated(
-        `the node name ${missingNode} of ${missingNode.startsWith('minikube') ? 'minikube' : 'kind'}`,
+        `${missingNode.startsWith('minikube') ? 'minikube' : 'kind'}'s node name "${missingNode}"`,
         "nodes keep the lab's names; use one from kubectl get nodes, and a worker if pods must run on it",
         { manual: 'node-shell.md#minikube-and-kind' },
       )
