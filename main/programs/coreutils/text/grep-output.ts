@@ -17,10 +17,19 @@ export class GrepOutput {
   readonly #flags: ReadonlySet<string>
   readonly #named: boolean
   readonly #coloured: boolean
+  /** The patterns of BusyBox's `-F`. Its `-o` prints the first that matches, once for each line. */
+  readonly #literals: readonly string[] | undefined
   /** The line between groups of context. */
   readonly groupSeparator: string
 
-  constructor(pattern: Pattern, { flags, values }: ParsedOptions, named: boolean, coloured: boolean) {
+  constructor(
+    pattern: Pattern,
+    { flags, values }: ParsedOptions,
+    named: boolean,
+    coloured: boolean,
+    literals?: readonly string[],
+  ) {
+    this.#literals = literals
     this.#pattern = pattern
     this.#flags = flags
     this.#named = named
@@ -40,6 +49,11 @@ export class GrepOutput {
       const paint = ([found]: RegExpExecArray): string => this.#paint('match', found)
       const painted = this.#coloured && hasMatches ? this.#pattern.replace(text, paint) : undefined
       return this.#prefix(label, mark, number, offset) + (painted ?? text) + end
+    }
+    if (this.#literals && hasMatches) {
+      const found = [...this.#pattern.matches(text)].map(([match]) => match.toLowerCase())
+      const literal = this.#literals.find((each) => found.includes(each.toLowerCase()))
+      return literal ? this.#prefix(label, mark, number, offset) + literal + end : ''
     }
     let result = ''
     for (const { 0: found, index } of hasMatches ? this.#pattern.matches(text) : []) {

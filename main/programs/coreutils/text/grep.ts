@@ -91,7 +91,7 @@ export const grep: Program = async (context) => {
   const hasFolder = recursive && paths[0] !== operands[0]
   const named = naming === undefined ? paths.length > 1 || operands.length > 1 || hasFolder : naming === 'H'
   if (flags.has('T') && (named || flags.has('n') || flags.has('b'))) throw refusal(context, '-T with a prefix', 2)
-  const output = new GrepOutput(pattern, options, named, colours)
+  const output = new GrepOutput(pattern, options, named, colours, busybox && flags.has('F') ? patterns : undefined)
   let wrote = false
   for (const path of paths) {
     const label = path === '-' ? (values.get('label') ?? '(standard input)') : path

@@ -1,11 +1,18 @@
+import { encodeBytes } from '../../../kernel/byte-text.ts'
+import { isUtf8Locale } from '../../lib/locale.ts'
 import { readOptions } from '../../lib/options.ts'
-import type { Program } from '../../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { fail, isBusybox, usageError } from '../../lib/distribution.ts'
 import { trOptions } from './options.ts'
 import { printError } from '../../lib/text-input.ts'
 import { bytesOf, complementOf, InvalidSetError, parseSet, setProblem } from './tr-sets.ts'
 
-const quoted = (operand: string): string => `'${operand.replaceAll('\\', '\\\\')}'`
+/** Outside a UTF-8 locale, GNU's messages show bytes that are not ASCII in octal. */
+function quoted(context: ProcessContext, operand: string): string {
+  const text = operand.replaceAll('\\', '\\\\')
+  const octal = (part: string): string => [...encodeBytes(part)].map((byte) => `\\${byte.toString(8)}`).join('')
+  return `'${isUtf8Locale(context) ? text : text.replace(/\P{ASCII}+/gu, octal)}'`
+}
 
 /** tr operates on bytes, as GNU and BusyBox tr do. */
 export const tr: Program = async (context) => {
@@ -17,17 +24,20 @@ export const tr: Program = async (context) => {
   const busybox = isBusybox(context)
   if (one === undefined) return usageError(context, 'missing operand')
   if (two === undefined && !busybox && !deletes && !squeezes)
-    return usageError(context, `missing operand after ${quoted(one)}\nTwo strings must be given when translating.`)
+    return usageError(
+      context,
+      `missing operand after ${quoted(context, one)}\nTwo strings must be given when translating.`,
+    )
   if (two === undefined && !busybox && deletes && squeezes)
     return usageError(
       context,
-      `missing operand after ${quoted(one)}\nTwo strings must be given when both deleting and squeezing repeats.`,
+      `missing operand after ${quoted(context, one)}\nTwo strings must be given when both deleting and squeezing repeats.`,
     )
-  if (operands.length > 2) return usageError(context, `extra operand ${quoted(operands[2]!)}`)
+  if (operands.length > 2) return usageError(context, `extra operand ${quoted(context, operands[2]!)}`)
   if (two !== undefined && deletes && !squeezes && !busybox)
     return usageError(
       context,
-      `extra operand ${quoted(two)}\nOnly one string may be given when deleting without squeezing repeats.`,
+      `extra operand ${quoted(context, two)}\nOnly one string may be given when deleting without squeezing repeats.`,
     )
   for (const text of busybox ? [] : operands)
     if (/(?<!\\)(?:\\\\)*\\$/.test(text))

@@ -38,6 +38,8 @@ const shorthands: Readonly<Record<string, string>> = {
 }
 const controls: Readonly<Record<string, string>> = { ...controlEscapes, b: '\b', e: '\x1b' }
 
+const highBytes = Array.from({ length: 128 }, (_, index) => 128 + index)
+
 const set = (members: string, negated: boolean): Element => ({ source: `[${negated ? '^' : ''}${members}]` })
 
 function characterOf(code: number, utf8: boolean): Element {
@@ -46,11 +48,14 @@ function characterOf(code: number, utf8: boolean): Element {
   return { character: utf8 ? String.fromCodePoint(code) : byteCharacter(code) }
 }
 
-function property(name: string, negated: boolean): Element {
+function property(name: string, negated: boolean, utf8: boolean): Element {
   if (/^[CLMNPSZ][a-z]?$/.test(name) || /^[A-Z][a-z]{3,}$/.test(name)) {
-    const source = `\\${negated ? 'P' : 'p'}{${name.length > 2 ? 'Script_Extensions=' : ''}${name}}`
+    const source = `\\p{${name.length > 2 ? 'Script_Extensions=' : ''}${name}}`
     try {
-      return { source: new RegExp(source, 'u').source }
+      const members = new RegExp(source, 'u')
+      // Outside UTF-8, PCRE gives each byte the properties of its Latin-1 character.
+      const bytes = utf8 ? [] : highBytes.filter((byte) => members.test(String.fromCharCode(byte)))
+      return set(source + bytes.map((byte) => characterSource(byteCharacter(byte))).join(''), negated)
     } catch {
       // PCRE may know a name that JavaScript does not.
     }
@@ -68,7 +73,7 @@ export function readEscape(cursor: Cursor, utf8: boolean): Element {
   const control = cursor.take(/c([ -~])/y)
   if (control) return characterOf(control[1]!.toUpperCase().charCodeAt(0) ^ 0x40, utf8)
   const named = cursor.take(/([pP])(?:\{(\^?)([^}]*)\}|([A-Z]))/y)
-  if (named) return property(named[3] ?? named[4]!, (named[1] === 'P') !== (named[2] === '^'))
+  if (named) return property(named[3] ?? named[4]!, (named[1] === 'P') !== (named[2] === '^'), utf8)
   const [letter] = cursor.take(/./suy)!
   const members = shorthands[letter.toLowerCase()]
   if (members !== undefined) return set(members, letter < 'a')

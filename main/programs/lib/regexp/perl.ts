@@ -143,7 +143,7 @@ class PerlParser {
     const element = readEscape(cursor, utf8)
     if ('character' in element) return this.#matching(characterSource(element.character))
     // Properties keep their case, even with (?i).
-    return /^\\p/i.test(element.source)
+    return element.source.includes('\\p{')
       ? { type: 'atom', ...element, ignoreCase: false }
       : this.#matching(element.source)
   }
