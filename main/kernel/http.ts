@@ -416,9 +416,9 @@ export class HttpClient implements HttpTransport {
     return this.#open(request, options)
   }
 
-  /** Dials before the first request, for a caller that times the dial and the request separately. */
-  async connect(): Promise<void> {
-    await this.#connect()
+  /** Dials before the first request, for a caller that times each step. `onDialed` precedes the TLS handshake. */
+  async connect(onDialed?: () => void): Promise<void> {
+    await this.#connect(onDialed)
   }
 
   close(): void {
@@ -512,11 +512,12 @@ export class HttpClient implements HttpTransport {
     })
   }
 
-  #connect(): Promise<Connection> {
+  #connect(onDialed?: () => void): Promise<Connection> {
     if (this.#connection) return this.#connection
     const security = this.#security
     this.#dialed = this.#server()
     const dialed = this.#host.stack.dial(this.#dialed, 'tcp', undefined, this.#host.name, this.#dialLog)
+    if (onDialed) dialed.then(onDialed, () => {})
     const agreed =
       typeof security === 'object'
         ? dialed.then((connection) => clientHandshake(connection, security).then(() => connection))

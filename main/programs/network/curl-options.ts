@@ -10,8 +10,8 @@ export const curlOptions: OptionTable = {
     -x,--proxy= -X,--request= --cacert= --compressed --connect-timeout= --connect-to= --create-dirs --data-binary=
     --data-raw= --data-urlencode= --fail-early --fail-with-body --http1.1 --interface= --json= --key= --max-redirs=
     --no-progress-meter --oauth2-bearer= --output-dir= --proto= --remote-name-all --resolve= --retry= --retry-all-errors
-    --retry-connrefused --retry-delay= --retry-max-time= --url=`,
-  noEffect: `-4,--ipv4 -1,--tlsv1 -j,--junk-session-cookies -N,--no-buffer -q,--disable --basic --http2
+    --retry-connrefused --retry-delay= --retry-max-time= --url= -N,--no-buffer`,
+  noEffect: `-4,--ipv4 -1,--tlsv1 -j,--junk-session-cookies -q,--disable --basic --http2
     --keepalive-time= --no-keepalive --no-sessionid --noproxy= --path-as-is --styled-output --tcp-fastopen --tcp-nodelay
     --tlsv1.0 --tlsv1.1 --tlsv1.2 --tlsv1.3 --ssl-no-revoke`,
   notSimulated: `--abstract-unix-socket= --alt-svc= --anyauth -a,--append --aws-sigv4= --capath= --cert-status

@@ -2,25 +2,25 @@ import { encodeBytes } from '../../kernel/byte-text.ts'
 import { FileError } from '../../node/file-error.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
 import { directoryName } from '../../node/runtime/files/path.ts'
-import { writeOut } from './curl-write-out.ts'
+import type { CurlError } from './curl-failure.ts'
+import type { TransferReport } from './curl-write-out.ts'
 import { httpDate } from './http-text.ts'
+import type { HttpResponse } from '../../kernel/http.ts'
 import { canonicalHeader, statusText } from '../../kernel/http1.ts'
 import type { ParsedOptions } from '../lib/options.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { missingBytes, type WebAddress, type WebResponse } from './http-client.ts'
-
-export const cutText = 'transfer closed with outstanding read data remaining'
+import type { WebAddress, WebResponse } from './http-client.ts'
 
 /** The last response of a transfer. */
 interface Received {
   readonly result: WebResponse
-  readonly isWhole: boolean
+  /** Why the response is incomplete. */
+  readonly error: CurlError | undefined
+  /** How many bytes of the body are already on standard output. */
+  readonly relayedBytes: number
   readonly address: WebAddress
   readonly protocol: string | undefined
-  readonly elapsed: number
-  readonly redirects: number
-  /** The target of a redirect that was not followed. */
-  readonly next: WebAddress | undefined
+  readonly report: TransferReport
   /** The file that -o names. */
   readonly output: string | undefined
   /** The file that -O would write. */
@@ -38,22 +38,25 @@ export async function printError(
   return code
 }
 
+/** Whether the body of this response can go to standard output as it arrives, before `deliver`. */
+export function isRelayable(
+  context: ProcessContext,
+  { flags }: ParsedOptions,
+  output: string | undefined,
+  { status }: HttpResponse,
+): boolean {
+  if ((flags.has('f') && status >= 400) || (flags.has('L') && status >= 300 && status < 400)) return false
+  const isPlain = (output ?? '-') === '-' && !['i', 'I', 'v', 'D', 'O', 'remote-name-all'].some((key) => flags.has(key))
+  if (!isPlain && flags.has('N'))
+    context.notSimulated('curl -N with headers or an output file', 'the output appears when the response ends')
+  return isPlain
+}
+
 /** Prints or saves a response, and returns the exit code. */
 export async function deliver(context: ProcessContext, options: ParsedOptions, received: Received): Promise<number> {
   const { flags, values } = options
-  const { result, isWhole, address, protocol, elapsed, redirects, next, output } = received
+  const { result, error: incomplete, address, protocol, report, output } = received
   const { response } = result
-  const summary = (size: number, next?: WebAddress): string =>
-    writeOut(
-      values.get('w')!,
-      response.status,
-      size,
-      elapsed,
-      address,
-      result.address.address,
-      response.headers['content-type'] ?? '',
-      { count: redirects, next },
-    )
   const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
   const bytes = isObject ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`) : result.body
   const head = responseHead(context, response, bytes, protocol)
@@ -76,19 +79,20 @@ export async function deliver(context: ProcessContext, options: ParsedOptions, r
       return printError(context, options, 23, `Failed to open ${dump}`)
     }
   }
-  if (response.status >= 400 && flags.has('f')) {
-    if (values.has('w')) await context.stdout.write(summary(0))
+  if (response.status >= 400 && flags.has('f'))
     return printError(context, options, 22, `The requested URL returned error: ${response.status}`)
-  }
+  report.size = bytes.length
   const shown =
-    flags.has('i') || flags.has('I') ? [new TextEncoder().encode(head), ...(flags.has('I') ? [] : [bytes])] : [bytes]
+    flags.has('i') || flags.has('I')
+      ? [new TextEncoder().encode(head), ...(flags.has('I') ? [] : [bytes])]
+      : [bytes.subarray(received.relayedBytes)]
   const { target, suggested } = outputFile(options, received)
   if (!flags.has('s') && !flags.has('no-progress-meter') && (target !== undefined || !context.descriptors[1]?.terminal))
     await (flags.has('#')
       ? context.stderr.write(`${'#'.repeat(72)} 100.0%\n`)
-      : progress(context, bytes.length, elapsed))
+      : progress(context, bytes.length, report.totalMs))
   // A transfer that is cut before its first byte never opens the file.
-  if (target !== undefined && target !== '-' && (isWhole || shown.some((part) => part.length > 0))) {
+  if (target !== undefined && target !== '-' && (!incomplete || shown.some((part) => part.length > 0))) {
     try {
       if (flags.has('create-dirs')) context.files.makeDirectory(directoryName(context.path(target)), { parents: true })
       // A name that the server chose never replaces a file.
@@ -105,12 +109,8 @@ export async function deliver(context: ProcessContext, options: ParsedOptions, r
       return 23
     }
   } else for (const part of shown) await context.stdout.write(part)
-  if (flags.has('v')) await context.stderr.write(`* Connection #0 to host ${address.host} left intact\n`)
-  if (values.has('w')) await context.stdout.write(summary(bytes.length, next))
-  if (!isWhole) {
-    const missing = missingBytes(result)
-    return printError(context, options, 18, missing > 0 ? `end of response with ${missing} bytes missing` : cutText)
-  }
+  if (flags.has('v') && !incomplete) await context.stderr.write(`* Connection #0 to host ${address.host} left intact\n`)
+  if (incomplete) return printError(context, options, incomplete.code, incomplete.text)
   if (response.status >= 400 && flags.has('fail-with-body'))
     return printError(context, options, 22, `The requested URL returned error: ${response.status}`)
   return 0

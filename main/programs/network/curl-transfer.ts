@@ -1,6 +1,7 @@
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { contentCodings } from '../../kernel/downloads.ts'
-import { writeOut } from './curl-write-out.ts'
+import { curlError } from './curl-failure.ts'
+import { hasStepTime, type TransferReport } from './curl-write-out.ts'
 import { urlOf, reportRefusal } from './internet.ts'
 import { isAddress } from './name-lookup.ts'
 import type { ParsedOptions } from '../lib/options.ts'
@@ -8,20 +9,22 @@ import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { readAll } from '../lib/text-input.ts'
 import { readData } from './curl-data.ts'
 import { connectionLines, handshakeLines, requestLines } from './curl-verbose.ts'
-import { curlTlsError } from './tls/error-texts.ts'
+import { fetchWithin, type TimedResult } from './timed-fetch.ts'
 import type { TlsChoice } from './tls/peers.ts'
-import { fetchWithin, parseWebAddress, redirectTarget, type WebAddress, type WebFailure } from './http-client.ts'
-import { cutText, deliver, printError } from './curl-output.ts'
+import { parseWebAddress, redirectTarget, type WebAddress, type WebRequest } from './http-client.ts'
+import { deliver, isRelayable, printError } from './curl-output.ts'
 import { isResolveEntry, pinnedAddress, requestHeaders } from './curl-request.ts'
 
-/** Fetches one URL, follows its redirects, and returns the exit code. */
+const waitMaxMs = 600_000
+
+/** Fetches one URL, follows its redirects, fills in `report`, and returns the exit code. */
 export async function transfer(
   context: ProcessContext,
   url: string,
   options: ParsedOptions,
   trust: TlsChoice,
   output: string | undefined,
-  onStatus: (status: number) => void,
+  report: TransferReport,
 ): Promise<number> {
   const { flags, values, all } = options
   const reportError = (code: number, text: string): Promise<number> => printError(context, options, code, text)
@@ -63,120 +66,110 @@ export async function transfer(
   if (from !== undefined && isAddress(from) && !from.startsWith('127.') && !context.stack.addresses.includes(from))
     return reportError(45, 'bind failed with errno 99: Address not available')
   const startedAt = context.clock.now()
-  const limitMs = values.has('m') ? Number(values.get('m')) * 1000 : undefined
-  const connectMs = values.has('connect-timeout') ? Number(values.get('connect-timeout')) * 1000 : undefined
-  const decode = flags.has('compressed') ? contentCodings : undefined
   let referrer: string | undefined
-  for (let redirects = 0; ; redirects++) {
-    const connectTo = pinnedAddress(address, all)
-    let protocol: string | undefined
-    const asking = requestLines(address, method, headers)
-    if (flags.has('v'))
-      await context.stderr.write(
-        `${connectionLines(address)}${address.scheme === 'http' ? `* Connected to ${address.host} port ${address.port}\n${asking}` : ''}`,
-      )
-    const tls: TlsChoice = {
-      ...trust,
-      ...(flags.has('http1.1') ? { protocols: ['http/1.1'] } : {}),
-      onPeer: (chain, problems, chosen) => {
-        protocol = chosen
-        if (flags.has('v'))
-          void context.stderr.write(
-            handshakeLines(chain, problems, {
-              host: address!.host,
-              protocol: chosen,
-              authorities: values.get('cacert'),
-              insecure: flags.has('k'),
-              asking,
-            }),
-          )
-      },
-    }
-    const outcome = await fetchWithin(
-      context,
-      address,
-      { method, headers, body },
-      { timeoutMs: limitMs || 600_000, downloadTimeoutMs: limitMs, tls, connectTo, referrer, decode },
-      { totalMs: limitMs, connectMs },
-    )
-    const elapsed = Math.round(context.clock.now() - startedAt)
-    if (outcome === 'timeout') {
-      if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
-      return reportError(
-        28,
-        connectMs !== undefined && elapsed < (limitMs ?? Infinity)
-          ? `Failed to connect to ${address.host} port ${address.port} after ${elapsed} ms: Timeout was reached`
-          : `Connection timed out after ${elapsed} milliseconds`,
-      )
-    }
+  for (; ; report.redirects++) {
+    report.address = address
+    report.redirectMs = report.totalMs
+    const hop = { address, request: { method, headers, body }, referrer, output, spentMs: report.totalMs }
+    const { protocol, ...timed } = await send(context, options, trust, hop)
+    const { outcome, times, relayedBytes } = timed
+    report.totalMs = context.clock.now() - startedAt
+    for (const step of ['resolved', 'dialed', 'connected', 'responded'] as const) report.times[step] += times[step] ?? 0
+    const error = curlError(timed, address, Math.round(report.totalMs))
     const result = outcome.ok ? outcome : (outcome.partial ?? outcome)
     if (!result.ok) {
-      const failure =
-        result.refusal?.reason === 'truncated'
-          ? { code: 18, text: cutText }
-          : describe(result.failure, elapsed, address)
-      if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, 0, 0, elapsed, address, '', ''))
-      await reportError(failure.code, failure.text)
+      const { failure } = result
+      if (times.connected !== undefined && failure.kind !== 'unresolved') report.remote = failure
+      await reportError(error!.code, error!.text)
       // Printed even with -s, so that the user can tell why the output is empty.
       await reportRefusal(context, result.refusal)
-      return failure.code
+      return error!.code
     }
+    if (result.downloaded && hasStepTime(values.get('w') ?? ''))
+      context.notSimulated("curl's timing of a download", 'the times of its steps are 0', { manual: 'downloads.md' })
     const { response } = result
-    onStatus(response.status)
     const location = response.headers.location
     const isRedirect = location !== undefined && response.status >= 300 && response.status < 400
     const next: WebAddress | undefined = isRedirect ? redirectTarget(address, location) : undefined
-    if (flags.has('L') && isRedirect) {
+    Object.assign(report, { response, remote: result.address, next })
+    if (!flags.has('L') || !isRedirect || timed.expired)
+      return deliver(context, options, { result, error, relayedBytes, address, protocol, report, output, remoteName })
+    if (report.redirects === redirectsMax) return reportError(47, `Maximum (${redirectsMax}) redirects followed`)
+    if (!next) {
       const scheme = /^(?!https?:)([a-z][\w+.-]*):/i.exec(location)?.[1]
-      if (redirects === redirectsMax || !next) {
-        if (values.has('w')) {
-          const ip = result.address.address
-          await context.stdout.write(
-            writeOut(values.get('w')!, response.status, 0, elapsed, address, ip, '', { count: redirects, next }),
-          )
-        }
-        if (redirects === redirectsMax) return reportError(47, `Maximum (${redirectsMax}) redirects followed`)
-        return scheme
-          ? reportError(1, `Protocol "${scheme}" not supported`)
-          : reportError(3, 'The redirect target URL could not be parsed')
-      }
-      if (response.status === 303 || (response.status < 303 && method === 'POST')) {
-        method = 'GET'
-        body = undefined
-      }
-      referrer = result.downloaded && urlOf(address)
-      address = next
-      continue
+      return scheme
+        ? reportError(1, `Protocol "${scheme}" not supported`)
+        : reportError(3, 'The redirect target URL could not be parsed')
     }
-    return deliver(context, options, {
-      result,
-      isWhole: outcome.ok,
-      address,
-      protocol,
-      elapsed,
-      redirects,
-      next,
-      output,
-      remoteName,
-    })
+    if (response.status === 303 || (response.status < 303 && method === 'POST')) {
+      method = 'GET'
+      body = undefined
+    }
+    referrer = result.downloaded && urlOf(address)
+    report.next = undefined
+    address = next
   }
 }
 
-function describe(
-  failure: WebFailure,
-  elapsedMs: number,
-  address: WebAddress,
-): { readonly code: number; readonly text: string } {
-  if (failure.kind === 'unresolved') return { code: 6, text: `Could not resolve host: ${failure.host}` }
-  if (failure.kind === 'tls') return curlTlsError(failure.error)
-  if (failure.kind === 'lost') return { code: 52, text: 'Empty reply from server' }
-  if (failure.kind === 'timeout')
-    return {
-      code: 28,
-      text: `Failed to connect to ${address.host} port ${address.port} after ${elapsedMs} ms: Could not connect to server`,
-    }
-  return {
-    code: 7,
-    text: `Failed to connect to ${address.host} port ${address.port} after ${elapsedMs} ms: Could not connect to server`,
+/** One request of a transfer. */
+interface Hop {
+  readonly address: WebAddress
+  readonly request: WebRequest
+  readonly referrer: string | undefined
+  readonly output: string | undefined
+  /** The time that earlier requests took, which counts against -m. */
+  readonly spentMs: number
+}
+
+/** Sends one request, and prints its steps for -v as they complete. */
+async function send(
+  context: ProcessContext,
+  options: ParsedOptions,
+  trust: TlsChoice,
+  { address, request, referrer, output, spentMs }: Hop,
+): Promise<TimedResult & { readonly protocol: string | undefined }> {
+  const { flags, values, all } = options
+  const { scheme, host, port } = address
+  const limitMs = Number(values.get('m') ?? 0) * 1000
+  const totalMs = limitMs > 0 ? Math.max(1, limitMs - spentMs) : undefined
+  const log = (text: () => string): void => {
+    if (flags.has('v')) void context.stderr.write(text())
   }
+  const asking = (): string => requestLines(address, request.method, request.headers)
+  const onResolved = (): void => log(() => connectionLines(address))
+  const onConnect = (): void => {
+    if (scheme === 'http') log(() => `* Connected to ${host} port ${port}\n${asking()}`)
+  }
+  let protocol: string | undefined
+  const tls: TlsChoice = {
+    ...trust,
+    ...(flags.has('http1.1') ? { protocols: ['http/1.1'] } : {}),
+    onPeer: (chain, problems, chosen) => {
+      protocol = chosen
+      const facts = { host, protocol, authorities: values.get('cacert'), insecure: flags.has('k') }
+      log(() => handshakeLines(chain, problems, { ...facts, asking: asking() }))
+    },
+  }
+  const timed = await fetchWithin(
+    context,
+    address,
+    request,
+    {
+      timeoutMs: totalMs ?? waitMaxMs,
+      downloadTimeoutMs: totalMs,
+      tls,
+      connectTo: pinnedAddress(address, all),
+      referrer,
+      decode: flags.has('compressed') ? contentCodings : undefined,
+      onResolved,
+      onConnect,
+      relays: (response) => isRelayable(context, options, output, response),
+    },
+    { totalMs, connectMs: Number(values.get('connect-timeout') ?? 0) * 1000 },
+  )
+  const { outcome, expired, times } = timed
+  if (outcome.ok && outcome.downloaded) for (const step of [onResolved, onConnect]) step()
+  if (!outcome.ok && outcome.failure.kind === 'timeout' && !expired && times.connected !== undefined)
+    context.notSimulated('waiting more than 10 minutes for a response', 'curl gives up; set a longer time with -m')
+  return { ...timed, protocol }
 }

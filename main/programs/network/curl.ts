@@ -1,7 +1,7 @@
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { isKeyPair, parsePrivateKey } from '../../api/machinery/x509/keys.ts'
 import { FileError } from '../../node/file-error.ts'
-import { unsimulatedVariable } from './curl-write-out.ts'
+import { emptyReport, unsimulatedVariable, writeOut } from './curl-write-out.ts'
 import { isAddress } from './name-lookup.ts'
 import { readOptions, type ParsedOptions } from '../lib/options.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
@@ -44,10 +44,13 @@ export const curl: Program = async (context) => {
     const retries = Number(values.get('retry') ?? 0)
     const lastAt = context.clock.now() + (Number(values.get('retry-max-time')) || Infinity) * 1000
     for (let attempt = 0; ; attempt++) {
-      let status = 0
-      code = await transfer(context, url, options, trust, options.all.get('o')?.[index], (seen) => (status = seen))
-      const problem = retryReason(code, status, flags)
-      if (!problem || attempt >= retries || context.clock.now() >= lastAt) break
+      const report = emptyReport()
+      code = await transfer(context, url, options, trust, options.all.get('o')?.[index], report)
+      const problem = retryReason(code, report.response?.status ?? 0, flags)
+      if (!problem || attempt >= retries || context.clock.now() >= lastAt) {
+        if (values.has('w')) await context.stdout.write(writeOut(values.get('w')!, report, code))
+        break
+      }
       const delay = Number(values.get('retry-delay')) || Math.min(600, 2 ** attempt)
       if (!flags.has('s'))
         await context.stderr.write(

@@ -1,4 +1,5 @@
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
+import { joinBytes } from '../../kernel/bytes.ts'
 import type { ContentCoding, DownloadRefusal } from '../../kernel/downloads.ts'
 import { HttpClient, HttpTimeout, type HttpResponse, type HttpStream } from '../../kernel/http.ts'
 import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
@@ -48,7 +49,7 @@ export type WebResult =
       readonly ok: false
       readonly failure: WebFailure
       readonly refusal?: DownloadRefusal
-      /** What had arrived when a connection inside the lab was cut. */
+      /** What had arrived when a connection inside the lab was cut or timed out. */
       readonly partial?: WebResponse
     }
 
@@ -61,12 +62,19 @@ export interface WebRequest {
 export interface WebOptions {
   readonly timeoutMs?: number
   readonly connectTo?: Endpoint
-  readonly onData?: (bytes: Uint8Array) => void
+  /** Closing it abandons the request. */
+  readonly scope?: Scope
   readonly tls?: TlsChoice
   /** Called after the name lookup. */
-  readonly onResolved?: () => void
+  readonly onResolved?: (endpoint: Endpoint) => void
+  /** Called after the TCP handshake, if `onConnect` is set. */
+  readonly onDialed?: () => void
   /** Called after the TCP and TLS handshakes. */
   readonly onConnect?: () => void
+  /** Called with the head of a response from inside the lab, and as much of the body as came with it. */
+  readonly onResponse?: (response: HttpResponse, body: Uint8Array) => void
+  /** Called with each later part of the body. */
+  readonly onData?: (bytes: Uint8Array) => void
   /**
    * Called when the request goes to the internet. The caller should stop its timeout, because the user may be prompted
    * for consent.
@@ -113,6 +121,7 @@ export async function fetchWeb(
     const { network } = context.stack
     const found = await lookUp(context, host)
     const unresolved = (again: boolean): WebResult => ({ ok: false, failure: { kind: 'unresolved', host, again } })
+    if (options.scope?.closed) return unresolved(true)
     if (!found.found && found.alias !== undefined) notePublicName(context, found.alias)
     if (!found.found && (!found.upstream || nameKind(host) === 'cluster'))
       return unresolved(found.reason === 'try-again')
@@ -123,8 +132,8 @@ export async function fetchWeb(
     // A request blocked by a NetworkPolicy times out as usual, unless the name is probably a mistyped Service.
     if (!found.found && address.scheme === 'http' && nameKind(host) !== 'public') return unresolved(false)
   }
-  options.onResolved?.()
-  const scope = context.scope.child()
+  options.onResolved?.(endpoint)
+  const scope = (options.scope ?? context.scope).child()
   const client = new HttpClient(
     { stack: context.stack, clock: context.clock, scope, kernel: context.stack.network.kernel },
     endpoint,
@@ -133,7 +142,7 @@ export async function fetchWeb(
   )
   try {
     if (options.onConnect) {
-      await client.connect()
+      await client.connect(options.onDialed)
       options.onConnect()
     }
     const headers = { host: authorityOf(address), ...request.headers }
@@ -141,9 +150,9 @@ export async function fetchWeb(
       { method: request.method, path: address.path, headers, ...(request.body ? { body: request.body } : {}) },
       { kind: 'traffic', timeoutMs: options.timeoutMs ?? 300_000 },
     )
-    const { body, isBroken } = await readBody(stream, options.onData, scope)
+    const { body, isBroken } = await readBody(stream, options, scope)
     const result: WebResponse = { ok: true, response: stream.response, body, address: endpoint }
-    const isShort = request.method !== 'HEAD' && !options.onData && missingBytes(result) > 0
+    const isShort = request.method !== 'HEAD' && missingBytes(result) > 0
     if (!isBroken && !isShort) return result
     return { ok: false, failure: { kind: 'lost', host: address.host, ...endpoint }, partial: result }
   } catch (error) {
@@ -207,64 +216,20 @@ export async function fetchFollowing(
   }
 }
 
-export interface Deadlines {
-  /** For the whole request. */
-  readonly totalMs?: number
-  readonly connectMs?: number
-  /** The clock starts after the name lookup. */
-  readonly afterLookup?: boolean
-}
-
-/** `fetchWeb` with deadlines. Waiting for the user's consent does not count. */
-export function fetchWithin(
-  context: ProcessContext,
-  address: WebAddress,
-  request: WebRequest,
-  options: WebOptions,
-  { totalMs, connectMs, afterLookup }: Deadlines,
-): Promise<WebResult | 'timeout'> {
-  return new Promise((resolve, reject) => {
-    let timers: ({ cancel(): void } | undefined)[] = []
-    const start = (): void => {
-      timers = [connectMs, totalMs].map((ms) => (ms ? context.clock.after(ms, () => resolve('timeout')) : undefined))
-    }
-    const stop = (): void => timers.forEach((timer) => timer?.cancel())
-    if (!afterLookup) start()
-    const onConnect = connectMs ? (): void => timers[0]?.cancel() : undefined
-    fetchWeb(context, address, request, {
-      ...options,
-      onDownload: stop,
-      onConnect,
-      ...(afterLookup && { onResolved: start }),
-    })
-      .then(resolve, reject)
-      .finally(stop)
-  })
-}
-
 async function readBody(
   stream: HttpStream,
-  onData: ((bytes: Uint8Array) => void) | undefined,
+  { onResponse, onData }: WebOptions,
   scope: Scope,
 ): Promise<{ readonly body: Uint8Array; readonly isBroken: boolean }> {
-  const parts: Uint8Array[] = []
-  const take = (bytes: Uint8Array): void => {
-    if (bytes.length === 0) return
-    if (onData) onData(bytes)
-    else parts.push(bytes)
-  }
-  take(bodyBytes(stream.response.body))
-  stream.onData((data) => take(dataBytes(data)))
+  const parts = [bodyBytes(stream.response.body)]
+  onResponse?.(stream.response, parts[0]!)
+  stream.onData((data) => {
+    const bytes = dataBytes(data)
+    parts.push(bytes)
+    onData?.(bytes)
+  })
   const isBroken = !scope.closed && (await new Promise<boolean>((resolve) => stream.onEnd((error) => resolve(!!error))))
-  let length = 0
-  for (const part of parts) length += part.length
-  const whole = new Uint8Array(length)
-  let offset = 0
-  for (const part of parts) {
-    whole.set(part, offset)
-    offset += part.length
-  }
-  return { body: whole, isBroken }
+  return { body: joinBytes(parts), isBroken }
 }
 
 function dataBytes(data: unknown): Uint8Array {

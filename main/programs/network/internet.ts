@@ -87,9 +87,7 @@ export async function fetchInternet(
     return { ok: false, failure, refusal: { ...result, message } }
   }
   const { status, headers, body } = result
-  if (body.length > 0) options.onData?.(body)
-  const kept = options.onData ? new Uint8Array() : body
-  return { ok: true, response: { status, headers, body }, body: kept, address: endpoint, downloaded: true }
+  return { ok: true, response: { status, headers, body }, body, address: endpoint, downloaded: true }
 }
 
 function builtInRelease(

@@ -4,10 +4,11 @@ import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import { canonicalHeader, statusText } from '../../../kernel/http1.ts'
 import { humanSize, type ParsedOptions } from '../../lib/options.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { contentOf, requestOf } from './request.ts'
+import { contentOf, isRelayable, requestOf } from './request.ts'
 import { urlOf, reportRefusal } from '../internet.ts'
 import { UntrustedServer } from '../tls/peers.ts'
-import { defaultPort, fetchWithin, parseWebAddress, redirectTarget } from '../http-client.ts'
+import { defaultPort, parseWebAddress, redirectTarget } from '../http-client.ts'
+import { fetchWithin } from '../timed-fetch.ts'
 import { refusal } from '../../lib/option-scan.ts'
 
 /** BusyBox wget. */
@@ -43,22 +44,26 @@ async function retrieve(
   }
   let address = parseWebAddress(url)
   if (!address) return fail(`not an http or ftp url: ${url}`)
-  const timeoutMs = values.has('T') ? Number(values.get('T')) * 1000 : 900_000
+  const timeoutMs = (Number(values.get('T')) || 900) * 1000
   const remoteName = address.path.split('?')[0]!.split('/').at(-1) || 'index.html'
   const request = requestOf(context, options, { 'user-agent': 'Wget', connection: 'close' })
   let referrer: string | undefined
   for (let redirects = 0; redirects < 10; redirects++) {
     // BusyBox's built-in TLS does not verify certificates; Alpine's ssl_client helper does.
     const verifies = context.files.exists('/etc/alpine-release') && !flags.has('no-check-certificate')
-    const webOptions = { timeoutMs, tls: { insecure: !verifies }, referrer }
-    const outcome = await fetchWithin(context, address, request, webOptions, { totalMs: timeoutMs, afterLookup: true })
-    const partial = outcome !== 'timeout' && !outcome.ok ? outcome.partial : undefined
+    const { outcome, expired, relayedBytes } = await fetchWithin(
+      context,
+      address,
+      request,
+      { timeoutMs, tls: { insecure: !verifies }, referrer, relays: (response) => isRelayable(options, response) },
+      { idleMs: timeoutMs, afterLookup: true },
+    )
+    const partial = outcome.ok ? undefined : outcome.partial
     const result = partial ?? outcome
     // The download gate always verifies certificates for internet downloads.
-    const isDownload = result !== 'timeout' && (result.ok ? result.downloaded : result.refusal)
+    const isDownload = result.ok ? result.downloaded : result.refusal
     if (address.scheme === 'https' && !verifies && !flags.has('no-check-certificate') && !isDownload)
       await context.stderr.write('wget: note: TLS certificate validation not implemented\n')
-    if (result === 'timeout') return fail('download timed out')
     if (!result.ok) {
       const { failure } = result
       await reportRefusal(context, result.refusal)
@@ -84,7 +89,7 @@ async function retrieve(
         timeout: 'Connection timed out',
       }[failure.kind]
       return fail(
-        failure.kind === 'timeout' && values.has('T')
+        failure.kind === 'timeout' && (expired || values.has('T'))
           ? 'download timed out'
           : `can't connect to remote host (${failure.address}): ${reason}`,
       )
@@ -118,7 +123,7 @@ async function retrieve(
     await log(toStdout ? 'writing to stdout\n' : `saving to '${name}'\n`)
     const bytes = contentOf(result)
     try {
-      if (toStdout) await context.stdout.write(bytes)
+      if (toStdout) await context.stdout.write(bytes.subarray(relayedBytes))
       else {
         if (flags.has('c') && context.files.exists(context.path(name))) throw refusal(context, '-c for a partial file')
         if (!values.has('O') && context.files.exists(context.path(name)))
@@ -130,7 +135,7 @@ async function retrieve(
       if (!(error instanceof FileError)) throw error
       return fail(`can't open '${name}': ${error.message}`)
     }
-    if (partial) return fail('connection closed prematurely')
+    if (partial) return fail(expired ? 'download timed out' : 'connection closed prematurely')
     await log(
       `${(toStdout ? '-' : name).slice(0, 20).padEnd(20)} 100% |********************************| ${humanSize(bytes.length).padStart(5)}  0:00:00 ETA\n${toStdout ? 'written to stdout' : `'${name}' saved`}\n`,
     )

@@ -1,23 +1,18 @@
 import { openSslTrustError } from '../../../api/machinery/x509/trust.ts'
 import { FileError } from '../../../node/file-error.ts'
+import type { HttpResponse } from '../../../kernel/http.ts'
 import { canonicalHeader, statusText } from '../../../kernel/http1.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { formatDate } from '../../lib/date-text.ts'
 import { humanSize, type ParsedOptions } from '../../lib/options.ts'
 import { openInput, readText } from '../../lib/text-input.ts'
-import {
-  fetchWithin,
-  parseWebAddress,
-  redirectTarget,
-  type WebAddress,
-  type WebFailure,
-  type WebResponse,
-} from '../http-client.ts'
+import { parseWebAddress, redirectTarget, type WebAddress, type WebFailure, type WebResponse } from '../http-client.ts'
 import { reportRefusal, urlOf } from '../internet.ts'
 import { isAddress } from '../name-lookup.ts'
+import { fetchWithin, type StepTimes } from '../timed-fetch.ts'
 import { UntrustedServer } from '../tls/peers.ts'
-import { contentOf, requestOf } from './request.ts'
+import { contentOf, isRelayable, requestOf } from './request.ts'
 import { refusal } from '../../lib/option-scan.ts'
 import { usageError, fail } from '../../lib/distribution.ts'
 
@@ -100,7 +95,7 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
   const number = (key: string, otherwise: number): number =>
     parseFloat((values.get(key) ?? String(otherwise)).replace('inf', '0'))
   const timeoutMs = (number('T', 900) || 900) * 1000
-  const deadlines = { totalMs: timeoutMs, connectMs: number('connect-timeout', 0) * 1000 }
+  const deadlines = { idleMs: timeoutMs, connectMs: number('connect-timeout', 0) * 1000 }
   const authority = values.get('ca-certificate')
   const tls = {
     insecure: flags.has('no-check-certificate'),
@@ -112,24 +107,19 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
   if (flags.has('spider')) await log('Spider mode enabled. Check if remote file exists.\n')
   for (let [tries, redirects] = [1, 0]; ;) {
     await log(`--${stamp(context)}--  ${tries > 1 ? `(try:${String(tries).padStart(2)})  ` : ''}${urlOf(address)}\n`)
-    let isResolved = false
-    const webOptions = { timeoutMs, tls, referrer, onResolved: () => void (isResolved = true) }
-    const outcome = await fetchWithin(context, address, request, webOptions, deadlines)
-    if (outcome === 'timeout' || !outcome.ok) {
-      const { host, port } = address
-      const timedOut: WebFailure = isResolved
-        ? { kind: 'timeout', host, address: host, port }
-        : { kind: 'unresolved', host, again: true }
-      const {
-        failure,
-        refusal: refused,
-        partial,
-      } = outcome === 'timeout' ? { failure: timedOut, refusal: undefined, partial: undefined } : outcome
-      if (partial) await save(run, name, contentOf(partial), isLater)
-      await reportFailure(run, failure, partial)
+    const relays = (response: HttpResponse): boolean => isRelayable(options, response)
+    const timed = await fetchWithin(context, address, request, { timeoutMs, tls, referrer, relays }, deadlines)
+    // The body of an error or a redirect is not needed whole.
+    const started = timed.outcome.ok ? undefined : timed.outcome.partial
+    const outcome = started && started.response.status >= 300 ? started : timed.outcome
+    const unsaved = (result: WebResponse): Uint8Array => contentOf(result).subarray(timed.relayedBytes)
+    if (!outcome.ok) {
+      const { failure, refusal: refused, partial } = outcome
+      if (partial) await save(run, name, unsaved(partial), isLater)
+      await reportFailure(run, failure, partial, timed.times)
       await reportRefusal(context, refused)
       const isTransient =
-        failure.kind === 'timeout' ||
+        (failure.kind === 'timeout' && !isHandshakeStalled(timed.times)) ||
         failure.kind === 'lost' ||
         (failure.kind === 'refused' && flags.has('retry-connrefused'))
       // Output that has been written cannot be taken back, and resuming is not simulated.
@@ -152,7 +142,7 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
           .join('')}`,
       )
     if (status < 300 || status >= 400 || headers.location === undefined)
-      return finish(run, urlOf(address), name, outcome, isLater)
+      return finish(run, urlOf(address), name, outcome, unsaved(outcome), isLater)
     await log(`Location: ${headers.location} [following]\n`)
     const next = redirectTarget(address, headers.location)
     if (!next || redirects++ === number('max-redirect', 20)) {
@@ -165,7 +155,14 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
 }
 
 /** Saves or reports the last response. */
-async function finish(run: Run, url: string, name: string, result: WebResponse, isLater: boolean): Promise<number> {
+async function finish(
+  run: Run,
+  url: string,
+  name: string,
+  result: WebResponse,
+  unsaved: Uint8Array,
+  isLater: boolean,
+): Promise<number> {
   const { context, options, log } = run
   const { status, headers } = result.response
   const bytes = contentOf(result)
@@ -184,7 +181,7 @@ async function finish(run: Run, url: string, name: string, result: WebResponse, 
     return 0
   }
   await log(`Saving to: '${name === '-' ? 'STDOUT' : name}'\n\n`)
-  await save(run, name, bytes, isLater)
+  await save(run, name, unsaved, isLater)
   const size = `[${bytes.length}/${bytes.length}]`
   await log(
     `${name.slice(-19).padEnd(19)} 100%[===================>] ${humanSize(bytes.length).padStart(7)}  --.-KB/s    in 0s\n\n`,
@@ -218,7 +215,15 @@ async function save(
   await openPath(context, name, isLater && values.has('O') ? 'append' : 'write').write(bytes)
 }
 
-async function reportFailure({ log }: Run, failure: WebFailure, partial: WebResponse | undefined): Promise<void> {
+const isHandshakeStalled = ({ dialed, connected }: StepTimes): boolean =>
+  dialed !== undefined && connected === undefined
+
+async function reportFailure(
+  { log }: Run,
+  failure: WebFailure,
+  partial: WebResponse | undefined,
+  times: StepTimes,
+): Promise<void> {
   const { host } = failure
   if (failure.kind === 'unresolved') {
     await log(
@@ -235,6 +240,17 @@ async function reportFailure({ log }: Run, failure: WebFailure, partial: WebResp
       ? `ERROR: The certificate of '${host}' is not trusted.`
       : `The certificate's owner does not match hostname '${host}'`
     return log(`${text}\n`, true)
+  }
+  if (failure.kind === 'timeout' && times.dialed !== undefined) {
+    await log('connected.\n')
+    if (isHandshakeStalled(times)) return log('Unable to establish SSL connection.\n', true)
+    await log('HTTP request sent, awaiting response... ')
+    if (!partial) return log('Read error (Connection timed out) in headers.\n', true)
+    const { status, headers } = partial.response
+    const length = headers['content-length'] === undefined ? '' : `/${headers['content-length']}`
+    return log(
+      `${status} ${statusText(status)}\nRead error at byte ${partial.body.length}${length} (Connection timed out).\n`,
+    )
   }
   if (failure.kind === 'lost') {
     await log('connected.\nHTTP request sent, awaiting response... ')

@@ -1,5 +1,6 @@
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { encodeBytes } from '../../../kernel/byte-text.ts'
+import type { HttpResponse } from '../../../kernel/http.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { ParsedOptions } from '../../lib/options.ts'
 import type { WebRequest, WebResponse } from '../http-client.ts'
@@ -37,4 +38,9 @@ export function requestOf(
 export function contentOf({ response, body }: WebResponse): Uint8Array {
   const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
   return isObject ? encodeBytes(`${JSON.stringify(response.body, null, 2)}\n`) : body
+}
+
+/** Whether the body can go to standard output as it arrives: nothing is printed before it. */
+export function isRelayable({ flags, values }: ParsedOptions, { status }: HttpResponse): boolean {
+  return values.get('O') === '-' && flags.has('q') && !flags.has('S') && !flags.has('spider') && status < 300
 }
