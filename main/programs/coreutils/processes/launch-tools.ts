@@ -217,6 +217,7 @@ export const time: Program = async (context) => {
   }
   const code = await child.wait()
   const seconds = (context.clock.now() - startedAt) / 1000
+  context.notSimulated('the CPU time of a command', 'time shows 0')
   await context.stderr.write(
     flags.has('p')
       ? `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`

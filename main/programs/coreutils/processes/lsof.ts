@@ -28,6 +28,10 @@ function openOf(context: ProcessContext, pid: number): { readonly descriptor: st
 }
 
 export const lsof: Program = async (context) => {
+  // BusyBox's real lsof ignores its arguments too.
+  if (!isBusybox(context) && context.argv.length > 1)
+    context.notSimulated("lsof's selection of files", 'the arguments are ignored')
+  context.notSimulated("lsof's list of sockets and servers' files", 'they are left out; use netstat or ss')
   for (const entry of context.processes()) {
     for (const { descriptor, path } of openOf(context, entry.pid))
       if (/^\d+$/.test(descriptor))

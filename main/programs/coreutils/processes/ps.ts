@@ -267,6 +267,11 @@ export const top: Program = async (context) => {
       (entry) =>
         `${String(entry.pid).padStart(5)} ${String(entry.parentPid).padStart(5)} ${entry.user.slice(0, 8).padEnd(8)} S    ${String(Math.round(entry.memoryBytes / 400)).padStart(6)}   0%   0   0% ${commandText(entry)}`,
     )
+    if (page === 0)
+      context.notSimulated(
+        isBusybox(context) ? "top's measurement of load, CPU and memory" : "top's summary of load, CPU and memory",
+        'it shows fixed figures; use kubectl top',
+      )
     const text = !isBusybox(context)
       ? procpsPage(context, entries, flags.has('c') ? commandText : nameOfEntry)
       : `Mem: ${used}K used, ${total - used}K free, 1204K shrd, 21480K buff, ${Math.round(total * 0.17)}K cached\nCPU:   2% usr   1% sys   0% nic  97% idle   0% io   0% irq   0% sirq\nLoad average: 0.08 0.06 0.01 1/214 ${context.pid}\n  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('\n')}\n`

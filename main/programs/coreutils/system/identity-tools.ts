@@ -169,6 +169,7 @@ export const free: Program = async (context) => {
   const factor = words.includes('g') ? 1024 ** 3 : words.includes('m') ? 1024 ** 2 : words.includes('b') ? 1 : 1024
   const human = words.includes('h')
   const total = context.limits.machineMemoryBytes
+  context.notSimulated("the node's memory use in a container", 'free shows fixed shares; use kubectl top')
   const values = [total, total * 0.38, total * 0.43, total * 0.0002, total * 0.19, total * 0.61]
   const show = (bytes: number): string =>
     (human ? `${(bytes / 1024 ** 3).toFixed(1)}G` : String(Math.round(bytes / factor))).padStart(12)
@@ -182,6 +183,7 @@ export const free: Program = async (context) => {
 
 export const uptime: Program = async (context) => {
   await readOptions(context, uptimeOptions)
+  context.notSimulated("the node's load in a container", "uptime shows fixed figures, and the container's age")
   const minutes = Math.floor((context.clock.now() - context.containerStartedAt) / 60_000)
   const up = minutes >= 60 ? `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}` : `${minutes} min`
   await context.stdout.write(

@@ -11,6 +11,7 @@ export type Reply =
       readonly rows: readonly (readonly (string | null)[])[]
       readonly affected: number
       readonly info: string
+      readonly warnings: number
     }
   | { readonly ok: false; readonly code: number; readonly state: string; readonly message: string }
 
@@ -130,8 +131,9 @@ export class MysqlClient {
       const fields = new Fields(first, 1)
       const affected = fields.size()
       fields.size()
-      fields.take(4)
-      return { ok: true, columns: undefined, rows: [], affected, info: decoder.decode(fields.rest()) }
+      fields.take(2)
+      const warnings = fields.int(2)
+      return { ok: true, columns: undefined, rows: [], affected, warnings, info: decoder.decode(fields.rest()) }
     }
     const columns: { name: string; type: number }[] = []
     const rows: (string | null)[][] = []
@@ -146,7 +148,8 @@ export class MysqlClient {
     await this.#packets.next()
     for (let next = await this.#packets.next(); next; next = await this.#packets.next()) {
       if (next[0] === 0xff) return errorOf(next)
-      if (next[0] === 0xfe && next.length < 9) return { ok: true, columns, rows, affected: rows.length, info: '' }
+      if (next[0] === 0xfe && next.length < 9)
+        return { ok: true, columns, rows, affected: rows.length, warnings: new Fields(next, 1).int(2), info: '' }
       const fields = new Fields(next)
       rows.push(
         columns.map(() => {

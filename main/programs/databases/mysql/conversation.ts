@@ -85,7 +85,7 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
         ...columns.map(columnPacket),
         endPacket(status()),
         ...rows.map((row) => (isBinary ? binaryRowPacket(row, columns) : rowPacket(row))),
-        endPacket(status(more)),
+        endPacket(status(more), outcome.warnings),
       )
   }
   try {
@@ -124,6 +124,7 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
             packets.send(endPacket(status()))
             break
           case commands.statistics:
+            server.limits().ignored("MySQL's server status", 'it shows fixed figures')
             packets.send(
               text(
                 'Uptime: 1  Threads: 1  Questions: 1  Slow queries: 0  Opens: 1  Flush tables: 1  Open tables: 1  Queries per second avg: 1.0',

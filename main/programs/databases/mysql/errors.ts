@@ -1,4 +1,6 @@
 import type { Connection } from './connection.ts'
+import { isMysqlFunction } from './missing-functions.ts'
+import type { StatementLimits } from './refused-statements.ts'
 import { MysqlError } from './mysql-error.ts'
 import { literal, quoted, syntaxError } from './tokens.ts'
 import type { Change } from './changes.ts'
@@ -11,6 +13,7 @@ export interface ErrorContext {
   readonly old: boolean
   readonly change?: Change
   readonly connection: Connection
+  readonly limits: StatementLimits
 }
 
 const tick = (...names: readonly string[]): string => names.map((name) => `\`${name}\``).join('.')
@@ -23,6 +26,8 @@ export function mysqlErrorOf(error: unknown, about: ErrorContext): Error {
   const found = (pattern: RegExp): string | undefined => pattern.exec(message)?.[1]
   const { source, database, change } = about
   const row = 'at row 1'
+  const note = found(/^(?:Error: )?(orrery: .*)$/)
+  if (note !== undefined) return new MysqlError(1235, '42000', note)
   let name = found(/^no such table: (.*)$/)
   if (name !== undefined)
     return new MysqlError(1146, '42S02', `Table '${name.includes('.') ? name : `${database}.${name}`}' doesn't exist`)
@@ -74,6 +79,8 @@ export function mysqlErrorOf(error: unknown, about: ErrorContext): Error {
   if (name !== undefined) return new MysqlError(3819, 'HY000', `Check constraint '${name}' is violated.`)
   if (message.startsWith('FOREIGN KEY')) return broken(about)
   name = found(/^no such function: (.*)$/)
+  if (name !== undefined && isMysqlFunction(name))
+    return new MysqlError(1235, '42000', about.limits.missing(`MySQL's ${name.toUpperCase()}()`))
   if (name !== undefined) return new MysqlError(1305, '42000', `FUNCTION ${database}.${name} does not exist`)
   name = found(/^wrong number of arguments to function (\w+)/)
   if (name !== undefined)

@@ -2,6 +2,7 @@ import { sha256 } from '../../../api/machinery/sha256.ts'
 import { md5, sha1 } from '../../lib/digest.ts'
 import { added, dayNames, difference, formatted, monthNames, textOf, timeOf } from './dates.ts'
 import { MeteredRegExp } from '../../lib/regexp/metered-regexp.ts'
+import type { StatementLimits } from './refused-statements.ts'
 
 export type SqlValue = string | number | bigint | Uint8Array | null
 type Call = (...values: SqlValue[]) => SqlValue
@@ -17,6 +18,9 @@ export interface Facts {
   readonly connection: number
   readonly lastId: number
   readonly affected: number
+  /** Undefined after `SQL_CALC_FOUND_ROWS` with a limit. */
+  readonly foundRows: number | undefined
+  readonly limits: Pick<StatementLimits, 'missing' | 'ignored'>
 }
 
 const text = (value: SqlValue): string =>
@@ -35,6 +39,15 @@ const dated = (part: (date: Date) => SqlValue): Call =>
 
 /** The MySQL functions that SQLite lacks or implements differently. */
 export function functionsFor(facts: () => Facts): Readonly<Record<string, Call>> {
+  const refuse = (feature: string): never => {
+    throw new Error(facts().limits.missing(`MySQL's ${feature}`))
+  }
+  const ignored =
+    (feature: string, result: number): Call =>
+    () => {
+      facts().limits.ignored(`MySQL's ${feature}`)
+      return result
+    }
   return {
     now: () => textOf(facts().now),
     curdate: () => textOf(facts().now).slice(0, 10),
@@ -60,7 +73,10 @@ export function functionsFor(facts: () => Facts): Readonly<Record<string, Call>>
     dayname: dated((date) => dayNames[date.getUTCDay()]!),
     monthname: dated((date) => monthNames[date.getUTCMonth()]!),
     last_day: dated((date) => textOf(Date.UTC(date.getUTCFullYear(), date.getUTCMonth() + 1, 0)).slice(0, 10)),
-    str_to_date: strict((value) => text(value!)),
+    str_to_date: strict((value, format) => {
+      const isAsStored = /^%Y-%m-%d(?: %H:%i:%s| %T)?$/.test(text(format!)) && formatted(value, text(format!)) === value
+      return isAsStored ? value : refuse('STR_TO_DATE() with a date that is not YYYY-MM-DD')
+    }),
     version: () => facts().version,
     user: () => facts().user,
     current_user: () => facts().user.replace(/@.*/, '@%'),
@@ -68,10 +84,10 @@ export function functionsFor(facts: () => Facts): Readonly<Record<string, Call>>
     connection_id: () => facts().connection,
     last_insert_id: () => facts().lastId,
     row_count: () => facts().affected,
-    found_rows: () => facts().affected,
+    found_rows: () => facts().foundRows ?? refuse('SQL_CALC_FOUND_ROWS'),
     uuid: () => facts().uuid(),
     rand: () => facts().random(),
-    sleep: () => 0,
+    sleep: ignored('SLEEP()', 0),
     concat: strict((...values) => values.map(text).join('')),
     concat_ws: (between, ...values) =>
       between === null
@@ -115,16 +131,20 @@ export function functionsFor(facts: () => Facts): Readonly<Record<string, Call>>
     md5: strict((value) => md5(bytes(value))),
     sha: strict((value) => sha1(bytes(value))),
     sha1: strict((value) => sha1(bytes(value))),
-    sha2: strict((value) => sha256(bytes(value))),
+    sha2: strict((value, bits) =>
+      [0, 256].includes(Number(bits)) ? sha256(bytes(value)) : refuse('SHA2() with a length other than 256'),
+    ),
     json_unquote: strict((value) => (/^"[^]*"$/.test(text(value)) ? String(JSON.parse(text(value))) : text(value))),
-    json_contains: strict((value, wanted) => {
+    json_contains: strict((value, wanted, path) => {
       const [whole, part] = [JSON.parse(text(value)) as unknown, JSON.parse(text(wanted!)) as unknown]
-      return (Array.isArray(whole) ? whole : [whole]).some((each) => JSON.stringify(each) === JSON.stringify(part))
-        ? 1
-        : 0
+      const items: unknown[] = Array.isArray(whole) ? whole : [whole]
+      const isWhole = path === undefined || path === '$'
+      if (isWhole && items.some((each) => JSON.stringify(each) === JSON.stringify(part))) return 1
+      const isFlat = [part, ...items].every((each) => typeof each !== 'object' || each === null)
+      return isWhole && isFlat ? 0 : refuse('JSON_CONTAINS() with a path or nested values')
     }),
     regexp: strict((pattern, value) => (new MeteredRegExp(text(pattern), 'iu').test(text(value!)) ? 1 : 0)),
-    get_lock: () => 1,
-    release_lock: () => 1,
+    get_lock: ignored('GET_LOCK()', 1),
+    release_lock: ignored('RELEASE_LOCK()', 1),
   }
 }

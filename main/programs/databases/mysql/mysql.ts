@@ -131,6 +131,10 @@ async function runOne(
   showSummary: boolean,
 ): Promise<boolean> {
   const reply = await session.query(statement)
+  // The server's notes travel as warnings.
+  const warnings = reply?.ok && reply.warnings > 0 ? await session.query('SHOW WARNINGS') : undefined
+  for (const [, , message] of warnings?.ok ? warnings.rows : [])
+    if (message?.startsWith('orrery: ')) context.relayNote(message)
   if (!reply?.ok) {
     await context.stderr.write(
       reply

@@ -1,3 +1,4 @@
+import { noteText } from '../../../kernel/not-simulated.ts'
 import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { secretOf } from '../secret-variable.ts'
@@ -98,7 +99,10 @@ export const mysqld: Program = async (context) => {
     limits: () => ({
       readOnly: isInitialized ? readOnly : undefined,
       missing: (feature) => missingCommand(context, feature),
-      ignored: (feature) => context.notSimulated(feature, 'it has no effect', serversManual),
+      ignored: (feature, instead = 'it has no effect') => {
+        context.notSimulated(feature, instead, serversManual)
+        return noteText({ feature, instead })
+      },
     }),
     logRefusal: (id, text) => logRefusal(context, options, isMaria ? 'mariadb' : version, id, text),
     data,

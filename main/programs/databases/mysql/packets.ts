@@ -182,11 +182,12 @@ export class Fields {
   }
 }
 
-export function okPacket({ affected, lastId, info }: Outcome, status: number): Uint8Array {
-  return joinBytes([Uint8Array.of(0), size(affected), size(lastId), int2(status), int2(0), text(info)])
+export function okPacket({ affected, lastId, info, warnings = 0 }: Outcome, status: number): Uint8Array {
+  return joinBytes([Uint8Array.of(0), size(affected), size(lastId), int2(status), int2(warnings), text(info)])
 }
 
-export const endPacket = (status: number): Uint8Array => joinBytes([Uint8Array.of(0xfe), int2(0), int2(status)])
+export const endPacket = (status: number, warnings = 0): Uint8Array =>
+  joinBytes([Uint8Array.of(0xfe), int2(warnings), int2(status)])
 
 export function errorPacket({ code, state, message }: Pick<MysqlError, 'code' | 'state' | 'message'>): Uint8Array {
   return joinBytes([Uint8Array.of(0xff), int2(code), text(`#${state}${message}`)])

@@ -22,6 +22,17 @@ const missingStarts = [
   'SHOW (?:CREATE (?:VIEW|USER|TRIGGER|PROCEDURE|FUNCTION|EVENT|SEQUENCE|PACKAGE)|(?:PROCEDURE|FUNCTION) CODE)',
 ]
 const missing = new RegExp(`^(?:${missingStarts.join('|')})(?= |$)`)
+/** Statements that succeed without doing their work, and what happens instead. */
+const stubs: readonly (readonly [RegExp, string])[] = [
+  [/^LOCK (?:TABLES?|INSTANCE)/, 'nothing is locked'],
+  [/^FLUSH TABLES? WITH READ/, 'nothing is locked'],
+  [/^(?:CHECK|ANALYZE|OPTIMIZE) TABLE/, 'it reports OK without reading the table'],
+  [/^SET (?:SESSION |GLOBAL )?TRANSACTION|^START TRANSACTION READ ONLY/, 'transactions can write, and see all commits'],
+  [/^ALTER (?:DATABASE|SCHEMA)/, 'it has no effect'],
+  [/^CREATE TEMPORARY TABLE/, 'the table is permanent'],
+  [/^SHOW (?:GLOBAL |SESSION )?STATUS/, 'it shows fixed figures'],
+  [/^SHOW (?:FULL )?PROCESSLIST/, 'it lists only this connection'],
+]
 const connectionLimit = /^MAX_(?:(?:USER_)?CONNECTIONS|CONNECTIONS_PER_HOUR)$/
 const writing = /^(?:INSERT|REPLACE|UPDATE|DELETE|TRUNCATE|RENAME|GRANT|REVOKE|ALTER|(?:CREATE|DROP)(?! TEMPORARY))\b/
 
@@ -30,8 +41,8 @@ export interface StatementLimits {
   readonly readOnly: 'read-only' | 'super-read-only' | undefined
   /** Records the note for a real statement that is missing here, and returns its text. */
   readonly missing: (feature: string) => string
-  /** Records the note for a part of a statement that has no effect here. */
-  readonly ignored: (feature: string) => void
+  /** Records the note for a part of a statement that has no effect here, and returns its text. */
+  readonly ignored: (feature: string, instead?: string) => string
 }
 
 /** Throws MysqlError for a statement that is not simulated, or that a read-only server refuses. */
@@ -42,6 +53,10 @@ export function checkStatement(tokens: readonly Token[], limits: StatementLimits
     .join(' ')
   const name = missing.exec(start)?.[0]
   if (name) throw new MysqlError(1235, '42000', limits.missing(`the MySQL statement ${name}`))
+  for (const [pattern, instead] of stubs) {
+    const words = pattern.exec(start)?.[0]
+    if (words) limits.ignored(`the MySQL statement ${words}`, instead)
+  }
   const setsLimit =
     /^(?:SET (?:GLOBAL|PERSIST|@@)|(?:CREATE|ALTER) USER|GRANT)/.test(start) &&
     tokens.some(({ upper }) => connectionLimit.test(upper.replace(/^@@\w+\./, '')))

@@ -20,6 +20,7 @@ export interface Outcome {
   readonly affected: number
   readonly lastId: number
   readonly info: string
+  readonly warnings?: number
 }
 
 export const types = {

@@ -1,9 +1,8 @@
 import type { Account } from './accounts.ts'
 import { deletion, insertion, update, type Change } from './changes.ts'
-import type { Connection } from './connection.ts'
 import type { Data } from './data.ts'
 import { alterTable, nothing, readTable, type TableDefinition } from './definitions.ts'
-import { mysqlErrorOf } from './errors.ts'
+import { mysqlErrorOf, type ErrorContext } from './errors.ts'
 import { render, type Scope } from './expressions.ts'
 import type { Facts } from './functions.ts'
 import { describeAll, systemDatabases } from './information.ts'
@@ -33,6 +32,10 @@ export class Session implements Scope {
   database = ''
   #lastId = 0
   #affected = 0
+  #foundRows: number | undefined = 0
+  /** The notes of the last statement, which SHOW WARNINGS lists. */
+  readonly #warnings = new Set<string>()
+  readonly #limits: StatementLimits
   /** Whether a transaction is open, after START TRANSACTION or a write with autocommit off. */
   #isOpen = false
   /** Whether the underlying SQLite transaction has begun. */
@@ -47,6 +50,14 @@ export class Session implements Scope {
   ) {
     this.#data = data
     this.#login = login
+    this.#limits = {
+      ...login.limits,
+      ignored: (feature, instead) => {
+        const text = login.limits.ignored(feature, instead)
+        this.#warnings.add(text)
+        return text
+      },
+    }
     this.#serverFacts = serverFacts
     this.variables = new Map([...variables, ['pseudo_thread_id', login.id]])
   }
@@ -96,7 +107,7 @@ export class Session implements Scope {
     try {
       return typed(connection.columnsOf(this.#selection(source, tokens).sql), [])
     } catch (error) {
-      throw mysqlErrorOf(error, { source, database: this.database, old: this.#isOld, connection })
+      throw mysqlErrorOf(error, { source, database: this.database, old: this.#isOld, connection, limits: this.#limits })
     }
   }
 
@@ -113,6 +124,8 @@ export class Session implements Scope {
       connection: id,
       lastId: this.#lastId,
       affected: this.#affected,
+      foundRows: this.#foundRows,
+      limits: this.#limits,
     }
   }
 
@@ -132,9 +145,13 @@ export class Session implements Scope {
       if (/--|#|\/\*/.test(source)) return done()
       throw new MysqlError(1065, '42000', 'Query was empty')
     }
-    checkStatement(tokens, this.#login.limits, this.#login.account.isSuper)
+    const has = (word: string): boolean => tokens.some(({ upper }) => upper === word)
+    if (tokens[0]!.upper === 'SHOW' && tokens[1]?.upper === 'WARNINGS') return this.#showWarnings()
+    this.#warnings.clear()
+    checkStatement(tokens, this.#limits, this.#login.account.isSuper)
     const reader = new TokenReader(source, tokens)
-    const about: { source: string; database: string; old: boolean; change?: Change; connection: Connection } = {
+    const about: ErrorContext & { change?: Change } = {
+      limits: this.#limits,
       source,
       database: this.database,
       old: this.#isOld,
@@ -144,9 +161,21 @@ export class Session implements Scope {
       this.#enter()
       const outcome = await this.#dispatch(reader, (change) => (about.change = change))
       this.#affected = outcome.rows?.length ?? outcome.affected
-      return outcome
+      if (outcome.rows) this.#foundRows = has('SQL_CALC_FOUND_ROWS') && has('LIMIT') ? undefined : outcome.rows.length
+      return { ...outcome, warnings: this.#warnings.size }
     } catch (error) {
       throw mysqlErrorOf(error, about)
+    }
+  }
+
+  #showWarnings(): Outcome {
+    const columns = ['Level', 'Code', 'Message'].map((name) => ({ name, type: undefined, table: '', schema: '' }))
+    return {
+      ...typed(
+        columns,
+        [...this.#warnings].map((text) => ['Note', 1235, text]),
+      ),
+      ...done(),
     }
   }
 

@@ -209,7 +209,7 @@ export function show(reader: TokenReader, context: ShowContext): Rows {
         ],
       ],
     }
-  if (reader.take('WARNINGS') || reader.take('ERRORS')) return { titles: ['Level', 'Code', 'Message'], rows: [] }
+  if (reader.take('ERRORS')) return { titles: ['Level', 'Code', 'Message'], rows: [] }
   if (reader.take('ENGINES'))
     return {
       titles: ['Engine', 'Support', 'Comment', 'Transactions', 'XA', 'Savepoints'],

@@ -284,6 +284,11 @@ class PostgresServer {
         this.#context.notSimulated(note.feature, note.instead, { ...serversManual, silent: true })
         stream.write(notice(noteText(note)))
       }
+      if (type === 'Q' && /\bconnection\s+limit\s*(?:=\s*)?\d/i.test(textsOf(body)[0]!)) {
+        const note = { feature: "PostgreSQL's CONNECTION LIMIT", instead: 'it is stored, but not enforced' }
+        this.#context.notSimulated(note.feature, note.instead, { ...serversManual, silent: true })
+        stream.write(notice(noteText(note)))
+      }
       if (type === 'Q' && /\bcopy\b[^;]*\bfrom\s+stdin\b/i.test(textsOf(body)[0]!))
         batch.push(...(await copied(stream, reader, textsOf(body)[0]!)))
       try {

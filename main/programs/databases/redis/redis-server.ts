@@ -453,6 +453,8 @@ class RedisServer {
 
   /** Builds the INFO reply for the given sections, or for all sections if none is given. */
   #info(sections: readonly string[]): string {
+    if (sections.some((name) => /^keyspace$/i.test(name)))
+      this.#context.notSimulated("Redis's count of keys that expire", 'INFO shows 0', serversManual)
     const seconds = Math.floor((this.#context.clock.now() - this.#startedAt) / 1000)
     const replicas = [...this.#clients].filter((client) => client.isReplica).length
     return [

@@ -4,7 +4,7 @@ import { FileError } from '../../../node/file-error.ts'
 import { md5, sha1 } from '../../lib/digest.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { HostCalls } from './engine.ts'
-import { noteMissingModule } from './limits.ts'
+import { noteMissingModule, noteStub } from './limits.ts'
 
 const release = '6.1.0-40-amd64'
 
@@ -33,6 +33,7 @@ export function plainCalls(
     }
   return {
     missing: (id: string) => noteMissingModule(context, id),
+    note: (name: string, instead: string) => noteStub(context, name, instead),
     now: () => context.clock.now(),
     startedAt: () => context.containerStartedAt,
     random: () => context.random.float(),

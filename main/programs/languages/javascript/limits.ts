@@ -35,3 +35,8 @@ export function noteUncaught(
     .matchAll(/\b(\w+)(?:['"]\))?\.(\w+)\(/g))
     if (modules.get(module)?.includes(member) === false) note(`${module}.${member}`)
 }
+
+/** For a function of the library that runs, but does less than Node's. */
+export function noteStub(context: ProcessContext, name: string, instead: string): void {
+  context.notSimulated(`Node's ${name}`, instead, { manual })
+}

@@ -1,5 +1,6 @@
 import { evaluate } from './evaluate.ts'
 import { baseException, exceptions, object, raise } from './exceptions.ts'
+import { noteStub } from './limits.ts'
 import { execute } from './execute.ts'
 import { ExpressionParser } from './expressions.ts'
 import type { Machine } from './machine.ts'
@@ -359,7 +360,10 @@ const functions: Readonly<Record<string, Act>> = {
   bin: (machine, [value = 0n]) => format(machine, value, '#b'),
   hash: (_, [value = null]) =>
     BigInt([...String(keyOf(value))].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)!) | 0, 7)),
-  id: () => 139_895_173_140_944n,
+  id: (machine) => {
+    noteStub(machine.context, 'id()', 'every object has the same one')
+    return 139_895_173_140_944n
+  },
   dir: (_, [value = null]) => {
     const own = value instanceof Module || value instanceof Instance ? [...value.attributes.keys()] : []
     return [

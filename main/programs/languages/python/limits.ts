@@ -76,6 +76,11 @@ export function noteMetaclass(context: ProcessContext): void {
   context.notSimulated('a Python metaclass', 'the class is created without it', { manual })
 }
 
+/** For a function of the library that runs, but does less than Python's. */
+export function noteStub(context: ProcessContext, name: string, instead: string): void {
+  context.notSimulated(`Python's ${name}`, instead, { manual })
+}
+
 export function noteMissingModule(context: ProcessContext, name: string): void {
   // A missing submodule is noted only after its package has loaded.
   if (isStandardModule(name) || (name.includes('.') && isBuiltIn(name)))

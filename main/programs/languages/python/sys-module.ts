@@ -2,6 +2,7 @@ import { decodeBytes } from '../../../kernel/byte-text.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { linesOf } from '../../lib/text-input.ts'
 import { raise } from './exceptions.ts'
+import { noteStub } from './limits.ts'
 import type { Machine } from './machine.ts'
 import { Dict, Instance, Native, PythonClass, Stream, Tuple, type Steps, type Value } from './values.ts'
 
@@ -130,8 +131,20 @@ export function sysModule(
     ['path', [about.path, `/usr/local/lib/python${major}.${minor}`]],
     ['exit', new Native('exit', (_, given) => raise('SystemExit', ...given))],
     ['getrecursionlimit', new Native('getrecursionlimit', () => 1000n)],
-    ['setrecursionlimit', new Native('setrecursionlimit', () => null)],
-    ['getsizeof', new Native('getsizeof', (_, [value]) => BigInt(49 + (typeof value === 'string' ? value.length : 0)))],
+    [
+      'setrecursionlimit',
+      new Native('setrecursionlimit', (machine) => {
+        noteStub(machine.context, 'sys.setrecursionlimit', 'the limit stays')
+        return null
+      }),
+    ],
+    [
+      'getsizeof',
+      new Native('getsizeof', (machine, [value]) => {
+        noteStub(machine.context, 'sys.getsizeof', 'it returns 49 plus the length of a string')
+        return BigInt(49 + (typeof value === 'string' ? value.length : 0))
+      }),
+    ],
     [
       'exc_info',
       new Native('exc_info', (machine) => {

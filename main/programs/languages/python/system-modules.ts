@@ -9,9 +9,10 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { readAll } from '../../lib/text-input.ts'
 import { exceptionOf, raise } from './exceptions.ts'
 import { traceback } from './execute.ts'
+import { noteStub } from './limits.ts'
 import type { Machine } from './machine.ts'
 import { networkCalls } from './network-calls.ts'
-import { Dict, Instance, type Native, Raised, Tuple, type Steps, type Value } from './values.ts'
+import { Dict, Instance, Native, Raised, Tuple, type Steps, type Value } from './values.ts'
 import { caps } from '../../../node/runtime/processes/budget/limits.ts'
 
 type Act = Native['act']
@@ -64,6 +65,12 @@ export function hostModule(context: ProcessContext): Readonly<Record<string, Act
       files.list(at(path))
       context.cwd = at(path)
       return null
+    },
+    note: (_, [name, instead]) => done(() => noteStub(context, text(name), text(instead))),
+    /** Gives the note shortly, unless the returned function is called first. */
+    note_unless: (_, [name, instead]) => {
+      const timer = context.clock.after(100, () => noteStub(context, text(name), text(instead)))
+      return new Native('cancel', () => done(() => timer.cancel()))
     },
     cwd: () => context.cwd,
     environment: () => Dict.of(context.env),

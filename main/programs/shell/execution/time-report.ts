@@ -5,6 +5,7 @@ export function timeReport(state: ShellState, elapsedMs: number, posix: boolean)
   const format = posix
     ? 'real %2R\nuser %2U\nsys %2S'
     : (state.get('TIMEFORMAT') ?? '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS')
+  if (/%\d?l?[USP]/.test(format)) state.shell.context.notSimulated('the CPU time of a command', 'time shows 0')
   const text = format.replace(/%(\d?)(l?)([RUSP%])/g, (_, digits: string, long: string, letter: string) => {
     if (letter === '%' || letter === 'P') return letter === '%' ? '%' : '0.00'
     const seconds = letter === 'R' ? elapsedMs / 1000 : 0

@@ -34,7 +34,8 @@
     const ms = Math.max(1, Number(delay) || 0)
     timers.set(id, { every: every ? ms : 0, act: () => action(...values) })
     host('timer', id, ms)
-    return { id, unref() { host('unref', id); return this }, ref() { return this }, hasRef: () => true, [Symbol.toPrimitive]: () => id }
+    let hasRef = true
+    return { id, unref() { hasRef = false; host('unref', id); return this }, ref() { if (!hasRef) host('note', 'timer.ref', 'the timer does not keep the process alive'); return this }, hasRef: () => hasRef, [Symbol.toPrimitive]: () => id }
   }
   const stop = (timer) => {
     const id = typeof timer === 'object' && timer ? timer.id : timer
@@ -124,7 +125,7 @@
   }
   define('URL', URL)
   define('URLSearchParams', URLSearchParams)
-  define('structuredClone', (value) => JSON.parse(JSON.stringify(value)))
+  define('structuredClone', (value) => { host('note', 'structuredClone', 'it copies only what JSON can hold'); return JSON.parse(JSON.stringify(value)) })
   define('performance', { now: () => host('now') - host('startedAt'), timeOrigin: host('startedAt') })
   define('global', global)
   return { wake }

@@ -11,10 +11,11 @@
     getHeader(name) { return this.headers[name.toLowerCase()] }
     removeHeader(name) { delete this.headers[name.toLowerCase()] }
     writeHead(status, message, headers = message) { this.statusCode = status; if (typeof headers === 'object') for (const [name, value] of Object.entries(headers)) this.setHeader(name, value); return this }
-    write(data) { this.headersSent = true; this.parts.push(bytes(data)); return true }
+    write(data) { this.headersSent = true; this.parts.push(bytes(data)); this.held ??= setTimeout(() => host('note', 'streamed response', 'the client gets nothing until res.end()'), 100).unref(); return true }
     end(data) {
       if (this.writableEnded) return this
-      if (data !== undefined && typeof data !== 'function') this.write(data)
+      if (data !== undefined && typeof data !== 'function') this.parts.push(bytes(data))
+      clearTimeout(this.held)
       this.writableEnded = this.headersSent = true
       host('respond', this.id, this.statusCode, this.headers, [...Buffer.concat(this.parts)])
       this.emit('finish'); this.emit('close')
@@ -43,7 +44,7 @@
   }
 
   const requested = ({ server, id, method, url, headers, body, from }) => {
-    const request = Object.assign(new Readable(), { method, url, headers, httpVersion: '1.1', socket: { remoteAddress: servers.get(server)?.isDualStack && !from.address.includes(':') ? `::ffff:${from.address}` : from.address, remotePort: from.port, destroy() {} } })
+    const request = Object.assign(new Readable(), { method, url, headers, httpVersion: '1.1', socket: { remoteAddress: servers.get(server)?.isDualStack && !from.address.includes(':') ? `::ffff:${from.address}` : from.address, remotePort: from.port, destroy() { host('note', 'socket.destroy', 'the connection stays open') } } })
     request.connection = request.socket
     servers.get(server)?.emit('request', request, new ServerResponse(id))
     setImmediate(() => request.finish(Buffer.from(body)))
@@ -61,8 +62,10 @@
     const done = typeof given.at(-1) === 'function' ? given.pop() : undefined
     const [url, options = typeof url === 'object' && !(url instanceof URL) ? url : {}] = given
     const address = typeof url === 'string' || url instanceof URL ? String(url) : `${options.protocol ?? 'http:'}//${options.hostname ?? (options.host ?? 'localhost').split(':')[0]}:${options.port ?? 80}${options.path ?? '/'}`
+    const noteTimeout = () => host('note', 'request timeout', 'the timeout event never fires')
+    if (options.timeout) noteTimeout()
     const parts = []
-    const asking = Object.assign(new EventEmitter(), { setHeader: (name, value) => { (options.headers ??= {})[name] = value }, setTimeout: () => asking, destroy() {}, write: (data) => parts.push(bytes(data)), end(data) {
+    const asking = Object.assign(new EventEmitter(), { setHeader: (name, value) => { (options.headers ??= {})[name] = value }, setTimeout: () => { noteTimeout(); return asking }, destroy() { host('note', 'request.destroy', 'the request continues') }, write: (data) => parts.push(bytes(data)), end(data) {
       if (data !== undefined) parts.push(bytes(data))
       send(address, { ...options, body: parts.length > 0 ? Buffer.concat(parts) : undefined }).then(({ status, headers, body }) => {
         const response = Object.assign(new Readable(), { statusCode: status, statusMessage: reasons[status] ?? '', headers })

@@ -51,7 +51,7 @@
     group: (...values) => { if (values.length > 0) console.log(...values); groups += '  ' }, groupEnd: () => { groups = groups.slice(2) },
     count: (label = 'default') => { counts.set(label, (counts.get(label) ?? 0) + 1); console.log(`${label}: ${counts.get(label)}`) },
     time: (label = 'default') => void times.set(label, host('now')), timeEnd: (label = 'default') => { console.log(`${label}: ${(host('now') - times.get(label)).toFixed(3)}ms`); times.delete(label) },
-    table: (rows) => console.log(rows),
+    table: (rows) => { host('note', 'console.table', 'it prints as console.log does'); console.log(rows) },
   }
   Object.assign(globalThis, { console })
   // What generated modules begin with.

@@ -1,5 +1,6 @@
 // Node's own modules, as far as small servers and scripts use them.
 ;(host, { inspect, format }) => {
+  const noted = (name, instead, value) => { host('note', name, instead); return value }
   class EventEmitter {
     on(name, listener) { ((this.listenersOf ??= {})[name] ??= []).push(listener); return this }
     addListener(name, listener) { return this.on(name, listener) }
@@ -81,8 +82,8 @@
   const process = Object.assign(Object.create(processEvents), about, {
     env: { ...about.env }, exitCode: undefined,
     cwd: () => host('cwd'), chdir: (to) => void host('chdir', to), uptime: () => (host('now') - host('startedAt')) / 1000,
-    memoryUsage: Object.assign(() => ({ rss: host('memory'), heapTotal: host('memory') >> 1, heapUsed: host('memory') >> 2, external: 1048576, arrayBuffers: 10000 }), { rss: () => host('memory') }),
-    cpuUsage: () => ({ user: 40000, system: 10000 }), nextTick: (action, ...values) => queueMicrotask(() => action(...values)), getuid: () => about.uid, getgid: () => about.gid, umask: () => 0o22,
+    memoryUsage: Object.assign(() => noted('heap accounting', 'of process.memoryUsage(), only rss is measured', { rss: host('memory'), heapTotal: host('memory') >> 1, heapUsed: host('memory') >> 2, external: 1048576, arrayBuffers: 10000 }), { rss: () => host('memory') }),
+    cpuUsage: () => noted('process.cpuUsage', 'it returns fixed figures', { user: 40000, system: 10000 }), nextTick: (action, ...values) => queueMicrotask(() => action(...values)), getuid: () => about.uid, getgid: () => about.gid, umask: () => noted('process.umask', 'it returns 022 and changes nothing', 0o22),
     hrtime: Object.assign((from) => { const ms = host('now') - host('startedAt'); const [s, ns] = [Math.floor(ms / 1000), Math.round((ms % 1000) * 1e6)]; return from ? [s - from[0] - (ns < from[1] ? 1 : 0), (ns - from[1] + 1e9) % 1e9] : [s, ns] }, { bigint: () => BigInt(Math.round((host('now') - host('startedAt')) * 1e6)) }),
     exit: (code) => host('exit', code ?? process.exitCode ?? 0), kill: (pid, signal = 'SIGTERM') => host('kill', pid, signal),
     on(name, listener) { if (/^SIG/.test(name)) host('signal', name.slice(3)); processEvents.on(name, listener); return process },
@@ -100,8 +101,8 @@
     TextEncoder, TextDecoder,
   }
   const os = {
-    EOL: '\n', hostname: () => about.hostname, platform: () => 'linux', type: () => 'Linux', arch: () => 'x64', release: () => about.release, uptime: () => host('now') / 1000 - about.bootedAt / 1000, totalmem: () => about.memoryBytes, freemem: () => Math.round(about.memoryBytes * 0.62),
-    cpus: () => Array.from({ length: about.cpus }, () => ({ model: 'Virtual CPU', speed: 2400, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } })), availableParallelism: () => about.cpus, loadavg: () => [0.08, 0.06, 0.01], homedir: () => process.env.HOME ?? '/root', tmpdir: () => '/tmp', endianness: () => 'LE', userInfo: () => ({ uid: about.uid, gid: about.gid, username: about.uid === 0 ? 'root' : 'node', homedir: process.env.HOME ?? '/', shell: null }),
+    EOL: '\n', hostname: () => about.hostname, platform: () => 'linux', type: () => 'Linux', arch: () => 'x64', release: () => about.release, uptime: () => host('now') / 1000 - about.bootedAt / 1000, totalmem: () => about.memoryBytes, freemem: () => noted('os.freemem', 'it returns a fixed figure', Math.round(about.memoryBytes * 0.62)),
+    cpus: () => Array.from({ length: about.cpus }, () => ({ model: 'Virtual CPU', speed: 2400, get times() { return noted('CPU time in os.cpus', 'it is 0', { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 }) } })), availableParallelism: () => about.cpus, loadavg: () => noted('os.loadavg', 'it returns fixed figures', [0.08, 0.06, 0.01]), homedir: () => process.env.HOME ?? '/root', tmpdir: () => '/tmp', endianness: () => 'LE', userInfo: () => ({ uid: about.uid, gid: about.gid, username: about.uid === 0 ? 'root' : 'node', homedir: process.env.HOME ?? '/', shell: null }),
     networkInterfaces: () => ({ lo: [{ address: '127.0.0.1', netmask: '255.0.0.0', family: 'IPv4', internal: true, cidr: '127.0.0.1/8' }], eth0: [{ address: about.address, netmask: '255.255.255.0', family: 'IPv4', internal: false, cidr: `${about.address}/24` }] }),
   }
   const crypto = {

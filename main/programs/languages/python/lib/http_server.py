@@ -68,8 +68,11 @@ class BaseHTTPRequestHandler:
     def send_header(self, name, value):
         self._sent[name] = str(value)
 
+    _cancel_note = None
+
     def end_headers(self):
-        pass
+        if self._cancel_note is None:
+            self._cancel_note = _host.note_unless('streamed response', 'the client gets nothing until the handler returns')
 
     def send_error(self, code, message=None, explain=None):
         message = message or _reasons.get(code, '???')
@@ -105,6 +108,8 @@ class HTTPServer:
 
     def _answer(self, method, path, headers, body, client):
         handler = self.RequestHandlerClass((method, path, headers, body), client, self)
+        if getattr(handler, '_cancel_note', None) is not None:
+            handler._cancel_note()
         sent, data = handler._sent, handler.wfile.getvalue()
         if 'Content-Length' not in [name.title() for name in sent]:
             sent['Content-Length'] = str(len(data))

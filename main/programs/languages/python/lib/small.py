@@ -3,8 +3,13 @@ import _host
 
 time = _host.now
 sleep = _host.sleep
-monotonic = perf_counter = process_time = _host.uptime
+monotonic = perf_counter = _host.uptime
 timezone = 0
+
+
+def process_time():
+    _host.note('time.process_time', 'it returns the elapsed time')
+    return _host.uptime()
 
 
 def time_ns():
@@ -83,7 +88,8 @@ random = _host.random
 
 
 def seed(value=None):
-    pass
+    if value is not None:
+        _host.note('random.seed', 'the numbers do not repeat')
 
 
 def uniform(low, high):
@@ -140,6 +146,9 @@ from os import urandom as token_bytes
 def token_hex(count=32):
     return token_bytes(count).hex()
 ### functools
+import _host
+
+
 def reduce(function, values, *start):
     values = iter(values)
     total = start[0] if start else next(values)
@@ -190,6 +199,7 @@ def cmp_to_key(compare):
 
 
 def total_ordering(cls):
+    _host.note('functools.total_ordering', 'no comparison is added')
     return cls
 ### operator
 def itemgetter(*keys):
@@ -252,6 +262,9 @@ class closing:
     def __exit__(self, *about):
         self._thing.close()
 ### dataclasses
+import _host
+
+
 _missing = object()
 
 
@@ -275,6 +288,8 @@ def _names(cls):
 def dataclass(cls=None, frozen=False, order=False, **about):
     if cls is None:
         return lambda made: dataclass(made, frozen=frozen, order=order)
+    if frozen:
+        _host.note('frozen dataclass', 'its fields can be assigned')
     names = _names(cls)
     defaults = {name: getattr(cls, name) for name in names if hasattr(cls, name)}
     cls._fields_of_bases = names
@@ -320,6 +335,9 @@ def asdict(value):
         return [asdict(each) for each in value]
     return value
 ### enum
+import _host
+
+
 class Enum:
     def __init_subclass__(cls):
         members = {}
@@ -338,6 +356,8 @@ class Enum:
         return f'<{type(self).__name__}.{self.name}: {self.value!r}>'
 
     def __eq__(self, other):
+        if isinstance(other, (int, str)) and other == self.value:
+            _host.note('IntEnum or StrEnum', 'a member never equals its value')
         return self is other
 
 
@@ -374,6 +394,7 @@ def _run():
     while _acts:
         _acts.pop()()
 ### queue
+import _host
 from threading import Event
 
 
@@ -388,6 +409,8 @@ class Full(Exception):
 class Queue:
     def __init__(self, maxsize=0):
         self._items, self._open, self._added, self._done = [], 0, Event(), Event()
+        if maxsize > 0:
+            _host.note('queue size limit', 'put never blocks')
 
     def put(self, item, block=True, timeout=None):
         self._items.append(item)
@@ -423,8 +446,15 @@ class Queue:
         return len(self._items)
 
 
-SimpleQueue = LifoQueue = Queue
+class LifoQueue(Queue):
+    def __init__(self, maxsize=0):
+        _host.note('queue.LifoQueue', 'the oldest item comes first')
+        Queue.__init__(self, maxsize)
+
+
+SimpleQueue = Queue
 ### concurrent.futures
+import _host
 from threading import Thread, Event
 
 
@@ -457,6 +487,8 @@ class Future:
 class ThreadPoolExecutor:
     def __init__(self, max_workers=None):
         self._all = []
+        if max_workers is not None:
+            _host.note('max_workers', 'all tasks run at once')
 
     def submit(self, act, *given, **named):
         future = Future()
@@ -480,6 +512,7 @@ class ThreadPoolExecutor:
 
 
 def as_completed(futures):
+    _host.note('as_completed', 'the futures come in the given order')
     for future in futures:
         future._done.wait()
         yield future
@@ -554,7 +587,9 @@ def uuid4():
     return UUID(_host.uuid())
 
 
-uuid1 = uuid4
+def uuid1():
+    _host.note('uuid.uuid1', 'it returns a random UUID')
+    return uuid4()
 ### string
 ascii_lowercase = 'abcdefghijklmnopqrstuvwxyz'
 ascii_uppercase = ascii_lowercase.upper()
@@ -591,8 +626,17 @@ def stdev(values):
     values = list(values)
     return (sum((value - mean(values)) ** 2 for value in values) / (len(values) - 1)) ** 0.5
 ### copy
+import _host
+
+
+def _shared(value):
+    if not (value is None or callable(value) or isinstance(value, (int, float, str, bytes, tuple))):
+        _host.note(f'copy of a {type(value).__name__}', 'the same object is returned')
+    return value
+
+
 def copy(value):
-    return value[:] if isinstance(value, list) else value.copy() if isinstance(value, (dict, set)) else value
+    return value[:] if isinstance(value, list) else value.copy() if isinstance(value, (dict, set)) else _shared(value)
 
 
 def deepcopy(value):
@@ -600,7 +644,7 @@ def deepcopy(value):
         return [deepcopy(each) for each in value]
     if isinstance(value, dict):
         return {key: deepcopy(each) for key, each in value.items()}
-    return value
+    return _shared(value)
 ### platform
 import _host
 import sys
@@ -629,7 +673,12 @@ def platform():
 def python_version():
     return sys.version.split()[0]
 ### pprint
-pprint = print
+import _host
+
+
+def pprint(value, stream=None, **about):
+    _host.note('pprint', 'it prints as print does')
+    print(value, file=stream)
 ### typing
 Any = Union = Optional = List = Dict = Tuple = Set = Callable = Iterable = Iterator = Generator = Sequence = Mapping = Literal = Type = ClassVar = Final = object
 TYPE_CHECKING = False
@@ -649,11 +698,15 @@ class Protocol:
 
 NamedTuple = TypedDict = Generic = Protocol
 ### abc
+import _host
+
+
 class ABC:
     pass
 
 
 def abstractmethod(function):
+    _host.note('abc.abstractmethod', 'it is not enforced')
     return function
 ### __future__
 annotations = None
@@ -794,11 +847,21 @@ def mkdtemp():
     os.makedirs(path)
     return path
 ### gc
+import _host
+
+
 def collect():
+    _host.note('gc.collect', 'it returns 0')
     return 0
 ### warnings
+import _host
+
+
+_filters = []
+
+
 def filterwarnings(*about, **more):
-    pass
+    _filters.append(about)
 
 
 simplefilter = filterwarnings
@@ -806,6 +869,8 @@ simplefilter = filterwarnings
 
 def warn(message, kind=None, stacklevel=1):
     import sys
+    if _filters:
+        _host.note('warning filter', 'every warning is printed')
     sys.stderr.write(f'{(kind or UserWarning).__name__}: {message}\n')
 ### asyncio
 import threading

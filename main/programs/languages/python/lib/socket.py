@@ -35,17 +35,21 @@ def gethostbyname(name):
 class socket:
     def __init__(self, family=AF_INET, type=SOCK_STREAM, proto=0, _stream=None):
         if type != SOCK_STREAM:
+            _host.note('datagram socket', 'it raises OSError')
             raise OSError(93, 'Protocol not supported')
-        self._stream, self._address, self._timeout = _stream, ('0.0.0.0', 0), None
+        self._stream, self._address = _stream, ('0.0.0.0', 0)
 
-    def setsockopt(self, *given):
-        pass
+    def setsockopt(self, level, name, *given):
+        if (level, name) not in ((SOL_SOCKET, SO_REUSEADDR), (IPPROTO_TCP, TCP_NODELAY)):
+            _host.note('socket.setsockopt', 'the option is ignored')
 
     def settimeout(self, seconds):
-        self._timeout = seconds
+        if seconds is not None:
+            _host.note('socket timeout', 'calls wait without it')
 
     def setblocking(self, blocking):
-        pass
+        if not blocking:
+            _host.note('non-blocking socket', 'calls still wait')
 
     def bind(self, address):
         self._address = address
@@ -54,6 +58,8 @@ class socket:
         self._stream = _host.listen(*self._address)
 
     def getsockname(self):
+        if self._address[1] == 0:
+            _host.note('getsockname for a port that the system chose', 'it returns port 0')
         return self._address
 
     def accept(self):
@@ -80,7 +86,7 @@ class socket:
         _host.send(self._stream, data)
 
     def shutdown(self, how):
-        pass
+        _host.note('socket.shutdown', 'the peer sees the end only at close()')
 
     def close(self):
         if self._stream is not None:
@@ -96,5 +102,6 @@ class socket:
 
 def create_connection(address, timeout=None):
     made = socket()
+    made.settimeout(timeout)
     made.connect(address)
     return made

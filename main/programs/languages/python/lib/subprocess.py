@@ -30,6 +30,8 @@ class CompletedProcess:
 
 
 def run(args, input=None, capture_output=False, shell=False, text=False, universal_newlines=False, check=False, stdout=None, stderr=None, env=None, cwd=None, timeout=None, encoding=None):
+    if timeout is not None:
+        _host.note('subprocess timeout', 'the command runs to its end')
     import os
     import sys
     text = text or universal_newlines or encoding is not None

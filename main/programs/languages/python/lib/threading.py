@@ -62,6 +62,8 @@ class RLock(Lock):
         self._depth = 0
 
     def acquire(self, blocking=True, timeout=-1):
+        if self._depth and _threads:
+            _host.note('threading.RLock', 'it does not keep other threads out')
         self._depth += 1
         return True
 
@@ -150,13 +152,24 @@ _main._started = True
 
 
 def current_thread():
+    _note_identity()
     return _main
 
 
-main_thread = currentThread = current_thread
+def main_thread():
+    return _main
+
+
+currentThread = current_thread
+
+
+def _note_identity():
+    if _threads:
+        _host.note('thread identity', 'every thread appears as the main thread')
 
 
 def get_ident():
+    _note_identity()
     return 139895173140944
 
 
