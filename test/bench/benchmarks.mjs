@@ -115,6 +115,13 @@ export const benchmarks = [
   },
   { name: 'lessons', file: 'lessons.ts', measures: 'Opening each lesson, against a start', args: '[ID_PREFIX…]' },
   {
+    name: 'lesson-check',
+    file: 'lesson-check.ts',
+    baseline: 'required',
+    measures: "A lesson's check, before and after its solution",
+    args: '[ID…]',
+  },
+  {
     name: 'exam',
     file: 'exam.ts',
     measures: "Switching exam tasks, against a start; a full exam's peak memory",
