@@ -35,8 +35,9 @@ export class History {
   }
 
   readonly recordChange: ChangeListener = (context, resource, change) => {
-    if (isUserRequest(context)) this.#append(() => changeLine(context, resource, change))
-    recordStart(this.#start, this.#objects, context, resource, change)
+    const byUser = isUserRequest(context)
+    if (byUser) this.#append(() => changeLine(context, resource, change))
+    recordStart(this.#start, this.#objects, context, byUser, resource, change)
   }
 
   async gradeCommand(machines: ReadonlyMap<string, Machine>): Promise<Program> {

@@ -2,7 +2,6 @@ import type { ObjectChange } from '../../api/contracts/object-change.ts'
 import type { Pod } from '../../api/generated/types.ts'
 import { controllerOf, parseGroupVersion, type KubeObject } from '../../api/machinery/object.ts'
 import type { RequestContext } from '../../control-plane/apiserver/pipeline/request-context.ts'
-import { isUserRequest } from '../change-line.ts'
 import { dataOf, readAtStart, runOf } from './configuration.ts'
 import { changedFields } from './fields.ts'
 import { rbacGroup, type Objects } from './objects.ts'
@@ -18,13 +17,14 @@ export function recordStart(
   start: () => StartState | undefined,
   objects: () => Objects | undefined,
   context: RequestContext,
+  isUserRequest: boolean,
   resource: string,
   { before, after }: ObjectChange,
 ): void {
   const object = (before ?? after)!
   if (transient.has(resource) || (resource === 'endpoints' && isMaintained(object))) return
   const { group } = parseGroupVersion(object.apiVersion ?? '')
-  const byUser = isUserRequest(context) && context.record?.attributes?.resource === resource
+  const byUser = isUserRequest && context.record?.attributes?.resource === resource
   const isOwned = controllerOf(object) !== undefined
   let change: Pick<StartEntry, 'before' | 'cause'>
   if (isOwned) {

@@ -16,6 +16,7 @@ function grade(lines: string): Grade {
 
 function runnerPrinting(outputs: string[], exitCode = 0, sleeps: string[] = []): LessonRunner {
   return new LessonRunner(({ argv }) => {
+    if (argv[0] === 'orrery-grade') return Promise.resolve({ exitCode: 0, output: '' })
     if (argv[0] !== 'sleep') return Promise.resolve({ exitCode, output: outputs.shift()! })
     sleeps.push(argv[1]!)
     return Promise.resolve({ exitCode: 0, output: '' })
