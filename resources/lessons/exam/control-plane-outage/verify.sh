@@ -25,3 +25,16 @@ guard 'The pod template of dispatch is unchanged' same_template
 guard 'The API server still authorizes with Node and RBAC' yields_match 'Reading its flags' \
   '^[^#]*--authorization-mode=(Node,RBAC|RBAC,Node)"? *$' --authorization-mode=Node,RBAC \
   grep -e --authorization-mode /etc/kubernetes/manifests/kube-apiserver.yaml
+own_credentials() {
+  local name
+  for name in controller-manager scheduler; do
+    saying "kube-$name uses the administrator's kubeconfig; expected its own" \
+      not grep -qs '^[^#]*admin\.conf' /etc/kubernetes/manifests/kube-$name.yaml &&
+      yields_match "Reading the certificate in $name.conf" "system:kube-$name" "the user system:kube-$name" subject_in $name.conf || return
+  done
+}
+subject_in() {
+  kubectl --kubeconfig /etc/kubernetes/$1 config view --minify --flatten -o 'jsonpath={.users[0].user.client-certificate-data}' |
+    base64 -d | openssl x509 -noout -subject
+}
+guard 'Each component still has its own credentials' own_credentials

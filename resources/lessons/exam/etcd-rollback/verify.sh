@@ -33,3 +33,18 @@ check 'hotfix has survived the restore' has_hotfix
 {{/hard}}
 guard 'The old data directory is still there' \
   saying '/var/lib/etcd/member is gone; expected it to stay' test -d /var/lib/etcd/member
+backups_are_kept() {
+  local name
+  for name in amber basalt cobalt; do
+    [ -s /var/backups/etcd/$name.db ] || found "/var/backups/etcd/$name.db is gone; expected it to stay" || return
+  done
+}
+manifests_are_back() {
+  local name
+  for name in controller-manager scheduler; do
+    grep -qs "kube-$name" /etc/kubernetes/manifests/* ||
+      found "/etc/kubernetes/manifests has no manifest of kube-$name; expected it to be put back" || return
+  done
+}
+guard 'The backups are still there' backups_are_kept
+guard 'The other control-plane components keep their manifests' manifests_are_back

@@ -24,7 +24,9 @@ tokenless() {
 }
 check 'The namespace has the modes enforce and {{param.mode.label}} at the level restricted' \
   conforms namespace/{{param.ns}} '.metadata.labels |
-  want(."pod-security.kubernetes.io/enforce"; "restricted"), want(."pod-security.kubernetes.io/{{param.mode.label}}"; "restricted")'
+  want(."pod-security.kubernetes.io/enforce"; "restricted"), want(."pod-security.kubernetes.io/{{param.mode.label}}"; "restricted"),
+  (("enforce", "{{param.mode.label}}") as $mode | accept(.["pod-security.kubernetes.io/\($mode)-version"];
+    IN(null, "latest") or (ltrimstr("v1.") | tonumber >= 25); "v1.25 or later, since older versions of the standard allow more"))'
 check 'Both replicas meet the standard and respond' restricted
 check 'They run as user {{param.user}}, and their files belong to group {{param.group}}' identity
 {{#hard}}

@@ -7,6 +7,7 @@ billing() { backs billing billing $ns && responds billing 80 $ns && answers bill
 aliased() { equals ExternalName service/labels .spec.type $ns && answers printer labels; }
 headless() {
   equals None service/cache .spec.clusterIP $ns &&
+    conforms service/cache 'accept(.spec.publishNotReadyAddresses; not; "false, so that only ready pods are listed")' $ns &&
     same_text 'The list of pods behind cache' "$(pods_of cache $ns | xargs)" "$(endpoints_of cache $ns | sed 's/^$/other/' | xargs)" &&
     answers cache cache:8080
 }

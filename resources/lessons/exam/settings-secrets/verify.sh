@@ -17,6 +17,7 @@ has_settings() {
 has_password() {
   container '(.env | named("DB_PASS").valueFrom.secretKeyRef | within("the variable DB_PASS"; want("Secret"; .name; "ledger-db"), want(.key; "password"))),
     must(tostring | contains("example$only") | not; "still contains the password; expected it only in the Secret")' &&
+    conforms secret/ledger-db 'want("password"; .data.password | @base64d; "example$only 9")' $ns &&
     same_text 'DB_PASS in the pod' 'example$only 9' "$(inside printenv DB_PASS)"
 }
 has_file() {

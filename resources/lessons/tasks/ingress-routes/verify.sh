@@ -22,3 +22,6 @@ check 'It presents shop.crt' saying 'The controller does not present that certif
   shop / --cacert /root/shop.crt
 check 'All paths of http://docs.example reach docs' reaches_docs
 check 'Other hosts get a 404' prints '^HTTP.* 404' get other.example /
+keeps_port() { saying "Service $1 no longer has port $2, which its other clients use" satisfies service/$1 "any(.spec.ports[]; .port == $2)"; }
+keep_ports() { keeps_port shop 80 && keeps_port docs 8080; }
+guard 'The Services keep their ports' keep_ports
