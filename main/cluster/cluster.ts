@@ -14,6 +14,7 @@ import { CloudSite, type CloudFault } from './cloud/cloud-site.ts'
 import { ApiServers } from '../external-input/api-servers.ts'
 import { ClusterNode } from './nodes/cluster-node.ts'
 import { etcdDataFiles, reconcileDataFiles } from './nodes/etcd/data-files.ts'
+import { nodeAuthority } from './nodes/components/node-authority.ts'
 import { settingWarnings } from './nodes/components/setting-warnings.ts'
 import type { ClusterOptions } from './spec/cluster-options.ts'
 import { ExternalInputs, windowSource } from '../external-input/external-inputs.ts'
@@ -236,6 +237,7 @@ export class Cluster {
         machineSpec.role === 'control-plane' ? { address: machineSpec.address, port: apiServerPort } : this.server,
       controlPlaneEndpoint: this.server,
       clusterVersion: () => clusterVersion(options.spec, this.#controlPlanes),
+      clusterAuthority: () => nodeAuthority(this.#controlPlanes[0]!.machine) ?? options.caCertificate,
       registries: this.images.registries,
       stored: this.#stored,
       outbound: this.outsideCalls,

@@ -1,36 +1,11 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { FileBacking } from '../../main/kernel/disk.node.ts'
-import { checksumOf } from '../../main/node/runtime/files/archive.ts'
 import { adminShell } from './admin-shell.ts'
-import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
+import { StoredLab } from './stored-lab.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'orrery-ignored-'))
-const reports: string[] = []
-const backingOf = (name: string): FileBacking =>
-  Object.assign(new FileBacking(join(folder, name)), { report: (message: string) => void reports.push(message) })
-let lab: SimulatedLab
-const { ok, eventually } = adminShell(() => lab)
-
-afterAll(async () => {
-  await lab.cluster.stop()
-  rmSync(folder, { recursive: true })
-})
-
-async function reopen(asVersion2: boolean): Promise<void> {
-  const epoch = lab.cluster.kernel.now() + 1_000
-  await lab.cluster.stop()
-  const archives = ['0', '1'].map((slot) => join(folder, 'controlplane/files', slot))
-  for (const path of asVersion2 ? archives.filter((each) => existsSync(each)) : []) {
-    const bytes = readFileSync(path)
-    bytes.write('{"version":2', 4)
-    bytes.writeUInt32BE(checksumOf(bytes.subarray(0, -4)), bytes.length - 4)
-    writeFileSync(path, bytes)
-  }
-  lab = await bootedLab({ workers: 0, epoch, backingOf })
-}
+const stored = new StoredLab()
+const { reports } = stored
+const { ok, eventually } = adminShell(() => stored.lab)
+afterAll(() => stored.remove())
 
 const ignoredEdits = `kubectl run web --image=nginx --port=80 --expose
 kubectl run etcd --image=registry.k8s.io/etcd:3.6.4-0 --command -- etcd --oops
@@ -50,10 +25,10 @@ echo '{"name":"a","type":"bridge","ipam":{"type":"host-local","subnet":"10.22.0.
 sed -i '/service-cluster-ip-range/d; s/allow-privileged=true/bind-address=10.9.9.9/' /etc/kubernetes/manifests/kube-apiserver.yaml`
 
 test('a lab with settings that Orrery 0.4 ignored keeps its workloads and its original files', async () => {
-  lab = await bootedLab({ workers: 0, backingOf })
+  await stored.create({ workers: 0 })
   await ok(ignoredEdits)
   for (const asVersion2 of [true, false]) {
-    await reopen(asVersion2)
+    await stored.reopen({ asVersion2 })
     await eventually('kubectl exec web -- curl -sf -m 2 web')
     await eventually('kubectl -n kube-system logs metrics | grep "Serving securely.*4443"')
     await ok('sleep 20')

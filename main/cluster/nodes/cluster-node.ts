@@ -28,7 +28,8 @@ import { setLabVersion } from '../../node/runtime/processes/release-binary.ts'
 import { lazyContainerTools, type LazyContainerTools } from './lazy-container-tools.ts'
 import { lazyProgram } from './components/lazy-program.ts'
 import { ManifestFolder } from './components/manifest-folder.ts'
-import { bootstrapKubeconfig, machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
+import { nodeAuthorityPath } from './components/node-authority.ts'
+import { machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
 import { installPackages, replacePackages } from './node-packages.ts'
 import { statusPath } from '../../node-commands/packages/package-database.ts'
 import { versionOfSpec } from '../spec/version-spec.ts'
@@ -50,6 +51,7 @@ import { kubeadmEnvironment } from './kubeadm-environment.ts'
 import {
   bootstrapKubeconfigPath,
   finalizedKubeletKubeconfig,
+  kubeconfig,
   kubeletCertificatePath,
   kubeletKubeconfigPath,
 } from '../../node-commands/kubeadm/kubeconfig.ts'
@@ -92,7 +94,6 @@ export class ClusterNode {
     const state = runtimeState(machine, runtimeIdentities[spec.containerRuntime], options.spec.empty)
     setLabVersion(machine.network, versionOfSpec(options.spec))
     state.diskBytes = spec.storageBytes
-    migrateIgnoredSettings(machine, options.spec, spec)
     const lacksCredentials = state.kept.system.install(() => {
       if (!state.kept.restored.has('etc/hosts'))
         state.files.root.plant('etc/hosts', new FileInode(machineHosts(options.spec, spec.name)))
@@ -107,8 +108,9 @@ export class ClusterNode {
       state.files.root.plant(manifestsFolder.slice(1), this.manifests.directory)
       return writeKubeletFiles(state.files.root, this.#fileFacts, this.#pkiRandom)
     })
+    migrateIgnoredSettings(machine, options.spec, spec)
     // After `kubeadm reset`, joining again is up to the user.
-    this.#joins = lacksCredentials && state.files.exists('/etc/kubernetes/pki/ca.crt')
+    this.#joins = lacksCredentials && state.files.exists(nodeAuthorityPath)
     if (this.#joins && spec.role === 'worker' && !state.kept.restored.has(statusPath.slice(1))) {
       const version = dependencies.clusterVersion()
       if (version !== versionOfSpec(options.spec)) replacePackages(state, version)
@@ -121,6 +123,7 @@ export class ClusterNode {
       spec,
       options,
       network: this.network,
+      manifests: this.manifests,
       host: () => this.host,
       takePreJoined: () => {
         const was = this.#preJoinedProxy
@@ -304,7 +307,13 @@ export class ClusterNode {
     if (!this.#joins || !this.machine.poweredOn) return
     this.#joins = false
     const { files } = runtimeState(this.machine)
-    files.write(bootstrapKubeconfigPath, bootstrapKubeconfig(this.#fileFacts, token), { mode: 0o600 })
+    const authority = this.#dependencies.clusterAuthority()
+    if (authority !== this.#options.caCertificate) files.write(nodeAuthorityPath, authority)
+    files.write(
+      bootstrapKubeconfigPath,
+      kubeconfig(this.#dependencies.server, authority, 'tls-bootstrap-token-user', { token }),
+      { mode: 0o600 },
+    )
     this.systemd.start('kubelet')
     this.#whenCertified(() => files.exists(bootstrapKubeconfigPath) && files.remove(bootstrapKubeconfigPath))
   }
@@ -339,7 +348,7 @@ export class ClusterNode {
     this.#whenCertified(() =>
       files.write(
         kubeletKubeconfigPath,
-        finalizedKubeletKubeconfig(this.#dependencies.server, this.#options.caCertificate, this.spec.name),
+        finalizedKubeletKubeconfig(this.#dependencies.server, this.#dependencies.clusterAuthority(), this.spec.name),
         { mode: 0o600 },
       ),
     )

@@ -5,9 +5,8 @@ import { runtimeState } from '../../node/runtime/state.ts'
 import type { Systemd } from '../../node/systemd/systemd.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
 import type { MachineSpec } from '../spec/spec.ts'
-import { writeControlPlanePki } from './control-plane-pki.ts'
 import { etcdDataFiles } from './etcd/data-files.ts'
-import { kubeletFlags } from './node-files.ts'
+import { nodeFlags } from './node-files.ts'
 
 export function kubeadmEnvironment(
   options: ClusterOptions,
@@ -21,10 +20,9 @@ export function kubeadmEnvironment(
     host,
     systemd,
     files: runtimeState(host).files,
-    caCertificate: options.caCertificate,
-    kubeletFlags: kubeletFlags(options.spec, machine),
+    tokenKey: options.keyPairs.tokenKey,
+    kubeletFlags: nodeFlags(options.spec, machine),
     addonObjects: bootstrapObjects,
-    writeLabPki: (root) => writeControlPlanePki(root, options, machine),
     reconcileEtcdFiles: () => etcdDataFiles(host).reconcile(),
   }
 }

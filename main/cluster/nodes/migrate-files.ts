@@ -6,23 +6,28 @@ import { allowLenientFlags, lenientFlagsPath } from '../../programs/lib/lenient-
 import { runtimeState, type RuntimeState } from '../../node/runtime/state.ts'
 import { kubeletKubeconfigPath } from '../../node-commands/kubeadm/kubeconfig.ts'
 import type { ClusterSpec, MachineSpec } from '../spec/spec.ts'
-import { migrateFlags } from './migrate-flags.ts'
-import { migrateSettings } from './migrate-settings.ts'
+import { migrateKubelet } from './migrate-kubelet.ts'
+import { migrateManifests } from './migrate-manifests.ts'
+import { migrateRuntime } from './migrate-runtime.ts'
 import { migrateUnits } from './migrate-units.ts'
 import { backupFolder, MigrationEditor } from './migration-editor.ts'
 
-/** Keeps a node from before archive version 3 running as it did. Not for an installer, whose files are not saved. */
+/**
+ * Keeps a node from before archive version 3 running as it did. Call after the system files are installed, because a
+ * stored file can need a change in one that was not stored.
+ */
 export function migrateIgnoredSettings(machine: Machine, cluster: ClusterSpec, spec: MachineSpec): void {
   const { files, kept } = runtimeState(machine)
   if ((kept.restoredVersion ?? Infinity) < 3) {
     const editor = new MigrationEditor(files)
     migrateUnits(editor, spec.containerRuntime)
-    migrateFlags(editor)
-    migrateSettings(editor, cluster, spec)
+    migrateKubelet(editor, cluster, spec)
+    migrateRuntime(editor, files, spec.containerRuntime)
+    migrateManifests(editor, cluster)
     files.root.plant(lenientFlagsPath.slice(1), new FileInode('', { mtime: machine.kernel.now() }))
-    if (editor.changed.size > 0)
+    if (editor.summary)
       machine.disk.report(
-        `settings that earlier releases ignored now apply, so these files were changed to keep the node running as before: ${[...editor.changed].join(', ')}. The originals are in ${backupFolder} on the node`,
+        `settings that earlier releases ignored now apply, so these files were changed to keep the node running as before: ${editor.summary}. The originals are in ${backupFolder} on the node`,
       )
   }
   if (inodeAt(files.root, lenientFlagsPath.slice(1))) allowLenientFlags(machine.network)

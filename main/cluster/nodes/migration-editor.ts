@@ -5,29 +5,45 @@ export const backupFolder = '/var/backups/orrery-0.4'
 
 /** Changes a stored node's files, and keeps each original under `backupFolder`. */
 export class MigrationEditor {
-  readonly changed = new Set<string>()
+  /** The changed paths, each with the details worth reporting. */
+  readonly #changed = new Map<string, string[]>()
   readonly #files: FileSystem
 
   constructor(files: FileSystem) {
     this.#files = files
   }
 
+  /** Such as `/etc/a, /etc/b (removed --x)`. Empty if nothing changed. */
+  get summary(): string {
+    return [...this.#changed]
+      .map(([path, details]) => (details.length > 0 ? `${path} (${details.join(', ')})` : path))
+      .join(', ')
+  }
+
   pathsIn(folder: string): string[] {
     return (ifReadable(() => this.#files.list(folder)) ?? []).map((name) => `${folder}/${name}`)
   }
 
-  /** A file that cannot be read or backed up stays as it is. */
-  edit(path: string, change: (text: string) => string): void {
+  /** Empty if the file cannot be read. */
+  read(path: string): string {
+    return ifReadable(() => this.#files.readText(path)) ?? ''
+  }
+
+  /** `change` may add to `details`. A file that cannot be read or backed up stays as it is. */
+  edit(path: string, change: (text: string, details: string[]) => string): void {
     const files = this.#files
     ifReadable(() => {
       const file = files.find(path)
       if (file?.kind !== 'file') return
       const text = files.readText(path)
-      const edited = change(text)
+      const details = this.#changed.get(path) ?? []
+      const edited = change(text, details)
       if (edited === text) return
-      if (!this.changed.has(path)) files.write(this.#backupPath(path), files.read(path).slice(), { mode: file.mode })
-      this.changed.add(path)
+      if (!this.#changed.has(path)) files.write(this.#backupPath(path), files.read(path).slice(), { mode: file.mode })
+      this.#changed.set(path, details)
       files.write(path, edited)
+      // An installed file is saved only if it is newer than the lab's start.
+      file.mtime++
     })
   }
 
@@ -35,7 +51,7 @@ export class MigrationEditor {
     ifReadable(() => {
       if (!this.#files.find(path, false)) return
       this.#files.rename(path, this.#backupPath(path))
-      this.changed.add(path)
+      this.#changed.set(path, ['removed'])
     })
   }
 

@@ -1,6 +1,7 @@
 import { kubeletDropInPath } from '../../node/kubelet/config/paths.ts'
 import { FileInode, type DirectoryInode, type Inode } from '../../node/runtime/files/inode.ts'
-import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
+import { defaultMaxPods } from '../../node/kubelet/config/defaults.ts'
+import { controlPlaneTaint } from '../../node-commands/kubeadm/role-labels.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { RandomSource } from '../../api/machinery/x509/numbers.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
@@ -21,6 +22,7 @@ import {
 import {
   kubeletConfigPath,
   kubeletConfiguration,
+  kubeletEnvironment,
   kubeletFlagsPath,
 } from '../../node-commands/kubeadm/kubelet-config.ts'
 
@@ -70,8 +72,8 @@ export function writeKubeletFiles(
   writeIfMissing(kubeletDropInPath, kubeletDropIn)
   if (spec.bare) return false
   writeIfMissing('etc/kubernetes/pki/ca.crt', caCertificate)
-  writeIfMissing(kubeletConfigPath, configurationText(spec, machine.containerRuntime))
-  writeIfMissing(kubeletFlagsPath, kubeletFlags(spec, machine))
+  writeIfMissing(kubeletConfigPath, configurationText(spec, machine))
+  writeIfMissing(kubeletFlagsPath, kubeletEnvironment(nodeFlags(spec, machine)))
   if (machine.role === 'control-plane') writeControlPlaneFiles(root, { options, machine, server }, random)
   if (isPresent(root, kubeletKubeconfigPath)) return false
   const user = `system:node:${machine.name}`
@@ -100,24 +102,32 @@ export function writeKubeletFiles(
   return false
 }
 
-/** The kubeconfig with which a new node requests its first certificate. */
-export function bootstrapKubeconfig({ options, server }: NodeFileFacts, token: string): string {
-  return kubeconfig(server, options.caCertificate, 'tls-bootstrap-token-user', { token })
+/** The flags in kubeadm-flags.env: those that differ between nodes. */
+export function nodeFlags(spec: ClusterSpec, machine: MachineSpec): string[] {
+  const labels = Object.entries(machine.labels).map(([key, value]) => `${key}=${value}`)
+  return [
+    ...(spec.cloud ? ['--cloud-provider=external'] : []),
+    `--node-ip=${addressesOfMachine(spec, machine).join(',')}`,
+    ...(labels.length > 0 ? [`--node-labels=${labels.join(',')}`] : []),
+  ]
 }
 
-/** The content of kubeadm-flags.env: the kubelet flags that differ between nodes. */
-export function kubeletFlags(spec: ClusterSpec, machine: MachineSpec): string {
-  return `KUBELET_KUBEADM_ARGS="${spec.cloud ? '--cloud-provider=external ' : ''}--node-ip=${addressesOfMachine(spec, machine).join(',')}"\n`
-}
+const configurations = new WeakMap<ClusterSpec, Map<string, string>>()
 
-const configurations = new WeakMap<ClusterSpec, Map<RuntimeIdentityName, string>>()
-
-/** The kubelet's config.yaml, cached for all machines with the same runtime. */
-function configurationText(spec: ClusterSpec, runtime: RuntimeIdentityName): string {
-  let byRuntime = configurations.get(spec)
-  if (!byRuntime) configurations.set(spec, (byRuntime = new Map()))
-  let text = byRuntime.get(runtime)
-  if (text === undefined) byRuntime.set(runtime, (text = writeOwnYaml(kubeletConfiguration(spec, runtime))))
+/** The kubelet's config.yaml, cached for all machines that have the same one. */
+function configurationText(spec: ClusterSpec, { containerRuntime, podsMax, role }: MachineSpec): string {
+  let texts = configurations.get(spec)
+  if (!texts) configurations.set(spec, (texts = new Map()))
+  const key = `${containerRuntime} ${podsMax} ${role}`
+  let text = texts.get(key)
+  if (text === undefined) {
+    text = writeOwnYaml({
+      ...kubeletConfiguration(spec, containerRuntime),
+      ...(podsMax !== defaultMaxPods && { maxPods: podsMax }),
+      ...(role === 'control-plane' && spec.machines.length > 1 && { registerWithTaints: [controlPlaneTaint] }),
+    })
+    texts.set(key, text)
+  }
   return text
 }
 

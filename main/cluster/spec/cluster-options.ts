@@ -26,11 +26,11 @@ export interface ClusterOptions {
   readonly performOutbound?: OutboundTransport
   /** The lab's download gate. If absent, every download is refused. */
   readonly download?: Downloader
-  /** The cluster CA's certificate (PEM), for service accounts. */
+  /** The certificate (PEM) of the lab's CA, which is also the cluster CA of a ready-made lab. */
   readonly caCertificate: string
   /**
-   * The lab's own keys and certificates (PEM). kubeadm writes them on a control-plane node. Components read only those
-   * files.
+   * The lab's own keys and certificates (PEM). A ready-made lab writes them on its control-plane nodes. Components read
+   * only those files.
    */
   readonly keyPairs: Readonly<
     Record<'ca' | 'server' | 'admin', { readonly certificate: string; readonly key: string }>

@@ -301,6 +301,8 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   const count = { 'control-plane': controlPlanes, worker: 0 }
   given.machines.forEach((entry: unknown, index) => {
     const made = parseMachine(entry, index, controlPlanes + index, count, runtime)
+    const setting = ['pods', 'labels'].find((field) => empty && Object.hasOwn(entry as object, field))
+    if (setting) throw new SpecError(`machines[${index}]: empty machines cannot have ${setting}; configure the kubelet`)
     if (names.has(made.name)) throw new SpecError(`two machines are named "${made.name}"`)
     names.add(made.name)
     machines.push(made)

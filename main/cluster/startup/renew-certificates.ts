@@ -3,9 +3,10 @@ import type { Authority } from '../../api/machinery/x509/issue-files.ts'
 import { issueCertificate, signerOf } from '../../api/machinery/x509/issue.ts'
 import { base64Bytes } from '../../api/machinery/x509/pem.ts'
 import { sha256Bytes } from '../../api/machinery/sha256.ts'
+import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
-import { kubeadmCertificates, readAuthority } from '../../node-commands/kubeadm/certificates.ts'
+import { kubeadmAuthorities, kubeadmCertificates, readAuthority } from '../../node-commands/kubeadm/certificates.ts'
 import type { StartingCluster } from './starting-cluster.ts'
 
 const dayMs = 86_400_000
@@ -40,15 +41,20 @@ export function renewKeyPairs<T extends KeyPairs>(pairs: T, now: number): T {
 /** Renews kubeadm's and the kubelets' certificates, which nothing rotates while a lab is closed. Call before boot. */
 export function renewNodeCertificates({ options: { keyPairs, epoch }, nodes }: StartingCluster): void {
   if (!isOld(keyPairs, epoch)) return
-  for (const { machine } of nodes.values()) {
-    const { files } = runtimeState(machine)
-    const read = (path: string): string => (files.find(path)?.kind === 'file' ? files.readText(path) : '')
-    const authorities = ['front-proxy-ca', 'etcd/ca']
-      .map((name) => ({ certificate: read(`${pkiFolder}/${name}.crt`), key: read(`${pkiFolder}/${name}.key`) }))
-      .concat(keyPairs.ca)
-      .flatMap((pair) => readAuthority(pair) ?? [])
+  const systems = [...nodes.values()].map(({ machine }) => runtimeState(machine).files)
+  const read = (files: FileSystem, path: string): string =>
+    files.find(path)?.kind === 'file' ? files.readText(path) : ''
+  // A worker's certificates come from a CA whose key is on a control-plane node.
+  const pairs = systems.flatMap((files) =>
+    Object.keys(kubeadmAuthorities).map((name) => ({
+      certificate: read(files, `${pkiFolder}/${name}.crt`),
+      key: read(files, `${pkiFolder}/${name}.key`),
+    })),
+  )
+  const authorities = [keyPairs.ca, ...pairs].flatMap((pair) => readAuthority(pair) ?? [])
+  for (const files of systems) {
     for (const path of paths) {
-      const text = read(path)
+      const text = read(files, path)
       const renewed = renewPem(text, authorities, epoch).replace(/(?<=client-certificate-data: )\S+/g, (data) =>
         base64Bytes(data) ? btoa(renewPem(atob(data), authorities, epoch)) : data,
       )

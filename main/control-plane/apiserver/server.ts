@@ -94,7 +94,7 @@ export interface ApiServerOptions extends LifecycleOptions, KubeletOptions {
   readonly policies?: readonly BootstrapPolicy[]
   /** The client CA in PEM, which is published to extension API servers. */
   readonly clientAuthority?: string
-  /** Whether --client-ca-file lacks the lab's CA. */
+  /** Whether --client-ca-file has neither the lab's CA nor kubeadm's. */
   readonly distrustsClusterCa?: boolean
   /** The common name of the proxy client certificate for extension API servers, or '' if there is none. */
   readonly proxyClientName?: string

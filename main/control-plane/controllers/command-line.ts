@@ -127,7 +127,7 @@ function rootCertificate(
 
 function authority(line: CommandLine, files: FlagFiles): Pick<KubeControllerManagerOptions, 'certificateAuthority'> {
   const [certificate, key] = [line.text('cluster-signing-cert-file'), line.text('cluster-signing-key-file')]
-  if (certificate === undefined || key === undefined) return {}
+  if (!certificate || !key) return {}
   for (const [what, path] of [
     ['cert', certificate],
     ['key', key],

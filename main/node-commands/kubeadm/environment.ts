@@ -1,7 +1,6 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { Release } from '../../api/machinery/releases.ts'
 import type { Machine } from '../../kernel/machine.ts'
-import type { DirectoryInode } from '../../node/runtime/files/inode.ts'
 import type { MachineFileSystem } from '../../node/runtime/files/machine-file-system.ts'
 import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
 import type { Systemd } from '../../node/systemd/systemd.ts'
@@ -14,6 +13,7 @@ export interface NodeSettings {
   readonly address: string
   readonly cpuMillis: number
   readonly memoryBytes: number
+  readonly podsMax: number
   readonly containerRuntime: RuntimeIdentityName
 }
 
@@ -43,10 +43,10 @@ export interface KubeadmEnvironment {
   readonly systemd: Systemd
   /** The node's file system, including its mounts. */
   readonly files: MachineFileSystem
-  /** The cluster CA's certificate (PEM). */
-  readonly caCertificate: string
-  /** The content of this node's kubeadm-flags.env. */
-  readonly kubeletFlags: string
+  /** The lab's key (PEM) for service account tokens. The lab's port on the host accepts only tokens that it signed. */
+  readonly tokenKey: string | undefined
+  /** This node's flags for kubeadm-flags.env. */
+  readonly kubeletFlags: readonly string[]
   readonly addonObjects: (
     phase: AddonPhase,
     cluster: {
@@ -56,8 +56,6 @@ export interface KubeadmEnvironment {
       readonly kubeadm: Release
     },
   ) => KubeObject[]
-  /** Writes the lab's own CAs, keys and certificates to /etc/kubernetes/pki under `root`. */
-  readonly writeLabPki: (root: DirectoryInode) => void
   /** Applies deletions in etcd's data directory to the node's disk. */
   readonly reconcileEtcdFiles: () => void
 }

@@ -5,6 +5,10 @@ import { configuredRateLimit } from './rate-limits.ts'
 export const kubeletConfigPath = '/var/lib/kubelet/config.yaml'
 export const kubeletFlagsPath = '/var/lib/kubelet/kubeadm-flags.env'
 
+/** The content of kubeadm-flags.env. */
+export const kubeletEnvironment = (flags: readonly string[]): string =>
+  `KUBELET_KUBEADM_ARGS=${JSON.stringify(flags.join(' '))}\n`
+
 /** The configuration that kubeadm gives every kubelet of the cluster. */
 export function kubeletConfiguration(
   spec: ClusterSettings,

@@ -3,12 +3,11 @@ import { restClient } from '../../api/client/rest-client.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { configMapKind } from '../../api/kinds/core/config/config-map.ts'
 import { formatLogLine } from '../../api/machinery/logs/format.ts'
-import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { HttpClient, type HttpRequest, type HttpTransport } from '../../kernel/http.ts'
 import type { LogLevel } from '../../kernel/journal.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
-import { endpointOf, loadKubeconfig, textOfData } from '../../node/kubelet/config/credentials.ts'
+import { endpointOf, kubeconfigPem, loadKubeconfig, serverTrust } from '../../node/kubelet/config/credentials.ts'
 import { nearestRelease, type Release } from '../../api/machinery/releases.ts'
 import type { Flags } from './flags.ts'
 import { kindFor } from '../../api/kinds/registry.ts'
@@ -17,7 +16,8 @@ import { isNotFound } from '../../api/machinery/status-error.ts'
 import { nullFile } from '../../node/runtime/processes/open-file.ts'
 import { prompt } from '../../programs/lib/prompt.ts'
 import { installedVersion } from '../packages/package-database.ts'
-import { identityOf } from '../../api/machinery/x509/components.ts'
+import type { TlsClient } from '../../kernel/tls.ts'
+import { resolveHost } from '../host/etc-hosts.ts'
 import type { KubeadmEnvironment } from './environment.ts'
 
 export const adminConfPath = '/etc/kubernetes/admin.conf'
@@ -148,38 +148,24 @@ export class Run {
     } catch (error) {
       throw new Error(`failed to load admin kubeconfig: ${(error as Error).message.replace(/^stat /, 'open ')}`)
     }
-    const { server, user } = found
-    const text =
-      textOfData(user['client-certificate-data']) ??
-      (user['client-certificate'] ? files.readText(user['client-certificate']) : '')
-    const [certificate] = certificatesOf(text)
-    return this.api(
-      endpointOf(server),
-      certificate
-        ? (request) => ({
-            ...request,
-            certificate: identityOf([certificate], this.environment.caCertificate, this.now),
-          })
-        : undefined,
-    )
+    const trust = serverTrust(files, found, () => this.now)
+    const chain = kubeconfigPem(files, found, 'client-certificate')
+    const { address, port } = endpointOf(found.server)
+    const server = { address: resolveHost(this.context, address), port }
+    return this.api(server, found.user.token, trust === 'plain' ? trust : { ...trust, chain })
   }
 
   /** An API client that uses the bearer token, or an anonymous client if there is none. */
   tokenClient(server: Endpoint, token?: string): ApiClient {
-    return this.api(
-      server,
-      token === undefined
-        ? undefined
-        : (request) => ({ ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } }),
-    )
+    return this.api(server, token)
   }
 
-  private api(server: Endpoint, signed: (request: HttpRequest) => HttpRequest = (request) => request): ApiClient {
+  private api(server: Endpoint, token: string | undefined, security?: TlsClient | 'plain'): ApiClient {
     const { stack, clock, scope } = this.context
-    const client = new HttpClient(
-      { name: 'kubeadm', stack, clock, scope, kernel: this.environment.host.kernel },
-      server,
-    )
+    const host = { name: 'kubeadm', stack, clock, scope, kernel: this.environment.host.kernel }
+    const client = new HttpClient(host, server, undefined, security)
+    const signed = (request: HttpRequest): HttpRequest =>
+      token === undefined ? request : { ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } }
     const transport: HttpTransport = {
       request: (request, options) => client.request(signed(request), options),
       stream: (request, options) => client.stream(signed(request), options),

@@ -20,6 +20,8 @@ interface ManifestChoices {
   readonly kubeadm?: Release
   readonly etcdMembers?: readonly string[]
   readonly overrides?: Overrides | undefined
+  /** The node has ca.crt without its key, so the controller manager signs no certificates. */
+  readonly hasExternalCa?: boolean
 }
 
 /**
@@ -34,6 +36,7 @@ export function controlPlaneManifests(
     kubeadm = nearestRelease(version),
     etcdMembers = earlierMembers(spec, machine),
     overrides: given,
+    hasExternalCa = false,
   }: ManifestChoices = {},
 ): Record<string, KubeObject> {
   const release = kubeadmReleases[kubeadm]
@@ -42,7 +45,10 @@ export function controlPlaneManifests(
   return {
     'etcd.yaml': pod(etcd(machine, etcdMembers, release.etcd, overrides.etcd?.dataDir), overrides.etcd),
     'kube-apiserver.yaml': pod(apiServer(spec, machine, version, overrides), overrides.apiServer),
-    'kube-controller-manager.yaml': pod(controllerManager(spec, version, release), overrides.controllerManager),
+    'kube-controller-manager.yaml': pod(
+      controllerManager(spec, version, release, hasExternalCa),
+      overrides.controllerManager,
+    ),
     'kube-scheduler.yaml': pod(scheduler(version), overrides.scheduler),
     ...(spec.cloud ? { 'cloud-controller-manager.yaml': pod(cloudControllerManager(spec, version)) } : {}),
   }
@@ -164,7 +170,12 @@ const flexVolumePath = {
   writable: true,
 }
 
-function controllerManager(spec: ClusterSettings, version: string, kubeadm: KubeadmRelease): ComponentFacts {
+function controllerManager(
+  spec: ClusterSettings,
+  version: string,
+  kubeadm: KubeadmRelease,
+  hasExternalCa: boolean,
+): ComponentFacts {
   return {
     name: 'kube-controller-manager',
     image: `registry.k8s.io/kube-controller-manager:${version}`,
@@ -179,8 +190,8 @@ function controllerManager(spec: ClusterSettings, version: string, kubeadm: Kube
       ...(spec.cloud ? ['--cloud-provider=external'] : []),
       ...(spec.podCidr ? [`--cluster-cidr=${spec.podCidr}`] : []),
       `--cluster-name=${spec.name}`,
-      '--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt',
-      '--cluster-signing-key-file=/etc/kubernetes/pki/ca.key',
+      `--cluster-signing-cert-file=${hasExternalCa ? '' : '/etc/kubernetes/pki/ca.crt'}`,
+      `--cluster-signing-key-file=${hasExternalCa ? '' : '/etc/kubernetes/pki/ca.key'}`,
       '--controllers=*,bootstrapsigner,tokencleaner',
       '--kubeconfig=/etc/kubernetes/controller-manager.conf',
       '--leader-elect=true',

@@ -10,10 +10,15 @@ export function allowLenientFlags(network: ProcessContext['stack']['network']): 
 }
 
 /** Whether a container goes on despite an error that earlier releases did not detect. If so, leaves a note. */
-export function tolerates(context: ProcessContext, program: string, error: string): boolean {
+export const tolerates = (context: ProcessContext, program: string, error: string): boolean =>
+  isLenient(context, `the exit of ${program} (${error})`, 'it keeps running')
+
+/** Whether a container ignores a valid setting that earlier releases did not read. If so, leaves a note. */
+export const ignores = (context: ProcessContext, setting: string): boolean =>
+  isLenient(context, setting, 'it is ignored')
+
+function isLenient(context: ProcessContext, feature: string, instead: string): boolean {
   if (context.image === '' || !lenientLabs.has(context.stack.network)) return false
-  context.notSimulated(`the exit of ${program} (${error})`, 'it keeps running in a lab from before Orrery 0.5', {
-    manual: 'storage-format.md',
-  })
+  context.notSimulated(feature, `${instead} in a lab from before Orrery 0.5`, { manual: 'storage-format.md' })
   return true
 }

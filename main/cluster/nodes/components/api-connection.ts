@@ -12,6 +12,7 @@ import {
 } from '../../../node/kubelet/config/credentials.ts'
 import { BearerTransport, tokenPath } from '../../../node/network/in-cluster.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { ignores } from '../../../programs/lib/lenient-flags.ts'
 import { ComponentFiles } from './component-files.ts'
 import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
@@ -34,7 +35,8 @@ export function apiConnection(context: ProcessContext): ApiConnection {
     : files.flag('--kubeconfig')
   const config = path === undefined ? undefined : loadKubeconfig(files.relative, path)
   const master = files.flag('--master')
-  if (master === undefined) return connectionOf(context, config ?? inClusterConfig(context))
+  if (master === undefined || ignores(context, '--master'))
+    return connectionOf(context, config ?? inClusterConfig(context))
   const server = master.includes('://') ? master : `${config ? 'https' : 'http'}://${master}`
   return connectionOf(context, { path: '', cluster: {}, user: {}, ...config, server })
 }

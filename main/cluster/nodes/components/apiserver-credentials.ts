@@ -5,6 +5,8 @@ import type { Tokens } from '../../../control-plane/apiserver/pki/tokens.ts'
 import type { ApiServerOptions } from '../../../control-plane/apiserver/server.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import type { ClusterOptions } from '../../spec/cluster-options.ts'
+import { nodeAuthority } from './node-authority.ts'
+import type { NodeContext } from './node-context.ts'
 import { ComponentFiles } from './component-files.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
@@ -16,11 +18,15 @@ import { readPair } from '../../../node/kubelet/certificates/certificate-store.t
 /** The certificates, CAs and keys that the API server's flags name. */
 export function apiserverCredentials(
   files: ComponentFiles,
-  options: ClusterOptions,
+  { options, machine }: NodeContext,
   now: () => number,
 ): Partial<ApiServerOptions> & Pick<ApiServerOptions, 'tokens'> {
   const clientAuthority = files.authorities('--client-ca-file')
-  const clusterCa = String(certificatesOf(options.caCertificate)[0]?.der)
+  // The lab's credentials stand in for those of the CA that kubeadm generated or was given.
+  const kubeadmCa = options.spec.empty ? '' : nodeAuthority(machine)
+  const clusterCas = [options.caCertificate, kubeadmCa]
+    .flatMap((pem) => certificatesOf(pem ?? ''))
+    .map(({ der }) => String(der))
   const kubeletCa = files.authorities('--kubelet-certificate-authority')
   const kubeletClient = files.keyPair('--kubelet-client-certificate', '--kubelet-client-key')
   const proxyClient = clientIdentity(
@@ -32,7 +38,7 @@ export function apiserverCredentials(
     labTokens: options.tokens,
     isHandBuilt: options.spec.empty,
     clientAuthority,
-    distrustsClusterCa: !certificatesOf(clientAuthority ?? '').some(({ der }) => String(der) === clusterCa),
+    distrustsClusterCa: !certificatesOf(clientAuthority ?? '').some(({ der }) => clusterCas.includes(String(der))),
     tokens: serviceAccountTokens(files, options),
     kubeletTls: (serverName) => ({
       ...(kubeletCa ? verifyingClient({ serverName, authorities: kubeletCa, now }) : insecureClient('')),

@@ -45,7 +45,7 @@ export function apiserverPrograms(node: NodeContext): ProgramEntry[] {
     // A copy, or a server in a user's pod or on a worker, does not serve the lab's cluster. Empty machines have no roles.
     const servesLab = process.name === name && (options.spec.empty === true || node.spec.role === 'control-plane')
     const apiServer = kubeApiserver({
-      ...apiserverCredentials(files, options, () => process.clock.now()),
+      ...apiserverCredentials(files, node, () => process.clock.now()),
       serving: servingCertificate(process, context, advertisedAddress, serviceCidrs[0]!),
       etcd: connectToEtcd(process, context, line.list('etcd-servers')!),
       verifyRequest: options.verifyRequest,
@@ -65,5 +65,5 @@ export function apiserverPrograms(node: NodeContext): ProgramEntry[] {
     if (servesLab) node.apiServerStarted(apiServer, process.scope)
     return apiServer
   }
-  return [[name, controlPlaneProgram(machine, name, start)]]
+  return [[name, controlPlaneProgram(node, name, start)]]
 }

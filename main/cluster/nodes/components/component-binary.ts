@@ -12,7 +12,8 @@ import { etcdFlags, readEtcdCommandLine, releaseOfEtcd } from '../etcd/flag-name
 import { schedulerFlags } from '../../../control-plane/scheduler/configuration/flags.ts'
 import { proxyFlags } from '../../../node/proxy/flag-names.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
-import { commandFailed, startFailureMs } from './component-programs.ts'
+import { isInOtherPod } from './component-copy.ts'
+import { commandFailed, processNameOf, startFailureMs } from './component-programs.ts'
 import { checkFiles } from './file-checks.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import { ComponentFiles } from './component-files.ts'
@@ -42,7 +43,8 @@ export function asComponentBinary(node: NodeContext, [name, program]: ProgramEnt
 }
 
 async function run(node: NodeContext, name: Binary, program: Program, context: ProcessContext): Promise<number> {
-  if (context.stack === node.machine.stack) recordLaunch(node.machine, name, context)
+  if (context.stack === node.machine.stack && !isInOtherPod(node, name, context))
+    recordLaunch(node.machine, name, context)
   let files = new ComponentFiles(context)
   const { version = kubernetesVersion } = (context.settings ?? {}) as { version?: string }
   const isOn = (flag: string): boolean => (files.flag(flag) ?? 'false') !== 'false'
@@ -74,11 +76,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     return commandFailed(context, reason, name, 'listener failed')
   }
   const stopWatching = node.machine.onEvent(({ type, process }) => {
-    if (
-      type !== 'process-started' ||
-      ![name, `${name}-${context.hostname}`, `${name}-${context.pid}`].includes(process.name)
-    )
-      return
+    if (type !== 'process-started' || process.name !== processNameOf(context)) return
     stopWatching()
     setRunningVersion(process, version)
     warnNotSimulated(process, warnings)

@@ -7,6 +7,7 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { FlagError } from '../../../api/machinery/flags/parse.ts'
 import { launchFailed, recordLaunch } from '../../../node/runtime/launches.ts'
+import { copyName, isInOtherPod, type ComponentNode } from './component-copy.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
 const footprints: Readonly<Record<string, IdleUsage>> = {
@@ -55,20 +56,27 @@ export function podProgram(
 }
 
 /**
- * A control-plane binary, wherever it is started. The first on a machine's network has the component's plain name, by
- * which the window finds it. A further copy runs only if its ports are free.
+ * A control-plane binary, wherever it is started. The one in kubeadm's static pod, or else the first on a machine's
+ * network, has the component's plain name, by which the window finds it. A further copy runs only if its ports are free.
  */
 export function controlPlaneProgram(
-  machine: Machine,
+  node: ComponentNode,
   name: string,
   component: (process: Process, context: ProcessContext) => Component,
 ): Program {
+  const { machine } = node
   return (context) => {
     if (context.stack !== machine.stack) return podProgram(machine, name, component)(context)
-    const processName = machine.process(name) && context.image === '' ? `${name}-${context.pid}` : name
+    const isCopy = machine.process(name) !== undefined || isInOtherPod(node, name, context)
+    const processName = isCopy ? copyName(node, name, context) : name
     return runComponent(machine, name, processName, machine.stack, component, context, footprints[name])
   }
 }
+
+const processNames = new WeakMap<ProcessContext, string>()
+
+/** The name of the machine's process that runs a program's component, from just before its start. */
+export const processNameOf = (context: ProcessContext): string | undefined => processNames.get(context)
 
 function runComponent(
   machine: Machine,
@@ -82,6 +90,7 @@ function runComponent(
   if (machine.process(processName))
     return commandFailed(context, new Error(`${name} is already running on this node: bind: address already in use`))
   if (processName === name) recordLaunch(machine, name, context)
+  processNames.set(context, processName)
   const usage = setIdleUsage(context, idleUsage)
   let running: RunningProcess
   try {

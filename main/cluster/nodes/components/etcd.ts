@@ -77,7 +77,7 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
         // The cluster's etcd uses the host network. Any other etcd belongs to a user's pod.
         if (context.stack !== machine.stack) return podProgram(machine, 'etcd', podEtcd)(context)
         await joinOnFirstBoot(node, context)
-        return controlPlaneProgram(machine, 'etcd', start)(context)
+        return controlPlaneProgram(node, 'etcd', start)(context)
       },
     ],
     ['etcdctl', machineEtcdctl(machine.kernel)],

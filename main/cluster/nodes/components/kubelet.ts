@@ -100,9 +100,6 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
   const { spec, options, machine } = node
   const { nodeName, access, staticPodPath, configuration } = settings
   const { files } = runtimeState(machine)
-  // In a bare lab, kubeadm adds the taint.
-  const controlPlane = spec.role === 'control-plane' && !options.spec.bare
-  const isSingleNode = options.spec.machines.length === 1
   const problem = nodeProblem(node, settings)
   if (problem) return refuseToStart(process, { command: `failed to run Kubelet: ${problem}` })
   const listen = listenProblem(node, settings)
@@ -122,7 +119,7 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
     return refuseToStart(process, { command: `failed to run Kubelet: ${(error as Error).message}` })
   }
   const cores = Math.floor(spec.cpuMillis / 1_000)
-  const podsMax = settings.podsMax ?? spec.podsMax
+  const { podsMax } = settings
   const capacity = {
     cpuMillis: spec.cpuMillis,
     memoryBytes: spec.memoryBytes,
@@ -159,13 +156,9 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
     managers,
     limits: settings.limits,
     configuration: () => completeConfiguration({ ...settings.configuration, maxPods: podsMax }),
-    // A kubelet may not set its own role label. kubeadm adds it.
-    labels: { ...spec.labels, ...settings.labels },
+    labels: settings.labels,
     taints: [
       ...settings.taints,
-      ...(controlPlane && !isSingleNode
-        ? [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }]
-        : []),
       // With --cloud-provider=external, this taint keeps pods off until the cloud-controller-manager initializes the
       // node.
       ...(settings.hasCloudProvider ? [{ key: uninitializedTaint, value: 'true', effect: 'NoSchedule' }] : []),

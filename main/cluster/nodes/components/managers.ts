@@ -14,7 +14,8 @@ import { fileTokens } from '../../../control-plane/apiserver/pki/file-tokens.ts'
 import { controlPlaneProgram } from './component-programs.ts'
 import { secureServing } from './secure-serving.ts'
 
-export function managerPrograms({ machine, options, controlPlaneEndpoint }: NodeContext): ProgramEntry[] {
+export function managerPrograms(node: NodeContext): ProgramEntry[] {
+  const { machine, options, controlPlaneEndpoint } = node
   return [
     component(machine, 'cluster-autoscaler', (process, context) =>
       clusterAutoscaler({
@@ -39,7 +40,7 @@ export function managerPrograms({ machine, options, controlPlaneEndpoint }: Node
     ),
     [
       'kube-controller-manager',
-      controlPlaneProgram(machine, 'kube-controller-manager', (process, context) => {
+      controlPlaneProgram(node, 'kube-controller-manager', (process, context) => {
         const files = new ComponentFiles(context)
         const { authority, ...connection } = apiConnection(context)
         const key = files.privateKey('--service-account-private-key-file')

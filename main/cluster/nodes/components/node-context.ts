@@ -4,6 +4,7 @@ import type { LabNode } from '../../../node-commands/local-cluster/environment.t
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { ClusterOptions } from '../../spec/cluster-options.ts'
 import { componentProgram } from './component-programs.ts'
+import type { ManifestFolder } from './manifest-folder.ts'
 import type { MachineSpec } from '../../spec/spec.ts'
 import type { History } from '../../../lesson-history/history.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
@@ -20,6 +21,8 @@ import type { Program } from '../../../node/runtime/processes/program.ts'
 export interface NodeDependencies {
   /** The version of the oldest API server, which no kubelet may exceed. */
   readonly clusterVersion: () => string
+  /** The CA (PEM) that a joining node trusts. */
+  readonly clusterAuthority: () => string
   /**
    * The API server of this node's kubelet, scheduler and controller manager. As in kubeadm's kubeconfigs, it is the
    * local one on a control-plane node, and the control-plane endpoint elsewhere.
@@ -50,6 +53,7 @@ export interface NodeContext extends NodeDependencies {
   readonly spec: MachineSpec
   readonly options: ClusterOptions
   readonly network: NodePodNetwork
+  readonly manifests: ManifestFolder
   /** Creates the node's host on first use, which also writes its certificates. */
   readonly host: () => Host
   /** True once, for the first kube-proxy of a pre-joined node. */

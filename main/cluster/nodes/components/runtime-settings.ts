@@ -10,8 +10,10 @@ import { ifReadable, readConfigFile } from '../../../node/runtime/files/config-f
 import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import { readContainerdSettings, type RuntimeSettings } from './containerd-settings.ts'
 
+type Command = Pick<Invocation, 'argv' | 'cwd' | 'files'>
+
 /** Throws, naming the file, if the runtime would refuse its configuration. */
-export function readRuntimeSettings(runtime: string, invocation: Invocation): RuntimeSettings {
+export function readRuntimeSettings(runtime: string, invocation: Command): RuntimeSettings {
   const { files } = invocation
   if (runtime === 'containerd') return readContainerdCommand(invocation)
   if (runtime === 'cri-o') return readCrioSettings(files)
@@ -27,7 +29,7 @@ const containerdFlags = [
   { name: 'state', type: 'string' },
 ] as const
 
-function readContainerdCommand({ argv, cwd, files }: Invocation): RuntimeSettings {
+function readContainerdCommand({ argv, cwd, files }: Command): RuntimeSettings {
   // Go's flag package also takes a long name after one dash.
   const words = argv.slice(1).map((word) => word.replace(/^-(?=\w\w)/, '--'))
   const flags = parseFlags(containerdFlags, words, {}).values.typed.map(({ flag, value }) => ({

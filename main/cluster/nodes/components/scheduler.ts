@@ -7,7 +7,7 @@ import { apiConnection } from './api-connection.ts'
 import { ComponentFiles } from './component-files.ts'
 import { secureServing } from './secure-serving.ts'
 
-export function schedulerPrograms({ machine }: NodeContext): ProgramEntry[] {
+export function schedulerPrograms(node: NodeContext): ProgramEntry[] {
   const scheduler = (process: Process, context: ProcessContext): Program =>
     kubeScheduler({
       serving: secureServing(process, context, 10_259),
@@ -15,5 +15,5 @@ export function schedulerPrograms({ machine }: NodeContext): ProgramEntry[] {
       flags: context.argv.slice(1),
       readText: (path) => new ComponentFiles(context).read(path),
     })(process)
-  return [['kube-scheduler', controlPlaneProgram(machine, 'kube-scheduler', scheduler)]]
+  return [['kube-scheduler', controlPlaneProgram(node, 'kube-scheduler', scheduler)]]
 }

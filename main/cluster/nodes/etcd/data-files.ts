@@ -43,6 +43,7 @@ class EtcdDataFiles {
   readonly #links = new Map<string, Link>()
   /** The data directories of running members. */
   readonly #inUse = new Set<string>()
+  readonly #scratchOwners = new Map<string, DirectoryInode>()
 
   constructor(machine: Machine) {
     this.#machine = machine
@@ -68,7 +69,7 @@ class EtcdDataFiles {
     files.remove(`${path}/.touch`)
     const member = files.get(`${path}/member`) as DirectoryInode
     const hostPath = this.#hostPathOf(files.get(path), path)
-    const dataDir = hostPath?.map(escapeName).join('/') ?? `${scratch}etcd`
+    const dataDir = hostPath?.map(escapeName).join('/') ?? this.#scratchDirectory(member)
     if (this.#inUse.has(dataDir)) throw new Error(`cannot open ${path}: fileutil: file already locked`)
     for (const stale of disk.list(`${dataDir}/member/`)) if (!this.#links.has(stale)) disk.remove(stale)
     // Copy the WAL last: a directory without one is ignored when the lab opens.
@@ -185,6 +186,16 @@ class EtcdDataFiles {
     let inode: Inode | undefined = this.#root
     for (const name of namesOf(path)) inode = inode?.kind === 'directory' ? inode.get(name) : undefined
     return inode
+  }
+
+  /** A place on the disk for data in a container's own files. Each running member has its own. */
+  #scratchDirectory(member: DirectoryInode): string {
+    for (let number = 1; ; number++) {
+      const path = `${scratch}etcd${number === 1 ? '' : `-${number}`}`
+      if (this.#inUse.has(path) && this.#scratchOwners.get(path) !== member) continue
+      this.#scratchOwners.set(path, member)
+      return path
+    }
   }
 
   /**

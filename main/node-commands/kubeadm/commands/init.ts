@@ -13,7 +13,8 @@ import { joinCommand } from './token.ts'
 import { withConfigFile } from './config-file.ts'
 import { kubeadmConfigMaps } from '../config-maps.ts'
 import type { AddonPhase } from '../environment.ts'
-import { authorityPhases, certificatePhases, kubeconfigPhases } from '../phases/certs.ts'
+import { caPath, pkiPhases, usesExternalCa } from '../phases/certs.ts'
+import { kubeconfigPhases } from '../phases/kubeconfigs.ts'
 import { manifestPhases, markControlPlane, waitForControlPlane, writeManifest } from '../phases/control-plane.ts'
 import { startKubelet, waitForKubelet, waitForKubeletCertificate } from '../phases/kubelet.ts'
 import { chosenPhases, runPhases, type Phase } from '../phases/phase.ts'
@@ -51,8 +52,7 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
         ])
       },
     ],
-    ...authorityPhases,
-    ...certificatePhases,
+    ...pkiPhases,
     ...kubeconfigPhases('admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler'),
     ['etcd/local', (run, config) => writeManifest(run, config, 'etcd')],
     ...manifestPhases,
@@ -74,13 +74,15 @@ function initPhases(token: BootstrapToken, key: string): Phase[] {
     [
       'kubelet-finalize/enable-client-cert-rotation',
       async (run) => {
+        // Nothing in the cluster can sign the kubelet's request.
+        if (usesExternalCa(run)) return
         await run.print(
           `[kubelet-finalize] Updating "${kubeletKubeconfigPath}" to point to a rotatable client certificate`,
         )
         await waitForKubeletCertificate(run)
         run.write(
           kubeletKubeconfigPath,
-          finalizedKubeletKubeconfig(localEndpoint(run), run.environment.caCertificate, run.environment.machine.name),
+          finalizedKubeletKubeconfig(localEndpoint(run), run.read(caPath), run.environment.machine.name),
           0o600,
         )
       },
@@ -131,7 +133,8 @@ function initialToken(run: Run): BootstrapToken {
 }
 
 async function uploadConfigMap(run: Run, config: ClusterConfiguration, prefix: string, name: string): Promise<void> {
-  const maps = kubeadmConfigMaps(config.spec, serverUrl(run, config), run.environment.caCertificate, config)
+  const authority = name === 'cluster-info' ? run.read(caPath) : ''
+  const maps = kubeadmConfigMaps(config.spec, serverUrl(run, config), authority, config)
   const map = maps.find(({ metadata }) => metadata.name === name)!
   await run.print(`[${prefix}] Creating the "${name}" ConfigMap in the "${map.metadata.namespace}" namespace`)
   await ensureAdminBinding(run)

@@ -13,7 +13,8 @@ import { controlPlaneChecks, fileAvailable, nodeChecks, preflight } from '../pha
 import type { Run } from '../run.ts'
 import { checkFixedFlags, localEndpoint, storedConfiguration } from '../cluster-configuration.ts'
 import { withConfigFile } from './config-file.ts'
-import { certificatePhases, kubeconfigPhases, pkiFolder, sharedFiles } from '../phases/certs.ts'
+import { caPath, certificatePhases, isAuthorityKey, pkiFolder, sharedFiles } from '../phases/certs.ts'
+import { kubeconfigPhases } from '../phases/kubeconfigs.ts'
 import { manifestPhases, markControlPlane, waitForControlPlane } from '../phases/control-plane.ts'
 import { joinEtcd } from '../phases/etcd.ts'
 import { startKubelet, waitForKubelet, waitForKubeletCertificate } from '../phases/kubelet.ts'
@@ -23,7 +24,6 @@ import { resolveHost } from '../../host/etc-hosts.ts'
 import { bootstrapKubeconfigPath, kubeconfig, kubeletKubeconfigPath } from '../kubeconfig.ts'
 import { checkDeployable } from '../versions.ts'
 
-const caPath = '/etc/kubernetes/pki/ca.crt'
 const discoveryMs = 5 * 60_000
 const discoveryRetryMs = 5_000
 
@@ -144,7 +144,8 @@ function controlPlanePreparation(client: ApiClient): Phase[] {
           )
         await downloadCerts(run, client)
         const missing = sharedFiles.filter((file) => !run.context.files.exists(`${pkiFolder}/${file}`))
-        if (missing.length > 0)
+        // An external CA's key is on no node.
+        if (!missing.every(isAuthorityKey))
           throw new Error(
             `${pkiFolder} lacks ${missing.join(', ')}: pass --certificate-key, or copy them from a control-plane node`,
           )

@@ -1,59 +1,106 @@
 import { parseIp } from '../../../api/machinery/ip.ts'
-import { issueFiles, type Authority } from '../../../api/machinery/x509/issue-files.ts'
-import { FileSystem } from '../../../node/runtime/files/file-system.ts'
-import { DirectoryInode } from '../../../node/runtime/files/inode.ts'
-import { issueClient, kubeadmCertificates, readAuthority, type AuthorityName } from '../certificates.ts'
-import { clusterEndpoint, localEndpoint } from '../cluster-configuration.ts'
+import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
+import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
+import { issueFiles, type Authority, type CertificateFiles } from '../../../api/machinery/x509/issue-files.ts'
+import {
+  generateKey,
+  isKeyPair,
+  parsePrivateKey,
+  publicKeyInfo,
+  traditionalKeyPem,
+} from '../../../api/machinery/x509/keys.ts'
+import { pemText } from '../../../api/machinery/x509/pem.ts'
+import { goTrustError, trustProblems } from '../../../api/machinery/x509/trust.ts'
+import {
+  createAuthority,
+  kubeadmAuthorities,
+  kubeadmCertificates,
+  type AuthorityName,
+  type KubeadmCertificate,
+} from '../certificates.ts'
 import type { Run } from '../run.ts'
 import type { Phase } from './phase.ts'
-import { embedded, kubeconfig } from '../kubeconfig.ts'
-import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 
 export const pkiFolder = '/etc/kubernetes/pki'
-const sharedPairs = ['ca', 'front-proxy-ca', 'etcd/ca', 'sa']
-const filesOf = (pair: string): string[] => [`${pair}.${pair === 'sa' ? 'pub' : 'crt'}`, `${pair}.key`]
+export const caPath = `${pkiFolder}/ca.crt`
+const authorities: readonly AuthorityName[] = ['ca', 'front-proxy-ca', 'etcd/ca']
 /** The files that are identical on every control-plane node. */
-export const sharedFiles = sharedPairs.flatMap(filesOf)
+export const sharedFiles = [...authorities.flatMap((name) => [`${name}.crt`, `${name}.key`]), 'sa.pub', 'sa.key']
+export const isAuthorityKey = (file: string): boolean => file.endsWith('ca.key')
+
+const has = (run: Run, file: string): boolean => run.context.files.exists(`${pkiFolder}/${file}`)
+
+/** Whether the node has a CA's certificate without its key. The user then provides all that the CA signs. */
+export const usesExternalCa = (run: Run, name: AuthorityName = 'ca'): boolean =>
+  has(run, `${name}.crt`) && !has(run, `${name}.key`)
 
 export function writePki(run: Run, file: string, text: string): void {
   run.write(`${pkiFolder}/${file}`, text, file.endsWith('.crt') ? 0o644 : 0o600)
 }
 
-function loadAuthority(run: Run, name: AuthorityName): Authority {
-  const path = `${pkiFolder}/${name}`
-  const authority = readAuthority({ certificate: run.read(`${path}.crt`), key: run.read(`${path}.key`) })
-  if (!authority) throw new Error(`failure loading ${name} certificate: ${path}.crt or its key is not valid PEM`)
-  return authority
+async function writePair(run: Run, name: string, { certificate, key }: CertificateFiles): Promise<void> {
+  await run.print(`[certs] Generating "${name}" certificate and key`)
+  writePki(run, `${name}.crt`, certificate)
+  writePki(run, `${name}.key`, key)
 }
 
-/** Prints whether a key pair is reused or generated. Returns true if it must be generated. */
-async function announce(run: Run, pair: string): Promise<boolean> {
-  const exists = filesOf(pair).every((file) => run.context.files.exists(`${pkiFolder}/${file}`))
-  const what = pair === 'sa' ? 'key and public key' : 'certificate and key'
-  await run.print(`[certs] ${exists ? 'Using the existing' : 'Generating'} "${pair}" ${what}`)
-  return !exists
+/** The certificates in a file, of which there is at least one. */
+function loadCertificates(run: Run, name: string): readonly Certificate[] {
+  const path = `${pkiFolder}/${name}.crt`
+  const exists = run.context.files.exists(path)
+  const found = exists ? certificatesOf(run.read(path)) : []
+  if (found.length > 0) return found
+  const reason = exists
+    ? `error reading ${path}: data does not contain any valid RSA or ECDSA certificates`
+    : `open ${path}: no such file or directory`
+  throw new Error(`failure loading ${name} certificate: couldn't load the certificate file ${path}: ${reason}`)
 }
 
-/** Reuse the lab's CAs and keys, so that the UI and the host's kubeconfig work with the new cluster. */
-export const authorityPhases = sharedPairs.map((pair): Phase => [
-  `certs/${pair.replace('/', '-')}`,
+export function loadAuthority(run: Run, name: AuthorityName): Authority {
+  const failure = `couldn't load CA certificate ${name}`
+  if (!has(run, `${name}.crt`) || !has(run, `${name}.key`))
+    throw new Error(`${failure}: couldn't load ${name} certificate authority from ${pkiFolder}`)
+  const certificate = loadCertificates(run, name)[0]!
+  const key = parsePrivateKey(run.read(`${pkiFolder}/${name}.key`))
+  if (!key) throw new Error(`${failure}: ${pkiFolder}/${name}.key does not contain a valid RSA or ECDSA private key`)
+  if (!certificate.isAuthority) throw new Error(`${failure}: ${name} certificate is not a certificate authority`)
+  if (!isKeyPair(key, certificate.publicKey))
+    throw new Error("unable to sign certificate: x509: provided PrivateKey doesn't match parent's PublicKey")
+  return { certificate, key }
+}
+
+const authorityPhase = (name: AuthorityName): Phase => [
+  `certs/${name.replace('/', '-')}`,
   async (run) => {
-    if (await announce(run, pair)) {
-      const root = new DirectoryInode()
-      run.environment.writeLabPki(root)
-      const lab = new FileSystem({ root, now: () => run.now })
-      for (const file of filesOf(pair)) writePki(run, file, lab.readText(`${pkiFolder}/${file}`))
-    } else if (pair === 'ca' && run.read(`${pkiFolder}/ca.crt`).trim() !== run.environment.caCertificate.trim())
-      throw new NotSimulatedError('a custom cluster CA', `remove ${pkiFolder}/ca.crt and ca.key`, {
-        manual: 'administration.md#install-a-cluster',
-      })
+    if (!has(run, `${name}.crt`) && !has(run, `${name}.key`))
+      return writePair(run, name, createAuthority(kubeadmAuthorities[name], run.context.random, run.now))
+    loadCertificates(run, name)
+    await run.print(
+      `[certs] Using existing ${name}${usesExternalCa(run, name) ? ' keyless' : ''} certificate authority`,
+    )
   },
-])
+]
 
-export const certificatePhases = kubeadmCertificates.map(({ name, file, authority, subject, uses, names }): Phase => [
-  `certs/${name}`,
+function checkSigner(run: Run, { file, authority }: KubeadmCertificate): void {
+  const chain = loadCertificates(run, file)
+  const problems = trustProblems({ chain, authorities: loadCertificates(run, authority), now: run.now })
+  const problem = goTrustError(problems.filter(({ kind }) => kind !== 'use'))
+  if (problem) throw new Error(`[certs] certificate ${file} not signed by CA certificate ${authority}: ${problem}`)
+}
+
+const certificatePhase = (certificate: KubeadmCertificate): Phase => [
+  `certs/${certificate.name}`,
   async (run, { spec, certSans }) => {
-    if (!(await announce(run, file))) return
+    const { name, file, authority, subject, uses, names } = certificate
+    const keyPath = `${pkiFolder}/${file}.key`
+    if (usesExternalCa(run, authority) && !has(run, `${file}.key`))
+      throw new Error(
+        `invalid or incomplete external CA: failure loading key for ${file}: couldn't load the private key file ${keyPath}: open ${keyPath}: no such file or directory`,
+      )
+    if (has(run, `${file}.crt`) || has(run, `${file}.key`)) {
+      checkSigner(run, certificate)
+      return run.print(`[certs] Using existing ${file} certificate and key on disk`)
+    }
     const { machine } = run.environment
     const own = names?.(spec, machine)
     const all = [
@@ -66,37 +113,34 @@ export const certificatePhases = kubeadmCertificates.map(({ name, file, authorit
       uses,
       names: own && { dnsNames, ipAddresses },
     })
-    writePki(run, `${file}.crt`, issued.certificate)
-    writePki(run, `${file}.key`, issued.key)
+    await writePair(run, file, issued)
     if (own)
       await run.print(
         `[certs] ${file} serving cert is signed for DNS names [${dnsNames.join(' ')}] ` +
           `and IPs [${ipAddresses.join(' ')}]`,
       )
   },
-])
+]
 
-const identities = {
-  admin: ['kubernetes-admin', 'kubeadm:cluster-admins'],
-  'super-admin': ['kubernetes-super-admin', 'system:masters'],
-  kubelet: ['system:node:', 'system:nodes'],
-  'controller-manager': ['system:kube-controller-manager'],
-  scheduler: ['system:kube-scheduler'],
-} as const
+const serviceAccountPhase: Phase = [
+  'certs/sa',
+  async (run) => {
+    if (has(run, 'sa.key')) return run.print('[certs] Using the existing "sa" key')
+    await run.print('[certs] Generating "sa" key and public key')
+    const key = parsePrivateKey(run.environment.tokenKey ?? '') ?? generateKey(run.context.random, { curve: p256 })
+    writePki(run, 'sa.key', traditionalKeyPem(key))
+    writePki(run, 'sa.pub', pemText('PUBLIC KEY', publicKeyInfo(key)))
+  },
+]
 
-export function kubeconfigPhases(...names: (keyof typeof identities)[]): Phase[] {
-  return names.map((name) => [
-    `kubeconfig/${name}`,
-    async (run, config) => {
-      const path = `/etc/kubernetes/${name}.conf`
-      if (run.context.files.exists(path) && run.read(path) !== '')
-        return run.print(`[kubeconfig] Using existing kubeconfig file: "${path}"`)
-      const [prefix, ...groups] = identities[name]
-      const user = name === 'kubelet' ? prefix + run.environment.machine.name : prefix
-      const pair = issueClient(loadAuthority(run, 'ca'), run.context.random, run.now, user, groups)
-      const server = name.endsWith('admin') ? clusterEndpoint(run, config) : localEndpoint(run)
-      run.write(path, kubeconfig(server, run.read(`${pkiFolder}/ca.crt`), user, embedded(pair)), 0o600)
-      await run.print(`[kubeconfig] Writing "${name}.conf" kubeconfig file`)
-    },
-  ])
-}
+/** The certificates that each control-plane node has of its own. */
+export const certificatePhases = kubeadmCertificates.map(certificatePhase)
+
+/** Each CA followed by the certificates that it signs, then the service account key. */
+export const pkiPhases: readonly Phase[] = [
+  ...authorities.flatMap((name) => [
+    authorityPhase(name),
+    ...kubeadmCertificates.filter(({ authority }) => authority === name).map(certificatePhase),
+  ]),
+  serviceAccountPhase,
+]

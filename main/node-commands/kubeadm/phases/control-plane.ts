@@ -4,8 +4,9 @@ import { localEndpoint, type ClusterConfiguration } from '../cluster-configurati
 import { argumentOf, type ComponentOverrides } from '../overrides.ts'
 import type { Run } from '../run.ts'
 import { controlPlaneManifests } from '../static-pods.ts'
+import { usesExternalCa } from './certs.ts'
 import type { Phase } from './phase.ts'
-import { roleLabels } from '../role-labels.ts'
+import { controlPlaneTaint, roleLabels } from '../role-labels.ts'
 
 export const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
 export const manifestPath = (component: string): string => `/etc/kubernetes/manifests/${component}.yaml`
@@ -16,7 +17,7 @@ export async function writeManifest(
   component: string,
   etcdMembers: readonly string[] = [],
 ): Promise<void> {
-  const choices = { version, kubeadm: run.release, etcdMembers, overrides }
+  const choices = { version, kubeadm: run.release, etcdMembers, overrides, hasExternalCa: usesExternalCa(run) }
   const pod = controlPlaneManifests(spec, run.environment.machine, choices)[`${component}.yaml`]!
   run.write(manifestPath(component), formatYaml(pod), 0o600)
   await run.print(
@@ -56,7 +57,7 @@ export async function waitForControlPlane(run: Run, { overrides }: ClusterConfig
 
 export async function markControlPlane(run: Run): Promise<void> {
   const { name } = run.environment.machine
-  const taint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }
+  const taint = controlPlaneTaint
   const marking = `[mark-control-plane] Marking the node ${name} as control-plane by adding the`
   await run.print(
     `${marking} labels: [${Object.keys(roleLabels).join(' ')}]`,

@@ -1,16 +1,21 @@
 import { kubeadmReleases } from '../../../api/machinery/kubeadm-releases.ts'
+import { defaultMaxPods } from '../../../node/kubelet/config/defaults.ts'
 import { certificatesFolder } from '../../../node/kubelet/config/paths.ts'
 import { runtimeIdentities } from '../../../node/runtime/identity.ts'
 import { mergeFlags } from '../overrides.ts'
 import type { Run } from '../run.ts'
-import { kubeletConfigPath, kubeletFlagsPath } from '../kubelet-config.ts'
+import { kubeletConfigPath, kubeletEnvironment, kubeletFlagsPath } from '../kubelet-config.ts'
 
-/** Writes the cluster's KubeletConfiguration, with this node's CRI socket. */
+/** Writes the cluster's KubeletConfiguration, with this node's CRI socket and, unless it sets one, pod limit. */
 export async function writeKubeletConfiguration(run: Run, text: string): Promise<void> {
-  const { socketPath } = runtimeIdentities[run.environment.machine.containerRuntime]
+  const { containerRuntime, podsMax } = run.environment.machine
+  const { socketPath } = runtimeIdentities[containerRuntime]
+  const limit = podsMax === defaultMaxPods || /^maxPods:/m.test(text) ? '' : `\nmaxPods: ${podsMax}`
   run.write(
     kubeletConfigPath,
-    text.replace(/^(containerRuntimeEndpoint:).*/m, `$1 unix://${socketPath.replace(/^\/run/, '/var/run')}`),
+    text
+      .replace(/^(containerRuntimeEndpoint:).*/m, `$1 unix://${socketPath.replace(/^\/run/, '/var/run')}`)
+      .replace(/^kind:.*/m, `$&${limit}`),
   )
   await run.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`)
 }
@@ -20,8 +25,8 @@ export async function startKubelet(run: Run, configuration: string): Promise<voi
   await systemd.stop('kubelet')
   await writeKubeletConfiguration(run, configuration)
   const { sortsExtraArgs } = kubeadmReleases[run.release]
-  const flags = mergeFlags(kubeletFlags.match(/--[^\s"]+/g) ?? [], run.flags.kubeletArguments ?? [], sortsExtraArgs)
-  run.write(kubeletFlagsPath, `KUBELET_KUBEADM_ARGS=${JSON.stringify(flags.join(' '))}\n`)
+  const flags = mergeFlags(kubeletFlags, run.flags.kubeletArguments ?? [], sortsExtraArgs)
+  run.write(kubeletFlagsPath, kubeletEnvironment(flags))
   await run.print(
     `[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`,
     '[kubelet-start] Starting the kubelet',

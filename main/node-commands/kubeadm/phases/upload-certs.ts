@@ -7,7 +7,7 @@ import { sha256 } from '../../../api/machinery/sha256.ts'
 import { providers } from '../../../control-plane/apiserver/storage/encryption/providers.ts'
 import { bootstrapTokenSecret, defaultTokenGroup, randomToken } from '../bootstrap-token.ts'
 import type { Run } from '../run.ts'
-import { pkiFolder, sharedFiles, writePki } from './certs.ts'
+import { isAuthorityKey, pkiFolder, sharedFiles, writePki } from './certs.ts'
 
 const name = 'kubeadm-certs'
 const namespace = 'kube-system'
@@ -35,6 +35,7 @@ export async function uploadCerts(run: Run, key: string): Promise<void> {
   await run.print(`[upload-certs] Storing the certificates in Secret "${name}" in the "${namespace}" Namespace`)
   const data: Record<string, string> = {}
   for (const file of sharedFiles) {
+    if (isAuthorityKey(file) && !run.context.files.exists(`${pkiFolder}/${file}`)) continue
     const nonce = randomBytes(run, nonceBytes)
     const sealed = gcm(key, nonce).encrypt(new TextEncoder().encode(run.read(`${pkiFolder}/${file}`)))
     data[file.replace('/', '-')] = encodeBase64(Uint8Array.from([...nonce, ...sealed]))
@@ -67,7 +68,8 @@ export async function downloadCerts(run: Run, client: ApiClient): Promise<void> 
         `On a control-plane node, run: kubeadm init phase upload-certs --upload-certs`,
     )
   })
-  const texts = sharedFiles.map((file) => {
+  const files = sharedFiles.filter((file) => !isAuthorityKey(file) || data[file.replace('/', '-')])
+  const texts = files.map((file) => {
     try {
       const bytes = decodeBase64(data[file.replace('/', '-')] ?? '')
       return new TextDecoder().decode(gcm(key, bytes.slice(0, nonceBytes)).decrypt(bytes.slice(nonceBytes)))
@@ -75,5 +77,5 @@ export async function downloadCerts(run: Run, client: ApiClient): Promise<void> 
       throw new Error('error decoding secret data with provided key: cipher: message authentication failed', { cause })
     }
   })
-  sharedFiles.forEach((file, index) => writePki(run, file, texts[index]!))
+  files.forEach((file, index) => writePki(run, file, texts[index]!))
 }

@@ -2,6 +2,7 @@ import type { Pod } from '../../../api/generated/types.ts'
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import type { ClusterConfiguration } from '../cluster-configuration.ts'
+import { usesExternalCa } from '../phases/certs.ts'
 import { manifestPath } from '../phases/control-plane.ts'
 import type { Run } from '../run.ts'
 import { controlPlaneManifests } from '../static-pods.ts'
@@ -32,7 +33,7 @@ export function manifestChange(
   const { machine } = run.environment
   const members = /^--initial-cluster=(.*)/m.exec(command.join('\n'))?.[1]!.split(',') ?? []
   const etcdMembers = members.filter((member) => !member.includes(`//${machine.address}:`))
-  const choices = { version, kubeadm: run.release, etcdMembers, overrides }
+  const choices = { version, kubeadm: run.release, etcdMembers, overrides, hasExternalCa: usesExternalCa(run) }
   const pod = controlPlaneManifests(spec, machine, choices)[`${component}.yaml`] as Pod
   const text = formatYaml(pod)
   const after = text === formatYaml(current) ? before : text

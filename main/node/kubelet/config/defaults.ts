@@ -3,6 +3,8 @@ import { defaultHardStatements } from '../eviction/thresholds.ts'
 
 export type KubeletConfiguration = Readonly<Record<string, unknown>>
 
+export const defaultMaxPods = 110
+
 /** The defaults of v1beta1, in the order of upstream's type. `undefined`: shown only when it is set. */
 const defaults: KubeletConfiguration = {
   kind: 'KubeletConfiguration',
@@ -64,7 +66,7 @@ const defaults: KubeletConfiguration = {
   qosReserved: undefined,
   runtimeRequestTimeout: '2m0s',
   hairpinMode: 'promiscuous-bridge',
-  maxPods: 110,
+  maxPods: defaultMaxPods,
   podCIDR: undefined,
   podPidsLimit: -1,
   resolvConf: '/etc/resolv.conf',

@@ -1,4 +1,5 @@
 import { readConfigFiles } from './config-file.ts'
+import { defaultMaxPods } from './defaults.ts'
 import { overlayFlags } from './field-flags.ts'
 import { folderOf, resolved, textOf, type ConfigFiles } from './files.ts'
 import { readRegistration, type Registration } from './registration.ts'
@@ -42,7 +43,7 @@ export interface KubeletSettings extends Registration {
   readonly serverTlsBootstrap: boolean
   readonly clusterDns: readonly string[]
   readonly clusterDomain: string
-  readonly podsMax?: number
+  readonly podsMax: number
   readonly podsPerCore?: number
   readonly nodeProtection: NodeProtectionSettings
   readonly reserved: NodeReservation
@@ -153,7 +154,7 @@ export function readKubeletSettings(
     ...(typeof config.podsPerCore === 'number' && config.podsPerCore > 0 ? { podsPerCore: config.podsPerCore } : {}),
     clusterDns: (config.clusterDNS as string[] | undefined) ?? [],
     clusterDomain: (config.clusterDomain as string | undefined) ?? '',
-    ...(maxPods === undefined || maxPods === 0 ? {} : { podsMax: maxPods }),
+    podsMax: maxPods || defaultMaxPods,
     staticPodPath: (config.staticPodPath as string | undefined) ?? '',
   }
 }

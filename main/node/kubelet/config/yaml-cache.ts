@@ -23,9 +23,9 @@ export function writeOwnYaml(value: object): string {
   return text
 }
 
-/** A cached parseYaml. The result must not be mutated. */
+/** A cached parseYaml. As in the components' lenient decoders, the last of repeated keys wins. The result must not be mutated. */
 export function readOwnYaml(text: string): unknown {
-  return known.get(text) ?? remember(text, parseYaml(text))
+  return known.get(text) ?? remember(text, parseYaml(text, 'last wins'))
 }
 
 /** The fields that a configuration file sets. Nodes with the same file share one list. */

@@ -349,6 +349,10 @@ export class PidNamespace {
     return [...entries, ...this.#options.beyond.entries()].sort((a, b) => a.pid - b.pid)
   }
 
+  owns(process: { readonly pid: number }): boolean {
+    return this.#processes.get(process.pid) === process
+  }
+
   /** Only this container's processes, sorted by PID. */
   own(): ProcessEntry[] {
     const names = new Map<number, string>()
