@@ -123,11 +123,15 @@ export function storageFault(context: Context, instance: PlacedInstance): Verdic
     (members.length === 0 || !urls.split(',').some((url) => listening.map(withoutHost).includes(withoutHost(url))))
   )
     return fault(`${subject} has ${code(`--etcd-servers=${urls}`)}, but etcd listens on ${code(listening[0])}.`)
+  const own = authorityFault(context, instance, '--etcd-cafile', 'etcd/ca.crt')
+  const [theirs] = members
+    .filter(isPlaced)
+    .map((member) => authorityFault(context, member, '--trusted-ca-file', 'etcd/ca.crt'))
+  // Sides that disagree never connect, and the API server exits soon after each start.
+  if (own && !theirs && !verdicts.includes('starting')) return { ...own, summary: noEtcd }
   if (!process) return undefined
   if (verdicts.includes('starting') || context.now - context.disturbedAt < 15_000) return 'starting'
-  const wrongCa =
-    authorityFault(context, instance, '--etcd-cafile', 'etcd/ca.crt') ??
-    members.filter(isPlaced).map((member) => authorityFault(context, member, '--trusted-ca-file', 'etcd/ca.crt'))[0]
+  const wrongCa = own ?? theirs
   if (wrongCa) return { ...wrongCa, summary: noEtcd }
   const error = process.journal.lines().findLast(({ text }) => / err(or)?=/.test(text))
   const cause = `${subject} gets no answer from ${code(urls)}`
