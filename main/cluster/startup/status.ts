@@ -14,6 +14,8 @@ export interface StartupStatus {
 const diagnoseAfterMs = 20_000
 const stalledAfterMs = 60_000
 const messageLengthMax = 300
+const logLinesSearched = 50
+const healthCheckLine = / check failed: (healthz|livez|readyz)|^\[[-+]\]/
 
 /** Reports what a starting cluster is waiting for. Has no side effects. */
 export function startupStatus(cluster: StartingCluster): StartupStatus {
@@ -74,13 +76,13 @@ function lastKubeletError(node: ClusterNode, about = ''): string | undefined {
   return lines.findLast(({ level, text }) => level === 'error' && text.includes('err=') && text.includes(about))?.text
 }
 
-/** The API server's exit message does not say why etcd failed. The line before it does. */
+/** The API server's exit message and its failed health checks do not say why etcd failed. An earlier line does. */
 function lastLogLine(node: ClusterNode, component: string): string | undefined {
   return [...runtimeState(node.machine).logs]
     .filter(([path]) => path.startsWith(`/var/log/pods/kube-system_${component}-`))
-    .flatMap(([, log]) => log.lines().slice(-2))
+    .flatMap(([, log]) => log.lines().slice(-logLinesSearched))
     .map(({ bytes }) => parseLogLine(new TextDecoder().decode(bytes)).text)
-    .findLast((text) => text !== etcdTimeoutMessage)
+    .findLast((text) => text !== etcdTimeoutMessage && !healthCheckLine.test(text))
 }
 
 function explain(fault: string, detail: string | undefined): string {
