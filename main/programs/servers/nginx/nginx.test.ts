@@ -39,6 +39,11 @@ test.each([
   expect(notes()).toContain(`nginx's ${feature}`)
 })
 
+test('a location with a possessive quantifier guards the requests that it matches', async () => {
+  const config = site('location /a/ { location ~ a++ { deny all; } }')
+  expect(await statuses(config, '/', '/a/ssi.html')).toBe('200 403')
+})
+
 test.each([
   ['fastcgi_pass php:9000;', '', '"fastcgi_pass" directive'],
   ['auth_request /check; satisfy any; deny all; error_page 501 =200 /;', '', '"auth_request" directive'],
@@ -47,7 +52,7 @@ test.each([
   ['valid_referers none; if ($invalid_referer) { return 403; }', '', 'variable "$invalid_referer"'],
   ['if ($outside) { return 403; }', 'geo $outside { default 1; 10.0.0.0/8 0; }', '"geo" directive'],
   ['if ($bad) { return 403; }', 'map $host $bad { hostnames; .x 1; }', '"map" directive with "hostnames"'],
-  ['location ~ a++ { deny all; }', '', 'regular expression syntax "++"'],
+  ['location ~ a(?R)? { deny all; }', '', 'regular expression syntax "(?R"'],
   ['proxy_pass http://pool;', 'upstream pool { server unix:/run/a; }', '"server" directive with "unix:"'],
   ['proxy_pass http://unix:/run/a;', '', '"proxy_pass" directive with "http://unix:"'],
   ['proxy_pass http://127.0.0.1:91; proxy_method PUT;', '', '"proxy_method" directive'],
