@@ -1,7 +1,6 @@
 import { resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
-import { lazyPrograms } from './main/loader/lazy-programs.ts'
 import { objectSpread } from './main/loader/object-spread.ts'
 import { cachedChunks } from './main/loader/plugin.ts'
 
@@ -14,7 +13,7 @@ const checks = { bundlerTimings: false }
  *  the command line, `worker` the thread in which the cluster lives. */
 export default defineConfig({
   main: {
-    plugins: [lazyPrograms(), objectSpread(), cachedChunks()],
+    plugins: [objectSpread(), cachedChunks()],
     // The bundled `ws` does without its optional native add-ons.
     define: { 'process.env.WS_NO_BUFFER_UTIL': 'true', 'process.env.WS_NO_UTF_8_VALIDATE': 'true' },
     build: {

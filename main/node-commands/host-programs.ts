@@ -1,93 +1,64 @@
 import type { Program } from '../node/runtime/processes/program.ts'
 import type { Host } from './host/host.ts'
-import { conntrack } from './network/conntrack.ts'
-import { crictl } from './crictl/crictl.ts'
-import { df, free, uptime } from './system/machine-commands.ts'
-import { iptables, iptablesSave } from './network/iptables.ts'
-import { column } from '../programs/coreutils/text/column.ts'
-import { uuidgen } from '../programs/coreutils/system/uuidgen.ts'
-import { yq } from '../programs/languages/yq/yq.ts'
-import { gpg } from './system/gpg.ts'
-import { ip } from './network/ip.ts'
-import { lsns } from './system/lsns.ts'
-import { man } from './system/man.ts'
-import { nodeNsenter } from './system/node-nsenter.ts'
-import { lsof, netstat, ss } from './network/socket-commands.ts'
-import { sshKeygen } from './ssh/ssh-keygen.ts'
-import { packetTrace } from './network/packet-trace.ts'
-import { ipvsadm, nft } from './network/proxy-commands.ts'
-import { journalctl, service, systemctl, systemdNotify } from './system/service-commands.ts'
-import { lscpu, lsmod, modprobe } from './system/kernel-commands.ts'
 import { jq } from '../programs/languages/jq/jq.ts'
-import { ssh } from './ssh/ssh.ts'
-import { sshCopyId } from './ssh/ssh-copy-id.ts'
-import { hostnamectl } from './system/hostnamectl.ts'
-import { scp } from './ssh/scp.ts'
-import { su, sudo } from './system/sudo.ts'
-import { aptMark, dpkg } from './packages/package-commands.ts'
-import { powerCommand, shutdown } from './system/power-commands.ts'
-import { apt } from './packages/apt.ts'
-import { apparmorParser, apparmorStatus } from './system/apparmor-commands.ts'
-import { runc } from './containerd/runc.ts'
-import { mkswap, swapoff, swapon } from './system/swap-commands.ts'
-import { arp, ifconfig, route } from './network/net-tools.ts'
+import { lazyProgram } from '../node/runtime/processes/lazy-program.ts'
 
 /** The commands that only nodes have. All other commands are shared with container images. */
 export function hostPrograms(host: Host): readonly (readonly [string, Program])[] {
   return [
-    ['aa-status', apparmorStatus(host)],
-    ['apparmor_parser', apparmorParser(host)],
-    ['apt', apt(host)],
-    ['apt-mark', aptMark],
-    ['arp', arp],
+    ['aa-status', lazyProgram(async () => (await import('./system/apparmor-commands.ts')).apparmorStatus(host))],
+    ['apparmor_parser', lazyProgram(async () => (await import('./system/apparmor-commands.ts')).apparmorParser(host))],
+    ['apt', lazyProgram(async () => (await import('./packages/apt.ts')).apt(host))],
+    ['apt-mark', lazyProgram(async () => (await import('./packages/package-commands.ts')).aptMark)],
+    ['arp', lazyProgram(async () => (await import('./network/net-tools.ts')).arp)],
     ['cni', networkPlugin],
-    ['column', column],
-    ['crictl', crictl(host)],
-    ['df', df(host)],
-    ['dpkg', dpkg],
-    ['free', free(host)],
-    ['gpg', gpg],
-    ['hostnamectl', hostnamectl(host)],
-    ['ifconfig', ifconfig(host)],
-    ['ip', ip(host)],
-    ['iptables', iptables(host)],
-    ['conntrack', conntrack(host)],
-    ['iptables-save', iptablesSave(host)],
-    ['ipvsadm', ipvsadm(host)],
-    ['journalctl', journalctl(host)],
+    ['column', lazyProgram(async () => (await import('../programs/coreutils/text/column.ts')).column)],
+    ['crictl', lazyProgram(async () => (await import('./crictl/crictl.ts')).crictl(host))],
+    ['df', lazyProgram(async () => (await import('./system/machine-commands.ts')).df(host))],
+    ['dpkg', lazyProgram(async () => (await import('./packages/package-commands.ts')).dpkg)],
+    ['free', lazyProgram(async () => (await import('./system/machine-commands.ts')).free(host))],
+    ['gpg', lazyProgram(async () => (await import('./system/gpg.ts')).gpg)],
+    ['hostnamectl', lazyProgram(async () => (await import('./system/hostnamectl.ts')).hostnamectl(host))],
+    ['ifconfig', lazyProgram(async () => (await import('./network/net-tools.ts')).ifconfig(host))],
+    ['ip', lazyProgram(async () => (await import('./network/ip.ts')).ip(host))],
+    ['iptables', lazyProgram(async () => (await import('./network/iptables.ts')).iptables(host))],
+    ['conntrack', lazyProgram(async () => (await import('./network/conntrack.ts')).conntrack(host))],
+    ['iptables-save', lazyProgram(async () => (await import('./network/iptables.ts')).iptablesSave(host))],
+    ['ipvsadm', lazyProgram(async () => (await import('./network/proxy-commands.ts')).ipvsadm(host))],
+    ['journalctl', lazyProgram(async () => (await import('./system/service-commands.ts')).journalctl(host))],
     ['jq', jq()],
     ['k9s', hostOnly('k9s')],
-    ['lscpu', lscpu(host)],
-    ['lsmod', lsmod],
-    ['lsns', lsns(host)],
-    ['lsof', lsof(host)],
-    ['man', man],
-    ['mkswap', mkswap(host)],
-    ['modprobe', modprobe],
-    ['netstat', netstat(host)],
-    ['nft', nft(host)],
-    ['nsenter', nodeNsenter(host)],
-    ['packet-trace', packetTrace(host)],
-    ['poweroff', powerCommand(host, 'poweroff')],
-    ['reboot', powerCommand(host, 'reboot')],
-    ['route', route(host)],
-    ['runc', runc],
-    ['scp', scp(host)],
-    ['service', service],
-    ['shutdown', shutdown(host)],
-    ['ss', ss(host)],
-    ['ssh', ssh(host)],
-    ['ssh-copy-id', sshCopyId(host)],
-    ['ssh-keygen', sshKeygen],
-    ['su', su],
-    ['sudo', sudo],
-    ['swapoff', swapoff(host)],
-    ['swapon', swapon(host)],
-    ['systemctl', systemctl(host)],
-    ['systemd-notify', systemdNotify],
-    ['uptime', uptime(host)],
-    ['uuidgen', uuidgen],
-    ['yq', yq],
+    ['lscpu', lazyProgram(async () => (await import('./system/kernel-commands.ts')).lscpu(host))],
+    ['lsmod', lazyProgram(async () => (await import('./system/kernel-commands.ts')).lsmod)],
+    ['lsns', lazyProgram(async () => (await import('./system/lsns.ts')).lsns(host))],
+    ['lsof', lazyProgram(async () => (await import('./network/socket-commands.ts')).lsof(host))],
+    ['man', lazyProgram(async () => (await import('./system/man.ts')).man)],
+    ['mkswap', lazyProgram(async () => (await import('./system/swap-commands.ts')).mkswap(host))],
+    ['modprobe', lazyProgram(async () => (await import('./system/kernel-commands.ts')).modprobe)],
+    ['netstat', lazyProgram(async () => (await import('./network/socket-commands.ts')).netstat(host))],
+    ['nft', lazyProgram(async () => (await import('./network/proxy-commands.ts')).nft(host))],
+    ['nsenter', lazyProgram(async () => (await import('./system/node-nsenter.ts')).nodeNsenter(host))],
+    ['packet-trace', lazyProgram(async () => (await import('./network/packet-trace.ts')).packetTrace(host))],
+    ['poweroff', lazyProgram(async () => (await import('./system/power-commands.ts')).powerCommand(host, 'poweroff'))],
+    ['reboot', lazyProgram(async () => (await import('./system/power-commands.ts')).powerCommand(host, 'reboot'))],
+    ['route', lazyProgram(async () => (await import('./network/net-tools.ts')).route(host))],
+    ['runc', lazyProgram(async () => (await import('./containerd/runc.ts')).runc)],
+    ['scp', lazyProgram(async () => (await import('./ssh/scp.ts')).scp(host))],
+    ['service', lazyProgram(async () => (await import('./system/service-commands.ts')).service)],
+    ['shutdown', lazyProgram(async () => (await import('./system/power-commands.ts')).shutdown(host))],
+    ['ss', lazyProgram(async () => (await import('./network/socket-commands.ts')).ss(host))],
+    ['ssh', lazyProgram(async () => (await import('./ssh/ssh.ts')).ssh(host))],
+    ['ssh-copy-id', lazyProgram(async () => (await import('./ssh/ssh-copy-id.ts')).sshCopyId(host))],
+    ['ssh-keygen', lazyProgram(async () => (await import('./ssh/ssh-keygen.ts')).sshKeygen)],
+    ['su', lazyProgram(async () => (await import('./system/sudo.ts')).su)],
+    ['sudo', lazyProgram(async () => (await import('./system/sudo.ts')).sudo)],
+    ['swapoff', lazyProgram(async () => (await import('./system/swap-commands.ts')).swapoff(host))],
+    ['swapon', lazyProgram(async () => (await import('./system/swap-commands.ts')).swapon(host))],
+    ['systemctl', lazyProgram(async () => (await import('./system/service-commands.ts')).systemctl(host))],
+    ['systemd-notify', lazyProgram(async () => (await import('./system/service-commands.ts')).systemdNotify)],
+    ['uptime', lazyProgram(async () => (await import('./system/machine-commands.ts')).uptime(host))],
+    ['uuidgen', lazyProgram(async () => (await import('../programs/coreutils/system/uuidgen.ts')).uuidgen)],
+    ['yq', lazyProgram(async () => (await import('../programs/languages/yq/yq.ts')).yq)],
   ]
 }
 

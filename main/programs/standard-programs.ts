@@ -1,19 +1,8 @@
 import { addgroup, adduser, delgroup, deluser } from './coreutils/accounts/adduser.ts'
 import { groupadd, groupdel, useradd, userdel, usermod } from './coreutils/accounts/shadow-tools.ts'
 import { gosu, nologin, su } from './coreutils/accounts/switch-user.ts'
-import { mysqlEntrypoint } from './databases/mysql/mysql-entrypoint.ts'
-import { postgresEntrypoint } from './databases/postgres/postgres-entrypoint.ts'
-import { agnhost } from './kubernetes/agnhost/agnhost.ts'
-import { effectiveUser } from './kubernetes/agnhost/facts.ts'
-import { apk } from './packages/apk.ts'
-import { apt } from './packages/apt.ts'
-import { dpkg } from './packages/dpkg.ts'
 import { colordiff } from './coreutils/text/colordiff.ts'
 import { unsimulatedProgram } from '../node/runtime/images/missing-commands.ts'
-import { argocd } from './kubernetes/argocd.ts'
-import { awk } from './languages/awk/awk.ts'
-import { bc } from './languages/calculator/bc.ts'
-import { dc } from './languages/calculator/dc.ts'
 import { cal } from './coreutils/system/cal.ts'
 import { cat, rev, tac } from './coreutils/text/cat.ts'
 import { cksum, sum } from './coreutils/text/checksums.ts'
@@ -24,11 +13,7 @@ import * as copy from './coreutils/files/copy-tools.ts'
 import * as cron from './coreutils/processes/cron.ts'
 import { date } from './coreutils/system/date.ts'
 import { dd } from './coreutils/files/dd.ts'
-import { curl } from './network/curl.ts'
-import { openssl } from './network/openssl/openssl.ts'
 import { df, du } from './coreutils/files/disk-usage.ts'
-import { ed } from './editors/ed.ts'
-import { dig } from './network/dig.ts'
 import { digest } from './lib/digest.ts'
 import { dumbInit } from './coreutils/processes/dumb-init.ts'
 import { echo } from './coreutils/text/echo.ts'
@@ -46,60 +31,28 @@ import { test } from './coreutils/files/test-command.ts'
 import { grep } from './coreutils/text/grep.ts'
 import { gzip } from './coreutils/archives/gzip-command.ts'
 import * as ends from './coreutils/text/head-tail.ts'
-import { demoApp } from './servers/demo-app.ts'
-import { echoBasic } from './servers/echo-basic.ts'
-import { podcli, podinfo } from './servers/podinfo.ts'
-import { htpasswd } from './servers/htpasswd.ts'
-import { httpd } from './servers/httpd/httpd.ts'
 import * as identity from './coreutils/system/identity-tools.ts'
 import * as launch from './coreutils/processes/launch-tools.ts'
 import { watch } from './coreutils/processes/watch.ts'
 import * as lines from './coreutils/text/line-tools.ts'
-import { memcached } from './databases/memcached.ts'
-import { mongoEntrypoint } from './databases/mongo/mongo-entrypoint.ts'
-import { mongod } from './databases/mongo/mongod.ts'
-import { mongosh } from './databases/mongo/mongosh.ts'
 import { ls } from './coreutils/files/ls.ts'
-import { nano } from './editors/nano.ts'
-import { pager } from './editors/pager.ts'
-import { vi } from './editors/vi.ts'
 import { chmod, chown } from './coreutils/files/mode-tools.ts'
 import { losetup, mkfs, mknod, mount, umount } from './coreutils/files/mount-tools.ts'
-import { mysql, mysqlAdmin } from './databases/mysql/mysql.ts'
-import { mysqld } from './databases/mysql/mysqld.ts'
-import { host, nslookup } from './network/nslookup.ts'
-import { nc, telnet } from './network/nc.ts'
 import * as net from './network/network-tools.ts'
-import { nginxEntrypoint } from './servers/nginx/entrypoint.ts'
-import { nginx } from './servers/nginx/nginx.ts'
-import { node } from './languages/javascript/node.ts'
-import { perl } from './languages/perl.ts'
-import { tree } from './coreutils/files/tree.ts'
 import { mountpoint } from './coreutils/files/mountpoint.ts'
 import { fallocate } from './coreutils/files/fallocate.ts'
 import { pwdx } from './coreutils/processes/pwdx.ts'
-import { hostname } from './network/hostname.ts'
 import { fuser, lsof } from './coreutils/processes/lsof.ts'
 import { patch } from './coreutils/text/patch.ts'
 import type { Program, ProgramTable } from '../node/runtime/processes/program.ts'
-import { postgres } from './databases/postgres/postgres.ts'
-import { pgIsReady, psql } from './databases/postgres/psql.ts'
 import { processesByName } from './coreutils/processes/process-search.ts'
 import { ps, top } from './coreutils/processes/ps.ts'
 import * as inert from './coreutils/system/inert-tools.ts'
-import { pip } from './packages/pip.ts'
-import { python } from './languages/python/python.ts'
 import * as amqp from './databases/rabbitmq/amqp-tools.ts'
-import { rabbitmqctl, rabbitmqPlugins } from './databases/rabbitmq/node-tools.ts'
-import { rabbitmqEntrypoint, rabbitmqServer } from './databases/rabbitmq/rabbitmq-server.ts'
-import { redisCli } from './databases/redis/redis-client.ts'
-import { redisEntrypoint, redisFollower, redisServer } from './databases/redis/redis-server.ts'
-import { sed } from './languages/sed.ts'
 import { service } from './coreutils/processes/service.ts'
 import { shell } from './shell/shell.ts'
 import * as simple from './coreutils/simple-programs.ts'
 import { sleep } from './coreutils/processes/sleep.ts'
-import { smallHttpd } from './servers/busybox-httpd.ts'
 import * as servers from './servers/sample-apps.ts'
 import { factor } from './coreutils/text/factor.ts'
 import { strings } from './coreutils/text/strings.ts'
@@ -112,20 +65,83 @@ import { hostid } from './coreutils/system/hostid.ts'
 import { logins } from './coreutils/system/who.ts'
 import { logger } from './coreutils/system/logger.ts'
 import { pathchk } from './coreutils/files/pathchk.ts'
-import { ipcalc } from './network/ipcalc.ts'
 import { sort } from './coreutils/text/sort.ts'
 import { stat } from './coreutils/files/stat.ts'
 import * as order from './coreutils/text/sort-tools.ts'
-import { resourceConsumer } from './kubernetes/resource-consumer.ts'
 import { stress, vishStress } from './coreutils/processes/stress.ts'
 import { sysctl } from './coreutils/system/sysctl.ts'
 import { tar } from './coreutils/archives/tar.ts'
 import { tr } from './coreutils/text/tr.ts'
 import { unzip } from './coreutils/archives/unzip.ts'
 import { wc } from './coreutils/text/wc.ts'
-import { wget } from './network/wget/wget.ts'
-import { wordpress } from './servers/wordpress.ts'
 import { xargs } from './coreutils/processes/xargs.ts'
+import { lazyProgram } from '../node/runtime/processes/lazy-program.ts'
+
+// Large programs load at their first run, so that a lab starts without them.
+const tree = lazyProgram(async () => (await import('./coreutils/files/tree.ts')).tree)
+const memcached = lazyProgram(async () => (await import('./databases/memcached.ts')).memcached)
+const mongoEntrypoint = lazyProgram(async () => (await import('./databases/mongo/mongo-entrypoint.ts')).mongoEntrypoint)
+const mongod = lazyProgram(async () => (await import('./databases/mongo/mongod.ts')).mongod)
+const mongosh = lazyProgram(async () => (await import('./databases/mongo/mongosh.ts')).mongosh)
+const mysqlEntrypoint = lazyProgram(async () => (await import('./databases/mysql/mysql-entrypoint.ts')).mysqlEntrypoint)
+const mysql = lazyProgram(async () => (await import('./databases/mysql/mysql.ts')).mysql)
+const mysqlAdmin = lazyProgram(async () => (await import('./databases/mysql/mysql.ts')).mysqlAdmin)
+const mysqld = lazyProgram(async () => (await import('./databases/mysql/mysqld.ts')).mysqld)
+const postgresEntrypoint = lazyProgram(
+  async () => (await import('./databases/postgres/postgres-entrypoint.ts')).postgresEntrypoint,
+)
+const postgres = lazyProgram(async () => (await import('./databases/postgres/postgres.ts')).postgres)
+const pgIsReady = lazyProgram(async () => (await import('./databases/postgres/psql.ts')).pgIsReady)
+const psql = lazyProgram(async () => (await import('./databases/postgres/psql.ts')).psql)
+const rabbitmqPlugins = lazyProgram(async () => (await import('./databases/rabbitmq/node-tools.ts')).rabbitmqPlugins)
+const rabbitmqctl = lazyProgram(async () => (await import('./databases/rabbitmq/node-tools.ts')).rabbitmqctl)
+const rabbitmqEntrypoint = lazyProgram(
+  async () => (await import('./databases/rabbitmq/rabbitmq-server.ts')).rabbitmqEntrypoint,
+)
+const rabbitmqServer = lazyProgram(async () => (await import('./databases/rabbitmq/rabbitmq-server.ts')).rabbitmqServer)
+const redisCli = lazyProgram(async () => (await import('./databases/redis/redis-client.ts')).redisCli)
+const redisEntrypoint = lazyProgram(async () => (await import('./databases/redis/redis-server.ts')).redisEntrypoint)
+const redisFollower = lazyProgram(async () => (await import('./databases/redis/redis-server.ts')).redisFollower)
+const redisServer = lazyProgram(async () => (await import('./databases/redis/redis-server.ts')).redisServer)
+const ed = lazyProgram(async () => (await import('./editors/ed.ts')).ed)
+const nano = lazyProgram(async () => (await import('./editors/nano.ts')).nano)
+const pager = lazyProgram(async () => (await import('./editors/pager.ts')).pager)
+const vi = lazyProgram(async () => (await import('./editors/vi.ts')).vi)
+const agnhost = lazyProgram(async () => (await import('./kubernetes/agnhost/agnhost.ts')).agnhost)
+const effectiveUser = lazyProgram(async () => (await import('./kubernetes/agnhost/facts.ts')).effectiveUser)
+const argocd = lazyProgram(async () => (await import('./kubernetes/argocd.ts')).argocd)
+const resourceConsumer = lazyProgram(async () => (await import('./kubernetes/resource-consumer.ts')).resourceConsumer)
+const awk = lazyProgram(async () => (await import('./languages/awk/awk.ts')).awk)
+const bc = lazyProgram(async () => (await import('./languages/calculator/bc.ts')).bc)
+const dc = lazyProgram(async () => (await import('./languages/calculator/dc.ts')).dc)
+const node = lazyProgram(async () => (await import('./languages/javascript/node.ts')).node)
+const perl = lazyProgram(async () => (await import('./languages/perl.ts')).perl)
+const python = lazyProgram(async () => (await import('./languages/python/python.ts')).python)
+const sed = lazyProgram(async () => (await import('./languages/sed.ts')).sed)
+const curl = lazyProgram(async () => (await import('./network/curl.ts')).curl)
+const dig = lazyProgram(async () => (await import('./network/dig.ts')).dig)
+const hostname = lazyProgram(async () => (await import('./network/hostname.ts')).hostname)
+const ipcalc = lazyProgram(async () => (await import('./network/ipcalc.ts')).ipcalc)
+const nc = lazyProgram(async () => (await import('./network/nc.ts')).nc)
+const telnet = lazyProgram(async () => (await import('./network/nc.ts')).telnet)
+const host = lazyProgram(async () => (await import('./network/nslookup.ts')).host)
+const nslookup = lazyProgram(async () => (await import('./network/nslookup.ts')).nslookup)
+const openssl = lazyProgram(async () => (await import('./network/openssl/openssl.ts')).openssl)
+const wget = lazyProgram(async () => (await import('./network/wget/wget.ts')).wget)
+const apk = lazyProgram(async () => (await import('./packages/apk.ts')).apk)
+const apt = lazyProgram(async () => (await import('./packages/apt.ts')).apt)
+const dpkg = lazyProgram(async () => (await import('./packages/dpkg.ts')).dpkg)
+const pip = lazyProgram(async () => (await import('./packages/pip.ts')).pip)
+const smallHttpd = lazyProgram(async () => (await import('./servers/busybox-httpd.ts')).smallHttpd)
+const demoApp = lazyProgram(async () => (await import('./servers/demo-app.ts')).demoApp)
+const echoBasic = lazyProgram(async () => (await import('./servers/echo-basic.ts')).echoBasic)
+const htpasswd = lazyProgram(async () => (await import('./servers/htpasswd.ts')).htpasswd)
+const httpd = lazyProgram(async () => (await import('./servers/httpd/httpd.ts')).httpd)
+const nginxEntrypoint = lazyProgram(async () => (await import('./servers/nginx/entrypoint.ts')).nginxEntrypoint)
+const nginx = lazyProgram(async () => (await import('./servers/nginx/nginx.ts')).nginx)
+const podcli = lazyProgram(async () => (await import('./servers/podinfo.ts')).podcli)
+const podinfo = lazyProgram(async () => (await import('./servers/podinfo.ts')).podinfo)
+const wordpress = lazyProgram(async () => (await import('./servers/wordpress.ts')).wordpress)
 
 /** Every simulated program, by the name that image catalogues use. */
 export const standardPrograms: ProgramTable = new Map<string, Program>([

@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { addonPrograms, addons, catalogue } from '../../main/addons/table.ts'
-import { deferAddonPrograms } from '../../main/loader/lazy-programs.ts'
 import { standardPrograms } from '../../main/programs/standard-programs.ts'
 import { remedyAddons } from '../../preload/contract/addons.ts'
 
@@ -11,13 +10,12 @@ const folders = readdirSync(join(root, 'main/addons'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && entry.name !== 'shared')
   .map(({ name }) => name)
 
-/** The files that the built product loads together with `file`. */
+/** The files that load together with `file`. */
 function loadedWith(file: string, loaded = new Set<string>()): Set<string> {
   if (loaded.has(file) || !file.endsWith('.ts')) return loaded
   loaded.add(file)
   const source = readFileSync(join(root, file), 'utf8')
-  const built = file.endsWith('/addon.ts') ? deferAddonPrograms(source) : source
-  for (const [, target] of built.matchAll(/^import (?!type )[^']*'(\.[^']+)'/gm))
+  for (const [, target] of source.matchAll(/^import (?!type )[^']*'(\.[^']+)'/gm))
     loadedWith(posix.join(posix.dirname(file), target!), loaded)
   return loaded
 }
@@ -66,5 +64,6 @@ test('loading the table loads no program', () => {
     'main/api/machinery/memoize.ts',
     'main/api/machinery/releases.ts',
     'main/node/network/policy/agent-certificate.ts',
+    'main/node/runtime/processes/lazy-program.ts',
   ])
 })

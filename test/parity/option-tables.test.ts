@@ -67,7 +67,10 @@ const sourceOf = (path: string) => readFileSync(new URL(path, programs), 'utf8')
 /** The standard programs, each with the path of its module. */
 function registered(): [name: string, path: string][] {
   const source = sourceOf('standard-programs.ts')
-  const imports = [...source.matchAll(/^import ([^']+) from '(?:\.\/)?([^']+)'/gm)]
+  const imports = [
+    ...source.matchAll(/^import ([^']+) from '(?:\.\/)?([^']+)'/gm),
+    ...source.matchAll(/^const (\w+) = lazyProgram\([^']+'\.\/([^']+)'/gm),
+  ]
   return [...source.matchAll(/^ {2}\['([^']+)', (\w+)/gm)].map(([, name, binding]) => [
     name,
     imports.find(([, names]) =>

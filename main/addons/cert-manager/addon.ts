@@ -1,10 +1,11 @@
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Addon, AddonNode } from '../shared/addon.ts'
 
 const image =
   (name: string) =>
   (node: AddonNode): Program =>
-    node.lazyProgram(async () => (await import('./programs.ts')).certManagerProgram(node, name))
+    lazyProgram(async () => (await import('./programs.ts')).certManagerProgram(node, name))
 
 /** cert-manager. Users install it from its published manifest or chart. */
 export const certManager: Addon = {

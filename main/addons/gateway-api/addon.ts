@@ -1,3 +1,4 @@
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import type { Addon } from '../shared/addon.ts'
 import { gatewayApiEntry } from './catalogue.ts'
 
@@ -6,6 +7,6 @@ export const gatewayApi: Addon = {
   catalogue: { 'gateway-api': gatewayApiEntry },
   programs: {
     'gateway-controller': (node) =>
-      node.lazyProgram(async () => (await import('./gateway-controller.ts')).gatewayController(node.machine)),
+      lazyProgram(async () => (await import('./gateway-controller.ts')).gatewayController(node.machine)),
   },
 }

@@ -1,9 +1,12 @@
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import type { Addon } from '../shared/addon.ts'
 import { localStorage } from './manifest.ts'
-import { provisionerProgram } from './programs.ts'
 
 /** The default StorageClass and its provisioner. */
 export const localPathProvisioner: Addon = {
   bootstrap: { stage: 'early', optionalAs: 'local-path-provisioner', objects: localStorage },
-  programs: { 'local-path-provisioner': provisionerProgram },
+  programs: {
+    'local-path-provisioner': (node) =>
+      lazyProgram(async () => (await import('./programs.ts')).provisionerProgram(node)),
+  },
 }

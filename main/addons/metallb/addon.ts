@@ -1,3 +1,4 @@
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import type { Addon } from '../shared/addon.ts'
 import { loadBalancerEntry } from './catalogue.ts'
 
@@ -5,7 +6,7 @@ import { loadBalancerEntry } from './catalogue.ts'
 export const metallb: Addon = {
   catalogue: { 'load-balancer': loadBalancerEntry },
   programs: {
-    'metallb-controller': (node) => node.lazyProgram(async () => (await import('./controller.ts')).metallbController),
-    'metallb-speaker': (node) => node.lazyProgram(async () => (await import('./speaker.ts')).metallbSpeaker),
+    'metallb-controller': () => lazyProgram(async () => (await import('./controller.ts')).metallbController),
+    'metallb-speaker': () => lazyProgram(async () => (await import('./speaker.ts')).metallbSpeaker),
   },
 }

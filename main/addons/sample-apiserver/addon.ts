@@ -1,7 +1,9 @@
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import type { Addon } from '../shared/addon.ts'
-import { wardleProgram } from './programs.ts'
 
 /** Kubernetes' example aggregated API server. Users bring its manifest. */
 export const sampleApiServer: Addon = {
-  programs: { 'sample-apiserver': wardleProgram },
+  programs: {
+    'sample-apiserver': (node) => lazyProgram(async () => (await import('./programs.ts')).wardleProgram(node)),
+  },
 }

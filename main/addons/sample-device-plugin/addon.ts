@@ -1,7 +1,7 @@
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import type { Addon } from '../shared/addon.ts'
-import { devicePlugin } from './programs.ts'
 
 /** Kubernetes' example device plugin. Its manifest is the sample `resources/manifests/sample-device-plugin.yaml`. */
 export const sampleDevicePlugin: Addon = {
-  programs: { 'sample-device-plugin': () => devicePlugin },
+  programs: { 'sample-device-plugin': () => lazyProgram(async () => (await import('./programs.ts')).devicePlugin) },
 }

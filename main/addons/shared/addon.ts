@@ -83,8 +83,6 @@ export interface AddonNode {
   podProgram(name: string, start: StartComponent, usage?: IdleUsage): Program
   /** Like `podProgram`, on the machine's network. Only one process can have the name. */
   componentProgram(name: string, start: StartComponent): Program
-  /** A program that is loaded with `import()` and starts a virtual millisecond later. */
-  lazyProgram(load: () => Promise<Program>): Program
   setIdleUsage(context: ProcessContext, usage: IdleUsage): void
   /** Shows in the window which of a program's settings are not simulated, until the scope closes. */
   warnNotSimulated(scope: Scope, program: string, settings: readonly string[]): void

@@ -26,7 +26,7 @@ import { policyAgentCertificate } from '../../node/network/policy/agent-certific
 import type { Program, ProgramLookup } from '../../node/runtime/processes/program.ts'
 import { setLabVersion } from '../../node/runtime/processes/release-binary.ts'
 import { lazyContainerTools, type LazyContainerTools } from './lazy-container-tools.ts'
-import { lazyProgram } from './components/lazy-program.ts'
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 import { ManifestFolder } from './components/manifest-folder.ts'
 import { nodeAuthorityPath } from './components/node-authority.ts'
 import { machineHosts, writeKubeletFiles, writeLoginFiles } from './node-files.ts'
@@ -222,21 +222,19 @@ export class ClusterNode {
         ...hostComponents(this.#programs),
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
-        ['orrery-debug', lazyProgram(machine.kernel, this.#dependencies.debugCommand)],
-        ['orrery-grade', lazyProgram(machine.kernel, this.#dependencies.gradeCommand)],
-        ['git', lazyProgram(machine.kernel, async () => (await import('../../node-commands/git/git.ts')).git)],
+        ['orrery-debug', lazyProgram(this.#dependencies.debugCommand)],
+        ['orrery-grade', lazyProgram(this.#dependencies.gradeCommand)],
+        ['git', lazyProgram(async () => (await import('../../node-commands/git/git.ts')).git)],
         [
           'helm',
-          lazyProgram(machine.kernel, async () =>
-            (await import('../../node-commands/clients/helm.ts')).machineHelm(() => this.host),
-          ),
+          lazyProgram(async () => (await import('../../node-commands/clients/helm.ts')).machineHelm(() => this.host)),
         ],
         ['kubectl', machineKubectl(() => this.host, this.#options.publishPort)],
         [
           'kubeadm',
           this.#options.spec.empty
             ? withoutKubeadm
-            : lazyProgram(machine.kernel, async () =>
+            : lazyProgram(async () =>
                 (await import('../../node-commands/kubeadm/commands/kubeadm.ts')).kubeadm(
                   kubeadmEnvironment(this.#options, spec, machine, systemd),
                 ),
@@ -272,7 +270,7 @@ export class ClusterNode {
   }
 
   #localClusterTool(name: 'minikube' | 'kind'): Program {
-    return lazyProgram(this.machine.kernel, async () =>
+    return lazyProgram(async () =>
       (await import('./local-cluster-tools.ts')).localClusterTool(name, this.#options.spec, {
         host: this.host,
         nodes: this.#dependencies.labNodes,

@@ -1,7 +1,7 @@
 import type { ProgramTable } from '../../node/runtime/processes/program.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import type { ContainerTools, ContainerToolsOptions } from '../../node-commands/docker/container-tools.ts'
-import { lazyProgram } from './components/lazy-program.ts'
+import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
 
 const directory = '/var/lib/local-images'
 
@@ -21,6 +21,6 @@ export function lazyContainerTools(options: Omit<ContainerToolsOptions, 'directo
     ))
   if (runtimeState(machine).files.exists(`${directory}/runtime`)) machine.kernel.hold(load())
   const names = ['docker', 'podman', 'ctr'] as const
-  const programs = new Map(names.map((name) => [name, lazyProgram(machine.kernel, async () => (await load())[name])]))
+  const programs = new Map(names.map((name) => [name, lazyProgram(async () => (await load())[name])]))
   return { programs, load }
 }

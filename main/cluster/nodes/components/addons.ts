@@ -2,7 +2,6 @@ import type { AddonNode } from '../../../addons/shared/addon.ts'
 import { addonPrograms } from '../../../addons/table.ts'
 import type { Program, ProgramLookup } from '../../../node/runtime/processes/program.ts'
 import { componentProgram, podProgram, setIdleUsage } from './component-programs.ts'
-import { lazyProgram } from './lazy-program.ts'
 import { settingWarnings } from './setting-warnings.ts'
 import type { NodeContext } from './node-context.ts'
 
@@ -14,7 +13,6 @@ export function addonProgramsOf({ machine, network, options }: NodeContext): Pro
     spec: options.spec,
     podProgram: (name, start, usage) => podProgram(machine, name, start, usage),
     componentProgram: (name, start) => componentProgram(machine, name, start),
-    lazyProgram: (load) => lazyProgram(machine.kernel, load),
     setIdleUsage,
     warnNotSimulated: (scope, program, settings) => settingWarnings(machine).set(scope, program, settings),
   }

@@ -13,7 +13,7 @@ import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { asComponentBinary } from './component-binary.ts'
 import { machineKubectl } from '../../../node-commands/clients/kubectl.ts'
 import { jq } from '../../../programs/languages/jq/jq.ts'
-import { lazyProgram } from './lazy-program.ts'
+import { lazyProgram } from '../../../node/runtime/processes/lazy-program.ts'
 
 const componentNames = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy']
 
@@ -38,29 +38,13 @@ function otherPrograms(node: NodeContext): ProgramLookup {
   )
   const addons = addonProgramsOf(node)
   const programs = new Map([
-    [
-      'nsenter',
-      lazyProgram(node.machine.kernel, async () =>
-        (await import('../../../node-commands/system/nsenter.ts')).nsenter(node.host),
-      ),
-    ],
+    ['nsenter', lazyProgram(async () => (await import('../../../node-commands/system/nsenter.ts')).nsenter(node.host))],
     ['kubectl', machineKubectl(node.host)],
-    ['git', lazyProgram(node.machine.kernel, async () => (await import('../../../node-commands/git/git.ts')).git)],
-    [
-      'registry',
-      lazyProgram(
-        node.machine.kernel,
-        async () => (await import('../../../programs/servers/registry/registry.ts')).registry,
-      ),
-    ],
-    [
-      'helm',
-      lazyProgram(node.machine.kernel, async () =>
-        (await import('../../../node-commands/clients/helm.ts')).machineHelm(node.host),
-      ),
-    ],
-    ['gpg', lazyProgram(node.machine.kernel, async () => (await import('../../../node-commands/system/gpg.ts')).gpg)],
-    ['yq', lazyProgram(node.machine.kernel, async () => (await import('../../../programs/languages/yq/yq.ts')).yq)],
+    ['git', lazyProgram(async () => (await import('../../../node-commands/git/git.ts')).git)],
+    ['registry', lazyProgram(async () => (await import('../../../programs/servers/registry/registry.ts')).registry)],
+    ['helm', lazyProgram(async () => (await import('../../../node-commands/clients/helm.ts')).machineHelm(node.host))],
+    ['gpg', lazyProgram(async () => (await import('../../../node-commands/system/gpg.ts')).gpg)],
+    ['yq', lazyProgram(async () => (await import('../../../programs/languages/yq/yq.ts')).yq)],
     ['jq', jq()],
     ['chroot', chroot(node.host)],
     ...components.map((entry) => asComponentBinary(node, entry)),
