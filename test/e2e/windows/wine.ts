@@ -139,9 +139,9 @@ export class Wine {
 /** The packages that an installer ships beside the bundle. */
 function runtimePackages(): string[] {
   const { packages } = JSON.parse(fs.readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
-    packages: Record<string, { dev?: boolean; optional?: boolean; devOptional?: boolean }>
+    packages: Record<string, { dev?: boolean; optional?: boolean; devOptional?: boolean; link?: boolean }>
   }
   return Object.entries(packages)
-    .filter(([path, { dev, optional, devOptional }]) => path !== '' && !dev && !optional && !devOptional)
+    .filter(([path, { dev, optional, devOptional, link }]) => path !== '' && !link && !dev && !optional && !devOptional)
     .map(([path]) => path)
 }
