@@ -1,7 +1,6 @@
 import { resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
-import { objectSpread } from './main/loader/object-spread.ts'
 import { cachedChunks } from './main/loader/plugin.ts'
 
 const at = (path: string): string => resolve(import.meta.dirname, path)
@@ -13,7 +12,7 @@ const checks = { bundlerTimings: false }
  *  the command line, `worker` the thread in which the cluster lives. */
 export default defineConfig({
   main: {
-    plugins: [objectSpread(), cachedChunks()],
+    plugins: [cachedChunks()],
     // The bundled `ws` does without its optional native add-ons.
     define: { 'process.env.WS_NO_BUFFER_UTIL': 'true', 'process.env.WS_NO_UTF_8_VALIDATE': 'true' },
     build: {

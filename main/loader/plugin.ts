@@ -20,33 +20,10 @@ ${load('orrery', `${externals}, command === 'kubectl' ? command + verb : command
   'worker.cjs': load('worker'),
 }
 
-/** Reads each import once, since the bundler's getters are slow in hot code. Needs constant exports and no cycles. */
-function bindImports(code: string): string {
-  const declaration = /^const (require_[\w$]+) = require\("\.[^"]+"\);/gm
-  const used = new Map([...code.matchAll(declaration)].map(([, chunk]) => [chunk, new Set<string>()]))
-  return code
-    .replace(/\b(require_[\w$]+)\.([\w$]+)/g, (text, chunk: string, name: string) =>
-      used.get(chunk)?.add(`${name}: ${chunk}$$${name}`) ? `${chunk}$$${name}` : text,
-    )
-    .replace(declaration, (text, chunk: string) => `${text} const { ${[...used.get(chunk)!].join(', ')} } = ${chunk};`)
-}
-
 /** Build step for `loader.ts`: makes each CommonJS chunk one function expression, and writes the entry files. */
 export function cachedChunks(): Plugin {
   return {
     name: 'cached-chunks',
-    transform: {
-      filter: { code: /^export let /m },
-      handler(code, id) {
-        // Some libraries declare a constant this way.
-        const names = [...code.matchAll(/^export let (\w+)/gm)].map(([, name]) => name!)
-        const isConstant = (name: string): boolean =>
-          code.includes(`export let ${name} =`) &&
-          code.split(new RegExp(`\\b${name}\\s*(?:[-+*/|&?]*=[^=]|\\+\\+|--)`)).length === 2
-        if (id.includes('node_modules') && names.every(isConstant)) return
-        this.error(`${id}: other chunks would not see changes to an exported "let"; export a function`)
-      },
-    },
     generateBundle(_, bundle) {
       const checked = new Set<string>()
       const checkCycles = (name: string, path: readonly string[]): void => {
@@ -59,8 +36,7 @@ export function cachedChunks(): Plugin {
       for (const name of Object.keys(bundle)) checkCycles(name, [])
       for (const chunk of Object.values(bundle)) {
         if (chunk.type !== 'chunk' || chunk.fileName === 'chunks/loader.cjs') continue
-        if (chunk.code.includes('__esmMin(')) this.error(`${chunk.fileName} assigns its exports late`)
-        let code = bindImports(chunk.code)
+        let { code } = chunk
         // A script restored from the cache cannot use import().
         const imported = chunk.moduleIds.flatMap((id) => this.getModuleInfo(id)?.dynamicallyImportedIds ?? [])
         for (const id of new Set(imported)) code = code.replaceAll(`import(${JSON.stringify(id)})`, '__$&')
