@@ -37,11 +37,7 @@ function compare(name: string, run: (random: Random) => AsyncIterable<number>): 
   test(name, { timeout: rounds(600_000) }, async () => {
     const codes: number[] = []
     for await (const code of run(new Random(seed))) codes.push(code)
-    const differences = pair
-      .takeDifferences()(await import('node:fs'))
-      .appendFileSync(
-        `## ${name} ${codes.length} ${codes.filter((c) => c < 300).length} ${differences.length}\n${differences.join('\n')}\n`,
-      )
+    const differences = pair.takeDifferences()
     expect(differences.slice(0, 10).join('\n\n'), `${differences.length} of ${codes.length} differ`).toBe('')
     expect(codes.filter((code) => code < 300).length).toBeGreaterThan(codes.length / 10)
     expect(codes.filter((code) => code === 422).length).toBeGreaterThan(codes.length / 10)
