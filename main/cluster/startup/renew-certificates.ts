@@ -51,7 +51,8 @@ export function renewNodeCertificates({ options: { keyPairs, epoch }, nodes }: S
       key: read(files, `${pkiFolder}/${name}.key`),
     })),
   )
-  const authorities = [keyPairs.ca, ...pairs].flatMap((pair) => readAuthority(pair) ?? [])
+  const distinct = new Map([keyPairs.ca, ...pairs].map((pair) => [pair.certificate + pair.key, pair]))
+  const authorities = [...distinct.values()].flatMap((pair) => readAuthority(pair) ?? [])
   for (const files of systems) {
     for (const path of paths) {
       const text = read(files, path)
