@@ -114,6 +114,15 @@ test.each(commands)('%s', async (line) => {
 /** No pod has this address of the simulated network, so packets to it are dropped. */
 const dropped = '10.99.0.1'
 
+test('a note says that a connection is not awaited for as long as asked', async () => {
+  const notes = () => node.kernel.notes.list().entries.map(({ feature }) => feature)
+  const feature = 'waiting more than 10 seconds for a connection'
+  await simulated(`curl -s ${dropped}; curl -s -m 10 ${dropped}`)
+  expect(notes()).not.toContain(feature)
+  expect((await simulated(`curl -s -m 30 ${dropped}`)).code).toBe(28)
+  expect(notes()).toContain(feature)
+})
+
 test('dropped packets and a slow lookup are not a slow answer', async () => {
   for (const option of ['-m', '--connect-timeout'])
     expect(await simulated(`curl -sS ${option} 2 -w '%{exitcode} %{time_connect}' ${dropped}`)).toEqual({

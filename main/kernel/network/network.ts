@@ -34,7 +34,7 @@ interface LinkQuality {
 
 const loopback: LinkQuality = { latencyMs: 0.03, jitter: 0.2 }
 const localNetwork: LinkQuality = { latencyMs: 0.25, jitter: 0.3 }
-const dialTimeoutMs = 10_000
+export const dialTimeoutMs = 10_000
 /** TCP's first SYN retransmission timeout. It doubles each time. */
 const synRetryMs = 1_000
 /** The most machines that a flow is forwarded through. */

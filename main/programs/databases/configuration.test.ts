@@ -229,3 +229,20 @@ test("RabbitMQ takes the settings of Bitnami's chart, and logs a refused login t
   expect(await sh(`${api}/policies/%2f/ha -X PUT`)).toContain('route PUT /api/policies/*/* is not simulated')
   expect(await sh(`${api}/invented`)).toContain('Object Not Found')
 })
+
+test.each([
+  ['mongo', `${start} mongod`, "mongosh --quiet --eval 'db.stats()'", "MongoDB's storageSize"],
+  ['mongo', `${start} mongod`, `mongosh --quiet --eval 'db.adminCommand({ getLog: "global" })'`, "MongoDB's getLog"],
+  ['redis', 'redis-server', 'redis-cli info keyspace', "Redis's avg_ttl"],
+  ['busybox', 'sleep 99', 'ps -o vsz', 'virtual memory'],
+])('%s: an invented figure has a note (%#)', async (image, script, command, feature) => {
+  const { sh, notes } = await started(image, script)
+  expect(notes()).not.toContain(feature)
+  await sh(command)
+  expect(notes()).toContain(feature)
+})
+
+test('Redis counts the keys that expire', async () => {
+  const { sh } = await started('redis', 'redis-server')
+  expect(await sh('redis-cli set a 1; redis-cli set b 2 ex 99; redis-cli info')).toContain('db0:keys=2,expires=1,')
+})

@@ -1,3 +1,4 @@
+import { dialTimeoutMs } from '../../kernel/network/network.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { contentCodings } from '../../kernel/downloads.ts'
 import { curlError } from './curl-failure.ts'
@@ -150,6 +151,7 @@ async function send(
       log(() => handshakeLines(chain, problems, { ...facts, asking: asking() }))
     },
   }
+  const connectMs = Number(values.get('connect-timeout') ?? 0) * 1000
   const timed = await fetchWithin(
     context,
     address,
@@ -165,11 +167,15 @@ async function send(
       onConnect,
       relays: (response) => isRelayable(context, options, output, response),
     },
-    { totalMs, connectMs: Number(values.get('connect-timeout') ?? 0) * 1000 },
+    { totalMs, connectMs },
   )
   const { outcome, expired, times } = timed
   if (outcome.ok && outcome.downloaded) for (const step of [onResolved, onConnect]) step()
-  if (!outcome.ok && outcome.failure.kind === 'timeout' && !expired && times.connected !== undefined)
-    context.notSimulated('waiting more than 10 minutes for a response', 'curl gives up; set a longer time with -m')
+  if (!outcome.ok && outcome.failure.kind === 'timeout' && !expired) {
+    if (times.connected !== undefined)
+      context.notSimulated('waiting more than 10 minutes for a response', 'curl gives up; set a longer time with -m')
+    else if ((connectMs || (totalMs ?? 0)) > dialTimeoutMs)
+      context.notSimulated('waiting more than 10 seconds for a connection', 'curl gives up; repeat it with --retry')
+  }
   return { ...timed, protocol }
 }

@@ -16,6 +16,11 @@ interface PsColumn {
 const nameOfEntry = (entry: ProcessEntry): string => (entry.command[0] ?? '').split('/').at(-1)!.replace(/^-/, '')
 const kib = (bytes: number): string => String(Math.round(bytes / 1024))
 
+function virtualSize(entry: ProcessEntry, context: ProcessContext, silent: boolean = false): string {
+  context.notSimulated('virtual memory', "ps's VSZ is 2.5 times its RSS", { silent })
+  return kib(entry.memoryBytes * 2.5)
+}
+
 /** The columns of `ps -o`, with the header, width and alignment that procps uses. */
 const psColumns: Readonly<Record<string, PsColumn>> = {
   pid: { title: 'PID', width: 7, right: true, of: (entry) => String(entry.pid) },
@@ -35,7 +40,7 @@ const psColumns: Readonly<Record<string, PsColumn>> = {
     of: (entry, context) => longTime({ cpuMs: context.clock.now() - entry.startedAt }).replace(/^00:/, ''),
   },
   rss: { title: 'RSS', width: 5, right: true, of: (entry) => kib(entry.memoryBytes) },
-  vsz: { title: 'VSZ', width: 6, right: true, of: (entry) => kib(entry.memoryBytes * 2.5) },
+  vsz: { title: 'VSZ', width: 6, right: true, of: virtualSize },
   stat: { title: 'STAT', width: 4, right: false, of: (entry) => (entry.stopped ? 'T' : 'S') },
   pcpu: { title: '%CPU', width: 4, right: true, of: (entry, context) => cpuShare(context, entry) },
   pmem: {
@@ -172,11 +177,12 @@ export const ps: Program = async (context) => {
     )
   if (letters.includes('u')) {
     const memory = context.limits.machineMemoryBytes
+    // The note is only listed, as few people run `ps aux` for VSZ.
     return write(
       'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',
       entries.map(
         (entry) =>
-          `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${cpuShare(context, entry).padStart(4)} ${((entry.memoryBytes / memory) * 100).toFixed(1).padStart(4)} ${kib(entry.memoryBytes * 2.5).padStart(6)} ${kib(entry.memoryBytes).padStart(5)} ${'?'.padEnd(8)} ${(entry.stopped ? 'T' : 'S').padEnd(4)} ${startTime(entry)} ${cpuTime(entry).trim().padStart(6)} ${commandText(entry)}`,
+          `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${cpuShare(context, entry).padStart(4)} ${((entry.memoryBytes / memory) * 100).toFixed(1).padStart(4)} ${virtualSize(entry, context, true).padStart(6)} ${kib(entry.memoryBytes).padStart(5)} ${'?'.padEnd(8)} ${(entry.stopped ? 'T' : 'S').padEnd(4)} ${startTime(entry)} ${cpuTime(entry).trim().padStart(6)} ${commandText(entry)}`,
       ),
     )
   }

@@ -34,6 +34,7 @@ export interface MongoHost {
   /** Applies a write and replicates it to the secondaries. */
   apply(entry: Entry): void
   salt(): string
+  notSimulated(feature: string, instead: string): void
 }
 
 /** Per-connection state that persists between commands. */
@@ -481,7 +482,11 @@ export const commands: Readonly<Record<string, Command>> = {
     featureCompatibilityVersion: { version: host.version.split('.').slice(0, 2).join('.') },
     ok: 1,
   }),
-  getLog: () => ({ totalLinesWritten: 0, log: [], ok: 1 }),
+  getLog: ({ host, command }) => {
+    // Every shell asks for the start-up warnings, and there are none.
+    if (command.getLog !== 'startupWarnings') host.notSimulated("MongoDB's getLog", 'it is empty; use kubectl logs')
+    return { totalLinesWritten: 0, log: [], ok: 1 }
+  },
   hostInfo: ({ host }) => ({
     system: { hostname: host.hostname, cpuArch: 'x86_64' },
     os: { type: 'Linux', name: 'Ubuntu', version: '24.04' },
@@ -606,6 +611,7 @@ export const commands: Readonly<Record<string, Command>> = {
     return { dropped: database, ok: 1 }
   },
   dbStats: ({ host, database }) => {
+    host.notSimulated("MongoDB's storageSize", 'it is the size of the data, plus 4 KiB for each collection')
     const collections = [...(host.store.databases.get(database)?.values() ?? [])]
     const dataSize = collections.reduce((sum, each) => sum + sizeOf(each), 0)
     return {

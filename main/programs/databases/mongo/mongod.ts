@@ -1,6 +1,7 @@
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import { serversManual } from '../directive-table.ts'
 import { scramSecret, ScramServer } from '../scram.ts'
 import { Binary, ObjectId, type Document, type Value } from './bson.ts'
 import {
@@ -125,6 +126,7 @@ class MongoServer {
         ),
       apply: (entry) => this.#apply(entry),
       salt: () => this.#bytes(28),
+      notSimulated: (feature, instead) => context.notSimulated(feature, instead, serversManual),
     }
   }
 

@@ -32,6 +32,11 @@ export class Keyspace {
     return this.#values.size
   }
 
+  /** How many keys have an expiry. */
+  get expiring(): number {
+    return this.#expires.size
+  }
+
   /** The approximate memory used by all keys and values. */
   get sizeBytes(): number {
     let sum = 0

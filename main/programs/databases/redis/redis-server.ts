@@ -454,7 +454,7 @@ class RedisServer {
   /** Builds the INFO reply for the given sections, or for all sections if none is given. */
   #info(sections: readonly string[]): string {
     if (sections.some((name) => /^keyspace$/i.test(name)))
-      this.#context.notSimulated("Redis's count of keys that expire", 'INFO shows 0', serversManual)
+      this.#context.notSimulated("Redis's avg_ttl", 'INFO shows 0', serversManual)
     const seconds = Math.floor((this.#context.clock.now() - this.#startedAt) / 1000)
     const replicas = [...this.#clients].filter((client) => client.isReplica).length
     return [
@@ -488,7 +488,7 @@ class RedisServer {
       `connected_slaves:${replicas}`,
       '',
       '# Keyspace',
-      ...(this.#keys && this.#keys.size > 0 ? [`db0:keys=${this.#keys.size},expires=0,avg_ttl=0`] : []),
+      ...(this.#keys && this.#keys.size > 0 ? [`db0:keys=${this.#keys.size},expires=${this.#keys.expiring},avg_ttl=0`] : []),
       '',
     ]
       .join('\r\n')

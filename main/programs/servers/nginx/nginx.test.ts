@@ -28,6 +28,7 @@ const proxied = 'location / { proxy_pass http://pool; }'
 test.each([
   [site(proxied, 'upstream pool { ip_hash; server 127.0.0.1:91; }'), '"ip_hash" directive'],
   [site(proxied, 'upstream pool { server 127.0.0.1:91 max_conns=5; }'), '"server" directive with "max_conns="'],
+  [site('location / { stub_status; }'), 'count of connections'],
   [site('proxy_cache pages;'), '"proxy_cache" directive'],
   [site('expires modified 1h;'), '"expires" directive with "modified"'],
   [site('access_log syslog:server=unix:/dev/log;'), '"access_log" directive with "syslog:"'],

@@ -133,6 +133,7 @@ function content(request: Request): Outcome | Promise<Outcome> {
   const pass = lastOf(blocks[0], 'proxy_pass') ?? lastOf(location?.block, 'proxy_pass')
   if (pass) return proxy(request, pass)
   if (!lastOf(location?.block, 'stub_status')) return serveFile(request)
+  worker.context.notSimulated("nginx's count of connections", 'stub_status counts one for each request', { manual })
   const { active, requests } = worker.counters
   const text = `Active connections: ${active} \nserver accepts handled requests\n ${requests} ${requests} ${requests} \nReading: 0 Writing: ${active} Waiting: 0 \n`
   return { status: 200, headers: { 'content-type': 'text/plain' }, body: new TextEncoder().encode(text) }
