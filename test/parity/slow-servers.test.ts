@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { serveHttp } from '../../main/kernel/http.ts'
 import { NodeUnderTest } from '../../main/node/runtime/testing/node-under-test.ts'
 
@@ -117,9 +117,13 @@ const dropped = '10.99.0.1'
 test('a note says that a connection is not awaited for as long as asked', async () => {
   const notes = () => node.kernel.notes.list().entries.map(({ feature }) => feature)
   const feature = 'waiting more than 10 seconds for a connection'
-  await simulated(`curl -s ${dropped}; curl -s -m 10 ${dropped}`)
+  const { stack } = node.machine
+  const url = `${stack.addresses[0]}:8080`
+  stack.ingress.push(() => 'drop')
+  onTestFinished(() => void stack.ingress.pop())
+  await simulated(`curl -s ${url}; curl -s -m 10 ${url}`)
   expect(notes()).not.toContain(feature)
-  expect((await simulated(`curl -s -m 30 ${dropped}`)).code).toBe(28)
+  expect((await simulated(`curl -s -m 30 ${url}`)).code).toBe(28)
   expect(notes()).toContain(feature)
 })
 

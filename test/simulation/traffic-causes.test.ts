@@ -35,7 +35,9 @@ describe('live traffic', { timeout: 120_000 }, () => {
           kubectl create ingress $to --class nginx --rule "$to.test/*=$to:80"; done
         annotated() { kubectl create ingress $1 --class nginx --rule "$1.test/*=$2:80" --annotation nginx.ingress.kubernetes.io/$3; }
         annotated closed bin whitelist-source-range=203.0.113.0/24
-        annotated hasty bin proxy-read-timeout=1
+        # Ingresses that share the Service bin also share its canary.
+        kubectl expose service bin --name slow
+        annotated hasty slow proxy-read-timeout=1
         annotated limited bin limit-rpm=1
         kubectl create secret generic users --from-literal=auth="ada:$(openssl passwd -apr1 secret)"
         annotated locked bin auth-type=basic

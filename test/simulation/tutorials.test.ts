@@ -31,6 +31,9 @@ const jobImage = {
 let lab: SimulatedLab
 beforeAll(async () => {
   lab = await bootedLab({ spec: parseSpec({ nodes: 3, images: [jobImage] }, 'test', 1) })
+  const dns = { namespace: 'kube-system', labelSelector: 'k8s-app=kube-dns' }
+  const isDnsReady = async () => (await lab.client.list<Pod>(podKind, dns)).items.some(isPodReady)
+  await lab.until(isDnsReady, 60_000, 'CoreDNS ready')
 })
 afterAll(() => lab.cluster.stop())
 
