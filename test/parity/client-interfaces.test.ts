@@ -85,18 +85,25 @@ describe('kustomize', () => {
     return run({ argv: ['kustomize', 'k'], kubeconfig: '/dev/null', folder })
   }
 
-  test.each(['images: [{name: a, tag: b}]', 'inventory: {}', 'generatorOptions: {DisableNameSuffixHash: true}', 'labels: [{pairs: {a: b}, fields: [{path: data, create: true}]}]'])(
-    'answers %s as the real one does',
-    async (text) => expect(await build(runOurs, text)).toEqual(await build(runReal, text)),
+  test.each([
+    'images: [{name: a, tag: b}]',
+    'inventory: {}',
+    'generatorOptions: {DisableNameSuffixHash: true}',
+    'labels: [{pairs: {a: b}, fields: [{path: data, create: true}]}]',
+  ])('answers %s as the real one does', async (text) =>
+    expect(await build(runOurs, text)).toEqual(await build(runReal, text)),
   )
 
-  test.each([['buildMetadata: [managedByLabel]', 'field buildMetadata']])('refuses %s, which the real one builds', async (text, feature) => {
-    expect(await build(runReal, text)).toMatchObject({ code: 0 })
-    expect(await build(runOurs, text)).toMatchObject({
-      code: 1,
-      err: expect.stringContaining(`${feature} is not simulated`),
-    })
-  })
+  test.each([['buildMetadata: [managedByLabel]', 'field buildMetadata']])(
+    'refuses %s, which the real one builds',
+    async (text, feature) => {
+      expect(await build(runReal, text)).toMatchObject({ code: 0 })
+      expect(await build(runOurs, text)).toMatchObject({
+        code: 1,
+        err: expect.stringContaining(`${feature} is not simulated`),
+      })
+    },
+  )
 })
 
 const realEtcdctl = (...args) =>

@@ -488,7 +488,9 @@ class RedisServer {
       `connected_slaves:${replicas}`,
       '',
       '# Keyspace',
-      ...(this.#keys && this.#keys.size > 0 ? [`db0:keys=${this.#keys.size},expires=${this.#keys.expiring},avg_ttl=0`] : []),
+      ...(this.#keys && this.#keys.size > 0
+        ? [`db0:keys=${this.#keys.size},expires=${this.#keys.expiring},avg_ttl=0`]
+        : []),
       '',
     ]
       .join('\r\n')
