@@ -200,6 +200,8 @@ describe('stateless', () => {
       )
       return body instanceof Uint8Array ? new TextDecoder().decode(body) : String(body)
     }
+    // kube-proxy takes up to a second to program new endpoints.
+    await lab.cluster.kernel.runFor(2_000)
     expect(await through('cmd=get&key=messages')).toBe('{"data":""}')
     await lab.cluster.kernel.runFor(5_000)
     expect(await through('cmd=set&key=messages&value=TestEntry')).toBe('{"message":"Updated"}')
