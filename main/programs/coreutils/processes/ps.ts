@@ -16,9 +16,10 @@ interface PsColumn {
 const nameOfEntry = (entry: ProcessEntry): string => (entry.command[0] ?? '').split('/').at(-1)!.replace(/^-/, '')
 const kib = (bytes: number): string => String(Math.round(bytes / 1024))
 
-function virtualSize(entry: ProcessEntry, context: ProcessContext, silent: boolean = false): string {
-  context.notSimulated('virtual memory', "ps's VSZ is 2.5 times its RSS", { silent })
-  return kib(entry.memoryBytes * 2.5)
+const virtualSize = (entry: ProcessEntry): string => kib(entry.memoryBytes * 2.5)
+
+function noteVirtualSize(context: ProcessContext, silent: boolean): void {
+  context.notSimulated('virtual memory', 'VSZ and VIRT are 2.5 times the resident size', { silent })
 }
 
 /** The columns of `ps -o`, with the header, width and alignment that procps uses. */
@@ -115,6 +116,7 @@ export const ps: Program = async (context) => {
     const name = key.replace(/^[-+]/, '')
     const column = psColumns[otherNames[name] ?? name]
     if (!column) return rejectField(context, name, 'error: unknown sort specifier')
+    if (column.of === virtualSize) noteVirtualSize(context, false)
     const order = (a: string, b: string): number =>
       column.right && !Number.isNaN(Number(a)) ? Number(a) - Number(b) : Number(a > b) - Number(a < b)
     entries.sort((a, b) => order(column.of(a, context), column.of(b, context)) * (key.startsWith('-') ? -1 : 1))
@@ -132,6 +134,7 @@ export const ps: Program = async (context) => {
       const known = otherNames[name] ?? name
       const column = busybox && name === 'cmd' ? undefined : psColumns[known]
       if (!column) return rejectField(context, name, `error: unknown user-defined format specifier "${name}"`)
+      if (column.of === virtualSize) noteVirtualSize(context, false)
       columns.push({
         ...column,
         width: Math.max(
@@ -178,11 +181,12 @@ export const ps: Program = async (context) => {
   if (letters.includes('u')) {
     const memory = context.limits.machineMemoryBytes
     // The note is only listed, as few people run `ps aux` for VSZ.
+    noteVirtualSize(context, true)
     return write(
       'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',
       entries.map(
         (entry) =>
-          `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${cpuShare(context, entry).padStart(4)} ${((entry.memoryBytes / memory) * 100).toFixed(1).padStart(4)} ${virtualSize(entry, context, true).padStart(6)} ${kib(entry.memoryBytes).padStart(5)} ${'?'.padEnd(8)} ${(entry.stopped ? 'T' : 'S').padEnd(4)} ${startTime(entry)} ${cpuTime(entry).trim().padStart(6)} ${commandText(entry)}`,
+          `${entry.user.padEnd(8)} ${String(entry.pid).padStart(7)} ${cpuShare(context, entry).padStart(4)} ${((entry.memoryBytes / memory) * 100).toFixed(1).padStart(4)} ${virtualSize(entry).padStart(6)} ${kib(entry.memoryBytes).padStart(5)} ${'?'.padEnd(8)} ${(entry.stopped ? 'T' : 'S').padEnd(4)} ${startTime(entry)} ${cpuTime(entry).trim().padStart(6)} ${commandText(entry)}`,
       ),
     )
   }
@@ -278,6 +282,7 @@ export const top: Program = async (context) => {
         isBusybox(context) ? "top's measurement of load, CPU and memory" : "top's summary of load, CPU and memory",
         'it shows fixed figures; use kubectl top',
       )
+    if (page === 0 && !isBusybox(context)) noteVirtualSize(context, true)
     const text = !isBusybox(context)
       ? procpsPage(context, entries, flags.has('c') ? commandText : nameOfEntry)
       : `Mem: ${used}K used, ${total - used}K free, 1204K shrd, 21480K buff, ${Math.round(total * 0.17)}K cached\nCPU:   2% usr   1% sys   0% nic  97% idle   0% io   0% irq   0% sirq\nLoad average: 0.08 0.06 0.01 1/214 ${context.pid}\n  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('\n')}\n`
@@ -300,7 +305,7 @@ function procpsPage(
   const up = minutes >= 60 ? `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}` : `${minutes} min`
   const rows = entries.map(
     (entry) =>
-      `${String(entry.pid).padStart(7)} ${entry.user.slice(0, 8).padEnd(8)}  20   0 ${kib(entry.memoryBytes * 2.5).padStart(7)} ${kib(entry.memoryBytes).padStart(6)} ${kib(entry.memoryBytes * 0.8).padStart(6)} S ${cpuShare(context, entry).padStart(5)} ${((entry.memoryBytes / total) * 100).toFixed(1).padStart(5)} ${`${Math.floor(entry.cpuMs / 60_000)}:${((entry.cpuMs / 1000) % 60).toFixed(2).padStart(5, '0')}`.padStart(9)} ${title(entry)}`,
+      `${String(entry.pid).padStart(7)} ${entry.user.slice(0, 8).padEnd(8)}  20   0 ${virtualSize(entry).padStart(7)} ${kib(entry.memoryBytes).padStart(6)} ${kib(entry.memoryBytes * 0.8).padStart(6)} S ${cpuShare(context, entry).padStart(5)} ${((entry.memoryBytes / total) * 100).toFixed(1).padStart(5)} ${`${Math.floor(entry.cpuMs / 60_000)}:${((entry.cpuMs / 1000) % 60).toFixed(2).padStart(5, '0')}`.padStart(9)} ${title(entry)}`,
   )
   return `top - ${formatDate('%H:%M:%S', now)} up ${up},  0 users,  load average: 0.08, 0.06, 0.01
 Tasks: ${String(entries.length).padStart(3)} total,   1 running, ${String(Math.max(0, entries.length - 1)).padStart(3)} sleeping,   0 stopped,   0 zombie
