@@ -94,16 +94,14 @@ describe('kustomize', () => {
     expect(await build(runOurs, text)).toEqual(await build(runReal, text)),
   )
 
-  test.each([['buildMetadata: [managedByLabel]', 'field buildMetadata']])(
-    'refuses %s, which the real one builds',
-    async (text, feature) => {
-      expect(await build(runReal, text)).toMatchObject({ code: 0 })
-      expect(await build(runOurs, text)).toMatchObject({
-        code: 1,
-        err: expect.stringContaining(`${feature} is not simulated`),
-      })
-    },
-  )
+  test('refuses buildMetadata, which the real one builds', async () => {
+    const text = 'buildMetadata: [managedByLabel]'
+    expect(await build(runReal, text)).toMatchObject({ code: 0 })
+    expect(await build(runOurs, text)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('field buildMetadata is not simulated'),
+    })
+  })
 })
 
 const realEtcdctl = (...args) =>

@@ -1,6 +1,12 @@
 import { lazyProgram } from '../../node/runtime/processes/lazy-program.ts'
-import type { Addon } from '../shared/addon.ts'
+import type { Program } from '../../node/runtime/processes/program.ts'
+import type { Addon, AddonNode } from '../shared/addon.ts'
 import { volumeSnapshotsEntry } from './catalogue.ts'
+import type { SidecarName } from './sidecars.ts'
+
+function sidecar(name: SidecarName): (node: AddonNode) => Program {
+  return (node) => lazyProgram(async () => (await import('./sidecars.ts')).sidecarProgram(node, name))
+}
 
 /** Two CSI drivers, the sidecars that run beside any driver, and the snapshot controller. */
 export const csi: Addon = {
@@ -11,14 +17,10 @@ export const csi: Addon = {
     'csi-liveness-probe': () => lazyProgram(async () => (await import('./liveness-probe.ts')).csiLivenessProbe),
     'csi-node-driver-registrar': () =>
       lazyProgram(async () => (await import('./node-driver-registrar.ts')).nodeDriverRegistrar),
-    'csi-attacher': (node) =>
-      lazyProgram(async () => (await import('./sidecars.ts')).sidecarProgram(node, 'csi-attacher')),
-    'csi-provisioner': (node) =>
-      lazyProgram(async () => (await import('./sidecars.ts')).sidecarProgram(node, 'csi-provisioner')),
-    'csi-resizer': (node) =>
-      lazyProgram(async () => (await import('./sidecars.ts')).sidecarProgram(node, 'csi-resizer')),
-    'csi-snapshotter': (node) =>
-      lazyProgram(async () => (await import('./sidecars.ts')).sidecarProgram(node, 'csi-snapshotter')),
+    'csi-attacher': sidecar('csi-attacher'),
+    'csi-provisioner': sidecar('csi-provisioner'),
+    'csi-resizer': sidecar('csi-resizer'),
+    'csi-snapshotter': sidecar('csi-snapshotter'),
     'snapshot-controller': (node) =>
       lazyProgram(async () => (await import('./sidecars.ts')).snapshotControllerProgram(node)),
   },

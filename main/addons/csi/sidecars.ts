@@ -48,7 +48,9 @@ const sidecarControllers: Readonly<
   'csi-snapshotter': (driver) => [csiSnapshotterController(driver)],
 }
 
-export function sidecarProgram(node: AddonNode, name: keyof typeof sidecarControllers): Program {
+export type SidecarName = keyof typeof sidecarControllers
+
+export function sidecarProgram(node: AddonNode, name: SidecarName): Program {
   return withFlags(controllerUsage(name), async (context, flags) => {
     const driver = await connectToDriver(context, flags)
     await context.stderr.write(`CSI driver name: ${JSON.stringify(driver.driver)}\n`)
