@@ -62,6 +62,9 @@ let folder: string
 beforeAll(async () => {
   lab = await startParityLab()
   folder = mkdtempSync(join(tmpdir(), 'parity-files-'))
+  // Until then, two kubectls may discover different API groups.
+  await setUp('wait --for=create apiservice/v1beta1.metrics.k8s.io --timeout=90s')
+  await setUp('wait --for=condition=Available apiservice/v1beta1.metrics.k8s.io --timeout=90s')
 })
 afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
@@ -84,20 +87,21 @@ interface Shown {
 
 const liveAttempts = 3
 
+/** Runs a command that is not compared. Our kubectl does it, since that starts no process. */
+async function setUp(line: string): Promise<void> {
+  const { code, err } = await runOurs({ argv: wordsOf(line), kubeconfig: lab.kubeconfig, folder })
+  if (code !== 0) throw new Error(`kubectl ${line}: ${err}`)
+}
+
 /** Writes a side's files and creates its namespace, with the objects that controllers add to every namespace. */
 async function prepare(side: Side, files: ParityCase['files']): Promise<void> {
   for (const [name, text] of Object.entries({ 'about.txt': '', ...files })) {
     mkdirSync(dirname(join(side.folder, name)), { recursive: true })
     writeFileSync(join(side.folder, name), text.replaceAll('$NS', side.namespace))
   }
-  for (const line of [
-    `create namespace ${side.namespace}`,
-    `wait --for=create serviceaccount/default -n ${side.namespace}`,
-    `wait --for=create configmap/kube-root-ca.crt -n ${side.namespace}`,
-  ]) {
-    const { code, err } = await runReal({ argv: wordsOf(line), kubeconfig: lab.kubeconfig, folder: side.folder })
-    if (code !== 0) throw new Error(`kubectl ${line}: ${err}`)
-  }
+  await setUp(`create namespace ${side.namespace}`)
+  await setUp(`wait --for=create serviceaccount/default -n ${side.namespace}`)
+  await setUp(`wait --for=create configmap/kube-root-ca.crt -n ${side.namespace}`)
 }
 
 async function runStep(step: Step, side: Side): Promise<Shown> {
@@ -150,12 +154,7 @@ async function runCase({ steps, files }: ParityCase): Promise<string[]> {
       if (difference) differences.push(difference)
     }
   } finally {
-    for (const side of sides)
-      await runReal({
-        argv: ['delete', 'namespace', side.namespace, '--wait=false'],
-        kubeconfig: lab.kubeconfig,
-        folder: side.folder,
-      })
+    for (const side of sides) await setUp(`delete namespace ${side.namespace} --wait=false --ignore-not-found`)
   }
   return differences
 }
