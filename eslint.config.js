@@ -30,21 +30,11 @@ const unlinted = [
   'main/programs/databases/postgres/engine.cjs',
 ]
 
-/** Types are checked by tsc and vue-tsc, layers by test/architecture; lint looks for promises nobody awaits and code nobody meant. */
+/** The rules that need types are in .oxlintrc.json, since the native compiler runs them much faster. */
 export default tseslint.config(
   { ignores: ['out/**', 'node_modules/**', 'main/api/generated/**', 'dist/**', 'test-results/**', ...unlinted, 'eslint.config.js', 'main/kernel/host.d.ts'] },
   ...tseslint.configs.recommended,
   ...vue.configs['flat/recommended'].map((config) => ({ files: ['renderer/**'], ...config })),
-  {
-    files: ['main/**/*.ts', 'preload/**/*.ts', 'test/**/*.ts', 'renderer/**/*.ts'],
-    languageOptions: { parserOptions: { project: './test/tsconfig.json', tsconfigRootDir: import.meta.dirname } },
-    rules: {
-      '@typescript-eslint/no-floating-promises': ['error', { ignoreVoid: true }],
-      '@typescript-eslint/no-misused-promises': ['error', { checksVoidReturn: false }],
-      '@typescript-eslint/await-thenable': 'error',
-      '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
-    },
-  },
   {
     files: ['**/*.vue'],
     languageOptions: { parser: vueParser, parserOptions: { parser: tseslint.parser, extraFileExtensions: ['.vue'] } },

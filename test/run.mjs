@@ -43,9 +43,8 @@ function needRealTools() {
 
 const vitest = (project) => ({ vitest: project })
 const types = [vueTsc('renderer/tsconfig.json'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json')]
-// ESLint's cache misses findings that follow from a type in another file, so CI does without it.
-const lintCache = process.env.CI ? [] : ['--cache', '--cache-location', 'node_modules/.cache/eslint']
-const eslint = [node, '--max-old-space-size=8192', '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), ...lintCache, '.']
+const eslint = [node, '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '.']
+const oxlint = [node, bin('oxlint', 'bin/oxlint'), '--type-aware']
 // A file's format depends on no other file, so CI checks the latest changes only.
 const recentSources = tier === 'rest' ? readHistory(root, ['*.ts', '*.vue'])?.changed.filter((file) => existsSync(join(root, file))).slice(0, 600) : undefined
 const formatted = recentSources ?? ['**/*.{ts,vue}']
@@ -54,7 +53,7 @@ const suites = [
   { name: 'generate', notIn: ['quick', 'rest', 'slow'], run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', run: [[node, 'main/desktop/start.mjs', '--prepare']] },
   // Longest time limits first: this lane gets little CPU until the other has finished.
-  { name: 'source', lane: 'cpu', notIn: ['quick', 'slow'], run: [eslint, ...types, ...(formatted.length > 0 ? [prettier] : [])] },
+  { name: 'source', lane: 'cpu', notIn: ['quick', 'slow'], run: [eslint, ...types, oxlint, ...(formatted.length > 0 ? [prettier] : [])] },
   { name: 'lessons', lane: 'cpu', notIn: ['quick'], ...vitest('lessons') },
   { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
   { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
