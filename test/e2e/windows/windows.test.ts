@@ -315,7 +315,10 @@ describe.runIf(hasWine)('Node for Windows, under Wine', { timeout: 180_000 }, ()
 
   test('Ctrl-C stops the lab and releases its lock', async () => {
     lab.child.kill('SIGINT')
-    expect(await lab.exited).toMatchObject({ code: 0, stderr: '' })
+    const { code, stderr } = await lab.exited
+    // A slow start reports its progress.
+    const errors = stderr.replace(/^orrery serve: starting: .*\n/gm, '')
+    expect({ code, errors }).toEqual({ code: 0, errors: '' })
     expect(readdirSync(wine.hostPath(`${userFolder}\\.orrery\\locks`))).toEqual([])
   })
 })
