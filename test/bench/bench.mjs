@@ -21,10 +21,11 @@ function refuse(message) {
 
 function list() {
   console.log(`${usage}\n`)
+  const width = Math.max(...benchmarks.map(({ name }) => name.length)) + 2
   for (const { name, measures, args, needs = [], baseline } of benchmarks) {
     const wants = baseline === 'required' ? ['--baseline', ...needs] : needs
-    console.log(`${name.padEnd(15)}${measures}${wants.length > 0 ? ` (needs ${wants.join(', ')})` : ''}`)
-    if (args) console.log(`${''.padEnd(17)}${args}`)
+    console.log(`${name.padEnd(width)}${measures}${wants.length > 0 ? ` (needs ${wants.join(', ')})` : ''}`)
+    if (args) console.log(`${''.padEnd(width + 2)}${args}`)
   }
 }
 
