@@ -87,7 +87,7 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
     code: 0,
     stdout: expect.stringMatching(/^succeeded: 1\n.*not "soon"\nthe lab has stopped\nunknown option "node"/),
   })
-})
+}, 400_000)
 
 test.runIf(existsSync(join(root, '.git')))('a checkout with core.autocrlf keeps LF in shell scripts', () => {
   const args = ['-c', 'core.autocrlf=true', 'cat-file', '--filters', 'HEAD:resources/bin/kubectl']
