@@ -53,10 +53,10 @@ export const slowTests: readonly string[] = [
   // Long walks through one feature of the built product, in real time.
   ...tests(
     'test/e2e',
-    `addons branch-dialogs branch-lab branches client-node-surface cloud databases diagnosis downloads exam exam-labs
-    ha helm helm-view host-shell images incident killercoda kubectl-flows labs lesson-undo library library-traffic
-    node-helm node-shell operator port-forwarders rabbitmq real-cluster recovery rehearse-* route-test
-    ship-application study-paths terminal timeline traffic-strip`,
+    `addons answers branch-dialogs branch-lab branches client-node-surface cloud databases diagnosis downloads exam
+    exam-labs ha helm helm-view host-shell images incident killercoda kubectl-flows labs lesson-undo library
+    library-traffic memory-budget node-dashboards node-helm node-shell operator port-forwarders rabbitmq real-cluster
+    recovery rehearse-* route-test ship-application study-paths terminal timeline traffic-strip trailing-replay`,
   ),
 ]
 
