@@ -221,9 +221,14 @@ interface ScalarAnalysis {
 
 const breaks = '\r\n\u0085\u2028\u2029'
 
+/** Most strings are names, paths or versions, which every style can represent. */
+const ordinary = /^[\w/][\w./-]*$/
+const unrestricted: ScalarAnalysis = { plainAllowed: true, singleAllowed: true, blockAllowed: true }
+
 /** libyaml's analysis of which scalar styles can represent a string in block context. */
 function analyze(text: string): ScalarAnalysis {
   if (text === '') return { plainAllowed: true, singleAllowed: true, blockAllowed: false }
+  if (ordinary.test(text)) return unrestricted
   let indicators = text.startsWith('---') || text.startsWith('...')
   let [special, lineBreaks, breakSpace, spaceBreak] = [false, false, false, false]
   let [previousSpace, previousBreak, afterBlank] = [false, false, true]

@@ -69,11 +69,15 @@ function settingText({ name, value }: Setting): string {
   return text.length > textMax ? `${text.slice(0, textMax)}…` : text
 }
 
+interface Matcher {
+  test(text: string): boolean
+}
+
 interface Rules {
-  readonly simulated: RegExp
-  readonly files: RegExp
+  readonly simulated: Matcher
+  readonly files: Matcher
   /** `values` is undefined for `<lab>`. */
-  readonly fixed: readonly { readonly name: RegExp; readonly values: RegExp | undefined }[]
+  readonly fixed: readonly { readonly name: Matcher; readonly values: Matcher | undefined }[]
 }
 
 const compiled: Partial<Record<SettingsOwner, Rules>> = {}
@@ -94,7 +98,13 @@ function rulesOf(owner: SettingsOwner): Rules {
   })
 }
 
-function anyOf(globs: readonly string[]): RegExp {
-  const patterns = globs.map((glob) => glob.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*'))
-  return new RegExp(`^(?:${patterns.join('|')})$`)
+/** Most entries are plain names, and compiling a pattern for each would slow a lab's start. */
+function anyOf(globs: readonly string[]): Matcher {
+  const names = new Set(globs)
+  const patterns = globs
+    .filter((glob) => glob.includes('*'))
+    .map((glob) => glob.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*'))
+  if (patterns.length === 0) return { test: (text) => names.has(text) }
+  const pattern = new RegExp(`^(?:${patterns.join('|')})$`)
+  return { test: (text) => names.has(text) || pattern.test(text) }
 }

@@ -59,18 +59,19 @@ const serverAddresses = ['127.0.0.1', '::1', '10.96.0.1', '192.168.64.10']
 export function createPki(options: PkiOptions): Pki {
   const { now, random } = options
   const caKey = newKey(random)
+  const publicKeyInfo = infoOf(caKey)
   const authority: DistinguishedName = [{ type: 'CN', value: 'kubernetes' }]
   const certificate = issueCertificate(
     {
       subject: authority,
-      publicKeyInfo: infoOf(caKey),
+      publicKeyInfo,
       serial: serial(random),
       notBefore: now - toleranceMs,
       notAfter: now + 10 * yearMs,
       extensions: [
         extension.keyUsage(keyUsageBit.digitalSignature | keyUsageBit.keyEncipherment | keyUsageBit.certificateSign),
         extension.authority(true),
-        extension.subjectKeyId(infoOf(caKey)),
+        extension.subjectKeyId(publicKeyInfo),
         extension.alternativeNames({ dnsNames: ['kubernetes'] }),
       ],
     },
