@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib'
+import { withFields } from '../kernel/with-fields.ts'
 import { lengthOf, type FileChange } from './file-change.ts'
 
 /** A record's place in a log. A log lasts from a start without one to the next orderly stop. */
@@ -26,7 +27,7 @@ const frameBytes = 16
 
 /** The checksum is seeded with the record's offset, so that a file's contents cannot pass for a record. */
 export function encodeRecord({ clock, position, changes }: RedoRecord, offset: number): Buffer {
-  const described = changes.map(({ chunks, ...change }) => ({ ...change, length: lengthOf(chunks) }))
+  const described = changes.map(({ chunks, ...change }) => withFields(change, { length: lengthOf(chunks) }))
   const header = Buffer.from(JSON.stringify({ clock, position, changes: described } satisfies Header))
   const bytes = Buffer.concat([magic, Buffer.allocUnsafe(12), header, ...changes.flatMap(({ chunks }) => chunks)])
   bytes.writeUInt32BE(header.length, 8)

@@ -16,6 +16,7 @@ import {
   type TlsServer,
   type TlsSession,
 } from './tls.ts'
+import { withFields } from './with-fields.ts'
 import type { Trace } from './trace.ts'
 import { urlError } from './url-error.ts'
 
@@ -280,7 +281,7 @@ class SimulatedExchange implements ServerExchange {
   ) {
     this.#connection = connection
     this.#stream = stream
-    this.request = tls?.client ? { ...request, certificate: tls.client } : request
+    this.request = tls?.client ? withFields(request, { certificate: tls.client }) : request
     this.tls = tls
     this.#kind = kind
     this.#forget = forget
@@ -433,7 +434,8 @@ export class HttpClient implements HttpTransport {
   #open(given: HttpRequest, options: RequestOptions = {}): Promise<ClientStream> {
     // Code that still runs after its process has exited sends nothing, and its request never settles.
     if (this.#host.scope.closed) return new Promise(() => {})
-    const request = this.#certificate && !given.certificate ? { ...given, certificate: this.#certificate } : given
+    const request =
+      this.#certificate && !given.certificate ? withFields(given, { certificate: this.#certificate }) : given
     const id = this.#nextStream++
     const cause = this.#host.kernel.trace.current
     return new Promise<ClientStream>((resolve, reject) => {

@@ -1,3 +1,5 @@
+import { withFields } from './with-fields.ts'
+
 /** A unit of work with a start, an end and a parent. `parent` is 0 for a root span. */
 export interface Span {
   readonly id: number
@@ -54,7 +56,7 @@ export class Trace {
   end(span: Span, attributes?: Span['attributes']): void {
     if (span.end !== undefined) return
     span.end = this.#now()
-    if (attributes) span.attributes = { ...span.attributes, ...attributes }
+    if (attributes) span.attributes = withFields(span.attributes, attributes)
     for (const listener of this.#listeners) listener(span, 'end')
   }
 

@@ -1,4 +1,5 @@
 import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, RequestOptions } from '../../kernel/http.ts'
+import { withFields } from '../../kernel/with-fields.ts'
 import { apiVersionOf, type Kind } from '../kinds/kind.ts'
 import type { KubeList, KubeObject, WatchEvent } from '../machinery/object.ts'
 import { genericServerResponse, StatusError } from '../machinery/status-error.ts'
@@ -238,7 +239,7 @@ class RestClient implements ApiClient {
     body: object | undefined,
     more: Readonly<Record<string, string>>,
   ): HttpRequest {
-    const headers = { ...this.#headers, ...more }
+    const headers = withFields(this.#headers, more)
     return body === undefined ? { method, path, headers } : { method, path, headers, body }
   }
 }

@@ -4,6 +4,7 @@ import type { IncomingHttpHeaders as Http2Headers, ServerHttp2Stream } from 'nod
 import type { Writable } from 'node:stream'
 import { gzip } from 'node:zlib'
 import type { HttpResponse } from '../../../kernel/http.ts'
+import { withFields } from '../../../kernel/with-fields.ts'
 
 /** Writes one response to a real client. */
 export interface EdgeOutput {
@@ -83,7 +84,7 @@ function prepared(
 ): void {
   const body = bytesOf(response.body)
   if (body.length <= gzipBytesMin || !acceptsGzip(acceptEncoding))
-    return send({ ...response.headers, 'content-length': String(body.length) }, body)
+    return send(withFields(response.headers, { 'content-length': String(body.length) }), body)
   gzip(body, { level: 1 }, (error, compressed) => {
     if (error) send({ ...response.headers, 'content-length': String(body.length) }, body)
     else

@@ -1,5 +1,6 @@
 import type { ContainerStatus, Pod, PodCondition } from '../../../api/generated/types.ts'
 import { canRestartAllContainers } from '../../../api/machinery/container-restart.ts'
+import { withFields } from '../../../kernel/with-fields.ts'
 import { restartCondition } from '../container/restart-all-containers.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
 
@@ -137,15 +138,10 @@ export function podConditions(
   const observed = pod.metadata.generation ? { observedGeneration: pod.metadata.generation } : {}
   const dated = (condition: ComputedCondition): PodCondition => {
     const before = old.find((each) => each.type === condition.type)
-    return {
-      ...condition,
-      lastTransitionTime:
-        before?.status === condition.status && before.lastTransitionTime !== undefined
-          ? before.lastTransitionTime
-          : timestamp,
-    }
+    const since = before?.status === condition.status ? before.lastTransitionTime : undefined
+    return withFields(condition, { lastTransitionTime: since ?? timestamp })
   }
-  conditions.push(...own.map((condition) => ({ ...dated(condition), ...observed })))
+  conditions.push(...own.map((condition) => withFields(dated(condition), observed)))
   if (canRestartAllContainers(pod.spec!)) conditions.push(dated(restartingCondition(facts)))
   return conditions
 }

@@ -63,7 +63,7 @@ function fill(value: unknown, schema: Schema, keepsNulls: boolean): unknown {
   for (const { name, property } of defaultedProperties(schema)) {
     const present = Object.hasOwn(object, name) ? object[name] : undefined
     if (present === undefined || isForbiddenNull(present, property))
-      setOwn((changed ??= { ...object }), name, cloneJson(property.default))
+      setOwn((changed ??= extensibleCopy(object)), name, cloneJson(property.default))
   }
   const values = valuesOf(schema)
   const start = changed ?? object
@@ -82,6 +82,13 @@ function fill(value: unknown, schema: Schema, keepsNulls: boolean): unknown {
     if (after !== start[key]) setOwn((changed ??= { ...object }), key, after)
   }
   return changed ?? value
+}
+
+/** On Node 20, adding a field to a spread copy gives it a hidden class of its own, which slows all its readers. */
+function extensibleCopy(object: JsonObject): JsonObject {
+  const copy: JsonObject = {}
+  for (const key of Object.keys(object)) setOwn(copy, key, object[key])
+  return copy
 }
 
 function isForbiddenNull(value: unknown, schema: Schema): boolean {
