@@ -50,8 +50,8 @@ export class RequestFeed {
         else if (event.name === 'object-change') this.#written(spanId, event as ObjectChange)
       }),
       trace.onSpan((span, phase) => {
-        const caller = phase === 'start' && span.name.startsWith('etcd ') && this.#entries.get(span.parent)
-        if (caller) caller.etcdCall = span
+        const caller = phase === 'start' && this.#entries.get(span.parent)
+        if (caller && span.name.startsWith('etcd ')) caller.etcdCall = span
         const entry = phase === 'end' && this.#entries.get(span.id)
         if (entry) this.#changed(entry, sizeOf(entry.record))
       }),
