@@ -498,6 +498,12 @@ _failure() {
   echo "$(_why_failed "$1" || echo "$1 fails"); expected it to succeed"
 }
 
+# _untried SUBJECT
+_untried() { _why_failed "$1" | sed 's/ fails (/ could not be tried (/' | grep . || echo "$1 could not be tried"; }
+
+# _served SUBJECT OUTPUT
+_served() { echo "$1 gets $(_quote "$2")${_show_expected:+; expected it not to be served}"; }
+
 # _other_text SUBJECT EXPECTED TEXT [VERB]: of several lines, it quotes the first that is missing or extra.
 _other_text() {
   jq -nr --arg subject "$1" --arg expected "$2" --arg text "${3:0:20000}" --arg verb "${4:-is}" '

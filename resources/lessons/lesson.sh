@@ -237,21 +237,53 @@ between() {
 
 # mounted_claim PATH OBJECT [KUBECTL FLAGS]: prints the claim that a workload's first container mounts at PATH.
 mounted_claim() {
-  local volume
-  volume=$(field "$2" ".spec.template.spec.containers[0].volumeMounts[?(@.mountPath==\"$1\")].name" "${@:3}")
-  field "$2" ".spec.template.spec.volumes[?(@.name==\"$volume\")].persistentVolumeClaim.claimName" "${@:3}" |
-    grep . || _or_note _say "No PersistentVolumeClaim is mounted at $1"
+  local json
+  json=$(field "$2" .spec.template.spec "${@:3}") && jq -er --arg path "${1%/}" '
+    first(.containers[0].volumeMounts[]? | select(.mountPath | rtrimstr("/") == $path) | .name) as $name
+    | .volumes[] | select(.name == $name) | .persistentVolumeClaim.claimName // empty' <<< "$json" ||
+    _or_note _say "No PersistentVolumeClaim is mounted at $1"
 }
 
 # probes_server PROBE SECONDS OBJECT [KUBECTL FLAGS]: a workload has one container, whose PROBE connects to it and
-# reports a failure within SECONDS. A command must be one curl or wget, so that it cannot hide the failure.
+# reports a failure within SECONDS. A second container could answer the probe in the server's place.
 probes_server() {
-  local probe=".spec.template.spec.containers[0].$1" period failures names
-  read -r period failures names <<< "$(field "$3" \
-    "$probe.periodSeconds} {$probe.failureThreshold} {.spec.template.spec.containers[*].name" "${@:4}")"
-  [[ $names =~ ^[a-z0-9-]+$ ]] && ((period * failures <= $2)) && not prints '"host":' field "$3" "$probe" "${@:4}" &&
-    prints '^\{|^((/bin/)?(ba)?sh -c )?(curl|wget) [^;|&]*$' \
-      field "$3" "$probe.httpGet}{$probe.tcpSocket}{$probe.exec.command[*]" "${@:4}" || _note _weak_probe "$@"
+  local json command
+  json=$(field "$3" .spec.template.spec "${@:4}") && command=$(jq -er --arg probe "$1" --argjson limit "$2" '
+    .hostNetwork as $onNode | .containers | select(length == 1) | .[0][$probe] | values
+    | select(.periodSeconds * .failureThreshold <= $limit and ($onNode or (.httpGet // .tcpSocket).host == null))
+    | .exec.command // [] | if join(" ") | test("^$|^((/bin/)?(ba)?sh -c )?(curl|wget) [^;|&]*$") then ""
+      elif (.[0] | test("(^|/)(ba|da|a)?sh$")) and (.[1] // "" | test("^-[a-z]*c$"))
+      then (if .[1] | contains("e") then "set -e; " else "" end) + .[2] else @sh end' <<< "$json") &&
+    { [ -z "$command" ] || _fails_without_server "$command" "${@:3}"; } || _note _weak_probe "$@"
+}
+
+# _fails_without_server SCRIPT OBJECT [KUBECTL FLAGS]: runs a probe's script in its container, with clients that cannot
+# connect. The server itself keeps running, because a check must not change the cluster.
+_fails_without_server() {
+  local script clients='curl() { return 7; }; wget() { return 4; }; nc() { return 1; }
+    timeout() { until case $1 in [0-9]*) ;; *) false ;; esac; do shift; done; shift; "$@"; }'
+  script=$(sed -E 's#(/usr)?/bin/(curl|wget|nc|timeout)#\2#g; s#(/dev/tcp/[^/]+)/[0-9]+#\1/1#g
+    s#(^|[ ;])exec (curl|wget|nc|timeout) #\1\2 #g' <<< "$1")
+  [[ $script =~ curl|wget|nc|/dev/tcp/ ]] || return 1
+  [ "$(kubectl exec "$2" "${@:3}" -- sh -c "$clients"'
+    (eval "$0") >/dev/null 2>&1; [ $? = 0 ] || echo failed' "$script")" = failed ]
+}
+
+# probe_passes PROBE POD [KUBECTL FLAGS]: runs that probe of the pod's first container once, as the kubelet would.
+probe_passes() {
+  local json probe subject="The ${1%Probe} probe of pod $2"
+  json=$(kubectl get "pod/$2" -o json --request-timeout=3s "${@:3}") || _note _unreadable "pod/$2" "${@:3}" || return
+  probe=$(jq -er --arg probe "$1" '.status.podIP as $address | .spec.containers[0] | . as $container | .[$probe] | values
+    | def target: "\(.host // $address):\(.port as $port | first($container.ports[]? | select(.name == $port).containerPort) // $port)";
+    if .exec then ["-c", $container.name, "--"] + .exec.command
+    elif .httpGet then .httpGet | ["curl", "-fksS", "-m", "1", "-o", "/dev/null", (.httpHeaders[]? | "-H", "\(.name): \(.value)"),
+      "\(.scheme | ascii_downcase)://\(target)/\(.path // "" | ltrimstr("/"))"]
+    else ["nc", "-z", "-w", "1", (.tcpSocket // .grpc | target | split(":")[])] end | @sh' <<< "$json") ||
+    _unexpected "Pod $2 has no ${1%Probe} probe" one || return
+  eval "probe=($probe)"
+  [ "${probe[0]}" != -c ] || probe=(kubectl exec "$2" "${@:3}" "${probe[@]}")
+  _forget_all
+  "${probe[@]}" || _note _failure "$subject" ''
 }
 
 # only_rights REGEX USER NAMESPACE: each right of the user there, as "VERB RESOURCE[.GROUP][/SUBRESOURCE]", matches.
@@ -391,4 +423,138 @@ intact() {
   ! grep -Eq '^[0-9a-f]{64}' "$1" || _tool=sha256sum
   _report=$($_tool -c "$1") ||
     found "The file $(sed -n 's/: FAILED.*//p' <<< "$_report" | head -1) was changed or removed; expected no change"
+}
+
+# Negative cases: what an answer must not serve, resolve or allow. Each fails if it could not make its attempt.
+
+# _unexpected SENTENCE EXPECTED
+_unexpected() { found "$1${_show_expected:+; expected $2}"; }
+
+# _try SUBJECT COMMAND...: sets _output, _errors and _status. Fails if kubectl or the shell could not start the command.
+_try() {
+  local unstarted='Error from server|(^|'$'\n'')error: |connection to the server|connect to the server|(command|executable file) not found'
+  _forget_all
+  _status=0
+  _output=$("${@:2}" 2>/run/orrery-try) || _status=$?
+  _errors=$(< /run/orrery-try)
+  [[ $_errors$_output =~ $unstarted ]] && ((_status != 0)) || return 0
+  echo "$_errors$_output" >&2
+  _note _untried "$1"
+  return 1
+}
+
+# similar_names NAME: prints the names that a wildcard, a suffix or a catch-all for NAME would match too.
+similar_names() {
+  printf '%s\n' "other.$1" "other-$1" "$1.other.test" unrelated.test
+  [[ $1 != *.* ]] || printf '%s\n' "other.${1#*.}"
+}
+
+# not_served SUBJECT REGEX COMMAND...: the response does not match. An error status or no connection is fine.
+not_served() {
+  local _output _errors _status _line
+  _try "$1" "${@:3}" || return
+  ! _line=$(grep -E -m1 -- "$2" <<< "$_output") || _note _served "$1" "$_line"
+}
+
+# not_served_over_http REGEX ADDRESS HOST[/PATH] [CURL FLAGS]: plain HTTP does not give the page. A redirect is fine.
+not_served_over_http() {
+  not_served "A plain HTTP request for $3" "$1" curl -s -m 1 --resolve "${3%%/*}:80:$2" "http://$3" "${@:4}"
+}
+
+# no_other_hosts REGEX ADDRESS HOST[/PATH] [CURL FLAGS]: no similar host gets the page, over HTTP or HTTPS.
+no_other_hosts() {
+  local host=${3%%/*} other
+  for other in $(similar_names "$host"); do
+    not_served "A request for $other${3#"$host"}" "$1" curl -sk -m 1 --resolve "$other:80:$2" --resolve "$other:443:$2" \
+      "${@:4}" "http://$other${3#"$host"}" "https://$other${3#"$host"}" || return
+  done
+}
+
+# not_resolved NAME...: no ready server of the cluster's DNS gives one of them an address.
+not_resolved() {
+  local servers server name answer
+  servers=$(field endpointslices '.items[*].endpoints[?(@.conditions.ready==true)].addresses[0]' \
+    -n kube-system -l kubernetes.io/service-name=kube-dns) || return
+  [ -n "$servers" ] || _unexpected 'No DNS server is ready' one || return
+  for server in $servers; do
+    for name in "$@"; do
+      answer=$(dig +short +time=1 +tries=1 "@$server" "$name" | grep -Em1 '^[0-9.]+$') || continue
+      _unexpected "$name resolves to $answer" 'no address'
+      return
+    done
+  done
+}
+
+# no_other_names NAME: no similar name resolves.
+no_other_names() { not_resolved $(similar_names "$1"); }
+
+# served_certificate ADDRESS:PORT HOST: prints the certificate that the server presents for HOST.
+served_certificate() {
+  timeout 2 openssl s_client -connect "$1" -servername "$2" < /dev/null 2>/dev/null | openssl x509 2>/dev/null ||
+    _unexpected "Port ${1##*:} presents no certificate for $2" one
+}
+
+# certificate_only_for 'NAME...' PEM: the certificate has no other subject alternative name, and no wildcard.
+certificate_only_for() {
+  local text name
+  text=$(openssl x509 -noout -text <<< "$2") || _unexpected 'The certificate is missing or cannot be read' one || return
+  while read -r name; do
+    [[ -z $name || " $1 " == *" $name "* ]] || _unexpected "The certificate is also valid for $name" "only ${1// /, }" || return
+  done <<< "$(grep -Eo '(DNS|IP Address):[^, ]+' <<< "$text" | cut -d: -f2-)"
+}
+
+# only_accounts 'USER...' NAMESPACE: the Ingresses there accept no other user's password. Passwords cannot be guessed,
+# so this reads the Secrets that the controller reads.
+only_accounts() {
+  local json secret type users user
+  json=$(kubectl get ingresses -n "$2" -o json --request-timeout=3s) || _note _unreadable ingresses -n "$2" || return
+  while read -r secret type; do
+    [ -n "$secret" ] || continue
+    [[ $secret == */* ]] || secret=$2/$secret
+    users=$(kubectl get secret "${secret#*/}" -n "${secret%/*}" -o json --request-timeout=3s | jq -r --arg type "$type" '
+      .data // {} | if $type == "auth-map" then keys[] else .auth // "" | @base64d | split("\n")[]
+        | select(test("^[^#].*:")) | split(":")[0] end')
+    for user in $users; do
+      [[ " $1 " == *" $user "* ]] || _unexpected "The user $user can log in too" "only ${1// /, }" || return
+    done
+  done <<< "$(jq -r '.items[].metadata.annotations // {} | with_entries(.key |= ltrimstr("nginx.ingress.kubernetes.io/"))
+    | select(."auth-type" and ."auth-secret") | "\(."auth-secret") \(."auth-secret-type" // "")"' <<< "$json")"
+}
+
+# others_forbidden NAMESPACE VERB RESOURCE [FLAGS OF kubectl auth can-i]: neither an unrelated user nor an unrelated
+# ServiceAccount of the namespace may do it there, as they could after a binding to a group.
+others_forbidden() {
+  _denied another-user "${@:2}" -n "$1" && _denied "system:serviceaccount:$1:another-account" "${@:2}" -n "$1"
+}
+
+# forbidden_elsewhere USER VERB RESOURCE [FLAGS OF kubectl auth can-i]: the user may not do it in an unrelated
+# namespace, as they could after a ClusterRoleBinding.
+forbidden_elsewhere() { _denied "$@" -n another-namespace; }
+
+_denied() {
+  local _output _errors _status
+  _try 'The access review' kubectl auth can-i --request-timeout=3s --as "$@" || return
+  ((_status != 0)) || { _note _access may forbidden "$@"; return 1; }
+}
+
+# no_connection SUBJECT COMMAND...: a curl, wget or nc, which may run in a pod, is refused or times out. An HTTP or TLS
+# error means that it connected.
+no_connection() {
+  local _output _errors _status connected='HTTP/[0-9]|returned error|curl: \((35|52|56|60)\)' unknown='bad address|curl: \(6\)'
+  _try "$1" "${@:2}" || return
+  [[ ! $_errors$_output =~ $unknown ]] || _unexpected "$1 could not be tried, because the name does not resolve" 'it to resolve' || return
+  ((_status != 0 && _status != 22)) && [[ ! $_errors$_output =~ $connected ]] || _unexpected "$1 connects" 'no connection'
+}
+
+# only_ports 'PORT...' SERVICE [KUBECTL FLAGS]: the Service has no other port. List its node ports too, or `nodePort`
+# for any.
+only_ports() {
+  local ports port
+  ports=$(field "service/$2" '.spec.ports[*].port}/{.spec.ports[*].nodePort' "${@:3}") || return
+  for port in ${ports%/*}; do
+    [[ " $1 " == *" $port "* ]] || _unexpected "Service $2 also has port $port" "only ${1// /, }" || return
+  done
+  for port in ${ports#*/}; do
+    [[ " $1 " == *" $port "* || $1 == *nodePort* ]] || _unexpected "Service $2 is open on port $port of every node" 'that port to be closed' || return
+  done
 }
