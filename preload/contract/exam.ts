@@ -1,3 +1,5 @@
+import type { Remark } from './remark.ts'
+
 export const examLengths = { short: { tasks: 5, minutes: 30 }, full: { tasks: 16, minutes: 120 } } as const
 /** A standard task has about four points, and a hard one about six. */
 export const examLevels = ['standard', 'hard'] as const
@@ -78,6 +80,7 @@ export interface TaskReview extends GradedTask {
   readonly question: string
   readonly commands: readonly ExamCommand[]
   readonly checks: readonly ExamPoint[]
+  readonly remarks?: readonly Remark[]
   /** Why some or all checks did not run. */
   readonly error?: string
   /** A shell script. */

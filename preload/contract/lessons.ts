@@ -1,4 +1,5 @@
 import type { ExamResult, ExamState } from './exam.ts'
+import type { Remark } from './remark.ts'
 import type { NextLesson, SavedLesson, StudyPlan } from './study.ts'
 
 export const lessonKinds = ['tour', 'task', 'repair', 'incident', 'exam'] as const
@@ -57,6 +58,8 @@ export interface CheckResult {
   readonly passed: boolean
   /** The script's `ok - …` and `not ok - …` lines. */
   readonly checks: readonly CheckLine[]
+  /** They do not affect `passed`. */
+  readonly remarks?: readonly Remark[]
   /** Everything else that it printed. */
   readonly output: string
   /** Set when an incident has passed. It is final. */

@@ -3,6 +3,7 @@ import { CircleCheck, CircleX } from '@lucide/vue'
 import type { TaskReview } from '../../../preload/contract/exam.ts'
 import Debrief from '../lesson-text/Debrief.vue'
 import LessonText from '../lesson-text/LessonText.vue'
+import RemarkList from '../lesson-text/RemarkList.vue'
 import { minutesText, percentText, pointsText } from './text.ts'
 
 defineProps<{ task: TaskReview }>()
@@ -36,6 +37,7 @@ defineProps<{ task: TaskReview }>()
         </ul>
         <p v-if="task.error" class="missed">{{ task.error }}</p>
         <p v-else-if="task.checks.length === 0" class="second">A task that was not opened earns no points.</p>
+        <RemarkList :remarks="task.remarks" />
       </section>
       <section aria-label="Your commands">
         <h2>Your commands</h2>

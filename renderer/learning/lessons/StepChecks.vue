@@ -6,6 +6,7 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
+import RemarkList from '../lesson-text/RemarkList.vue'
 
 const props = defineProps<{ page: LessonPage }>()
 const lesson = useLesson()
@@ -106,6 +107,7 @@ poll()
         </div>
       </li>
     </ul>
+    <RemarkList :remarks="page.result?.remarks" />
     <p class="visually-hidden">{{ announcement }}</p>
     <pre v-if="page.result?.output && !page.result.passed" class="fact second selectable">{{ page.result.output }}</pre>
   </section>

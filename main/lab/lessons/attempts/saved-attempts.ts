@@ -33,6 +33,7 @@ const page = v.object({
           found: v.optional(v.string()),
         }),
       ),
+      remarks: v.optional(v.array(v.object({ text: v.string(), undo: v.string() }))),
       output: v.string(),
       score,
     }),

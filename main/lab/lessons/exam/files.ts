@@ -18,7 +18,8 @@ const someOf = <T extends v.GenericSchema>(item: T) => v.pipe(v.array(item), v.n
 const checks = list(
   v.object({ text: v.string(), passed: v.boolean(), guard: v.optional(v.boolean()), found: v.optional(v.string()) }),
 )
-const grade = v.object({ checks, error: v.optional(v.string()) })
+const remarks = list(v.object({ text: v.string(), undo: v.string() }))
+const grade = v.object({ checks, remarks: v.optional(remarks), error: v.optional(v.string()) })
 const commands = v.array(v.object({ host: v.string(), command: v.string() }))
 const notes = v.pipe(v.string(), v.maxLength(notesMax))
 const exam = {

@@ -1,4 +1,5 @@
 import type { ExamPoint } from '../../../../preload/contract/exam.ts'
+import type { Remark } from '../../../../preload/contract/remark.ts'
 import type { LessonRunner } from '../runner/runner.ts'
 
 /** Virtual seconds before each attempt of a check. `lesson test` proves that wrong answers still fail after as long. */
@@ -6,6 +7,7 @@ export const settleSeconds: readonly number[] = [20, 40]
 
 export interface Grade {
   readonly checks: readonly ExamPoint[]
+  readonly remarks?: readonly Remark[]
   /** Why some or all checks did not run. */
   readonly error?: string
 }
@@ -25,13 +27,13 @@ export async function gradeTask(runner: LessonRunner, verify: string, signal?: A
 
 /** With `explain`, missed points say what they found, for the review. */
 export async function checkTask(runner: LessonRunner, verify: string, explain: boolean = false): Promise<Grade> {
-  const { passed, checks, output } = await runner.verify(verify, true, explain)
+  const { passed, checks, remarks, output } = await runner.verify(verify, true, explain)
   const count = checks.filter(({ guard }) => !guard).length
   const listed = listedPoints(verify)
   const isComplete = listed
     ? count >= listed.length
     : count > 0 && !output.includes('Timed out.') && passed === checks.every((check) => check.passed)
-  if (isComplete) return { checks }
+  if (isComplete) return { checks, ...(remarks && { remarks }) }
   const { checks: all, error } = notGraded(verify, output || 'the script ended early')
   return { checks: [...checks, ...all.slice(listed ? count : 0)], error }
 }

@@ -19,3 +19,12 @@ test('a long finding is cut between characters', () => {
   const { checks } = parseCheckOutput(0, `not ok - a # found: ${'🙂'.repeat(1_000)}`)
   expect(checks[0].found).toBe(`${'🙂'.repeat(foundLengthMax - 1)}…`)
 })
+
+test('a remark does not fail the check', () => {
+  expect(parseCheckOutput(0, 'ok - a\nremark - It has a label. # undo: kubectl label ns a b-\nmore')).toEqual({
+    passed: true,
+    checks: [{ passed: true, text: 'a' }],
+    remarks: [{ text: 'It has a label.', undo: 'kubectl label ns a b-' }],
+    output: 'more',
+  })
+})

@@ -48,7 +48,7 @@ export class Incident {
   /** Adds the state of the traffic to the result of the step's script. */
   async verify(runScript: () => Promise<CheckResult>): Promise<CheckResult> {
     if (this.#passed) return this.#passed
-    const { passed, checks, output } = await runScript()
+    const { passed, checks, ...rest } = await runScript()
     const score = await this.#send({ type: passed ? 'settle' : 'read' })
     const { hold } = this.#traffic
     const holds = score?.cleanSeconds === hold
@@ -57,7 +57,7 @@ export class Incident {
       text: `No request is lost for ${hold} seconds`,
       ...(!holds && { found: lossOf(score) }),
     }
-    const result = { passed: false, checks: [...checks, line], output }
+    const result = { ...rest, passed: false, checks: [...checks, line] }
     if (!score?.final) return result
     return (this.#passed = { ...result, passed: true, score: { lost: score.lost, requests: score.requests } })
   }

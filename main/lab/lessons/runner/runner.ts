@@ -139,8 +139,9 @@ export class LessonRunner {
     // One mistake must not cost two exam points.
     if (result.checks.some(({ guard }) => guard)) return result
     const graded = await this.#grade(result.passed ? ['check', '--passed'] : ['check'], fast)
-    const { checks } = parseCheckOutput(graded.exitCode, graded.output)
-    return checks.length === 0 ? result : { ...result, passed: false, checks: [...result.checks, ...checks] }
+    const { checks, remarks } = parseCheckOutput(graded.exitCode, graded.output)
+    const remarked = remarks ? { ...result, remarks: [...(result.remarks ?? []), ...remarks] } : result
+    return checks.length === 0 ? remarked : { ...remarked, passed: false, checks: [...result.checks, ...checks] }
   }
 
   /** Has no effect in a cluster that began without a declaration. */
