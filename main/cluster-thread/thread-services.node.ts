@@ -98,6 +98,8 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.notes': (_, emit) => observer.listenNotes(emit),
       'observe.messages': (_, emit) => observer.messages.listen(emit),
       'observe.topic': ({ processId, topic }, emit, end) => observer.listenTopic(processId, topic, emit, end),
+      'observe.evidence': (_, emit) => observer.listenEvidence(emit),
+      'observe.writes': (_, emit) => observer.listenWrites(emit),
       'observe.components': (_, emit, end) => health.listen(emit, end),
       'observe.instance': ({ tail, ...key }, emit, end) =>
         health.listenInstance(key, bounded(tail, 1, logLinesMax), emit, end),

@@ -1,5 +1,6 @@
 import type { TrafficKind } from './traffic-kind.ts'
 import type { Clock } from './clock.ts'
+import type { CallOrigin } from './network/call-watcher.ts'
 import { DialError, type Connection, type Endpoint, type Message } from './network/connection.ts'
 import type { FlowObserver } from './network/flow.ts'
 import type { NetworkStack } from './network/stack.ts'
@@ -354,6 +355,7 @@ class SimulatedExchange implements ServerExchange {
 export interface ClientHost {
   /** The process name that network observers see. */
   readonly name?: string
+  readonly origin?: CallOrigin
   readonly stack: NetworkStack
   readonly clock: Clock
   readonly scope: Scope
@@ -388,6 +390,8 @@ export class HttpClient implements HttpTransport {
   #dialLog: DialLog | undefined
   #sweep: { cancel(): void } | undefined
   #dialed: Endpoint | undefined
+  /** Where the last dial led, after address translation. */
+  #reached: Endpoint | undefined
   #nextStream = 1
   readonly #pending = new Map<number, Pending>()
   readonly #streams = new Map<number, ClientStream>()
@@ -419,7 +423,13 @@ export class HttpClient implements HttpTransport {
 
   /** Dials before the first request, for a caller that times each step. `onDialed` precedes the TLS handshake. */
   async connect(onDialed?: () => void): Promise<void> {
-    await this.#connect(onDialed)
+    try {
+      await this.#connect(onDialed)
+    } catch (error) {
+      if (this.#dialed && error instanceof Error)
+        this.#host.stack.network.watcher?.answered(this.#host, this.#dialed, this.#reached, '/', error)
+      throw error
+    }
   }
 
   close(): void {
@@ -487,7 +497,11 @@ export class HttpClient implements HttpTransport {
   }
 
   #report({ path }: HttpRequest, outcome: Error | HttpResponse): void {
-    if (this.#dialed) this.#host.stack.network.onCall?.(this.#host, this.#dialed, path, outcome)
+    if (!this.#dialed) return
+    const { network } = this.#host.stack
+    network.onCall?.(this.#host, this.#dialed, path, outcome)
+    const result = outcome instanceof Error ? outcome : outcome.status
+    network.watcher?.answered(this.#host, this.#dialed, this.#reached, path, result)
   }
 
   #armSweep(): void {
@@ -518,17 +532,22 @@ export class HttpClient implements HttpTransport {
     if (this.#connection) return this.#connection
     const security = this.#security
     this.#dialed = this.#server()
-    const dialed = this.#host.stack.dial(this.#dialed, 'tcp', undefined, this.#host.name, this.#dialLog)
+    const { stack, name, origin } = this.#host
+    const dialed = stack.dial(this.#dialed, 'tcp', undefined, name, this.#dialLog, origin)
     if (onDialed) dialed.then(onDialed, () => {})
     const agreed =
       typeof security === 'object'
-        ? dialed.then((connection) => clientHandshake(connection, security).then(() => connection))
+        ? dialed.then((connection) => {
+            this.#reached = connection.remote
+            return clientHandshake(connection, security).then(() => connection)
+          })
         : dialed
     const dialing = agreed.then((connection) => {
       if (this.#connection === dialing) {
         this.#established = connection
         this.#dialLog = undefined
       }
+      this.#reached = connection.remote
       connection.owner = this.#host.scope
       connection.onMessage((message) => this.#receive(connection, message.body as HttpFrame | TlsAlert, message.kind))
       connection.onClose((reason) => this.#lost(dialing, reason))

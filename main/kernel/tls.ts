@@ -109,6 +109,16 @@ export class RemoteAlert extends Error {
   }
 }
 
+/** Each client words its own verification error, so these have no common class. */
+const verificationErrors = new WeakSet<Error>()
+
+/** Why a handshake failed, if the error came from one. */
+export function handshakeFailureOf(error: Error): 'untrusted' | 'not-tls' | 'tls-refused' | undefined {
+  if (verificationErrors.has(error)) return 'untrusted'
+  if (error instanceof NotTls) return 'not-tls'
+  return error instanceof RemoteAlert ? 'tls-refused' : undefined
+}
+
 const isOf = <T extends { readonly type: string }>(body: unknown, type: T['type']): body is T =>
   (body as Partial<T> | undefined)?.type === type
 
@@ -134,6 +144,7 @@ export function clientHandshake(connection: Connection, client: TlsClient): Prom
           message(`TLS: ${problem.message}`, { type: 'tls-alert', alert: 'bad certificate' } satisfies TlsAlert),
         )
         connection.close()
+        verificationErrors.add(problem)
         return reject(problem)
       }
       if (body.asksForCertificate)

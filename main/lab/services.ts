@@ -162,6 +162,10 @@ export function labServices(
         thread().listen('observe.notes', null, current.lab.options.exam ? () => emit(noNotes) : emit, end),
       'observe.messages': relayStream('observe.messages'),
       'observe.topic': relayStream('observe.topic'),
+      'observe.evidence': relayStream('observe.evidence'),
+      // An exam's setup makes its faults by writing to the API.
+      'observe.writes': (_, emit, end) =>
+        thread().listen('observe.writes', null, current.lab.options.exam ? () => emit([]) : emit, end),
       'observe.components': relayStream('observe.components'),
       'observe.instance': relayStream('observe.instance'),
       'observe.instanceSetup': relayStream('observe.instanceSetup'),

@@ -1,3 +1,4 @@
+import type { LabEvidence, ObjectWrite } from '../../preload/contract/evidence.ts'
 import type { SettingWarning } from '../../preload/contract/setting-warning.ts'
 import type { TopicName, TopicSnapshot } from '../../preload/contract/topics/topics.ts'
 import type { Kernel } from '../kernel/kernel.ts'
@@ -7,6 +8,8 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { JournalLine, MachineryView, NoteList, SpanView, TraceSummary } from '../../preload/contract/observe.ts'
 import { Coalescer, CoalescerGroup } from './coalesce.node.ts'
 import { Contacts } from './contacts.ts'
+import { Evidence } from './evidence/evidence.ts'
+import type { ObjectCache } from './evidence/object-cache.ts'
 import { hasStarted, LastKnownTopics } from './last-known.ts'
 import { MessageFeed } from './message-feed.ts'
 import { TraceFeed } from './trace-feed.ts'
@@ -30,6 +33,7 @@ export class Observer {
   readonly requests: RequestFeed
   readonly reconciles: ReconcileFeed
   readonly metrics: MetricSampler
+  readonly evidence: Evidence
   readonly #machines: ReadonlyMap<string, Machine>
   readonly #network: Network
   readonly #kernel: Kernel
@@ -42,7 +46,13 @@ export class Observer {
   readonly lastKnown = new LastKnownTopics()
   readonly #stops: (() => void)[] = []
 
-  constructor(kernel: Kernel, network: Network, machines: ReadonlyMap<string, Machine>, warningsOf: WarningsOf) {
+  constructor(
+    kernel: Kernel,
+    network: Network,
+    machines: ReadonlyMap<string, Machine>,
+    warningsOf: WarningsOf,
+    objects: ObjectCache,
+  ) {
     this.#kernel = kernel
     this.#warningsOf = warningsOf
     this.#network = network
@@ -53,6 +63,8 @@ export class Observer {
     this.writes = new WriteLog(kernel.trace)
     this.requests = new RequestFeed(kernel.trace)
     this.reconciles = new ReconcileFeed(kernel.trace, this.requests)
+    this.evidence = new Evidence(network, objects)
+    this.requests.watcher = this.evidence
     this.metrics = new MetricSampler(() => kernel.now(), machines)
     for (const machine of machines.values()) this.watchMachine(machine)
   }
@@ -123,6 +135,14 @@ export class Observer {
       coalescer.stop()
       forget()
     }
+  }
+
+  listenEvidence(emit: (evidence: LabEvidence) => void): () => void {
+    return follow(this.evidence.listeners, () => emit(this.evidence.view()))
+  }
+
+  listenWrites(emit: (writes: readonly ObjectWrite[]) => void): () => void {
+    return follow(this.evidence.writeListeners, () => emit(this.evidence.writes()))
   }
 
   listenTopic(
@@ -206,6 +226,7 @@ export class Observer {
     this.requests.close()
     this.reconciles.close()
     this.metrics.close()
+    this.evidence.close()
   }
 
   #find(id: string): RunningProcess | undefined {
@@ -217,6 +238,16 @@ export class Observer {
     const process = this.#find(id)
     if (!process) throw new BridgeError({ code: 'not-found', message: `no process ${id} is running` })
     return process
+  }
+}
+
+function follow(listeners: Set<() => void>, send: () => void): () => void {
+  const coalescer = new Coalescer(1_000, send)
+  listeners.add(coalescer.poke)
+  send()
+  return () => {
+    coalescer.stop()
+    listeners.delete(coalescer.poke)
   }
 }
 

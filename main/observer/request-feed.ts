@@ -23,8 +23,14 @@ interface Pool {
   lastEvicted: number
 }
 
+interface RequestWatcher {
+  ended(request: ObservedRequest): void
+  wrote(request: ObservedRequest, change: ObjectChange): void
+}
+
 /** Keeps the newest API requests with their stages, writes and watch deliveries. */
 export class RequestFeed {
+  watcher: RequestWatcher | undefined
   readonly #trace: Trace
   readonly #entries = new Map<number, Entry>()
   // Separate pools, so that reads and lease renewals evict neither writes nor the user's requests.
@@ -53,7 +59,9 @@ export class RequestFeed {
         const caller = phase === 'start' && this.#entries.get(span.parent)
         if (caller && span.name.startsWith('etcd ')) caller.etcdCall = span
         const entry = phase === 'end' && this.#entries.get(span.id)
-        if (entry) this.#changed(entry, sizeOf(entry.record))
+        if (!entry) return
+        this.watcher?.ended(entry)
+        this.#changed(entry, sizeOf(entry.record))
       }),
     ]
   }
@@ -154,6 +162,7 @@ export class RequestFeed {
 
   #written(spanId: number, change: ObjectChange): void {
     const entry = this.#entries.get(spanId)
+    if (entry) this.watcher?.wrote(entry, change)
     if (!entry || entry.changeCount++ >= listMax) return
     entry.changes.push(change)
     this.#changed(entry, change.bytes)

@@ -1,4 +1,5 @@
 import type { ComponentName } from './components.ts'
+import type { Explanation, ShellCommand } from './finding.ts'
 import type { JournalLine } from './observe.ts'
 
 export interface InstanceKey {
@@ -31,16 +32,12 @@ export interface InstanceGroup extends InstanceState {
   readonly name?: string
 }
 
-/** The window quotes `words`. A `script` holds only fixed text and IDs. */
-export type ShellCommand =
-  { readonly words: readonly string[]; readonly node?: string } | { readonly script: string; readonly node: string }
-
-export interface ComponentFault extends InstanceState {
+export interface ComponentFault extends InstanceState, Explanation {
   readonly since: number
-  /** Whole sentences. Backticks mark names and values. */
-  readonly cause: string
   /** A command that prints the evidence. */
   readonly next: { readonly purpose: string; readonly command: ShellCommand }
+  /** The user whose requests RBAC refuses, if that is the cause. The window then finds the role or binding. */
+  readonly forbiddenUser?: string | undefined
   /** The root cause, if it lies in another component. */
   readonly dependency?: InstanceKey
 }

@@ -6,6 +6,7 @@
 import type { NoteEntry, NoteList } from '../../main/kernel/not-simulated.ts'
 import type { TrafficKind } from '../../main/kernel/traffic-kind.ts'
 import type { ComponentHealthStreams } from './component-health.ts'
+import type { EvidenceStreams } from './evidence.ts'
 import type { DashboardStreams } from './dashboards.ts'
 import type { Explanation } from './explain.ts'
 import type { SettingWarning } from './setting-warning.ts'
@@ -124,7 +125,7 @@ export interface ObserveCalls {
   'observe.rootOf': { readonly argument: { readonly spanId: number }; readonly result: { readonly rootId: number } }
 }
 
-export interface ObserveStreams extends ComponentHealthStreams, DashboardStreams, NodeStreams {
+export interface ObserveStreams extends ComponentHealthStreams, EvidenceStreams, DashboardStreams, NodeStreams {
   'observe.machinery': { readonly argument: null; readonly event: MachineryView }
   /** `observe.noteList`, sent again on changes, at most 4 times a second. */
   'observe.notes': { readonly argument: null; readonly event: NoteList }

@@ -1,5 +1,5 @@
 import { kindFor } from '../../main/api/kinds/registry.ts'
-import { typeFrom, typeName, typeOf, type ObjectReader, type TypeName } from '../objects/parts/object-reader.ts'
+import { typeFrom, typeName, typeOf, type ObjectReader, type TypeName } from '../objects/relations/object-reader.ts'
 import type { ApiObject } from '../shared/api/object.ts'
 
 const isNamespaced = (type: TypeName): boolean => kindFor(typeFrom(type).group, typeFrom(type).kind)?.namespaced ?? true

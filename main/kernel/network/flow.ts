@@ -12,6 +12,8 @@ export interface Flow {
   readonly note?: FlowObserver['note']
   /** The name of the dialing process, if it gave one. */
   readonly dialer?: string
+  /** Set by a filter that drops or rejects the flow. */
+  stoppedBy?: Exclude<FlowFact, { type: 'service' }> | undefined
   /** A filter may set it to learn the outcome. It must have no side effects on the simulation. */
   onRouted?: (obstacle: Obstacle | undefined) => void
 }

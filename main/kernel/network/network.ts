@@ -1,6 +1,7 @@
 import { Downloads } from '../downloads.ts'
 import type { Kernel } from '../kernel.ts'
 import type { CallObserver } from './call-outcome.ts'
+import type { CallOrigin, CallWatcher } from './call-watcher.ts'
 import type { Random } from '../random.ts'
 import {
   DialError,
@@ -86,6 +87,7 @@ const dropped = (retry: () => Route): Route => ({
 export class Network {
   readonly kernel: Kernel
   onCall: CallObserver | undefined
+  watcher: CallWatcher | undefined
   /** Sees each attempt of a pod to reach an address in the lab. It must only read. */
   onPodDial: ((from: NetworkStack, to: NetworkStack, obstacle: Obstacle | undefined) => void) | undefined
   /** Downloads from the real internet. */
@@ -228,6 +230,7 @@ export class Network {
     first?: Message,
     dialer = '',
     observer?: FlowObserver,
+    origin?: CallOrigin,
   ): Promise<Connection> {
     return new Promise((resolve, reject) => {
       if (isHostName(to.address)) return void this.kernel.schedule(1, () => reject(new DialError('unreachable', to)))
@@ -241,12 +244,14 @@ export class Network {
         destination: to,
         note: observer?.note,
         dialer,
+        stoppedBy: undefined,
         onRouted: undefined,
       }
       const attempt = (route: Route, waitedMs: number): void => {
         const obstacle = 'failure' in route ? route.obstacle : undefined
         observer?.routed(flow.destination, obstacle)
         flow.onRouted?.(obstacle)
+        if (waitedMs === 0 || !obstacle) this.watcher?.dialed({ stack: source, origin }, to, flow, obstacle)
         const target = source.parent && this.stackAt(flow.destination.address, source)
         if (target) this.onPodDial?.(source, target, obstacle)
         if ('failure' in route) {

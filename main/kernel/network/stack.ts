@@ -1,3 +1,4 @@
+import type { CallOrigin } from './call-watcher.ts'
 import type { CloseReason, Connection, Endpoint, Message, OpenConnection, Protocol } from './connection.ts'
 import type { FlowFilter, FlowObserver } from './flow.ts'
 import type { Network } from './network.ts'
@@ -76,8 +77,9 @@ export class NetworkStack {
     first?: Message,
     dialer?: string,
     observer?: FlowObserver,
+    origin?: CallOrigin,
   ): Promise<Connection> {
-    return this.network.dial(this, to, protocol, first, dialer, observer)
+    return this.network.dial(this, to, protocol, first, dialer, observer, origin)
   }
 
   /** The listening ports, as `ss -l` would list them. */

@@ -147,15 +147,14 @@ export class NodeRules {
     )
     if (!rules.anyEndpoints) {
       this.#activity.decided(flow, { rules, obstacle: 'no-endpoints' })
-      note('rejected: it has no endpoints', 'rule', { type: 'no-endpoints' })
+      flow.stoppedBy = { type: 'no-endpoints' }
+      note('rejected: it has no endpoints', 'rule', flow.stoppedBy)
       return 'reject'
     }
     if (entrance === 'loadBalancer' && !isAllowed(rules, flow.sourceAddress)) {
       this.#activity.decided(flow, { rules, obstacle: 'source-range' })
-      note(`dropped: ${flow.sourceAddress} is not in its loadBalancerSourceRanges`, 'rule', {
-        type: 'source-range',
-        source: flow.sourceAddress,
-      })
+      flow.stoppedBy = { type: 'source-range', source: flow.sourceAddress }
+      note(`dropped: ${flow.sourceAddress} is not in its loadBalancerSourceRanges`, 'rule', flow.stoppedBy)
       return 'drop'
     }
     const fromPod = this.podCidrs.some((range) => isInNetwork(flow.sourceAddress, range))
@@ -170,9 +169,8 @@ export class NodeRules {
           : externalEndpoints(rules)
     if (endpoints.length === 0) {
       this.#activity.decided(flow, { rules, obstacle: 'no-local-endpoints' })
-      note('dropped: it has no endpoints on this node, and its traffic policy is Local', 'rule', {
-        type: 'no-local-endpoints',
-      })
+      flow.stoppedBy = { type: 'no-local-endpoints' }
+      note('dropped: it has no endpoints on this node, and its traffic policy is Local', 'rule', flow.stoppedBy)
       return 'drop'
     }
     const endpoint = this.#choose(rules, endpoints, flow.sourceAddress, flow.destination.address)

@@ -5,8 +5,8 @@ import type {
   InstanceGroup,
   InstanceKey,
   InstanceReport,
-  ShellCommand,
 } from '../../../preload/contract/component-health.ts'
+import type { ShellCommand } from '../../../preload/contract/finding.ts'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'

@@ -1,8 +1,11 @@
 import type { HttpFrame, HttpRequest } from '../../kernel/http.ts'
+import type { LoginOutcome } from '../../kernel/network/call-watcher.ts'
+import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Connection, Endpoint } from '../../kernel/network/connection.ts'
 import { Http1Parser, requestBytes, responseOf } from '../../kernel/http1.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { caps } from '../../node/runtime/processes/budget/limits.ts'
+import { dialFrom } from './dial.ts'
 import { notePublicAddress } from './internet.ts'
 
 /** A TCP half-close: the sender has finished writing but can still read. */
@@ -18,6 +21,7 @@ export class ByteStream {
   readonly local: Endpoint
   readonly remote: Endpoint
   readonly #connection: Connection
+  readonly #listener: NetworkStack | undefined
   readonly #ready: Uint8Array[] = []
   #waiting: (() => void)[] = []
   #ended = false
@@ -28,7 +32,9 @@ export class ByteStream {
   #hasWritten = false
   #translation: { readonly parser: Http1Parser; readonly streams: number[] } | undefined
 
-  constructor(connection: Connection) {
+  /** `listener` is the stack that accepted the connection. */
+  constructor(connection: Connection, listener?: NetworkStack) {
+    this.#listener = listener
     this.#connection = connection
     this.local = connection.local
     this.remote = connection.remote
@@ -137,6 +143,11 @@ export class ByteStream {
     this.#wake()
   }
 
+  /** For a server: tells the lab's diagnoses how the client's login ended. */
+  reportLogin(outcome: LoginOutcome, name?: string): void {
+    this.#listener?.network.watcher?.loggedIn(this.#listener, this, outcome, name)
+  }
+
   #send(body: unknown, bytes: number): void {
     this.#connection.send({ kind: 'traffic', label: '', bytes, body })
   }
@@ -149,7 +160,7 @@ export class ByteStream {
 /** Opens a connection for a program. Rejects with a DialError. It closes when the process ends. */
 export async function dialBytes(context: ProcessContext, to: Endpoint): Promise<ByteStream> {
   notePublicAddress(context, to.address)
-  const connection = await context.stack.dial(to)
+  const connection = await dialFrom(context, to)
   const forget = context.scope.onClose(() => connection.close('reset'))
   connection.onClose(forget)
   // The server sees a connection only when its first message arrives, so send an empty one.
@@ -171,7 +182,7 @@ export function listenBytes(
     (connection) => {
       open.add(connection)
       connection.onClose(() => open.delete(connection))
-      accept(new ByteStream(connection))
+      accept(new ByteStream(connection, context.stack))
     },
     'tcp',
     address,

@@ -1,3 +1,4 @@
+import { dialFrom } from './dial.ts'
 import { DialError, type Connection, type Endpoint } from '../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
@@ -60,12 +61,12 @@ export function listenDatagrams(
  * destination refuses (ICMP) or is unreachable. Dropped datagrams just get no reply.
  */
 export async function dialDatagrams(
-  context: Pick<ProcessContext, 'stack' | 'scope'>,
+  context: Pick<ProcessContext, 'facts' | 'fromExecSession' | 'stack' | 'scope'>,
   to: Endpoint,
   received: (bytes: Uint8Array) => void,
   first: Uint8Array,
 ): Promise<DatagramPeer> {
-  const connection = await context.stack.dial(to, 'udp')
+  const connection = await dialFrom(context, to, 'udp')
   const forget = context.scope.onClose(() => connection.close())
   connection.onClose(forget)
   connection.onMessage(({ body }) => {

@@ -139,7 +139,7 @@ export async function fetchWeb(
   options.onResolved?.(endpoint)
   const scope = (options.scope ?? context.scope).child()
   const client = new HttpClient(
-    { stack: context.stack, clock: context.clock, scope, kernel: context.stack.network.kernel },
+    { stack: context.stack, origin: context, clock: context.clock, scope, kernel: context.stack.network.kernel },
     endpoint,
     undefined,
     address.scheme === 'https' ? tlsClient(context, address.host, options.tls) : 'plain',

@@ -230,9 +230,11 @@ function exchange(
       timer.cancel()
       context.clock.after(0, () => resolve(reply))
     }
-    context.resolver?.query(context.stack, server, { name, type }, search).then(settle, (error: Error) => {
-      if (error.message.endsWith('connection refused')) settle('refused')
-    })
+    context.resolver
+      ?.query(context.stack, server, { name, type }, search, undefined, context)
+      .then(settle, (error: Error) => {
+        if (error.message.endsWith('connection refused')) settle('refused')
+      })
   })
 }
 

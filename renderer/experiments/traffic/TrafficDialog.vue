@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { trafficLimits, type TrafficRequest } from '../../../preload/contract/traffic.ts'
-import { referenceTo } from '../../shared/api/object.ts'
+import { referenceTo, keyOf } from '../../shared/api/object.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { isKind, keyOf } from '../../objects/diagnosis/snapshot.ts'
+import { isKind } from '../../objects/diagnosis/snapshot.ts'
 import OverlayDialog from '../../shared/components/OverlayDialog.vue'
 import { referenceOf, targetOf } from './actions.ts'
 import { useTraffic } from './store.ts'

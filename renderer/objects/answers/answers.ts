@@ -1,7 +1,7 @@
 import { defineAsyncComponent, type Component } from 'vue'
 import type { Pod } from '../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import { typeOf } from '../parts/object-reader.ts'
+import { typeOf } from '../relations/object-reader.ts'
 
 /** A question about an object, and the picture that answers it. */
 export interface Answer {

@@ -28,7 +28,7 @@ const limit = ref(pageSize)
 const filter = ref('')
 const problems = computed(() => (visibility.visible && !loading.value ? findProblems(snapshot) : []))
 const others = computed(() =>
-  visibility.visible ? findingsWithoutObjects(snapshot.componentProblems(), problems.value, outage.value) : [],
+  visibility.visible ? findingsWithoutObjects(snapshot.sources.componentProblems(), problems.value, outage.value) : [],
 )
 const all = computed(() => [...others.value, ...problems.value.map(({ diagnosis }) => diagnosis)])
 const matches = (text: string): boolean => text.toLowerCase().includes(filter.value.trim().toLowerCase())

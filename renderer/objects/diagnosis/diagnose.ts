@@ -1,4 +1,4 @@
-import { groupOf, type ApiObject } from '../../shared/api/object.ts'
+import { groupOf, type ApiObject, gatewayGroup } from '../../shared/api/object.ts'
 import { withComponentCause } from './component-problems.ts'
 import type { Context, Diagnosis, RuleResult } from './diagnosis.ts'
 import { diagnoseClaim } from './rules/claim.ts'
@@ -11,7 +11,7 @@ import { diagnoseRoute, isRoute } from './rules/route.ts'
 import { diagnoseApiService, diagnoseAutoscaler, diagnoseBudget, diagnoseStatus } from './rules/status.ts'
 import { withWait } from './rules/wait.ts'
 import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './rules/workload.ts'
-import { gatewayGroup, isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
+import { isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
 
 const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) => RuleResult } = {
   Pod: diagnosePod,
@@ -50,7 +50,10 @@ export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
       results.set(object, undefined)
       const own = diagnoseDeletion(object, context) ?? applyRule(object.kind as KindName, object, context)
       const result = withWait(object, own, context)
-      results.set(object, result && withComponentCause({ origin: object, ...result }, snapshot.componentProblems()))
+      results.set(
+        object,
+        result && withComponentCause({ origin: object, ...result }, snapshot.sources.componentProblems()),
+      )
     }
     return results.get(object)
   }

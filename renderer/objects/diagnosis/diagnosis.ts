@@ -1,6 +1,7 @@
 import type { RemedyAddon } from '../../../preload/contract/addons.ts'
 import type { InstanceKey } from '../../../preload/contract/component-health.ts'
 import type { Wait } from '../../../preload/contract/debugger.ts'
+import type { Explanation } from '../../../preload/contract/finding.ts'
 import { conditionsOf } from '../../shared/api/health.ts'
 import { groupOf, type ApiObject } from '../../shared/api/object.ts'
 import { buildCommand, type Flags } from '../../shared/commands/build-command.ts'
@@ -27,11 +28,14 @@ export interface LogSource {
 }
 
 /** A root cause. */
-export interface Finding {
+export interface Finding extends Explanation {
   /** A short label: Kubernetes' own reason, where it has one. */
   readonly reason: string
-  /** One sentence. Backticks mark names and values. */
-  readonly cause: string
+  /**
+   * The rule saw only how the application ends or behaves, as with an exit code or a failing probe. A failing call or a
+   * broken reference that explains it takes its place.
+   */
+  readonly isSymptom?: boolean | undefined
   /** Marks a warning rather than an error: the state may be intended, or the cause is only inferred. */
   readonly warning?: boolean
   readonly evidence: readonly Evidence[]

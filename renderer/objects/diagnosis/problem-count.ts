@@ -66,7 +66,10 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   const others = computed<OtherKinds>((before) => {
     const diagnose = createDiagnoser(live.snapshot)
     const next = new Map(
-      [...live.snapshot.otherKinds()].map(([key, items]) => [key, items.filter((each) => mayMatter(each, diagnose))]),
+      [...live.snapshot.sources.otherKinds()].map(([key, items]) => [
+        key,
+        items.filter((each) => mayMatter(each, diagnose)),
+      ]),
     )
     return before && haveSameObjects(before, next) ? before : next
   })
@@ -76,10 +79,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
       return live.snapshot.knows(kind) ? live.snapshot.list(kind) : undefined
     },
     live.snapshot.now,
-    live.snapshot.refusalOf,
-    () => others.value,
-    live.snapshot.componentProblems,
-    live.snapshot.waits,
+    { ...live.snapshot.sources, otherKinds: () => others.value },
   )
 
   const effect = new ReactiveEffect(() => {
@@ -94,7 +94,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
         }),
     )
     const all = [
-      ...findingsWithoutObjects(snapshot.componentProblems(), problems, outage.value),
+      ...findingsWithoutObjects(snapshot.sources.componentProblems(), problems, outage.value),
       ...problems.map(({ diagnosis }) => diagnosis),
     ]
     const warnings = all.filter(({ warning }) => warning).length

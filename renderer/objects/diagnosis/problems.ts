@@ -1,7 +1,8 @@
-import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { referenceTo, type ApiObject, keyOf } from '../../shared/api/object.ts'
 import { createDiagnoser } from './diagnose.ts'
 import type { Diagnosis } from './diagnosis.ts'
-import { groupBy, isKind, keyOf, type KindName, type Snapshot } from './snapshot.ts'
+import { isKind, type KindName, type Snapshot } from './snapshot.ts'
+import { groupBy } from '../../shared/api/group-by.ts'
 
 export interface Problem {
   readonly id: string
@@ -34,7 +35,7 @@ export const checkedKinds: readonly KindName[] = [
 export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snapshot)): Problem[] {
   const unhealthy = [
     ...checkedKinds.map((kind): readonly ApiObject[] => snapshot.list(kind)),
-    ...snapshot.otherKinds().values(),
+    ...snapshot.sources.otherKinds().values(),
   ]
     .flat()
     .filter((object) => diagnose(object))

@@ -1,8 +1,10 @@
 import type { ComponentProblem } from '../../../preload/contract/component-health.ts'
 import type { Wait } from '../../../preload/contract/debugger.ts'
+import type { LabEvidence, ObjectWrite } from '../../../preload/contract/evidence.ts'
 import type * as Api from '../../../main/api/generated/types.ts'
 import type { RouteState } from '../../../preload/contract/routing.ts'
 import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
+import { groupBy } from '../../shared/api/group-by.ts'
 import { sortEvents } from '../../shared/api/events.ts'
 
 /** Group and plural of the kinds that diagnoses and the resource graph read. All are served at v1. */
@@ -26,6 +28,18 @@ export const snapshotKinds = {
   IngressClass: ['networking.k8s.io', 'ingressclasses'],
   StorageClass: ['storage.k8s.io', 'storageclasses'],
   Lease: ['coordination.k8s.io', 'leases'],
+  ServiceAccount: ['', 'serviceaccounts'],
+  ResourceQuota: ['', 'resourcequotas'],
+  LimitRange: ['', 'limitranges'],
+  NetworkPolicy: ['networking.k8s.io', 'networkpolicies'],
+  Role: ['rbac.authorization.k8s.io', 'roles'],
+  RoleBinding: ['rbac.authorization.k8s.io', 'rolebindings'],
+  ClusterRole: ['rbac.authorization.k8s.io', 'clusterroles'],
+  ClusterRoleBinding: ['rbac.authorization.k8s.io', 'clusterrolebindings'],
+  PriorityClass: ['scheduling.k8s.io', 'priorityclasses'],
+  RuntimeClass: ['node.k8s.io', 'runtimeclasses'],
+  MutatingWebhookConfiguration: ['admissionregistration.k8s.io', 'mutatingwebhookconfigurations'],
+  ValidatingWebhookConfiguration: ['admissionregistration.k8s.io', 'validatingwebhookconfigurations'],
 } as const
 export type KindName = keyof typeof snapshotKinds
 
@@ -45,15 +59,26 @@ interface Shapes extends Record<KindName, unknown> {
   Ingress: Api.Ingress
   StorageClass: Api.StorageClass
   Lease: Api.Lease
+  ConfigMap: Api.ConfigMap
+  Secret: Api.Secret
+  Namespace: Api.Namespace
+  ServiceAccount: Api.ServiceAccount
+  ResourceQuota: Api.ResourceQuota
+  LimitRange: Api.LimitRange
+  NetworkPolicy: Api.NetworkPolicy
+  Role: Api.Role
+  RoleBinding: Api.RoleBinding
+  ClusterRole: Api.ClusterRole
+  ClusterRoleBinding: Api.ClusterRoleBinding
+  MutatingWebhookConfiguration: Api.MutatingWebhookConfiguration
+  ValidatingWebhookConfiguration: Api.ValidatingWebhookConfiguration
 }
 export type Stored<K extends KindName> = ApiObject & Shapes[K]
 
+export const isKindName = (kind: string): kind is KindName => Object.hasOwn(snapshotKinds, kind)
+
 export function isKind<K extends KindName>(object: ApiObject, kind: K): object is Stored<K> {
   return object.kind === kind && groupOf(object.apiVersion) === snapshotKinds[kind][0]
-}
-
-export function keyOf({ group, kind, namespace, name }: ObjectReference): string {
-  return `${group}/${kind}/${namespace}/${name}`
 }
 
 const indexers = {
@@ -75,35 +100,36 @@ export type ListSource = (kind: KindName) => readonly ApiObject[] | undefined
 /** The loaded objects of kinds outside `snapshotKinds`, such as autoscalers and custom resources, by `group/Kind`. */
 export type OtherKinds = ReadonlyMap<string, readonly ApiObject[]>
 
-export const gatewayGroup = 'gateway.networking.k8s.io'
+/** What is known besides the objects of `snapshotKinds`. Only a lab has more than `otherKinds`, and only for now. */
+export interface Sources {
+  readonly otherKinds: () => OtherKinds
+  /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
+  readonly refusalOf: (route: ApiObject) => RouteState['refusal']
+  readonly componentProblems: () => readonly ComponentProblem[]
+  readonly waits: () => readonly Wait[]
+  readonly evidence: () => LabEvidence | undefined
+  readonly writes: () => readonly ObjectWrite[]
+}
 
-type RefusalSource = (route: ApiObject) => RouteState['refusal']
+const noSources: Sources = {
+  otherKinds: () => new Map(),
+  refusalOf: () => undefined,
+  componentProblems: () => [],
+  waits: () => [],
+  evidence: () => undefined,
+  writes: () => [],
+}
 
 /** Indexed read access to a cluster's objects. */
 export class Snapshot {
   readonly #source: ListSource
   readonly now: () => number
-  /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
-  readonly refusalOf: RefusalSource
-  readonly otherKinds: () => OtherKinds
-  /** What a lab reads from its machines. A real cluster has none. */
-  readonly componentProblems: () => readonly ComponentProblem[]
-  readonly waits: () => readonly Wait[]
+  readonly sources: Sources
 
-  constructor(
-    source: ListSource,
-    now: () => number,
-    refusalOf: RefusalSource = () => undefined,
-    otherKinds: () => OtherKinds = () => new Map(),
-    componentProblems: () => readonly ComponentProblem[] = () => [],
-    waits: () => readonly Wait[] = () => [],
-  ) {
-    this.waits = waits
-    this.componentProblems = componentProblems
-    this.otherKinds = otherKinds
-    this.refusalOf = refusalOf
+  constructor(source: ListSource, now: () => number, sources: Partial<Sources> = {}) {
     this.#source = source
     this.now = now
+    this.sources = { ...noSources, ...sources }
   }
 
   knows(kind: KindName): boolean {
@@ -116,11 +142,21 @@ export class Snapshot {
 
   /** Undefined for a kind that is still loading or cannot be listed. */
   listOther(group: string, kind: string): readonly ApiObject[] | undefined {
-    return this.otherKinds().get(`${group}/${kind}`)
+    return this.sources.otherKinds().get(`${group}/${kind}`)
   }
 
   get<K extends KindName>(kind: K, name: string, namespace = ''): Stored<K> | undefined {
     return this.#lookUp(kind, 'name', `${namespace}/${name}`)[0]
+  }
+
+  /** `null` if the object does not exist, and undefined if that is not known. */
+  find({ group, kind, namespace, name }: ObjectReference): ApiObject | null | undefined {
+    if (isKindName(kind) && snapshotKinds[kind][0] === group)
+      return this.knows(kind) ? (this.get(kind, name, namespace) ?? null) : undefined
+    const list = this.listOther(group, kind)
+    const isIt = ({ metadata }: ApiObject): boolean =>
+      metadata.name === name && (metadata.namespace ?? '') === namespace
+    return list && (list.find(isIt) ?? null)
   }
 
   /** False when the kind cannot be listed: an unreadable object is not a missing one. */
@@ -157,16 +193,4 @@ export class Snapshot {
     const index = (indexes.get(list)![by] ??= groupBy(list, indexers[by]))
     return (index.get(key) ?? []) as Stored<K>[]
   }
-}
-
-/** Groups items by key. An item with several keys is in several groups. */
-export function groupBy<T>(items: Iterable<T>, keysOf: (item: T) => readonly string[]): Map<string, T[]> {
-  const groups = new Map<string, T[]>()
-  for (const item of items) {
-    for (const key of keysOf(item)) {
-      if (groups.has(key)) groups.get(key)!.push(item)
-      else groups.set(key, [item])
-    }
-  }
-  return groups
 }

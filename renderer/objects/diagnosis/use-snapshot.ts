@@ -6,6 +6,7 @@ import { referenceTo } from '../../shared/api/object.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
+import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { Snapshot, snapshotKinds, type KindName } from './snapshot.ts'
@@ -35,6 +36,7 @@ export function useSnapshot(
   const time = useTime()
   const components = useComponents()
   const debug = useDebugger()
+  const evidence = useEvidence()
   const routing = useRouting()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)
   const requested = new Set(preload)
@@ -57,13 +59,17 @@ export function useSnapshot(
       return state.value === 'live' || items.value.length > 0 ? items.value : undefined
     },
     () => now.value,
-    (route) => routing.routeOf(referenceTo(route))?.refusal,
-    () => {
-      queueMicrotask(() => (readsOthers.value = true))
-      return others.kinds.value
+    {
+      otherKinds: () => {
+        queueMicrotask(() => (readsOthers.value = true))
+        return others.kinds.value
+      },
+      refusalOf: (route) => routing.routeOf(referenceTo(route))?.refusal,
+      componentProblems: () => components.problems,
+      waits: () => (isPast.value ? [] : debug.state.waits),
+      evidence: () => evidence.current,
+      writes: evidence.writes,
     },
-    () => components.problems,
-    () => (isPast.value ? [] : debug.state.waits),
   )
   return {
     snapshot,

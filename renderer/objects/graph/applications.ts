@@ -1,4 +1,4 @@
-import { groupBy } from '../diagnosis/snapshot.ts'
+import { groupBy } from '../../shared/api/group-by.ts'
 import type { Graph, GraphNode } from './model.ts'
 
 /** A connected component of the resource graph. */

@@ -1,9 +1,10 @@
 import type { IngressServiceBackend } from '../../../main/api/generated/types.ts'
-import { groupOf, referenceTo, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
+import { groupOf, referenceTo, type ApiObject, type ObjectReference, keyOf } from '../../shared/api/object.ts'
 import { condition, labelText } from '../diagnosis/diagnosis.ts'
-import { backendsOf, dependenciesOf, routeBackendsOf, servesBackend } from '../diagnosis/references.ts'
+import { backendsOf, dependenciesOf, routeBackendsOf, servesBackend } from '../relations/references.ts'
 import { hasSelector, targetPortMismatch } from '../diagnosis/rules/network.ts'
-import { groupBy, keyOf, snapshotKinds, type KindName, type Snapshot } from '../diagnosis/snapshot.ts'
+import { snapshotKinds, type KindName, type Snapshot } from '../diagnosis/snapshot.ts'
+import { groupBy } from '../../shared/api/group-by.ts'
 
 export interface GraphNode {
   readonly id: string

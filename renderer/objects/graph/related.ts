@@ -1,6 +1,5 @@
-import { identityOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
-import { keyOf } from '../diagnosis/snapshot.ts'
-import { typeFrom, type ObjectReader } from '../parts/object-reader.ts'
+import { identityOf, referenceTo, type ApiObject, keyOf } from '../../shared/api/object.ts'
+import { typeFrom, type ObjectReader } from '../relations/object-reader.ts'
 import { templatePathOf } from '../relations/pod-template.ts'
 import { findRelations, selectorsOf, usersOf, type Related } from '../relations/relations.ts'
 import { queryText } from '../relations/selectors.ts'

@@ -1,8 +1,8 @@
 import type { ApiObject } from '../../shared/api/object.ts'
-import type { RouteSpec } from '../diagnosis/references.ts'
+import type { RouteSpec } from '../relations/references.ts'
 import { isReplicated, replicasOf, revisionOf } from '../diagnosis/rules/workload.ts'
 import { isKind } from '../diagnosis/snapshot.ts'
-import { valueAt } from '../parts/section.ts'
+import { valueAt } from '../../shared/api/field-path.ts'
 import { counted } from '../../shared/format/number.ts'
 
 /** The line under a card's name, for kinds that have a shorter one than their status. */

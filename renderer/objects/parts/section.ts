@@ -1,4 +1,4 @@
-import { isObject } from '../../../main/api/machinery/json-value.ts'
+import { valueAt } from '../../shared/api/field-path.ts'
 import { fromJson, isPresent, type Value } from './value.ts'
 
 export interface Label {
@@ -38,10 +38,6 @@ export type Section = Options & { readonly title: string; readonly count: number
     | { readonly type: 'bars'; readonly bars: readonly Bar[] }
     | { readonly type: 'table'; readonly columns: readonly Label[]; readonly rows: (limit: number) => Value[][] }
   )
-
-export function valueAt(source: unknown, path: string): unknown {
-  return path.split('.').reduce((at, key) => (isObject(at) ? at[key] : undefined), source)
-}
 
 function within({ field }: Options, path: string): string | undefined {
   if (path.startsWith('/')) return path.slice(1)

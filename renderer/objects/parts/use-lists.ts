@@ -5,7 +5,7 @@ import { withFieldSelector } from '../../shared/api/field-selector.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { describeFailures } from '../diagnosis/use-snapshot.ts'
-import { indexBy, typeFrom, typeName, type ObjectReader } from './object-reader.ts'
+import { indexBy, typeFrom, typeName, type ObjectReader } from '../relations/object-reader.ts'
 
 export interface LiveLists {
   /** Reactive. A list is watched from its first read until the calling scope is disposed. */

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../main/api/generated/types.ts'
 import { declaredKinds } from '../../shared/api/kinds.ts'
 import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
-import { indexBy, typeName, typeOf, type ObjectReader, type TypeName } from '../parts/object-reader.ts'
+import { indexBy, typeName, typeOf, type ObjectReader, type TypeName } from './object-reader.ts'
 import { workloadTypes } from './pod-template.ts'
 import { inScope } from './uses.ts'
 

@@ -1,7 +1,7 @@
 import type { Pod, PodTemplateSpec } from '../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import { typeOf, type TypeName } from '../parts/object-reader.ts'
-import { valueAt } from '../parts/section.ts'
+import { typeOf, type TypeName } from './object-reader.ts'
+import { valueAt } from '../../shared/api/field-path.ts'
 
 const templatePaths: Readonly<Record<TypeName, string>> = {
   'Deployment.apps': 'spec.template',

@@ -1,6 +1,6 @@
 import { declaredKinds } from '../../shared/api/kinds.ts'
 import { referenceTo, sameReference, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
-import { typeOf, type ObjectReader } from '../parts/object-reader.ts'
+import { typeOf, type ObjectReader } from './object-reader.ts'
 import { dependentsOf, findOwner, ownedTypesOf, ownersOf } from './ownership.ts'
 import { podOf, templatePathOf } from './pod-template.ts'
 import { labelQueryOf, matchesQuery, nearMisses, selectorTypesOf, type LabelQuery, type NearMiss } from './selectors.ts'

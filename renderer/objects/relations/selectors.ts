@@ -10,8 +10,8 @@ import {
   type Selector,
 } from '../../../main/api/machinery/labels.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import { typeOf, type TypeName } from '../parts/object-reader.ts'
-import { valueAt } from '../parts/section.ts'
+import { typeOf, type TypeName } from './object-reader.ts'
+import { valueAt } from '../../shared/api/field-path.ts'
 import { workloadTypes } from './pod-template.ts'
 
 /** An object's label selector, and the kind that it selects. An object must match one of the selectors. */

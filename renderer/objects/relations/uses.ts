@@ -1,9 +1,9 @@
 import { relationsOf } from '../../shared/api/kinds.ts'
-import type { ApiObject, ObjectReference } from '../../shared/api/object.ts'
-import { dependenciesOf } from '../diagnosis/references.ts'
-import { gatewayGroup, groupBy, keyOf } from '../diagnosis/snapshot.ts'
-import { typeFrom, typeName, typeOf, type ObjectReader, type TypeName } from '../parts/object-reader.ts'
-import { valueAt } from '../parts/section.ts'
+import { type ApiObject, type ObjectReference, gatewayGroup, keyOf } from '../../shared/api/object.ts'
+import { dependenciesOf } from './references.ts'
+import { groupBy } from '../../shared/api/group-by.ts'
+import { typeFrom, typeName, typeOf, type ObjectReader, type TypeName } from './object-reader.ts'
+import { valueAt } from '../../shared/api/field-path.ts'
 import { podOf, workloadTypes } from './pod-template.ts'
 
 /** A reference by name. */

@@ -54,3 +54,9 @@ export function sameReference(a: ObjectReference | undefined, b: ObjectReference
 export function identityOf(object: ApiObject): string {
   return object.metadata.uid ?? `${object.metadata.namespace ?? ''}/${object.metadata.name}`
 }
+
+export function keyOf({ group, kind, namespace, name }: ObjectReference): string {
+  return `${group}/${kind}/${namespace}/${name}`
+}
+
+export const gatewayGroup = 'gateway.networking.k8s.io'

@@ -15,6 +15,8 @@ const pausedWhileHidden: ReadonlySet<StreamName> = new Set([
   'time.timeline',
   'observe.topic',
   'observe.components',
+  'observe.evidence',
+  'observe.writes',
   'observe.instance',
   'observe.instanceSetup',
   'observe.metrics',

@@ -91,7 +91,12 @@ export function evictPod({
       const budget = budgetOf(evicted)
       if (!budget) return markAndDelete(options)
       if (!evictsWithoutDecrement(evicted, budget)) {
-        await decrementBudget(budget)
+        try {
+          await decrementBudget(budget)
+        } catch (error) {
+          if (error instanceof StatusError && error.code === 429) refusedBy([budget])
+          throw error
+        }
         return markAndDelete(options)
       }
       try {
@@ -104,6 +109,10 @@ export function evictPod({
       }
     }
 
+    function refusedBy(budgets: readonly PodDisruptionBudget[]): void {
+      if (context.record) context.record.refusedByBudgets = budgets.map(({ metadata }) => metadata.name)
+    }
+
     /** Returns the budget that selects the pod. Throws if there are several. */
     function budgetOf(evicted: Pod): PodDisruptionBudget | undefined {
       const covering: PodDisruptionBudget[] = []
@@ -112,6 +121,7 @@ export function evictPod({
         if (matchesSelector(selectorOf(budget.spec?.selector), evicted.metadata.labels)) covering.push(budget)
         return true
       })
+      if (covering.length > 1) refusedBy(covering)
       if (covering.length > 1)
         throw new StatusError(
           failure(

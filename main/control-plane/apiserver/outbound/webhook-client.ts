@@ -55,7 +55,7 @@ export class WebhookClient {
         ? await this.#postToService(config, target, review, timeoutMs)
         : await this.#postOutside(config, url, review, timeoutMs)
     } catch (error) {
-      throw new Error(`Post ${quote(url)}: ${error instanceof Error ? error.message : String(error)}`)
+      throw new Error(`Post ${quote(url)}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
     }
     return decodeResponse(response)
   }
@@ -91,7 +91,7 @@ export class WebhookClient {
       headers,
       body = '',
     } = await sent.catch((error: unknown) => {
-      throw error instanceof HttpTimeout ? new TransportError('context deadline exceeded') : error
+      throw error instanceof HttpTimeout ? new TransportError('context deadline exceeded', { cause: error }) : error
     })
     return {
       status,

@@ -21,6 +21,8 @@ export class RequestRecord {
   authorizationResult: AuthorizationResult | undefined
   refusal: Refusal | undefined
   readonly admission: AdmissionStep[] = []
+  /** The PodDisruptionBudgets because of which an eviction was refused. */
+  refusedByBudgets: readonly string[] | undefined
   valid: boolean | undefined
   error = ''
   dryRun = false

@@ -1,8 +1,11 @@
 /** Logic shared by mutating and validating webhooks: matching, calling and failure handling. */
+import type { WebhookCall } from '../../../api/contracts/webhook-call.ts'
 import type { MutatingWebhook, ValidatingWebhook } from '../../../api/generated/types.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { badRequest, forbidden, internalError, StatusError, timeout } from '../../../api/machinery/status-error.ts'
+import { HttpTimeout } from '../../../kernel/http.ts'
+import { handshakeFailureOf } from '../../../kernel/tls.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { AdmissionAttributes } from '../admission/admission.ts'
 import type { Authorizer } from '../authz/attributes.ts'
@@ -94,7 +97,7 @@ export async function shouldCall(
  * no failure policy ignores.
  */
 export async function callWebhook(
-  webhook: MutatingWebhook | ValidatingWebhook,
+  { webhook, configuration }: Hook<MutatingWebhook | ValidatingWebhook>,
   attributes: AdmissionAttributes,
   versioned: Versioned,
   mutating: boolean,
@@ -119,6 +122,18 @@ export async function callWebhook(
     resource: attributes.kind.plural,
     UID: uid,
   })
+  const report = (failure?: WebhookCall['failure']): void => {
+    // A webhook that fails open refuses nothing.
+    const refusal = webhook.failurePolicy === 'Ignore' ? undefined : failure
+    const call: WebhookCall = {
+      name: 'webhook-call',
+      isMutating: mutating,
+      configuration,
+      webhook: name,
+      failure: refusal,
+    }
+    trace.emit(span.id, call)
+  }
   let result
   try {
     const pending = parts.client.post(
@@ -130,6 +145,7 @@ export async function callWebhook(
     trace.current = cause
     result = await pending
   } catch (error) {
+    report({ reason: reasonOf(error), error: textOf(error) })
     throw new CallFailure(
       name,
       `failed to call webhook: ${textOf(error)}`,
@@ -145,12 +161,23 @@ export async function callWebhook(
   try {
     reviewResult = verifyAdmissionResponse(result, version, uid, mutating)
   } catch (error) {
+    report({ reason: 'bad-response', error: textOf(error) })
     throw new CallFailure(name, `received invalid webhook response: ${textOf(error)}`, 503)
   }
+  report()
   for (const [key, value] of Object.entries(reviewResult.auditAnnotations))
     attributes.context.annotate?.(`${name}/${key}`, value)
   for (const warning of reviewResult.warnings) attributes.context.warnings.add(warning)
   return reviewResult
+}
+
+/** The client wraps the error of a call that got no response. */
+function reasonOf(error: unknown): NonNullable<WebhookCall['failure']>['reason'] {
+  if (error instanceof StatusError) return 'bad-status'
+  if (!(error instanceof Error && error.cause instanceof Error)) return 'bad-response'
+  if (error.cause.cause instanceof HttpTimeout) return 'timeout'
+  const handshake = handshakeFailureOf(error.cause)
+  return handshake === 'untrusted' || handshake === 'not-tls' ? handshake : 'unreachable'
 }
 
 function textOf(error: unknown): string {

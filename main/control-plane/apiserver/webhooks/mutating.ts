@@ -74,7 +74,7 @@ async function dispatch(
     let rejected = false
     let refusal: unknown
     try {
-      const reviewResult = await callWebhook(webhook, attributes, current, true, parts)
+      const reviewResult = await callWebhook(hook, attributes, current, true, parts)
       if (!reviewResult.allowed) {
         const denied = denial(webhook.name, reviewResult.status)
         code = denied.code

@@ -32,7 +32,7 @@ export function validatingAdmissionWebhook(
       const refusals: unknown[] = []
       await Promise.all(
         relevant.map(async ({ hook, versioned }, index) => {
-          const refusal = await callValidatingHook(hook.webhook, attributes, versioned, index, parts)
+          const refusal = await callValidatingHook(hook, attributes, versioned, index, parts)
           if (refusal !== undefined) refusals.push(refusal)
         }),
       )
@@ -43,18 +43,19 @@ export function validatingAdmissionWebhook(
 
 /** Calls one webhook. Returns the error to reject the request with, if any. */
 async function callValidatingHook(
-  webhook: ValidatingWebhook,
+  hook: Hook<ValidatingWebhook>,
   attributes: AdmissionAttributes,
   versioned: Versioned,
   index: number,
   parts: WebhookParts,
 ): Promise<unknown> {
+  const { webhook } = hook
   const { clock } = parts.process
   const begun = clock.now()
   let refusal: unknown
   let code = 200
   try {
-    const reviewResult = await callWebhook(webhook, attributes, versioned, false, parts)
+    const reviewResult = await callWebhook(hook, attributes, versioned, false, parts)
     if (!reviewResult.allowed) {
       const denied = denial(webhook.name, reviewResult.status)
       code = denied.code

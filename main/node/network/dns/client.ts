@@ -1,8 +1,10 @@
 import { isInternetAddress, routerAddress } from '../../../api/machinery/internet.ts'
+import type { CallOrigin } from '../../../kernel/network/call-watcher.ts'
 import type { Connection } from '../../../kernel/network/connection.ts'
 import type { FlowObserver } from '../../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import { lookupLogOf, observeAttempt, type DnsSearch } from './lookup-log.ts'
+import { reportLookup } from './report-lookup.ts'
 import { upstreamReply, type DnsFrame, type DnsQuestion, type DnsReply } from './message.ts'
 
 /** How long to wait for a response before closing the socket. */
@@ -20,15 +22,19 @@ export const dnsResolver = {
     question: DnsQuestion,
     search?: DnsSearch,
     observer?: FlowObserver,
+    origin?: CallOrigin,
   ): Promise<DnsReply> {
     // A node's own lookups do not involve the cluster's DNS.
     if (!stack.parent && server === routerAddress) return queryDns(stack, server, question, 53, observer)
     const log = lookupLogOf(stack.network)
     const attempt = log.begin(stack, server, question, search)
     const { name, type } = question
-    const reply = queryDns(stack, server, { name, type, attempt }, 53, observeAttempt(attempt, observer))
+    const reply = queryDns(stack, server, { name, type, attempt }, 53, observeAttempt(attempt, observer), origin)
     reply.then(
-      (answer) => log.end(attempt, answer),
+      (answer) => {
+        log.end(attempt, answer)
+        reportLookup({ stack, origin }, question, search, answer)
+      },
       () => log.end(attempt, undefined),
     )
     return reply
@@ -42,6 +48,7 @@ export async function queryDns(
   question: DnsQuestion,
   port = 53,
   observer?: FlowObserver,
+  origin?: CallOrigin,
 ): Promise<DnsReply> {
   const { network } = stack
   const isUpstream = server === routerAddress || (isInternetAddress(server) && !network.stackAt(server))
@@ -50,7 +57,7 @@ export async function queryDns(
   const frame: DnsFrame = { question }
   const label = `${question.type} ${question.name}`
   const query = { kind: 'dns', label, bytes: question.name.length + 18, body: frame } as const
-  const connection = await stack.dial({ address: server, port }, 'udp', query, undefined, observer)
+  const connection = await stack.dial({ address: server, port }, 'udp', query, undefined, observer, origin)
   return answerOn(connection, stack)
 }
 

@@ -90,13 +90,14 @@ class NodePolicies {
     const dropped = allowedBy === undefined
     this.#counts[dropped ? 'dropped' : 'allowed']++
     const isolating = (): string[] => selecting.filter((policy) => policy[direction]).map(({ name }) => name)
+    if (dropped) flow.stoppedBy = { type: 'policy', direction, pod: pod.metadata.name, policies: isolating() }
     flow.note?.(
       'policy',
       this.#stack.machine,
       dropped
         ? `dropped: ${direction} of ${pod.metadata.namespace}/${pod.metadata.name} is isolated by ${isolating().join(', ')}, and no rule allows it`
         : `${direction} allowed by NetworkPolicy ${allowedBy.namespace}/${allowedBy.name}`,
-      dropped ? { type: 'policy', direction, pod: pod.metadata.name, policies: isolating() } : undefined,
+      dropped ? flow.stoppedBy : undefined,
     )
     return dropped ? 'drop' : 'accept'
   }

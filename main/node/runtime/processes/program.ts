@@ -1,6 +1,7 @@
 import type { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
+import type { CallOrigin } from '../../../kernel/network/call-watcher.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
@@ -65,6 +66,8 @@ export interface Resolver {
     server: string,
     question: { readonly name: string; readonly type: string },
     search?: NameSearch,
+    observer?: undefined,
+    origin?: CallOrigin,
   ): Promise<DnsReply>
 }
 

@@ -1,10 +1,10 @@
 import type { Pod } from '../../../api/generated/types.ts'
-import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { Machine } from '../../../kernel/machine.ts'
 import type { Network } from '../../../kernel/network/network.ts'
 import type { Systemd } from '../../../node/systemd/systemd.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
 import type { Contacts } from '../../contacts.ts'
+import type { ObjectCache } from '../../evidence/object-cache.ts'
 
 export interface ObservedNode {
   readonly machine: Machine
@@ -28,11 +28,6 @@ export interface ObservedNode {
   }
 }
 
-interface KindName {
-  readonly group: string
-  readonly kind: string
-}
-
 /** The parts of a cluster from which its components' health is read. */
 export interface ObservedCluster {
   readonly network: Network
@@ -44,11 +39,7 @@ export interface ObservedCluster {
   readonly contacts: Pick<Contacts, 'get'>
   hasOutsideUser(): boolean
   readonly clusterDomain: string
-  /** The objects as an API server last saw them. */
-  readonly objects: {
-    get<T extends KubeObject>(kind: KindName, namespace: string | undefined, name: string): T | undefined
-    list<T extends KubeObject>(kind: KindName, namespace?: string): T[]
-  }
+  readonly objects: ObjectCache
   /** True until the lab is ready, or its start has stalled. */
   isStarting(): boolean
   /** When the user last injected or ended a fault, such as a partition; 0 for never. */

@@ -1,4 +1,4 @@
-import type { ShellCommand } from '../../../../preload/contract/component-health.ts'
+import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import { folderOf, systemNamespace, type ObservedNode } from './cluster.ts'
 import { containersOf, runningProcess, runtimeInstance, type Instance, type PlacedInstance } from './instances.ts'
 

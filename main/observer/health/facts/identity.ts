@@ -1,4 +1,5 @@
-import type { ApiIdentity, CertificateView, ShellCommand } from '../../../../preload/contract/component-health.ts'
+import type { ApiIdentity, CertificateView } from '../../../../preload/contract/component-health.ts'
+import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import type { ComponentName } from '../../../../preload/contract/components.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
 import { partOf } from '../../../api/machinery/x509/name.ts'

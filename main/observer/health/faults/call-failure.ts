@@ -1,4 +1,5 @@
-import type { LinkFailure, ShellCommand } from '../../../../preload/contract/component-health.ts'
+import type { LinkFailure } from '../../../../preload/contract/component-health.ts'
+import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import { hostPort, type Endpoint } from '../../../kernel/network/connection.ts'
 import type { CallFailure } from '../../contacts.ts'
 import type { ObservedNode } from '../facts/cluster.ts'

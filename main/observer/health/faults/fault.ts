@@ -1,4 +1,5 @@
-import type { ComponentFault, ShellCommand } from '../../../../preload/contract/component-health.ts'
+import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
+import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
 import { bootedAt, type ObservedCluster } from '../facts/cluster.ts'
 import { flagsCommand } from '../facts/commands.ts'

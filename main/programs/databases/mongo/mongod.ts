@@ -268,6 +268,7 @@ class MongoServer {
           } else if ('saslContinue' in document) {
             const proof = new TextDecoder().decode((document.payload as Binary).bytes)
             const last = proof === '' ? '' : login?.exchange.finish(proof)
+            stream.reportLogin(last === undefined ? 'wrong-password' : 'accepted', login?.exchange.user)
             if (last === undefined) {
               if (login) await this.#logRefusal(client, login)
               throw new MongoError(18, 'AuthenticationFailed', 'Authentication failed.')

@@ -254,9 +254,12 @@ async function logIn(
     const host = address === '127.0.0.1' ? 'localhost' : address
     const message = `Access denied for user '${user}'@'${host}' (using password: ${proof.length > 0 ? 'YES' : 'NO'})`
     server.logRefusal(id, message)
+    const refusal = proof.length > 0 ? 'wrong-password' : 'no-password'
+    stream.reportLogin(account ? refusal : 'unknown-user', user)
     packets.send(errorPacket({ code: 1045, state: '28000', message }))
     return undefined
   }
+  stream.reportLogin('accepted', user)
   const session = new Session(
     server.data,
     { account: account satisfies Account, address, id, limits: server.limits() },

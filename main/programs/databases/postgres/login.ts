@@ -140,6 +140,7 @@ export async function logIn(
         : stored === ''
           ? `User "${user}" has no password assigned.\n\t`
           : ''
+    if (!known) stream.reportLogin(stored === undefined ? 'unknown-user' : 'wrong-password', user)
     if (!known) return refuse('28P01', `password authentication failed for user "${user}"`, cause + login.rule)
   } else {
     // Send AuthenticationOk first: probes such as pg_isready disconnect after it, so they do not start the backend.
@@ -151,7 +152,9 @@ export async function logIn(
   const role = login.accounts.role(user)
   if (!role) return refuse('28000', `role "${user}" does not exist`)
   if (!role.mayLogIn) return refuse('28000', `role "${user}" is not permitted to log in`)
-  if (!login.accounts.hasDatabase(database)) return refuse('3D000', `database "${database}" does not exist`)
+  const hasDatabase = login.accounts.hasDatabase(database)
+  stream.reportLogin(hasDatabase ? 'accepted' : 'unknown-database', hasDatabase ? user : database)
+  if (!hasDatabase) return refuse('3D000', `database "${database}" does not exist`)
   const session = new Session(
     login.turns,
     { user, database, settings: { ...login.accounts.settingsFor(user, database), ...rest } },

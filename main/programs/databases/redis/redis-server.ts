@@ -80,6 +80,7 @@ function unknownCommand([name, ...rest]: readonly string[]): Reply {
 interface Client {
   readonly stream: ByteStream
   authenticated: boolean
+  wasRefused?: boolean
   queue: string[][] | undefined
   readonly channels: Set<string>
   isReplica: boolean
@@ -284,12 +285,20 @@ class RedisServer {
         return error(
           'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
         )
-      if (words.at(-1) !== this.#configuration.get('requirepass') || (words.length > 2 && words[1] !== 'default'))
+      const user = words.length > 2 ? words[1] : 'default'
+      if (words.at(-1) !== this.#configuration.get('requirepass') || user !== 'default') {
+        client.wasRefused = true
+        client.stream.reportLogin(user === 'default' ? 'wrong-password' : 'unknown-user', user)
         return error('WRONGPASS invalid username-password pair or user is disabled.')
+      }
+      client.stream.reportLogin('accepted')
       client.authenticated = true
       return status('OK')
     }
-    if (!client.authenticated) return error('NOAUTH Authentication required.')
+    if (!client.authenticated) {
+      if (!client.wasRefused) client.stream.reportLogin('no-password')
+      return error('NOAUTH Authentication required.')
+    }
     if (client.queue && !['EXEC', 'DISCARD', 'MULTI'].includes(name)) {
       client.queue.push([...words])
       return status('QUEUED')

@@ -1,3 +1,4 @@
+import { dialFrom } from '../../network/dial.ts'
 import { DialError, type Connection, type Endpoint } from '../../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 
@@ -13,7 +14,7 @@ export async function askSctp(
 ): Promise<{ readonly response: string } | { readonly failure: 'dial' | 'read' | 'timeout'; readonly error: string }> {
   let connection: Connection | undefined
   const asking = (async () => {
-    connection = await context.stack.dial(to, 'sctp')
+    connection = await dialFrom(context, to, 'sctp')
     const open = connection
     return new Promise<{ response: string } | { failure: 'read'; error: string }>((resolve) => {
       open.onMessage(({ body }) => {

@@ -1,3 +1,4 @@
+import { dialFrom } from '../dial.ts'
 import { algorithmName } from '../../../api/machinery/x509/keys.ts'
 import type { Certificate } from '../../../api/machinery/x509/certificate.ts'
 import { openSslName } from '../../../api/machinery/x509/name.ts'
@@ -53,7 +54,7 @@ export async function sClient(context: ProcessContext, words: readonly string[])
   })
   notePublicAddress(context, found.addresses[0]!)
   try {
-    const connection = await context.stack.dial({ address: found.addresses[0]!, port: Number(port) })
+    const connection = await dialFrom(context, { address: found.addresses[0]!, port: Number(port) })
     if (!given.has('quiet')) await print('CONNECTED(00000003)\n')
     const { asksForCertificate } = await clientHandshake(connection, {
       ...client,

@@ -166,7 +166,7 @@ export async function requestUpstream(
 ): Promise<HttpResponse | UpstreamError> {
   const { stack, clock } = context
   const scope = context.scope.child()
-  const host = { stack, clock, scope, kernel: stack.network.kernel }
+  const host = { stack, origin: context, clock, scope, kernel: stack.network.kernel }
   const client = new HttpClient(host, { address, port }, undefined, security)
   const timeoutOf = (name: string): number => timeMs(setting(blocks, name) ?? '60')!
   let sent = false

@@ -1,7 +1,7 @@
 import { conditionsOf } from '../../../shared/api/health.ts'
 import type { ApiObject } from '../../../shared/api/object.ts'
 import { code, conditionEvidence, evidence, kubectl, type Context, type RuleResult } from '../diagnosis.ts'
-import { dependenciesOf } from '../references.ts'
+import { dependenciesOf } from '../../relations/references.ts'
 import { isKind } from '../snapshot.ts'
 
 export function diagnoseDeletion(object: ApiObject, { snapshot }: Context): RuleResult {

@@ -1,5 +1,5 @@
 import { conditionsOf } from '../../../shared/api/health.ts'
-import type { ApiObject } from '../../../shared/api/object.ts'
+import { type ApiObject, gatewayGroup } from '../../../shared/api/object.ts'
 import {
   causedBy,
   code,
@@ -11,7 +11,7 @@ import {
   type Context,
   type RuleResult,
 } from '../diagnosis.ts'
-import { gatewayGroup, type Snapshot } from '../snapshot.ts'
+import type { Snapshot } from '../snapshot.ts'
 import { diagnoseStatus, startSeconds } from './status.ts'
 
 /** A proxy has started and received an address within this time. */

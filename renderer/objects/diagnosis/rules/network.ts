@@ -12,7 +12,7 @@ import {
   type Finding,
   type RuleResult,
 } from '../diagnosis.ts'
-import { backendsOf, servesBackend } from '../references.ts'
+import { backendsOf, servesBackend } from '../../relations/references.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { diagnoseRefusal } from './route.ts'
 

@@ -11,7 +11,7 @@ import {
   type Context,
   type RuleResult,
 } from '../diagnosis.ts'
-import { dependenciesOf } from '../references.ts'
+import { dependenciesOf } from '../../relations/references.ts'
 import type { Stored } from '../snapshot.ts'
 import { diagnoseContainers } from './container.ts'
 import { diagnoseScheduling } from './scheduling.ts'

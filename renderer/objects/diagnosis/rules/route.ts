@@ -1,4 +1,4 @@
-import { groupOf, type ApiObject } from '../../../shared/api/object.ts'
+import { groupOf, type ApiObject, gatewayGroup } from '../../../shared/api/object.ts'
 import {
   causedBy,
   code,
@@ -9,8 +9,7 @@ import {
   type Context,
   type RuleResult,
 } from '../diagnosis.ts'
-import { routeBackendsOf } from '../references.ts'
-import { gatewayGroup } from '../snapshot.ts'
+import { routeBackendsOf } from '../../relations/references.ts'
 
 interface RouteStatus {
   readonly parents?: readonly {
@@ -31,7 +30,7 @@ export const isRoute = (object: ApiObject): boolean =>
 
 /** For an Ingress or HTTPRoute with a rule that its proxy fails. */
 export function diagnoseRefusal(route: ApiObject, { snapshot }: Context): RuleResult {
-  const refusal = snapshot.refusalOf(route)
+  const refusal = snapshot.sources.refusalOf(route)
   if (!refusal) return undefined
   return {
     reason: refusal.notSimulated ? 'Not simulated' : 'Rule refused',

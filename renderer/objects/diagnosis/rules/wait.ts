@@ -1,15 +1,16 @@
 import type { Wait } from '../../../../preload/contract/debugger.ts'
-import { referenceTo, type ApiObject } from '../../../shared/api/object.ts'
+import { referenceTo, type ApiObject, keyOf } from '../../../shared/api/object.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
 import { clockText } from '../../../shared/format/time.ts'
 import { evidence, type Context, type Finding, type RuleResult } from '../diagnosis.ts'
-import { groupBy, isKind, keyOf } from '../snapshot.ts'
+import { isKind } from '../snapshot.ts'
+import { groupBy } from '../../../shared/api/group-by.ts'
 
 const indexes = new WeakMap<readonly Wait[], Map<string, Wait[]>>()
 
 /** Names the debugger's hold or delay that an object waits for. An error that a release would not fix comes first. */
 export function withWait(object: ApiObject, own: RuleResult, context: Context): RuleResult {
-  const waits = context.snapshot.waits()
+  const waits = context.snapshot.sources.waits()
   if (waits.length === 0) return own
   if (!indexes.has(waits))
     indexes.set(

@@ -1,5 +1,5 @@
 import type { ApiObject } from '../../../shared/api/object.ts'
-import type { ObjectReader, TypeName } from '../../parts/object-reader.ts'
+import type { ObjectReader, TypeName } from '../../relations/object-reader.ts'
 import type { Section } from '../../parts/section.ts'
 
 export type Usage = Readonly<Record<'cpu' | 'memory', number>>

@@ -12,7 +12,7 @@ import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibil
 import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { show, withLab } from '../../../testing/mount.ts'
 import { objectOf, readerOf } from '../../../testing/object-reader.ts'
-import { typeName } from '../../parts/object-reader.ts'
+import { typeName } from '../../relations/object-reader.ts'
 import SectionList from '../../parts/SectionList.vue'
 import Inspector from '../Inspector.vue'
 import { kindSections, overviews } from './overviews.ts'

@@ -1,7 +1,7 @@
 import { resourceName, type Resource } from '../../../../shared/api/discovery.ts'
 import type { ApiObject } from '../../../../shared/api/object.ts'
 import { lastApplied } from '../../../editor/manifest.ts'
-import { typeOf } from '../../../parts/object-reader.ts'
+import { typeOf } from '../../../relations/object-reader.ts'
 import { factList, facts, type Section } from '../../../parts/section.ts'
 import { code, link, secret, type Value } from '../../../parts/value.ts'
 import { isBuiltInType } from '../../../relations/ownership.ts'

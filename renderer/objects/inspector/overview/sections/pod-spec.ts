@@ -1,6 +1,7 @@
 import type { LabelSelector, Toleration, Volume, VolumeProjection } from '../../../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../../../shared/api/object.ts'
-import { factList, facts, valueAt, type FactDeclarations, type Section } from '../../../parts/section.ts'
+import { factList, facts, type FactDeclarations, type Section } from '../../../parts/section.ts'
+import { valueAt } from '../../../../shared/api/field-path.ts'
 import { chips, fromJson, inline, labelChips, lines, link, progress, words, type Value } from '../../../parts/value.ts'
 import { podOf, templatePathOf } from '../../../relations/pod-template.ts'
 import type { OverviewContext } from '../overview.ts'

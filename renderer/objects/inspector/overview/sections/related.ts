@@ -2,7 +2,7 @@ import type { Pod, RoleBinding } from '../../../../../main/api/generated/types.t
 import { cellPrinter } from '../../../../shared/api/kinds.ts'
 import type { ApiObject } from '../../../../shared/api/object.ts'
 import { counted } from '../../../../shared/format/number.ts'
-import { typeFrom, typeName } from '../../../parts/object-reader.ts'
+import { typeFrom, typeName } from '../../../relations/object-reader.ts'
 import { table, type Section } from '../../../parts/section.ts'
 import { age, inline, kindWord, lines, statusLink, words, type Value } from '../../../parts/value.ts'
 import type { Related, Relations } from '../../../relations/relations.ts'

@@ -9,7 +9,7 @@ import { useDiagnosisVisibility } from '../../../../shared/stores/diagnosis-visi
 import { useLab } from '../../../../shared/stores/lab.ts'
 import { useTime } from '../../../../shared/stores/time.ts'
 import HiddenNotice from '../../../diagnosis/HiddenNotice.vue'
-import { typeOf } from '../../../parts/object-reader.ts'
+import { typeOf } from '../../../relations/object-reader.ts'
 import PartialNotice from '../../../parts/PartialNotice.vue'
 import SectionList from '../../../parts/SectionList.vue'
 import { requestSection } from '../../overview/sections/certificate-request.ts'

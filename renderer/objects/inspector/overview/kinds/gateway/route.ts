@@ -1,5 +1,5 @@
-import { gatewayGroup } from '../../../../diagnosis/snapshot.ts'
-import type { TypeName } from '../../../../parts/object-reader.ts'
+import { gatewayGroup } from '../../../../../shared/api/object.ts'
+import type { TypeName } from '../../../../relations/object-reader.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { fromJson, inline, lines, words, type Value } from '../../../../parts/value.ts'
 import { resolveReference, type TypedReference } from '../../../../relations/uses.ts'

@@ -1,6 +1,6 @@
 import type { EndpointSlice, Service, ServicePort } from '../../../../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../../../../shared/api/object.ts'
-import { indexBy } from '../../../../parts/object-reader.ts'
+import { indexBy } from '../../../../relations/object-reader.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { inline, labelChips, lines, linkTo, words, type Value } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'

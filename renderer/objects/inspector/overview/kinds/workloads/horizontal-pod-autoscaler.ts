@@ -5,7 +5,7 @@ import type {
   V2MetricValueStatus,
 } from '../../../../../../main/api/generated/types.ts'
 import { groupOf } from '../../../../../shared/api/object.ts'
-import { typeName } from '../../../../parts/object-reader.ts'
+import { typeName } from '../../../../relations/object-reader.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { inline, link, words, type Value } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'

@@ -1,6 +1,5 @@
-import type { IngressServiceBackend } from '../../../main/api/generated/types.ts'
+import type { Ingress, IngressServiceBackend, Pod, Service } from '../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import type { Stored } from './snapshot.ts'
 
 export interface Dependency {
   readonly kind: 'ConfigMap' | 'Secret' | 'PersistentVolumeClaim'
@@ -10,7 +9,7 @@ export interface Dependency {
 }
 
 /** The ConfigMaps, Secrets and claims that a pod names, apart from the service account volume that every pod gets. */
-export function dependenciesOf({ metadata, spec }: Stored<'Pod'>): Dependency[] {
+export function dependenciesOf({ metadata, spec }: Pod): Dependency[] {
   const found = new Map<string, Dependency>()
   const add = (kind: Dependency['kind'], to?: { name?: string | undefined; optional?: boolean | undefined }): void => {
     if (!to?.name || found.get(`${kind}/${to.name}`)?.optional === false) return
@@ -41,12 +40,12 @@ export function dependenciesOf({ metadata, spec }: Stored<'Pod'>): Dependency[] 
   return [...found.values()]
 }
 
-export function backendsOf({ spec }: Stored<'Ingress'>): IngressServiceBackend[] {
+export function backendsOf({ spec }: Ingress): IngressServiceBackend[] {
   const paths = (spec?.rules ?? []).flatMap((rule) => rule.http?.paths ?? [])
   return [spec?.defaultBackend, ...paths.map(({ backend }) => backend)].flatMap((backend) => backend?.service ?? [])
 }
 
-export function servesBackend({ spec }: Stored<'Service'>, { port }: IngressServiceBackend): boolean {
+export function servesBackend({ spec }: Service, { port }: IngressServiceBackend): boolean {
   if (spec?.type === 'ExternalName') return true
   return (spec?.ports ?? []).some((each) => (port?.name ? each.name === port.name : each.port === port?.number))
 }

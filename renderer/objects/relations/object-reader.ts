@@ -1,5 +1,5 @@
 import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
-import { groupBy } from '../diagnosis/snapshot.ts'
+import { groupBy } from '../../shared/api/group-by.ts'
 
 /** A kind with its group, as kubectl takes it: `Pod`, `Deployment.apps`. */
 export type TypeName = string

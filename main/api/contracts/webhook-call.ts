@@ -1,0 +1,12 @@
+/** The span event with which the API server says how a call to an admission webhook ended. */
+export interface WebhookCall {
+  readonly name: 'webhook-call'
+  readonly isMutating: boolean
+  readonly configuration: string
+  readonly webhook: string
+  /** Set if the failure refused the request. */
+  readonly failure?: {
+    readonly reason: 'unreachable' | 'untrusted' | 'not-tls' | 'timeout' | 'bad-status' | 'bad-response'
+    readonly error: string
+  }
+}

@@ -1,0 +1,36 @@
+import type { Connection, Endpoint } from './connection.ts'
+import type { Flow, Obstacle } from './flow.ts'
+import type { NetworkStack } from './stack.ts'
+
+/** The container process that makes a call. A `ProcessContext` is one. */
+export interface CallOrigin {
+  readonly facts: { readonly container: string; readonly pod?: { namespace: string; name: string } } | undefined
+  readonly fromExecSession: boolean
+}
+
+export interface CallSource {
+  readonly stack: NetworkStack
+  readonly origin?: CallOrigin | undefined
+}
+
+export type NameOutcome =
+  'resolved' | { readonly status: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED'; readonly alias?: string | undefined }
+
+export type LoginOutcome = 'accepted' | 'no-password' | 'wrong-password' | 'unknown-user' | 'unknown-database'
+
+/** Learns how calls end, from the code that decided it. It must only read. */
+export interface CallWatcher {
+  /** A retransmitted SYN is reported only if it gets through. */
+  dialed(source: CallSource, to: Endpoint, flow: Flow, obstacle: Obstacle | undefined): void
+  lookedUp(source: CallSource, name: string, outcome: NameOutcome): void
+  /** `destination` is absent if no connection was established. */
+  answered(
+    source: CallSource,
+    to: Endpoint,
+    destination: Endpoint | undefined,
+    path: string,
+    outcome: number | Error,
+  ): void
+  /** `connection` is the server's end. `name` is the user, or the database if that is unknown. */
+  loggedIn(server: NetworkStack, connection: Pick<Connection, 'remote'>, outcome: LoginOutcome, name?: string): void
+}

@@ -1,0 +1,28 @@
+import type { CallSource } from '../../../kernel/network/call-watcher.ts'
+import type { DnsSearch } from './lookup-log.ts'
+import type { DnsQuestion, DnsReply } from './message.ts'
+
+/** Searches that have had their outcome. BusyBox's nslookup asks for every candidate, even after an answer. */
+const reported = new WeakSet<DnsSearch>()
+const aliases = new WeakMap<DnsSearch, string>()
+
+/** Tells the network's watcher how the lookup of an address ended, once a reply decides that. */
+export function reportLookup(
+  source: CallSource,
+  { name, type }: DnsQuestion,
+  search: DnsSearch = { name, candidates: [name] },
+  { status, answers }: DnsReply,
+): void {
+  const { watcher } = source.stack.network
+  if (!watcher || (type !== 'A' && type !== 'AAAA')) return
+  if (answers.some((record) => record.type === type)) {
+    reported.add(search)
+    return watcher.lookedUp(source, search.name, 'resolved')
+  }
+  const alias = answers.findLast((record) => record.type === 'CNAME')?.data.replace(/\.$/, '')
+  if (alias !== undefined) aliases.set(search, alias)
+  const isFinal = name === search.candidates.at(-1) || status === 'SERVFAIL' || status === 'REFUSED'
+  if (type !== 'A' || !isFinal || reported.has(search)) return
+  reported.add(search)
+  watcher.lookedUp(source, search.name, { status, alias: aliases.get(search) })
+}

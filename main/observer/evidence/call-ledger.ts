@@ -1,0 +1,120 @@
+import type { Caller, CallFailure, FailingCall } from '../../../preload/contract/evidence.ts'
+
+// These limits are stated in docs/objects.md.
+const callsMax = 200
+const callsPerCallerMax = 16
+const callersMax = 1_000
+const successesPerCallerMax = 64
+/** A caller has stopped once it has been silent for this many of its own intervals, within the two bounds. */
+const silentIntervals = 2.5
+const silenceMinMs = 60_000
+const silenceMaxMs = 15 * 60_000
+
+/** What a call was for. A success ends the failures of the same `target` that have its `variant`, or none. */
+export interface Attempt {
+  /** Identifies the caller across restarts and rollouts. */
+  readonly owner: string
+  readonly target: string
+  readonly variant: string
+}
+
+interface Entry extends Attempt {
+  call: FailingCall
+}
+
+interface Account {
+  failing: Entry[]
+  readonly successes: Map<string, number>
+}
+
+/** Bounded counts of the calls that fail, and when each last worked. */
+export class CallLedger {
+  readonly #accounts = new Map<string, Account>()
+  /** Least recently attempted first. */
+  readonly #entries = new Set<Entry>()
+  readonly #now: () => number
+  readonly #changed: () => void
+
+  constructor(now: () => number, changed: () => void) {
+    this.#now = now
+    this.#changed = changed
+  }
+
+  list(): FailingCall[] {
+    return [...this.#entries].map(({ call }) => call)
+  }
+
+  hasFailures(owner: string): boolean {
+    return this.#entries.size > 0 && (this.#accounts.get(owner)?.failing.length ?? 0) > 0
+  }
+
+  /** `ends` says whether this success counts for a failure's caller: one replica may work while another does not. */
+  succeeded({ owner, target, variant }: Attempt, ends: (failed: Caller) => boolean): void {
+    const { failing, successes } = this.#accountOf(owner)
+    if (successes.size === successesPerCallerMax && !successes.has(target)) deleteFirst(successes)
+    successes.set(target, this.#now())
+    for (const entry of failing)
+      if (entry.target === target && [variant, ''].includes(entry.variant) && ends(entry.call.caller)) this.#drop(entry)
+  }
+
+  failed(attempt: Attempt, caller: Caller, failure: CallFailure): void {
+    const { owner, target, variant } = attempt
+    const account = this.#accountOf(owner)
+    const now = this.#now()
+    // Counted apart, so that a user's experiment never speaks for the application.
+    const isSession = caller.type === 'pod' && caller.isSession
+    const id = `${owner} ${target} ${variant}${isSession ? ' exec' : ''}`
+    const known = account.failing.find(({ call }) => call.id === id)
+    const before = known && now - known.call.lastAt <= silenceMaxMs ? known.call : undefined
+    // A burst of retries must not hide the longer pause between bursts.
+    const silenceMs = before ? Math.max(silentIntervals * (now - before.lastAt), before.expiresAt - now) : 0
+    const call: FailingCall = {
+      id,
+      caller,
+      failure,
+      count: (before?.count ?? 0) + 1,
+      since: before?.since ?? now,
+      lastAt: now,
+      expiresAt: now + Math.min(Math.max(silenceMs, silenceMinMs), silenceMaxMs),
+      workedAt: before ? before.workedAt : account.successes.get(target),
+    }
+    const entry = known ?? { ...attempt, call }
+    entry.call = call
+    if (!known) {
+      this.#makeRoom(account.failing, callsPerCallerMax)
+      if (this.#entries.size >= callsMax) this.#makeRoom([...this.#entries], callsMax)
+      account.failing.push(entry)
+    }
+    this.#entries.delete(entry)
+    this.#entries.add(entry)
+    this.#changed()
+  }
+
+  /** Drops an abandoned call, or else the least repeated, so that a scan cannot displace a call that keeps failing. */
+  #makeRoom(entries: readonly Entry[], max: number): void {
+    if (entries.length < max) return
+    const now = this.#now()
+    const weight = ({ call }: Entry): number => (call.expiresAt < now ? 0 : call.count)
+    this.#drop(entries.reduce((least, each) => (weight(each) < weight(least) ? each : least)))
+  }
+
+  #drop(entry: Entry): void {
+    const account = this.#accounts.get(entry.owner)
+    if (account) account.failing = account.failing.filter((each) => each !== entry)
+    this.#entries.delete(entry)
+    this.#changed()
+  }
+
+  #accountOf(owner: string): Account {
+    let account = this.#accounts.get(owner)
+    if (account) return account
+    if (this.#accounts.size >= callersMax)
+      for (const [key, { failing }] of this.#accounts) if (failing.length === 0 && this.#accounts.delete(key)) break
+    this.#accounts.set(owner, (account = { failing: [], successes: new Map() }))
+    return account
+  }
+}
+
+function deleteFirst(map: Map<string, unknown>): void {
+  for (const key of map.keys()) return void map.delete(key)
+}

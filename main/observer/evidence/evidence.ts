@@ -1,0 +1,74 @@
+import type { LabEvidence, ObjectWrite } from '../../../preload/contract/evidence.ts'
+import type { ObjectChange } from '../../api/contracts/object-change.ts'
+import type { WebhookCall } from '../../api/contracts/webhook-call.ts'
+import type { CacheChange } from '../../control-plane/apiserver/storage/cache-change.ts'
+import type { Network } from '../../kernel/network/network.ts'
+import type { SpanEvent } from '../../kernel/trace.ts'
+import { ApiCalls, type WatchedRequest } from './api-calls.ts'
+import { CallLedger } from './call-ledger.ts'
+import { GoodRuns } from './good-runs.ts'
+import { NetworkCalls } from './network-calls.ts'
+import type { ObjectCache } from './object-cache.ts'
+import { ObjectWrites } from './object-writes.ts'
+import { PodIdentities } from './pod-identities.ts'
+
+/** Keeps what failed and what changed, for the window's diagnoses. */
+export class Evidence {
+  /** Called when `view` would return something new. */
+  readonly listeners = new Set<() => void>()
+  readonly writeListeners = new Set<() => void>()
+  readonly #network: Network
+  readonly #since: number
+  readonly #calls: CallLedger
+  readonly #api: ApiCalls
+  readonly #goodRuns = new GoodRuns()
+  readonly #writes = new ObjectWrites()
+  readonly #stop: () => void
+
+  constructor(network: Network, objects: ObjectCache) {
+    const { kernel } = network
+    const pods = new PodIdentities(objects)
+    this.#network = network
+    this.#since = kernel.now()
+    this.#calls = new CallLedger(
+      () => kernel.now(),
+      () => notify(this.listeners),
+    )
+    this.#api = new ApiCalls(this.#calls, pods, network)
+    network.watcher = new NetworkCalls(this.#calls, pods)
+    this.#stop = kernel.trace.onEvent((_, event) => this.#observe(event))
+  }
+
+  view(): LabEvidence {
+    return { since: this.#since, calls: this.#calls.list(), goodRuns: this.#goodRuns.list() }
+  }
+
+  writes(): ObjectWrite[] {
+    return this.#writes.list()
+  }
+
+  ended(request: WatchedRequest): void {
+    this.#api.requestEnded(request)
+  }
+
+  wrote(request: WatchedRequest, change: ObjectChange): void {
+    if (this.#writes.record(request, change, this.#network.kernel.now())) notify(this.writeListeners)
+  }
+
+  close(): void {
+    this.#network.watcher = undefined
+    this.#stop()
+  }
+
+  #observe(spanEvent: SpanEvent): void {
+    if (spanEvent.name === 'webhook-call') return this.#api.webhookCalled(spanEvent as WebhookCall)
+    if (spanEvent.name !== 'cache-change') return
+    const { kind, event } = spanEvent as CacheChange
+    if (event && kind.kind === 'Pod' && this.#goodRuns.podChanged(event, this.#network.kernel.now()))
+      notify(this.listeners)
+  }
+}
+
+function notify(listeners: ReadonlySet<() => void>): void {
+  for (const listener of listeners) listener()
+}

@@ -1,0 +1,164 @@
+/** What a lab saw fail and change. API objects do not show it, so a real cluster and the past have none. */
+import type { ObjectId } from './finding.ts'
+
+export interface PodName {
+  readonly namespace: string
+  readonly name: string
+}
+
+export type Caller =
+  | {
+      readonly type: 'pod'
+      readonly pod: PodName
+      readonly container?: string | undefined
+      /** Made by a command of `kubectl exec`, not by the application. */
+      readonly isSession: boolean
+    }
+  /** A component or a person, known by its user name. */
+  | { readonly type: 'client'; readonly user: string; readonly program: string }
+
+export interface Address {
+  readonly address: string
+  readonly port: number
+}
+
+/** Where a call was sent. */
+export interface CallRoute {
+  readonly protocol: string
+  readonly dialed: Address
+  /** After all address translation. */
+  readonly destination: Address
+  /** The pod that has the destination's address. */
+  readonly target?: PodName | undefined
+}
+
+export interface Socket extends Address {
+  readonly protocol: string
+}
+
+export interface ConnectionFailure extends CallRoute {
+  readonly type: 'connection'
+  /** `filter` is a rule that gave no reason, such as one that the user added with iptables. */
+  readonly obstacle:
+    | 'ingress-policy'
+    | 'egress-policy'
+    | 'no-endpoints'
+    | 'no-local-endpoints'
+    | 'source-range'
+    | 'filter'
+    | 'down'
+    | 'partition'
+    | 'no-route'
+    | 'no-host'
+    | 'no-listener'
+  /** The sockets that the destination had open. Absent if nothing has its address. */
+  readonly listening?: readonly Socket[] | undefined
+}
+
+export interface NameFailure {
+  readonly type: 'name'
+  readonly name: string
+  readonly status: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED'
+  /** The name that a CNAME record led to. */
+  readonly alias?: string | undefined
+}
+
+export interface HttpFailure extends CallRoute {
+  readonly type: 'http'
+  readonly path: string
+  /** A status of 400 or more, or why the TLS handshake failed. */
+  readonly outcome: number | 'untrusted' | 'not-tls' | 'tls-refused'
+}
+
+export interface LoginFailure {
+  readonly type: 'login'
+  readonly target: PodName
+  readonly reason: 'no-password' | 'wrong-password' | 'unknown-user' | 'unknown-database'
+  /** The user, or the database if that is unknown. */
+  readonly name?: string | undefined
+}
+
+export interface ApiFailure {
+  readonly type: 'api'
+  readonly reason: 'Unauthorized' | 'Forbidden' | 'NotFound'
+  /** Absent if the credentials were refused. */
+  readonly user?: { readonly name: string; readonly groups: readonly string[] } | undefined
+  readonly request: {
+    readonly verb: string
+    readonly isResource: boolean
+    readonly group: string
+    readonly resource: string
+    readonly subresource: string
+    readonly namespace: string
+    readonly name: string
+    readonly path: string
+  }
+}
+
+export interface WebhookFailure {
+  readonly type: 'webhook'
+  readonly configuration: ObjectId
+  readonly webhook: string
+  readonly reason: 'unreachable' | 'untrusted' | 'not-tls' | 'timeout' | 'bad-status' | 'bad-response'
+  /** The error as the client got it, for display only. */
+  readonly error: string
+}
+
+export interface EvictionFailure {
+  readonly type: 'eviction'
+  readonly pod: PodName
+  /** The PodDisruptionBudgets that select the pod. More than one refuses every eviction. */
+  readonly budgets: readonly string[]
+}
+
+export type CallFailure =
+  ConnectionFailure | NameFailure | HttpFailure | LoginFailure | ApiFailure | WebhookFailure | EvictionFailure
+
+/** Attempts at one call that failed with no success between them. A workload's pods count together. */
+export interface FailingCall<F extends CallFailure = CallFailure> {
+  readonly id: string
+  /** The caller and the failure are those of the last attempt. */
+  readonly caller: Caller
+  readonly failure: F
+  readonly count: number
+  readonly since: number
+  readonly lastAt: number
+  /** Without another attempt by then, the caller has stopped trying. */
+  readonly expiresAt: number
+  /** The last success before `since`. */
+  readonly workedAt?: number | undefined
+}
+
+/** The last time that a pod of a workload was Ready for a while, or succeeded. */
+export interface GoodRun {
+  readonly createdAt: number
+  readonly until: number
+}
+
+export interface LabEvidence {
+  /** When the records begin. They do not survive a restart. */
+  readonly since: number
+  readonly calls: readonly FailingCall[]
+  /** Only runs that have ended, by `workloadKey`. */
+  readonly goodRuns: Readonly<Record<string, GoodRun>>
+}
+
+/** A write by a user or an operator. Both versions lack `status` and `managedFields`. */
+export interface ObjectWrite {
+  readonly object: ObjectId
+  readonly verb: 'created' | 'changed' | 'deleted'
+  readonly time: number
+  readonly user: string
+  /** Such as `kubectl edit`, or else the user agent's name. */
+  readonly program: string
+  /** Absent for a creation, and for a very large object. */
+  readonly before?: object | undefined
+  readonly after?: object | undefined
+}
+
+/** Each is sent at once, and then on changes, at most once a second. */
+export interface EvidenceStreams {
+  'observe.evidence': { readonly argument: null; readonly event: LabEvidence }
+  /** Oldest first. */
+  'observe.writes': { readonly argument: null; readonly event: readonly ObjectWrite[] }
+}

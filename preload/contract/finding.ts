@@ -1,0 +1,62 @@
+/** What every finding has, whether a rule over API objects or a reading of the machines made it. */
+
+/** The window quotes `words`. A `script` holds only fixed text and IDs. */
+export type ShellCommand =
+  { readonly words: readonly string[]; readonly node?: string } | { readonly script: string; readonly node: string }
+
+export interface ObjectId {
+  readonly group: string
+  readonly kind: string
+  /** '' when cluster-scoped. */
+  readonly namespace: string
+  readonly name: string
+}
+
+export interface NodeFile {
+  readonly machine: string
+  readonly path: string
+}
+
+/** Something that the user can edit. */
+export interface Suspect {
+  readonly target: ObjectId | NodeFile
+  /** A path such as `spec.ports[0].port`, or a flag. Absent if the whole target is at fault, or is missing. */
+  readonly field?: string | undefined
+  /** Absent if the field is not set, or is secret. */
+  readonly value?: string | undefined
+}
+
+export interface FieldChange {
+  readonly path: string
+  /** Absent if the field was added. */
+  readonly before?: string
+  /** Absent if the field was removed. */
+  readonly after?: string
+}
+
+export interface Change {
+  readonly target: ObjectId | NodeFile
+  readonly verb: 'created' | 'changed' | 'deleted'
+  readonly time: number
+  /** The user or login, and the command if it is known. */
+  readonly author: string
+  readonly fields: readonly FieldChange[]
+  /** To run in order. Absent unless they would repair the fault. */
+  readonly undo?: readonly ShellCommand[] | undefined
+}
+
+export type History =
+  /** `change` is the last one on the failing path, if any is known. */
+  | { readonly worked: true; readonly until: number; readonly change?: Change | undefined }
+  /** `since` is set if it is older than the lab's records, which begin then. */
+  | { readonly worked: false; readonly since?: number | undefined }
+
+export interface Explanation {
+  /** Whole sentences. Backticks mark names and values. */
+  readonly cause: string
+  /** What to edit. The first is the culprit, and the others are the far ends of a mismatch. */
+  readonly suspects?: readonly Suspect[] | undefined
+  /** Set if only a symptom is known: what was checked and ruled out, a clause each. */
+  readonly checked?: readonly string[] | undefined
+  readonly history?: History | undefined
+}
