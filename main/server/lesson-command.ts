@@ -36,6 +36,8 @@ Flags of test:
       --only ANSWERS            test only the solution, the alternative or the wrong answers
       --continue                leave and continue at every step, which reboots the cluster; tests the solutions,
                                 unless --only names other answers
+      --additions SEED          follow each solution with harmless labels, annotations, scratch objects, reordered
+                                lists and a restart; tests the solutions, unless --only names the alternative
       --variant N               test the solution with only the Nth set of parameters, from 0
   -v, --verbose                 print the output of solutions and checks
       --allow-downloads ORIGIN,…, --mirror ORIGIN=URL
@@ -115,6 +117,7 @@ async function test(args: string[]): Promise<number> {
     shard: { type: 'string' },
     only: { type: 'string' },
     continue: { type: 'boolean' },
+    additions: { type: 'string' },
     variant: { type: 'string' },
   } as const
   const { values, positionals } = parseArgs({
@@ -123,6 +126,12 @@ async function test(args: string[]): Promise<number> {
     allowPositionals: true,
   })
   if (!/^\d{1,3}$/.test(values.variant ?? '0')) throw new LabUsageError('--variant takes a number from 0 to 999')
+  if (!/^[1-9]\d{0,5}$/.test(values.additions ?? '1'))
+    throw new LabUsageError('--additions takes a seed from 1 to 999999')
+  if (values.additions && values.only === 'wrong')
+    throw new LabUsageError('--additions tests right answers, so it cannot be used with --only wrong')
+  if (values.exams !== undefined && values.additions)
+    throw new LabUsageError('--exams cannot be used with --additions; name the tasks, or "exam" for all')
   if (values.exams !== undefined && (values.continue || values.variant))
     throw new LabUsageError('--exams cannot be used with --continue or --variant; name the tasks, or "exam" for all')
   const gate = new DownloadGate(parseDownloadFlags(values))
@@ -150,8 +159,9 @@ async function test(args: string[]): Promise<number> {
       const counts = await testLesson(lesson, {
         log,
         download: gate.download,
-        only: only ?? (values.continue ? 'solution' : undefined),
+        only: only ?? (values.continue || values.additions ? 'solution' : undefined),
         continues: values.continue,
+        additions: values.additions === undefined ? undefined : Number(values.additions),
         variant: values.variant === undefined ? undefined : Number(values.variant),
         onNote: (note) => {
           if (values.verbose || !isDeclared(lesson, note)) notes.set(note.feature + note.instead, describeNote(note))

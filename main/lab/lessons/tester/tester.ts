@@ -7,6 +7,8 @@ import {
 import type { Downloader } from '../../../kernel/downloads.ts'
 import type { NoteEntry, NoteLog } from '../../../kernel/not-simulated.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'
+import { seeded } from '../format/variation.ts'
+import { HarmlessAdditions } from './harmless-additions.ts'
 import { testedVariants } from './tested-variants.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Step } from '../format/lesson.ts'
@@ -36,6 +38,8 @@ export interface TestOptions {
   readonly variant?: number
   /** Leaves and continues the lesson before each step's setup, and before its answer. */
   readonly continues?: boolean
+  /** A seed. Each right answer is followed by harmless additions, and must still pass. */
+  readonly additions?: number
 }
 
 export interface AnswerCounts {
@@ -114,14 +118,21 @@ class ClusterTest {
   readonly #runner: LessonRunner
   readonly #log: (text: string) => void
   readonly #cluster: RestartableCluster | undefined
+  readonly #additions: HarmlessAdditions | undefined
   readonly #opened: Step[] = []
 
   /** With `cluster`, the lesson is left and continued at each step. */
-  constructor(lesson: Lesson, runner: LessonRunner, { log = () => {} }: TestOptions, cluster?: RestartableCluster) {
+  constructor(
+    lesson: Lesson,
+    runner: LessonRunner,
+    { log = () => {}, additions }: TestOptions,
+    cluster?: RestartableCluster,
+  ) {
     this.#cluster = cluster
     this.#lesson = lesson
     this.#runner = runner
     this.#log = log
+    this.#additions = additions === undefined ? undefined : new HarmlessAdditions(runner, seeded(additions))
   }
 
   async start(): Promise<this> {
@@ -202,17 +213,30 @@ class ClusterTest {
     const script = step[kind]
     const { exitCode, output } = script ? await this.#runner.script(script) : { exitCode: 0, output: '' }
     if (step.verify === undefined) return `# ${field}: no check\n${output}`
-    const transcript = `# ${field}: ${kind} (exit code ${exitCode})\n${output}`
+    let transcript = `# ${field}: ${kind} (exit code ${exitCode})\n${output}`
+    // An incident stays passed, so its additions come before the check.
+    if (step.traffic && this.#additions) transcript += `\n${await this.#additions.add({ restarts: false })}`
     const after = await this.#poll(step.verify, waits.solved)
     if (!after.passed) throw new Error(`${field}.verify: fails after the ${kind}\n${format(after)}\n${transcript}`)
     if (this.#lesson.kind === 'exam' && before && before.checks.length !== after.checks.length) {
       const counts = `${before.checks.length} points before the solution and ${after.checks.length} after it`
       throw new Error(`${field}.verify: has ${counts}\n${format(before)}`)
     }
-    if (!step.traffic) return transcript
-    // A continued incident has no score to compare.
-    const traffic = this.#cluster ? { ...step.traffic, reference: undefined } : step.traffic
+    if (!step.traffic)
+      return this.#additions ? `${transcript}\n${await this.#addTo(step, field, this.#additions)}` : transcript
+    // A continued incident has no score to compare, and additions take time.
+    const traffic = this.#cluster || this.#additions ? { ...step.traffic, reference: undefined } : step.traffic
     return `${transcript}\n${await expectNoMoreLoss(this.#runner, traffic, field, kind)}`
+  }
+
+  /** Returns a transcript. */
+  async #addTo(step: Step, field: string, additions: HarmlessAdditions): Promise<string> {
+    // A restart adds a revision, and replaces the pods that a later step may name.
+    const restarts = step === this.#lesson.steps.findLast(({ verify }) => verify)
+    const added = await additions.add({ restarts })
+    const result = await this.#poll(step.verify!, waits.solved)
+    if (!result.passed) throw new Error(`${field}.verify: fails after harmless additions\n${format(result)}\n${added}`)
+    return `# ${field}: check after harmless additions\n${added}\n${format(result)}`
   }
 
   /** The first result that passes, or the last one. Only that one says what it found, which takes time. */
@@ -227,6 +251,7 @@ function fieldOf(index: number): string {
   return `details.steps[${index}]`
 }
 
-function format({ checks, output }: CheckResult): string {
-  return [...checks.map(formatCheckLine), output].join('\n').trim()
+function format({ checks, remarks = [], output }: CheckResult): string {
+  const remarked = remarks.map(({ text, undo }) => `remark - ${text}\n    ${undo}`)
+  return [...checks.map(formatCheckLine), ...remarked, output].join('\n').trim()
 }
