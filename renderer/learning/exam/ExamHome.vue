@@ -6,7 +6,7 @@ import { randomSeed } from '../../shared/stores/seed.ts'
 import ConfirmDialog from './ConfirmDialog.vue'
 import ExamReview from './ExamReview.vue'
 import { useExam } from './store.ts'
-import { minutesText, momentText, unfinishedText } from './text.ts'
+import { harmRule, minutesText, momentText, unfinishedText } from './text.ts'
 import { useExamList } from './use-exam-list.ts'
 
 /** Starts and resumes exams, and reopens past results. */
@@ -40,6 +40,7 @@ const discard = (id: string) => exam.discard(id).then(refresh)
       You see only the tasks and a terminal. Do them in any order, and flag those to return to. Everything is graded at
       the end, with partial credit; the pass mark is {{ passMark }}%.
     </p>
+    <p>{{ harmRule }}</p>
     <form @submit.prevent="start">
       <label>
         <span class="label">Curriculum</span>

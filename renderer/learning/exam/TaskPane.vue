@@ -5,7 +5,7 @@ import type { ExamSession } from '../../../preload/contract/exam.ts'
 import LessonText from '../lesson-text/LessonText.vue'
 import ConfirmDialog from './ConfirmDialog.vue'
 import { useExam } from './store.ts'
-import { percentText } from './text.ts'
+import { harmRule, percentText } from './text.ts'
 
 const props = defineProps<{ session: ExamSession }>()
 const emit = defineEmits<{ open: [number: number] }>()
@@ -34,6 +34,7 @@ async function skipMinute(): Promise<void> {
   <div :key="task.number" class="question" role="region" aria-label="Question" tabindex="0">
     <LessonText class="host" :markdown="`Do this task on its host: \`ssh ${task.host}\`{{copy}}`" />
     <LessonText :markdown="session.question" />
+    <p v-if="task.number === 1" class="second rule">{{ harmRule }}</p>
   </div>
   <slot />
   <div class="actions">
@@ -113,5 +114,9 @@ h2 span {
 }
 .skip {
   margin-right: auto;
+}
+.rule {
+  margin-top: var(--space-3);
+  font-size: var(--size-2);
 }
 </style>

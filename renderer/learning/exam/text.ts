@@ -26,3 +26,7 @@ export const pointsText = ({ points, pointsMax }: GradedTask): string =>
 
 export const unfinishedText = ({ remainingMs, openedCount, taskCount }: UnfinishedExam): string =>
   `${minutesText(remainingMs)} left, ${openedCount} of ${taskCount} tasks opened`
+
+export const harmRule =
+  'A change outside a task costs a point only if it does harm: it alters what runs, what is served or who may do ' +
+  'what, or it destroys data. Scratch objects, restarts, and labels that nothing reads cost nothing.'
