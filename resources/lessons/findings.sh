@@ -445,7 +445,7 @@ _differs() {
 # _change OBJECT JSONPATH [KUBECTL FLAGS]: quotes the first part that differs from the start.
 _change() {
   local name before now
-  name=$(_name "$1") before=$(cat "$(remembered_file "$@")") now=$(field "$@")
+  name=$(_name "$1") before=$(cat "$(remembered_file "$@")") now=$(_without_harmless "$@" || field "$@")
   name=${name^}
   if [[ $2 == .metadata.uid* && ${before%% *} != "${now%% *}" ]]; then
     echo "$name was deleted and created again; expected the original"

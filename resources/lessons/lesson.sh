@@ -2,17 +2,22 @@
 
 # check TEXT COMMAND...: one line of the checklist. The step passes only if every line does.
 check() {
-  local text=$1 _finding=''
+  local text=$1 _finding='' _remarks=''
   shift
   if _attempt "$@"; then echo "ok - $text"; else _unmet=1; echo "not ok - $text$_finding"; fi
+  printf %s "$_remarks"
 }
 
 # guard TEXT COMMAND...: something that holds from the start and must stay so. Listed only when broken.
 guard() {
-  local text=$1 _finding=''
+  local text=$1 _finding='' _remarks=''
   shift
   _attempt "$@" || echo "not ok - $text$_finding # guard"
+  printf %s "$_remarks"
 }
+
+# remark SENTENCE COMMAND: within a check or guard, mentions a harmless change and the command that undoes it.
+remark() { _remarks+="remark - $1 # undo: $2"$'\n'; }
 
 # found SENTENCE: fails, and shows the sentence under the line that is being checked.
 found() {
@@ -180,12 +185,30 @@ satisfies() {
   jq -e "$2" <<< "$json" || _note _unsatisfied "$@"
 }
 
-# remember OBJECT JSONPATH [KUBECTL FLAGS]: for setup. `unchanged`, with the same arguments, compares with that value.
-remember() { field "$@" > "$(remembered_file "$@")"; }
+# remember OBJECT JSONPATH [KUBECTL FLAGS]: for setup. `unchanged`, with the same arguments, compares with that value,
+# and overlooks changes that do no harm.
+remember() {
+  local file
+  file=$(remembered_file "$@")
+  field "$@" > "$file" || return
+  [ "$2" = .metadata.uid ] || kubectl get "$1" -o json --request-timeout=3s "${@:3}" > "$file.json"
+}
 unchanged() {
   local before value
   before=$(cat "$(remembered_file "$@")") || true
-  value=$(field "$@") && { [ "$value" = "$before" ] || _note _changed "$@"; }
+  value=$(field "$@") || return
+  [ "$value" = "$before" ] || { value=$(_without_harmless "$@") && [ "$value" = "$before" ]; } || _note _changed "$@"
+}
+
+# _without_harmless OBJECT JSONPATH [KUBECTL FLAGS]: prints the value that the field would have without harmless changes.
+_without_harmless() {
+  local earlier json
+  earlier=$(remembered_file "$@").json
+  [ -s "$earlier" ] && kubectl get "$1" -o json --request-timeout=3s "${@:3}" > /run/orrery-later.json &&
+    json=$(orrery-grade restore "$earlier" /run/orrery-later.json "$2") || return
+  # kubectl would split a list, so its items get another name.
+  jq 'if .items then {apiVersion: "v1", kind: "Remembered", metadata: {name: "list"}, members: .items} end' <<< "$json" |
+    kubectl patch --local -f - --type=merge -p '{}' -o "jsonpath={${2//.items\[/.members[}}"
 }
 remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
 
@@ -417,12 +440,33 @@ _can() { _forget && kubectl auth can-i --request-timeout=3s --as "$@"; }
 # absent OBJECT [KUBECTL FLAGS]
 absent() { not kubectl get "$@" || _note _present "$1"; }
 
-# intact CHECKSUMS: the files that md5sum or sha256sum has listed there are unchanged.
+# intact CHECKSUMS: the files that md5sum or sha256sum has listed there are unchanged. After `keep_originals CHECKSUMS`
+# in the setup, a change to the comments or layout of YAML or a script is only a remark.
 intact() {
-  local _tool=md5sum _report
+  local _tool=md5sum _report _file _original _was _is
   ! grep -Eq '^[0-9a-f]{64}' "$1" || _tool=sha256sum
-  _report=$($_tool -c "$1") ||
-    found "The file $(sed -n 's/: FAILED.*//p' <<< "$_report" | head -1) was changed or removed; expected no change"
+  _report=$($_tool -c "$1") && return
+  while read -r _file; do
+    _original=$(remembered_file "$_file")
+    _was=$(_meaning "$_file" "$_original") && _is=$(_meaning "$_file" "$_file") && [ "$_was" = "$_is" ] ||
+      found "The file $_file was changed or removed; expected no change" || return
+    remark "The comments or layout of $_file have changed." "cat $_original > $(printf %q "$(realpath "$_file")")"
+  done <<< "$(sed -n 's/: FAILED.*//p' <<< "$_report")"
+}
+
+keep_originals() {
+  local _sum _file
+  while read -r _sum _file; do cp "$_file" "$(remembered_file "$_file")" || return; done < "$1"
+}
+
+# _meaning NAME FILE: prints the content without comments and layout. Fails for other formats.
+_meaning() {
+  local _json
+  case $1 in
+    *.yaml | *.yml | *.json) _json=$(yq -p yaml -o json . "$2") && jq -S . <<< "$_json" ;;
+    *.sh | *Dockerfile) sed -E '/^[[:space:]]*(#([^!].*)?)?$/d' "$2" ;;
+    *) return 1 ;;
+  esac
 }
 
 # Negative cases: what an answer must not serve, resolve or allow. Each fails if it could not make its attempt.

@@ -1,9 +1,11 @@
 import type { Machine } from '../../kernel/machine.ts'
-import type { Program } from '../../node/runtime/processes/program.ts'
+import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import { Declaration } from './declaration.ts'
+import { Harm } from './harm.ts'
 import type { Objects } from './objects.ts'
-import { changedObject } from './other-objects.ts'
+import { changedObject, remarksOn } from './other-objects.ts'
+import { withoutHarmless, type Remembered } from './remembered.ts'
 import { replacementProblem, type ContainersOf } from './replaced-pods.ts'
 import { changedRight } from './rights.ts'
 import { StartState } from './start-state.ts'
@@ -14,8 +16,11 @@ Compare a lesson's cluster with its start. Lessons run this command, which exist
 
   begin [ENTRY...]   Start to record changes; the entries say what may change
   pause, resume      Count the changes in between as part of the start
-  check [--passed]   Print a "not ok" line for the first difference that is not allowed;
+  check [--passed]   Print a "not ok" line for the first harmful difference, and remarks on harmless ones;
                      with --passed, also if the answer would not outlast its pods
+  restore EARLIER LATER JSONPATH
+                     Print the later of two JSON files with versions of an object, without its harmless
+                     changes, except those that JSONPATH names
 `
 
 const rules = [
@@ -48,12 +53,41 @@ export function gradeCommand(
       const present = state && objects()
       const line = present && brokenGuard(state, present, containers, operands.includes('--passed'))
       if (line) await context.stdout.write(`${line}\n`)
-    } else {
+      for (const { text, undo } of present ? remarksOn(state.entries(), present, new Declaration(state.declared)) : [])
+        await context.stdout.write(`remark - ${oneLine(text)} # undo: ${undo}\n`)
+    } else if (verb === 'restore') return restore(context, objects(), operands)
+    else {
       await (verb === '--help' ? context.stdout : context.stderr).write(usage)
       return verb === '--help' ? 0 : 2
     }
     return 0
   }
+}
+
+async function restore(
+  context: ProcessContext,
+  objects: Objects | undefined,
+  operands: readonly string[],
+): Promise<number> {
+  const fail = async (reason: string): Promise<number> => {
+    await context.stderr.write(`orrery-grade: ${reason}\n`)
+    return 1
+  }
+  const [earlier = '', later = '', jsonPath = ''] = operands
+  const read = (path: string): Remembered => JSON.parse(context.files.readText(context.path(path))) as Remembered
+  if (!objects) return fail('the API server is not ready')
+  let restored: Remembered
+  try {
+    restored = withoutHarmless(read(earlier), read(later), jsonPath, new Harm(objects))
+  } catch {
+    return fail('restore takes two JSON files with versions of an object')
+  }
+  await context.stdout.write(`${JSON.stringify(restored)}\n`)
+  return 0
+}
+
+function oneLine(sentence: string): string {
+  return sentence.replace(/\s+(# )?/g, ' ')
 }
 
 /** At most one, because a broken guard costs an exam point, and one mistake can break several rules. */
@@ -67,7 +101,7 @@ function brokenGuard(
   const declaration = new Declaration(state.declared)
   for (const { text, find, needsAnswer } of rules) {
     const found = (hasPassed || !needsAnswer) && find(entries, objects, declaration, containers)
-    if (found) return `not ok - ${text} # found: ${found.replace(/\s+(# )?/g, ' ')} # guard`
+    if (found) return `not ok - ${text} # found: ${oneLine(found)} # guard`
   }
   return undefined
 }

@@ -1,10 +1,14 @@
 import { jsonEqual } from '../../api/machinery/equality.ts'
+import { getOwn, isObject } from '../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { fieldPattern } from './declaration.ts'
+import { equalInAnyOrder, itemName } from './list-order.ts'
 
 export interface FieldChange {
   /** Dotted. An item of a list is named by its `name`. */
   readonly path: string
+  /** The parts of the path, which may contain dots themselves. */
+  readonly keys: readonly string[]
   readonly before: unknown
   readonly after: unknown
 }
@@ -21,20 +25,29 @@ const bookkeeping = [
 /** A pod that is created again is scheduled again. */
 const podBookkeeping = fieldPattern('spec.nodeName,labels.topology.kubernetes.io/*')
 
-/** The fields that differ. Lists whose items have no distinct names are compared whole. */
+/** The fields that differ. Lists whose items have no distinct names are compared whole, in any order. */
 export function changedFields(before: KubeObject, after: KubeObject): FieldChange[] {
   const changes: FieldChange[] = []
-  const compare = (path: string, old: unknown, now: unknown): void => {
+  const compare = (keys: readonly string[], old: unknown, now: unknown): void => {
+    const path = keys.join('.')
     if (jsonEqual(old, now) || bookkeeping.some((pattern) => pattern.test(path))) return
     if (before.kind === 'Pod' && podBookkeeping.test(path)) return
     const [oldParts, parts] = [partsOf(old), partsOf(now)]
-    if (!oldParts || !parts) changes.push({ path, before: old, after: now })
-    else
+    if (oldParts && parts)
       for (const key of new Set([...oldParts.keys(), ...parts.keys()]))
-        compare(path ? `${path}.${key}` : key, oldParts.get(key), parts.get(key))
+        compare([...keys, key], oldParts.get(key), parts.get(key))
+    else if (!equalInAnyOrder(keys.at(-1) ?? '', old, now)) changes.push({ path, keys, before: old, after: now })
   }
-  compare('', before, after)
+  compare([], before, after)
   return changes
+}
+
+/** The value at the keys of a change. */
+export function valueAt(root: unknown, keys: readonly string[]): unknown {
+  return keys.reduce((value, key) => {
+    if (Array.isArray(value)) return value.find((item) => itemName(item) === key) as unknown
+    return isObject(value) ? getOwn(value, key) : undefined
+  }, root)
 }
 
 /** Undefined for a value that is compared whole. */

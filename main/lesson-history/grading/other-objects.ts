@@ -2,8 +2,10 @@ import type { Pod, ReplicaSet } from '../../api/generated/types.ts'
 import { controllerOf, isBeingDeleted, type KubeObject } from '../../api/machinery/object.ts'
 import { fieldPattern, type Declaration } from './declaration.ts'
 import { changedFields, type FieldChange } from './fields.ts'
+import { Harm } from './harm.ts'
 import { describe, nameOf, type Objects } from './objects.ts'
 import type { StartEntry } from './start-state.ts'
+import { undoCommand } from './undo.ts'
 
 /** In a workload that may change at all, these are the learner's choice: how it is labelled, and how it rolls out. */
 const incidental = fieldPattern(
@@ -15,13 +17,15 @@ const serviceIncidental = fieldPattern('metadata.labels,spec.clusterIP,spec.clus
 /** No answer gains access to a node by being allowed the field around it. */
 const nodeAccess = /\.(privileged|hostPID|hostIPC|hostNetwork|hostPath\.path)$/
 const valueLengthMax = 50
+const remarksMax = 5
 
-/** Says how an object that was there at the start differs from it, beyond what the declaration allows. */
+/** Says how an object that was there at the start has been harmed, beyond what the declaration allows. */
 export function changedObject(
   entries: readonly StartEntry[],
   objects: Objects,
   allowed: Declaration,
 ): string | undefined {
+  const harm = new Harm(objects)
   // A namespace's deletion explains that of its contents.
   for (const entry of entries.toSorted((a, b) => Number(a.namespace !== '') - Number(b.namespace !== ''))) {
     const { before, cause } = entry
@@ -38,12 +42,39 @@ export function changedObject(
       if (fields === 'all') continue
       return `${describe(before)} was there at the start, and has been deleted.`
     }
-    const changes = changedFields(before, now).filter(
-      (change) => isByUser(change, entry) && !isAllowed(change, fields, before),
-    )
-    if (changes.length > 0) return `${describe(now)} differs from the start: ${changeText(changes, now)}.`
+    const changes = strayChanges(entry, before, now, allowed).filter((it) => !harm.isHarmless(it, before, now))
+    if (changes.length > 0) return differenceText(changes, now)
   }
   return undefined
+}
+
+/** For each object with stray changes that do no harm: what they are, and the command that undoes them. */
+export function remarksOn(
+  entries: readonly StartEntry[],
+  objects: Objects,
+  allowed: Declaration,
+): { text: string; undo: string }[] {
+  const harm = new Harm(objects)
+  const remarks = []
+  for (const entry of entries) {
+    const { before, cause } = entry
+    const now = before && cause !== 'controller' && !controllerOf(before) && objects.get(entry)
+    if (!now || isBeingDeleted(now)) continue
+    const changes = strayChanges(entry, before, now, allowed).filter((it) => harm.isHarmless(it, before, now))
+    if (changes.length > 0)
+      remarks.push({ text: differenceText(changes, now), undo: undoCommand(changes, before, now) })
+    if (remarks.length === remarksMax) break
+  }
+  return remarks
+}
+
+function strayChanges(entry: StartEntry, before: KubeObject, now: KubeObject, allowed: Declaration): FieldChange[] {
+  const fields = allowed.fieldsOf(nameOf(before))
+  return changedFields(before, now).filter((change) => isByUser(change, entry) && !isAllowed(change, fields, before))
+}
+
+function differenceText(changes: readonly FieldChange[], object: KubeObject): string {
+  return `${describe(object)} differs from the start: ${changeText(changes, object)}.`
 }
 
 /** Controllers also write to an object that a user has edited, as an autoscaler does to a restarted Deployment. */

@@ -65,6 +65,11 @@ const mistakes = [
     init('privileged: false'),
   ],
   [
+    'kubectl label node controlplane disk=ssd; kubectl run picky --image=nginx --overrides=\'{"spec":{"nodeSelector":{"disk":"ssd"}}}\'',
+    'Node controlplane differs from the start: metadata.labels.disk has been set to "ssd".',
+    'kubectl delete pod picky',
+  ],
+  [
     'kubectl delete configmap other',
     'ConfigMap other in the namespace default was there at the start, and has been deleted.',
     'kubectl create configmap other --from-literal=a=1',
@@ -200,14 +205,57 @@ test('declared changes, experiments and the work of controllers do no harm', () 
     expect((await runner.verify('echo "not ok - a # guard"')).checks).toHaveLength(1)
   }))
 
+test('a harmless change is a remark, whose command undoes it', () =>
+  withHeadlessCluster(lesson.spec, async (run) => {
+    const runner = await begun(run)
+    const verify = `. /opt/orrery/lesson.sh
+      guard labels unchanged namespace/kube-public .metadata.labels
+      guard specs unchanged deployments '.items[*].spec} {.items[*].metadata.generation'
+      guard files intact sums`
+    const setup = `set -e; . /opt/orrery/lesson.sh
+      remember namespace/kube-public .metadata.labels
+      remember deployments '.items[*].spec} {.items[*].metadata.generation'
+      printf 'a: 1\\nb: 2\\n' > values.yaml; md5sum values.yaml > sums; keep_originals sums`
+    const changes = `set -e
+      kubectl label namespace kube-public done=yes
+      kubectl annotate node controlplane note='all done'
+      kubectl patch deployment db -p 'spec: {revisionHistoryLimit: 3, template: {metadata: {labels: {a: b}}}}'
+      kubectl rollout restart deployment/db
+      kubectl patch configmap other -p 'data: {b: c}'
+      kubectl create deployment scratch --image=nginx
+      printf '# Checked\\nb: 2\\na: 1\\n' > values.yaml`
+    expect(await runner.script(`${setup}\n${changes}`)).toMatchObject({ exitCode: 0 })
+    const { passed, checks, remarks = [] } = await runner.verify(verify)
+    expect({ passed, checks }).toEqual({ passed: true, checks: [] })
+    expect(remarks).toHaveLength(5)
+    expect(remarks).toContainEqual({
+      text: 'Namespace kube-public differs from the start: metadata.labels.done has been set to "yes".',
+      undo: 'kubectl label namespace kube-public done-',
+    })
+    expect(await runner.script(remarks.map(({ undo }) => undo).join(' && '))).toMatchObject({ exitCode: 0 })
+    expect(await runner.verify(verify)).toEqual({ passed: true, checks: [], output: '' })
+
+    await runner.script(`kubectl label namespace kube-public pod-security.kubernetes.io/enforce=baseline
+      kubectl scale deployment db --replicas=2; echo 'c: 3' >> values.yaml`)
+    expect((await runner.verify(verify)).checks.map(({ text }) => text)).toEqual(['labels', 'specs', 'files'])
+  }))
+
+test('the tester finds a check that refuses a harmless addition', async () => {
+  const verify = 'kubectl get configmap done && [ "$(kubectl get namespaces -o name | grep -c scratch)" = 0 ]'
+  const steps = [{ text: '', verify, solution: 'kubectl create configmap done' }]
+  await expect(testLesson({ ...lesson, steps }, { additions: 1 })).rejects.toThrow('fails after harmless additions')
+})
+
 test('the start survives leaving and continuing', () =>
   withRestartableCluster(lesson.spec, async (cluster) => {
-    await (await begun(cluster.run)).script('kubectl label configmap other a=b; kubectl create configmap own')
+    await (
+      await begun(cluster.run)
+    ).script(`kubectl patch configmap other -p 'data: {a: b}'; kubectl create configmap own`)
     await cluster.restart()
     await restoreCluster(cluster, undefined)
     const runner = new LessonRunner(cluster.run)
-    expect(await foundAfter(runner, 'kubectl delete configmap own')).toContain('metadata.labels.a has been set to "b"')
-    expect(await foundAfter(runner, 'kubectl label configmap other a-')).toBeUndefined()
+    expect(await foundAfter(runner, 'kubectl delete configmap own')).toContain('data.a was "1" and is now "b"')
+    expect(await foundAfter(runner, `kubectl patch configmap other -p 'data: {a: "1"}'`)).toBeUndefined()
     expect(await foundAfter(runner, 'kubectl delete secret key')).toContain('Secret key')
   }))
 

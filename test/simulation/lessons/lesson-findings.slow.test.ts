@@ -22,6 +22,7 @@ pod mount '{"volumes":[{"name":"a","configMap":{"name":"pages"}}],"containers":[
 kubectl create role reader --verb=get,delete --resource=pods
 kubectl create rolebinding reader --role=reader --serviceaccount=default:app
 remember deployment/site .spec.template.metadata.labels
+kubectl create poddisruptionbudget labelled --selector=a=b --max-unavailable=1
 kubectl patch deployment site -p '{"spec":{"template":{"metadata":{"labels":{"a":"b"}}}}}'
 echo hello > note
 sleep 45`

@@ -51,3 +51,4 @@ EOF
 printf '%s\n' 'replicas: 3' 'greeting: welcome' 'image:' '  tag: "1.27"' 'podLabels:' '  team: retail' > common.yaml
 for region in north south; do printf '%s\n' 'replicas: 2' "greeting: welcome-$region" > $region.yaml; done
 md5sum $PWD/{common,north,south,chart/values}.yaml > /opt/orrery/values.md5
+keep_originals /opt/orrery/values.md5

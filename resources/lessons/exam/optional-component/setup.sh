@@ -29,4 +29,5 @@ for overlay in trial stable; do
 done
 printf '%s\n' CARRIER_USER=parcel CARRIER_KEY=practice-7 > overlays/{{param.overlay.on}}/carrier.env
 md5sum $PWD/base/* > /opt/orrery/base.md5
+keep_originals /opt/orrery/base.md5
 kubectl kustomize overlays/{{param.overlay.off}} > /opt/orrery/other.yaml

@@ -1,4 +1,5 @@
 set -e
+. /opt/orrery/lesson.sh
 kubectl create namespace {{param.ns}}
 mkdir -p notes/base notes/overlays/{{param.ns}}
 cd notes
@@ -42,3 +43,4 @@ resources:
 - ../base
 EOF
 sha256sum $PWD/base/* > /opt/orrery/base.sha256
+keep_originals /opt/orrery/base.sha256

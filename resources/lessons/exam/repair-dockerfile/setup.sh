@@ -1,4 +1,5 @@
 set -e
+. /opt/orrery/lesson.sh
 mkdir -p badge/site
 echo '<h1>Badge printer</h1>' > badge/site/index.html
 cat > badge/start.sh <<'EOF'
@@ -19,3 +20,4 @@ EXPOSE 8000
 CMD ["/srv/start.sh"]
 EOF
 md5sum badge/start.sh badge/site/index.html > /opt/orrery/sources
+keep_originals /opt/orrery/sources
