@@ -66,6 +66,24 @@ export interface CheckResult {
   readonly score?: IncidentScore
 }
 
+/** A step's question. The window gets each part only when the learner may see it. Texts are untrusted Markdown. */
+export interface PredictionState {
+  readonly question: string
+  /** Plain text. */
+  readonly choices: readonly string[]
+  /** The learner's first choice. */
+  readonly choice?: string
+  /** The rest of the page, once the learner has chosen. */
+  readonly experiment?: string
+  /** Once the step has passed. */
+  readonly outcome?: { readonly answer: string; readonly explanation: string }
+}
+
+export interface PredictionCount {
+  readonly made: number
+  readonly right: number
+}
+
 export interface LessonPage {
   /** `Introduction`, `Step 2 of 3` or `Summary`. */
   readonly label: string
@@ -74,6 +92,9 @@ export interface LessonPage {
   readonly text: string
   readonly hints: readonly string[]
   readonly solution?: string
+  readonly prediction?: PredictionState
+  /** The step can be set up again. That is `needed` if it cannot be finished otherwise. */
+  readonly startOver?: 'possible' | 'needed'
   readonly view?: string
   /** The `data-part` name of what to outline in the view. */
   readonly highlight?: string
@@ -109,6 +130,8 @@ export interface LessonState {
   readonly incident?: IncidentState
   /** An incident's best score before this attempt. */
   readonly bestScore?: IncidentScore
+  /** Those whose outcome has been shown. */
+  readonly predictions?: PredictionCount
   readonly completed: boolean
 }
 
@@ -152,6 +175,10 @@ export interface LessonCalls {
   'lesson.removeCourse': Action<{ readonly id: string }>
   /** Records that the learner opened the page's next hint or its solution. */
   'lesson.reveal': Action<{ readonly help: 'hint' | 'solution' }>
+  /** Records one of the open page's choices. Only the first call counts. */
+  'lesson.predict': Action<{ readonly choice: string }>
+  /** Runs the open step's `reset` script. Its prediction stays. */
+  'lesson.startOver': Action
   /** A picture that the open page names, as a `data:` URL. */
   'lesson.picture': { readonly argument: { readonly source: string }; readonly result: string }
   /** One of the lesson's `files`. It is empty if it does not exist. */

@@ -268,6 +268,8 @@ export function fakeLab(
       'lesson.addCourse': () => null,
       'lesson.removeCourse': () => null,
       'lesson.reveal': () => null,
+      'lesson.predict': () => null,
+      'lesson.startOver': () => null,
       'lesson.picture': () => '',
       'lesson.trafficUrl': () => '',
       'lesson.openDrill': () => null,

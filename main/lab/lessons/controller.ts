@@ -175,6 +175,14 @@ export class LessonController {
     this.#attempt().session.reveal(help)
   }
 
+  predict(choice: string): void {
+    this.#attempt().session.predict(choice)
+  }
+
+  startOver(): Promise<void> {
+    return this.#attempt().session.startOver()
+  }
+
   skipTime(seconds: number): Promise<void> {
     if (!(seconds >= 1 && seconds <= 600)) throw new LabUsageError('seconds must be between 1 and 600')
     return this.#attempt().session.runner.skip(seconds)

@@ -62,6 +62,8 @@ export function lessonServices(
       'lesson.addCourse': ({ folder, movedFrom }) => ask((lessons) => lessons.addCourse(folder, movedFrom) ?? null),
       'lesson.removeCourse': ({ id }) => act((lessons) => lessons.removeCourse(id)),
       'lesson.reveal': ({ help }) => act((lessons) => lessons.reveal(help)),
+      'lesson.predict': ({ choice }) => act((lessons) => lessons.predict(choice)),
+      'lesson.startOver': () => act((lessons) => lessons.startOver()),
       'lesson.picture': ({ source }) => ask((lessons) => lessons.picture(source)),
       'lesson.readFile': ({ path }) => ask((lessons) => lessons.nodeFiles(path).read(path)),
       'lesson.writeFile': ({ path, text, base }) => act((lessons) => lessons.nodeFiles(path).write(path, text, base)),

@@ -23,6 +23,9 @@ call('lesson.next', null).then(
     <strong>{{
       state.completed ? 'Lesson complete.' : 'You skipped a step. Go back to it, or restart the lesson.'
     }}</strong>
+    <template v-if="state.predictions">
+      Right predictions: {{ state.predictions.right }} of {{ state.predictions.made }}.</template
+    >
     <template v-if="endsPath"> That completes {{ next?.path.title }}.</template>
   </p>
   <button

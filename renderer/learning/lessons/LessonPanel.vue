@@ -18,6 +18,7 @@ import PageFile from './PageFile.vue'
 import { splitTask } from './split-task.ts'
 import StepChecks from './StepChecks.vue'
 import StepHelp from './StepHelp.vue'
+import StepPrediction from './StepPrediction.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 
 const props = defineProps<{ state: LessonState }>()
@@ -30,13 +31,21 @@ const ready = computed(() => props.state.phase === 'ready')
 const isLast = computed(() => props.state.pageIndex === props.state.pageCount - 1)
 const done = computed(() => page.value.check === 'none' || page.value.result?.passed)
 const isBriefing = computed(() => props.state.incident !== undefined && page.value.check === 'none' && !isLast.value)
-const text = computed(() => (isLast.value ? { introduction: page.value.text, task: '' } : splitTask(page.value.text)))
+const text = computed(() =>
+  isLast.value || page.value.prediction ? { introduction: page.value.text, task: '' } : splitTask(page.value.text),
+)
+/** Hints and checks would give the answer away. */
+const awaitsChoice = computed(
+  () => page.value.prediction !== undefined && page.value.prediction.experiment === undefined,
+)
+const isSpent = computed(() => ready.value && page.value.startOver === 'needed')
 const help = computed(() => ({
   hints: page.value.hints,
   solution: props.state.kind === 'tour' ? undefined : page.value.solution,
+  canStartOver: page.value.startOver === 'possible',
   inert: !ready.value,
 }))
-const suggestsUndo = computed(() => needsUndo(page.value.result?.checks ?? [], explain.commands))
+const suggestsUndo = computed(() => !isSpent.value && needsUndo(page.value.result?.checks ?? [], explain.commands))
 const skipping = ref(false)
 const confirming = ref<'restart' | 'close'>()
 const { width, isDebrief } = useLessonLayout(() => props.state)
@@ -104,11 +113,12 @@ Setup is incomplete: {{ page.setup.error }}</pre>
       <PageFile v-if="ready && page.open" :path="page.open" :has-view="page.view !== undefined" />
       <Debrief v-if="isDebrief" :markdown="page.text" :inert="!ready" />
       <LessonText v-else :markdown="text.introduction" :inert="!ready" />
+      <StepPrediction v-if="page.prediction" :prediction="page.prediction" :inert="!ready" />
       <details v-if="page.setup?.output">
         <summary class="second">Setup output</summary>
         <pre class="selectable">{{ page.setup.output }}</pre>
       </details>
-      <StepHelp v-if="!isLast && !text.task" v-bind="help" />
+      <StepHelp v-if="!isLast && !text.task && !awaitsChoice" v-bind="help" />
       <MoreBelow />
     </div>
     <section v-if="text.task" :key="`task ${state.pageIndex}`" class="body task" aria-label="Your turn" tabindex="0">
@@ -117,7 +127,15 @@ Setup is incomplete: {{ page.setup.error }}</pre>
       <MoreBelow />
     </section>
     <div v-if="isLast" class="finish"><LessonFinish :state="state" /></div>
-    <StepChecks v-if="ready && page.check !== 'none'" :key="`checks ${state.pageIndex}`" :page="page" />
+    <StepChecks
+      v-if="ready && page.check !== 'none' && !awaitsChoice"
+      :key="`checks ${state.pageIndex}`"
+      :page="page"
+    />
+    <div v-if="isSpent" class="row confirm" role="alert">
+      <p>This experiment is used up.</p>
+      <button class="button primary" @click="lesson.startOver()">Start over</button>
+    </div>
     <p v-if="suggestsUndo" class="confirm">If that was a mistake, <b>Go back…</b> at the top undoes it.</p>
     <footer class="row">
       <button

@@ -3,7 +3,7 @@ import { computed, ref, useTemplateRef, watch } from 'vue'
 import LessonText from '../lesson-text/LessonText.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 
-const props = defineProps<{ hints: readonly string[]; solution?: string }>()
+const props = defineProps<{ hints: readonly string[]; solution?: string; canStartOver?: boolean }>()
 const lesson = useLesson()
 const hintsShown = computed(() => lesson.state?.page.hintsShown ?? 0)
 const solutionShown = ref(false)
@@ -35,6 +35,9 @@ function toggleSolution(): void {
       <button v-if="solution" class="button" @click="toggleSolution">
         {{ solutionShown ? 'Hide the solution' : 'Show the solution' }}
       </button>
+      <button v-if="canStartOver" class="button" title="Set this step up again" @click="lesson.startOver()">
+        Start over
+      </button>
     </div>
   </div>
 </template>
@@ -51,6 +54,7 @@ function toggleSolution(): void {
 }
 .buttons {
   display: flex;
+  flex-wrap: wrap;
   gap: var(--space-2);
 }
 </style>

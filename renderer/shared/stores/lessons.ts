@@ -48,6 +48,8 @@ export const useLesson = defineStore('lesson', () => {
     goTo: (pageIndex: number) => attempt('The page did not open', call('lesson.goTo', { pageIndex })),
     check: () => attempt('The check did not run', call('lesson.check', { live: false })),
     reveal: (help: 'hint' | 'solution') => attempt('The help did not open', call('lesson.reveal', { help })),
+    predict: (choice: string) => attempt('The prediction was not recorded', call('lesson.predict', { choice })),
+    startOver: () => attempt('The step did not start over', call('lesson.startOver', null)),
     skipTime: (seconds: number) => attempt('The clock did not advance', call('lesson.skipTime', { seconds })),
   }
 })

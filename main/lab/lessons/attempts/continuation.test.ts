@@ -29,6 +29,16 @@ test('new texts and checks apply to a saved attempt', () => {
   expect(continuationOf(saved, lessonWith({ steps }))).toMatchObject({ lesson: { steps }, saved })
 })
 
+test('a saved attempt keeps the check that it began with, through any number of changes', () => {
+  const saved = attemptAt(lessonOf('ab'), { stored: true })
+  const checkedBy = (verify) => lessonWith({ steps: [step('a'), { ...step('b'), verify }] })
+  storeLesson(saved.folder, saved.fingerprint, continuationOf(saved, checkedBy('stricter')).lesson)
+  expect(continuationOf(saved, checkedBy('strictest')).lesson.steps).toEqual([
+    step('a'),
+    { ...step('b'), verify: 'strictest', earlierVerify: 'verify-b' },
+  ])
+})
+
 test('after other steps or another setup, the attempt goes on with the lesson that it started', () => {
   const saved = attemptAt(lessonOf('ab'), { stored: true })
   const first = continuationOf(saved, lessonOf('xab', { intro: step('i'), assets: [asset] }))

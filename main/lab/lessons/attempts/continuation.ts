@@ -15,7 +15,18 @@ const notes = {
 }
 
 const optional = v.optional(v.string())
-const page = v.looseObject({ text: v.string(), background: optional, foreground: optional, verify: optional })
+const text = v.string()
+const page = v.looseObject({
+  text,
+  background: optional,
+  foreground: optional,
+  reset: optional,
+  verify: optional,
+  earlierVerify: optional,
+  prediction: v.optional(
+    v.object({ question: text, choices: v.array(text), answer: text, experiment: text, explanation: text }),
+  ),
+})
 const schema = v.object({
   fingerprint: v.string(),
   lesson: v.looseObject({
@@ -46,8 +57,8 @@ export function storeLesson(folder: string, fingerprint: string, lesson: Lesson)
 /** How a saved attempt goes on, now that its lesson is `current`. The cluster and the place are always kept. */
 export function continuationOf(saved: SavedAttempt, current: Lesson): Continuation {
   const fitting = (lesson: Lesson, note: string): Continuation => ({ lesson: { ...lesson, assets: [] }, saved, note })
-  if (saved.fingerprint === fingerprintOf(current)) return fitting(current, notes.same)
   const stored = storedLesson(saved)
+  if (saved.fingerprint === fingerprintOf(current)) return fitting(withEarlierChecks(current, stored), notes.same)
   if (stored) return fitting({ ...current, intro: undefined, finish: undefined, ...stored }, notes.earlier)
 
   // Release 0.3.0 stored no lesson, and its seeds drew from fewer repairs.
@@ -56,6 +67,16 @@ export function continuationOf(saved: SavedAttempt, current: Lesson): Continuati
   const fingerprint = fingerprintOf(lesson)
   if (saved.fingerprint === fingerprint) return fitting(lesson, notes.same)
   return { lesson, saved: { ...saved, fingerprint, session: onPagesOf(lesson, saved.session) }, note: notes.changed }
+}
+
+/** An attempt under way may become more lenient, but not stricter. */
+function withEarlierChecks(current: Lesson, stored: Partial<Lesson> | undefined): Lesson {
+  const steps = current.steps.map((step, index) => {
+    const begun = stored?.steps?.[index]
+    const earlierVerify = begun?.earlierVerify ?? begun?.verify
+    return earlierVerify && earlierVerify !== step.verify ? { ...step, earlierVerify } : step
+  })
+  return { ...current, steps }
 }
 
 /** Steps correspond by their position, and the summary stays last. */

@@ -14,6 +14,8 @@ export interface PageState {
   result?: LessonPage['result']
   hintsShown?: number
   solutionShown?: boolean
+  /** The first choice in the page's prediction. */
+  choice?: string
 }
 
 /** All that a session needs, beside its cluster, to be continued. */

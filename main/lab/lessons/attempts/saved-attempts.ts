@@ -40,6 +40,7 @@ const page = v.object({
   ),
   hintsShown: v.optional(count),
   solutionShown: v.optional(v.boolean()),
+  choice: v.optional(v.string()),
 })
 const recorded = v.optional(v.object({ passedSteps: count, completed: v.boolean(), score }))
 const session = v.pipe(

@@ -15,7 +15,7 @@ const step = (name: string) => ({
 const lesson = lessonWith({ kind: 'task', steps: [step('a'), step('b')] })
 
 /** The check of a step passes while its name is in `done`. */
-async function open(done: Set<string>, saved?: SessionSnapshot) {
+async function open(done: Set<string>, saved?: SessionSnapshot, taken = lesson) {
   const setups: string[] = []
   const runner = new LessonRunner(({ argv }) => {
     const [, script, name = ''] = /(setup|verify)-(\w)$/.exec(argv.at(-1)!) ?? []
@@ -24,7 +24,7 @@ async function open(done: Set<string>, saved?: SessionSnapshot) {
   })
   const last: { record?: AttemptRecord; snapshot?: SessionSnapshot } = {}
   const onProgress = (record: AttemptRecord, snapshot: SessionSnapshot) => Object.assign(last, { record, snapshot })
-  const session = new LessonSession(lesson, runner, { onChange() {}, onProgress }, saved)
+  const session = new LessonSession(taken, runner, { onChange() {}, onProgress }, saved)
   await (saved ? session.resume(Promise.resolve()) : session.start(Promise.resolve()))
   const passes = async (asked = false) => (await session.check(asked), session.state.page.result?.passed)
   return { session, last, setups, passes }
@@ -77,4 +77,15 @@ test('a step that had passed stays passed, although the reboot undid its work', 
   await first.passes()
   const second = await open(new Set(), first.last.snapshot)
   expect([await second.passes(), second.last.record?.passedSteps]).toEqual([true, 1])
+})
+
+test('a step whose check has changed passes by either', async () => {
+  const done = new Set<string>()
+  const { passes } = await open(done, undefined, lessonWith({ steps: [{ ...step('a'), earlierVerify: 'verify-z' }] }))
+  expect(await passes()).toBe(false)
+  done.add('z')
+  expect(await passes()).toBe(true)
+  done.clear()
+  done.add('a')
+  expect(await passes()).toBe(true)
 })

@@ -1,9 +1,10 @@
-import type { LessonPage, LessonState } from '../../../../preload/contract/lessons.ts'
+import type { CheckResult, LessonPage, LessonState } from '../../../../preload/contract/lessons.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { incidentState } from '../runner/incident.ts'
 import type { Lesson, Step } from '../format/lesson.ts'
 import { readPicture } from '../format/pictures.ts'
 import { atPlace, followedPlace, type PageState, type Place, type SessionSnapshot } from './place.ts'
+import { countPredictions, isExplained, predictionState } from './prediction.ts'
 import type { AttemptRecord } from '../progress/progress-file.ts'
 import type { LessonRunner } from '../runner/runner.ts'
 
@@ -44,6 +45,8 @@ export class LessonSession {
   #phase: LessonState['phase'] = 'starting'
   #error: string | undefined
   #resumeNote: string | undefined
+  /** The page that started over, if no other has been set up since. Otherwise the cluster is ready for the last one. */
+  #startedOver: SessionPage | undefined
 
   /** With `saved`, call `resume` instead of `start`. */
   constructor(lesson: Lesson, runner: LessonRunner, listener: SessionListener, saved?: SessionSnapshot) {
@@ -85,6 +88,8 @@ export class LessonSession {
         hints,
         hintsShown,
         solution,
+        prediction: predictionState(this.#page),
+        startOver: this.#startOverState,
         view,
         highlight: this.#page.highlight,
         open,
@@ -93,6 +98,7 @@ export class LessonSession {
         check,
         settled: this.#isSettled,
       },
+      predictions: countPredictions(this.#pages.filter(isExplained)),
       completed: this.#record().completed,
       incident: incidentState(this.lesson, {
         score: this.#progress().score,
@@ -176,11 +182,11 @@ export class LessonSession {
     this.#checkReady()
     const page = this.#page
     if (!page.verify || this.#isSettled) return
-    page.checking ??= this.runner
-      .verify(page.verify, asked)
+    const { setup } = page
+    page.checking ??= this.#verify(page.verify, page.earlierVerify, asked)
       .then((result) => {
-        // The next page's setup may have changed what the script saw.
-        if (page !== this.#page || this.#isSettled) return
+        // The next page's setup, or starting over, may have changed what the script saw.
+        if (page !== this.#page || page.setup !== setup || this.#isSettled) return
         const changed = result.passed !== (page.result?.passed ?? false)
         const failed = asked && !result.passed
         page.result = result
@@ -202,6 +208,31 @@ export class LessonSession {
     else if (page.solution && !page.result?.passed) page.solutionShown = true
     this.save()
     this.#listener.onChange()
+  }
+
+  /** A choice after the first, or after the explanation, is no prediction and changes nothing. */
+  predict(choice: string): void {
+    this.#checkReady()
+    const page = this.#page
+    if (!page.prediction?.choices.includes(choice)) throw new LabUsageError('this page has no such choice')
+    if (!isExplained(page)) page.choice ??= choice
+    this.save()
+    this.#listener.onChange()
+  }
+
+  /** Sets the open step up again. As with going back, its prediction, help and progress stay. */
+  async startOver(): Promise<void> {
+    this.#checkReady()
+    const page = this.#page
+    if (!page.reset || !this.#startOverState) throw new LabUsageError('this page cannot start over')
+    const { reset } = page
+    this.#recorded = this.#handOver().recorded
+    this.#phase = 'preparing'
+    this.#startedOver = page
+    Object.assign(page, { setup: { output: '' }, result: undefined, passedEarlier: false })
+    this.#listener.onPlace?.(undefined)
+    this.#listener.onChange()
+    await this.#prepare(async () => (page.setup = await this.runner.startOver(reset)))
   }
 
   /** Reports the attempt to the listener, unless a page is half set up. */
@@ -229,12 +260,30 @@ export class LessonSession {
     return result.score !== undefined || this.#pages[this.#index + 1]?.setup !== undefined
   }
 
+  get #startOverState(): LessonPage['startOver'] {
+    const { reset, result } = this.#page
+    if (!reset) return undefined
+    const prepared = this.#startedOver ?? this.#pages.findLast(({ setup }) => setup)
+    // Repeating a step that has passed is not worth spoiling a later one.
+    if (result?.passed) return prepared === this.#page ? 'possible' : undefined
+    const isSpent = prepared !== this.#page || result?.checks.some(({ guard }) => guard)
+    return isSpent ? 'needed' : 'possible'
+  }
+
+  async #verify(script: string, earlier: string | undefined, fast: boolean): Promise<CheckResult> {
+    const result = await this.runner.verify(script, fast)
+    if (result.passed || !earlier) return result
+    const asBegun = await this.runner.verify(earlier, fast, false)
+    return asBegun.passed ? asBegun : result
+  }
+
   #checkReady(): void {
     if (this.#phase !== 'ready') throw new LabUsageError('the lesson is not ready')
   }
 
   async #setUp(): Promise<NonNullable<LessonPage['setup']>> {
     const page = this.#page
+    if (!page.setup) this.#startedOver = undefined
     return (page.setup ??= await this.runner.setUp(page))
   }
 
@@ -273,11 +322,12 @@ export class LessonSession {
       seconds: Math.round(this.#seconds),
       failedChecks: this.#failedChecks,
       pageIndex: this.#index,
-      pages: this.#pages.map(({ setup, result, hintsShown, solutionShown }) => ({
+      pages: this.#pages.map(({ setup, result, hintsShown, solutionShown, choice }) => ({
         setup,
         result,
         hintsShown,
         solutionShown,
+        choice,
       })),
       recorded: this.#recorded,
       ...(this.#unscored && { unscored: true }),
@@ -316,6 +366,7 @@ export class LessonSession {
       failedChecks: this.#failedChecks,
       hints: pages.reduce((sum, { hintsShown = 0 }) => sum + hintsShown, 0),
       solutions: pages.filter(({ solutionShown }) => solutionShown).length,
+      predictions: countPredictions(pages),
       score: checked.findLast(({ result }) => result?.passed)?.result?.score,
     }
   }

@@ -58,8 +58,27 @@ const traffic = v.looseObject(
   },
   'must be an object',
 )
+const filled = v.pipe(string, v.trim(), v.nonEmpty('must not be empty'))
+const prediction = v.pipe(
+  v.object({
+    question: filled,
+    choices: v.pipe(
+      v.array(filled, 'must be a list'),
+      v.check((choices) => choices.length >= 2 && choices.length <= 6, 'must have 2 to 6 entries'),
+      v.check((choices) => new Set(choices).size === choices.length, 'must differ from each other'),
+    ),
+    answer: filled,
+    explanation: filled,
+  }),
+  v.forward(
+    v.check(({ choices, answer }) => choices.includes(answer), 'must be one of the choices'),
+    ['answer'],
+  ),
+)
 const step = v.object({
   ...page.entries,
+  prediction: v.optional(prediction),
+  reset: optionalString,
   traffic: v.optional(traffic),
   verify: optionalString,
   live: v.optional(v.boolean('must be true or false')),
@@ -84,7 +103,7 @@ const imageid = v.pipe(
   ),
 )
 const index = v.object({
-  title: v.pipe(string, v.trim(), v.nonEmpty('must not be empty')),
+  title: filled,
   description: v.optional(string, ''),
   kind: v.optional(oneOf(lessonKinds)),
   topics: list(oneOf(Object.keys(topicTitles) as Topic[])),
@@ -115,6 +134,7 @@ const index = v.object({
 
 export type IndexFile = v.InferOutput<typeof index>
 export type IndexTraffic = v.InferOutput<typeof traffic>
+export type IndexPrediction = v.InferOutput<typeof prediction>
 export type IndexPage = v.InferOutput<typeof page>
 
 /** Reads and validates `index.json`. */

@@ -31,9 +31,24 @@ export interface StepTraffic extends Scoring {
   readonly reference?: number
 }
 
+/** A question that the learner answers before an experiment. Its texts are Markdown, except for the choices. */
+export interface Prediction {
+  readonly question: string
+  readonly choices: readonly string[]
+  readonly answer: string
+  /** The part of the step's text that follows the choices. */
+  readonly experiment: string
+  readonly explanation: string
+}
+
 export interface Step extends Page {
+  readonly prediction?: Prediction
+  /** Puts the cluster back to the start of this step, from any step of the lesson. */
+  readonly reset?: string
   readonly traffic?: StepTraffic
   readonly verify?: string
+  /** In a continued attempt, the check that it began with, if that has changed since. Either may pass the step. */
+  readonly earlierVerify?: string
   /** Whether `verify` may run unasked. Default: true if the lesson has a `kind`. */
   readonly live?: boolean
   readonly solution?: string

@@ -8,7 +8,7 @@ import { checkRequest } from '../../../live-traffic/inputs.ts'
 import { productFolder } from '../../host/paths.ts'
 import { addonAsset } from './addon-assets.ts'
 import { atLevel } from './exam-levels.ts'
-import { readIndex, type IndexFile, type IndexPage, type IndexTraffic } from './index-file.ts'
+import { readIndex, type IndexFile, type IndexPage, type IndexPrediction, type IndexTraffic } from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
 import { lessonSpec, type Asset, type Lesson, type Page, type Step, type StepTraffic } from './lesson.ts'
 import { variantsOf } from './parameters.ts'
@@ -37,8 +37,12 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
     if (answer && !step.verify) throw folder.error(`details.${field}.verify`, `is required with "${answer}"`)
     const { traffic } = step
     if (traffic && !step.verify) throw folder.error(`details.${field}.verify`, 'is required with "traffic"')
+    const page = pageOf(step, field)
+    const { prediction } = step
     return {
-      ...pageOf(step, field),
+      ...page,
+      ...(prediction && folder.inField(`details.${field}.text`, () => withPrediction(page.text, prediction))),
+      reset: read(step, field, 'reset'),
       traffic: traffic && folder.inField(`details.${field}.traffic`, () => trafficOf(traffic)),
       hints: step.hints,
       live: step.live,
@@ -82,6 +86,12 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
 
 function nodePath(path: string, name: string = '.'): string {
   return posix.resolve('/root', path.replace(/^~(?=\/|$)/, '/root'), name)
+}
+
+function withPrediction(markdown: string, prediction: IndexPrediction): Pick<Step, 'text' | 'prediction'> {
+  const [text = '', experiment = '', ...more] = markdown.split(/^\{\{prediction\}\}[ \t]*$/m)
+  if (more.length > 0) throw new Error('has more than one {{prediction}} line')
+  return { text, prediction: { ...prediction, experiment } }
 }
 
 function trafficOf({ hold = 30, reference, expect, ...request }: IndexTraffic): StepTraffic {

@@ -22,6 +22,7 @@ const attempt = v.looseObject({
   failedChecks: count,
   hints: count,
   solutions: count,
+  predictions: v.optional(v.object({ made: count, right: count })),
   score,
 })
 /** Version 1 has only the first two fields. */

@@ -82,6 +82,16 @@ export class LessonRunner {
     return { output: foreground.output, error: background.error ?? foreground.error ?? (await incident?.start()) }
   }
 
+  /** Runs a step's `reset` script. */
+  async startOver(reset: string): Promise<{ readonly output: string; readonly error?: string }> {
+    await this.#grade(['pause'])
+    const { exitCode, output } = await this.script(reset, scriptLimit, true, ['ORRERY_START_OVER=1'])
+    await this.#grade(['resume'])
+    return exitCode === 0
+      ? { output: '' }
+      : { output: '', error: `the reset script exited with ${exitCode}\n${output}` }
+  }
+
   /** After a reboot: runs the resume scripts of the pages that were set up, and restarts traffic. Returns the errors. */
   async resume(pages: readonly Pick<Step, 'resume' | 'traffic'>[]): Promise<string[]> {
     const errors: string[] = []
