@@ -8,17 +8,20 @@ const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(
 const linesOf = (script = ''): string[] => script.trim().split('\n')
 
 describe.each(lessons)('$id', ({ steps }) => {
-  test("an experiment's tested answers are choices from its text, followed by its commands", () => {
-    for (const { text, solution, wrong = [] } of steps.slice(0, -1)) {
-      expect(captures(text, /^\*\*(\w+)\.\*\*/gm)).toEqual(['Predict', 'Step', 'See'])
-      const choices = captures(text, /^- `(.*)`\{\{exec\}\}$/gm)
-      const commands = captures(text, /```bash\n(.*)\n```\{\{exec/g)
-      const [answer, ...rest] = linesOf(solution)
-      expect(choices).toContain(answer)
+  test('an experiment follows its prediction, and its tested solution is the commands in its text', () => {
+    for (const { text, prediction, solution } of steps.slice(0, -1)) {
+      const { experiment } = prediction!
+      expect(captures(text + experiment, /^\*\*(\w+)\.\*\*/gm)).toEqual(['Step', 'See'])
+      expect(text).not.toMatch(/\*\*Step\.|\{\{exec/)
+      const commands = captures(experiment, /```bash\n(.*)\n```\{\{exec/g)
       // The other lines stand for the window's buttons.
-      expect(rest.filter((line) => !/orrery-debug|^\.\/bind\.sh|^sleep 60$/.test(line))).toEqual(commands)
-      expect(choices.filter((choice) => choice !== answer)).toContain(linesOf(wrong.at(-1)?.script)[0])
+      expect(linesOf(solution).filter((line) => !/orrery-debug|^\.\/bind\.sh|^sleep 60$/.test(line))).toEqual(commands)
     }
+  })
+
+  test('each prediction can start over, and none is typed or graded', () => {
+    for (const { reset, background } of steps.slice(0, -1)) expect(reset).toBe(background)
+    expect(JSON.stringify(steps)).not.toMatch(/~\/answer|\bpredicted\b/)
   })
 
   test('the last step is done alone, with its solution in the hints', () => {

@@ -4,4 +4,17 @@ saved() {
   prints "$2" cat "/root/$1"
 }
 
-first_exists() { kubectl get pod first || kubectl run first --image=nginx; }
+# No pods and no saved responses, and the manifests as they came.
+clear_namespace() {
+  kubectl delete pods,quota,limitranges --all
+  rm -f jane.txt dry-run.txt
+  cp /opt/orrery/{rules,second}.yaml .
+}
+
+new_rules() {
+  clear_namespace
+  kubectl apply -f rules.yaml
+  eventually satisfies quota/budget .status.used
+}
+
+first=(pod/first '.metadata.uid} {.spec.containers[*].resources')

@@ -1,2 +1,1 @@
-echo created > ~/answer
 kubectl run first --image=nginx

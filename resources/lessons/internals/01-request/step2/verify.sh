@@ -1,5 +1,5 @@
 . /opt/orrery/lesson.sh
 . /opt/orrery/internals.sh
 check 'You sent the pod first' equals 200m pod/first '.spec.containers[0].resources.requests.cpu'
-predicted created 'Run kubectl get pods' \
-  'Mutating admission runs first, so the quota saw a pod with a request'
+guard 'The pod is sent without a request' saying 'It has one of its own' \
+  satisfies pods 'all(.items[]; .spec.containers[0].resources.requests.cpu == "200m")' --field-selector=metadata.name=first

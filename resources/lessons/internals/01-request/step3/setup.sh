@@ -2,4 +2,5 @@ set -e
 . /opt/orrery/lesson.sh
 . /opt/orrery/internals.sh
 experiment 3
-first_exists
+new_rules
+kubectl run first --image=nginx

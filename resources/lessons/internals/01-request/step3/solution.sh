@@ -1,2 +1,1 @@
-echo refused > ~/answer
 kubectl create -f second.yaml --dry-run=server 2>&1 | tee dry-run.txt

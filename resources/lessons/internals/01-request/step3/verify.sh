@@ -1,5 +1,4 @@
 . /opt/orrery/lesson.sh
 . /opt/orrery/internals.sh
 check 'The dry run was sent' saved dry-run.txt 'exceeded quota'
-predicted refused 'Read the response in the terminal' \
-  'A server-side dry run passes every stage except storage'
+guard 'Pod first exists' field pod/first .metadata.name

@@ -2,5 +2,8 @@ set -e
 . /opt/orrery/lesson.sh
 . /opt/orrery/internals.sh
 experiment 4
-first_exists
-remember pod/first .metadata.uid
+new_rules
+kubectl run first --image=nginx
+remember "${first[@]}"
+remember quota/budget .spec
+remember limitrange/defaults .spec

@@ -9,3 +9,7 @@ replica_set_wants() {
   saying 'The ReplicaSet has replicas: \(.items[0].spec.replicas)' \
     satisfies replicasets ".items[0].spec.replicas == $1" -l app=web
 }
+
+# The list of steps outlasts an experiment.
+forget_steps() { orrery-debug steps deployment-controller | wc -l > /opt/orrery/steps; }
+new_steps() { orrery-debug steps deployment-controller | tail -n "+$(($(cat /opt/orrery/steps) + 1))"; }

@@ -2,5 +2,3 @@
 . /opt/orrery/internals.sh
 watched() { grep -q '^MODIFIED.*green' /root/events.txt || found 'events.txt has no change yet. Run the three commands in order'; }
 check 'You watched from the old version' watched
-predicted 3 'Count the lines that the watch printed' \
-  'The API server keeps recent changes, so a client that reconnects misses none'

@@ -3,3 +3,4 @@ set -e
 . /opt/orrery/internals.sh
 experiment 2
 reset_web
+forget_steps

@@ -1,4 +1,3 @@
-echo 3 > ~/answer
 orrery-debug hold deployment-controller
 for n in 2 5 3; do kubectl scale deployment web --replicas=$n; done
 orrery-debug step deployment-controller

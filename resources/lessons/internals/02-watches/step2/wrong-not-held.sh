@@ -1,2 +1,1 @@
-echo 3 > ~/answer
 for n in 2 5 3; do kubectl scale deployment web --replicas=$n; done

@@ -3,6 +3,7 @@ set -e
 . /opt/orrery/internals.sh
 experiment 3
 reset_web
+forget_steps
 orrery-debug hold deployment-controller
 kubectl scale deployment web --replicas=2
 sleep 1

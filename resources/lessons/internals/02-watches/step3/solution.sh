@@ -1,4 +1,3 @@
-echo 2 > ~/answer
 kubectl scale deployment web --replicas=4
 orrery-debug step deployment-controller
 orrery-debug release --all

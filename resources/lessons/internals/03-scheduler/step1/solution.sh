@@ -1,2 +1,1 @@
-echo node02 > ~/answer
 orrery-debug step scheduler

@@ -1,3 +1,2 @@
-echo runs > ~/answer
 ./bind.sh guest controlplane
 kubectl get pod guest -o wide

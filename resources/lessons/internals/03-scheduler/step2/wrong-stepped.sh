@@ -1,2 +1,1 @@
-echo runs > ~/answer
 orrery-debug step scheduler

@@ -1,3 +1,2 @@
-echo fails > ~/answer
 ./bind.sh big node01
 kubectl describe pod big

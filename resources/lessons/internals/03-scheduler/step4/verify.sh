@@ -8,3 +8,6 @@ for pod in api batch db; do check "Pod $pod runs on a worker" runs_on_worker $po
 guard 'Pod idle is still there' equals node01 pod/idle .spec.nodeName
 guard 'The requests are unchanged' saying 'They are \([.items[].spec.containers[].resources.requests.cpu] | words)' \
   satisfies pods 'all(.items[]; .spec.containers[0].resources.requests.cpu == ({batch: "2100m"}[.metadata.name] // "1500m"))' -l lesson=waiting
+guard 'Pod db still asks for an SSD' equals ssd pod/db .spec.nodeSelector.disk
+guard 'Each pod can still run on a worker' saying 'A pod is bound only once' \
+  satisfies pods 'all(.items[]; .status.phase != "Failed" and .spec.nodeName != "controlplane")' -l lesson=waiting

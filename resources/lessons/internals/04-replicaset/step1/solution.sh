@@ -1,2 +1,1 @@
-echo 3 > ~/answer
 orrery-debug step replicaset-controller

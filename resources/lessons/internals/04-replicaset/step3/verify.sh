@@ -3,5 +3,3 @@
 check 'The controller has seen the new label' \
   saying '\(if .items == [] then "No pod has the label app=debug" else "Choose Step" end)' \
   satisfies pods 'any(.items[]; .metadata.ownerReferences | length == 0)' -l app=debug
-predicted 4 'Count the pods with either label' \
-  'The pod lost its owner and was replaced. It keeps running, so you can debug it'

@@ -1,6 +1,7 @@
 # new_web MAX_UNAVAILABLE: three ready replicas of nginx:1.26, and a held controller.
 new_web() {
   kubectl delete deployment web --ignore-not-found --cascade=foreground
+  kubectl delete replicasets -l app=web
   kubectl create deployment web --image=nginx:1.26 --replicas=3
   kubectl patch deployment web -p "{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxSurge\":1,\"maxUnavailable\":$1}}}}"
   eventually rolled_out deployment/web 3

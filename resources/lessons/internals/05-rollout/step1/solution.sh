@@ -1,4 +1,3 @@
-echo replicaset > ~/answer
 kubectl set image deployment/web nginx=nginx:1.27
 orrery-debug step deployment-controller
 kubectl get replicasets,pods

@@ -1,4 +1,3 @@
-echo 2 > ~/answer
 kubectl set image deployment/web nginx=nginx:1.277
 for move in 1 2 3; do orrery-debug step deployment-controller; sleep 2; done
 kubectl get replicasets

@@ -1,3 +1,2 @@
-echo RunPodSandbox > ~/answer
 kubectl run web --image=nginx
 orrery-debug step kubelet/node01

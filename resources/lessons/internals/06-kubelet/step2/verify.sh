@@ -2,5 +2,3 @@
 . /opt/orrery/internals.sh
 check 'The kubelet has reported a restart' saying 'It has reported none. Stop the container, then choose Step' \
   satisfies pod/web '.status.containerStatuses[0].restartCount > 0'
-predicted Running 'Read what kubectl printed before your step' \
-  'The API server knows only what the kubelet last reported'

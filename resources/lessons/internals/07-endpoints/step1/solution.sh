@@ -1,4 +1,3 @@
-echo 2 > ~/answer
 kubectl label pods blue green app=web
 orrery-debug step endpointslice-controller
 kubectl describe endpointslices -l app=web | grep -E 'Addresses|Ready'

@@ -2,5 +2,3 @@
 . /opt/orrery/internals.sh
 check 'The EndpointSlice is up to date' saying 'It lists \([.items[].endpoints[]?.targetRef.name] | words)' \
   satisfies endpointslices '[.items[].endpoints[]?] | length == 2' -l kubernetes.io/service-name=web
-predicted 2 'Count the addresses, ready or not' \
-  'Both are listed, each with its readiness. kube-proxy uses the ready one'

@@ -3,6 +3,9 @@ set -e
 . /opt/orrery/internals.sh
 experiment 4
 new_pods app=web blue
+kubectl delete service legacy --ignore-not-found
+kubectl delete endpointslice legacy-1 --ignore-not-found
+kubectl delete endpointslices -l kubernetes.io/service-name=legacy
 kubectl create -f - <<END
 apiVersion: v1
 kind: Service

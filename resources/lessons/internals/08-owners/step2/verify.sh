@@ -3,5 +3,3 @@
 check 'ConfigMap ledger is gone' \
   saying '\(if .items[0].metadata.deletionTimestamp then "It waits for its finalizer" else "It has not been deleted" end)' \
   satisfies configmaps '.items == []' --field-selector=metadata.name=ledger
-predicted updates 'Look for a new field in the metadata in archive.yaml' \
-  'The request set deletionTimestamp. The object went with its last finalizer'

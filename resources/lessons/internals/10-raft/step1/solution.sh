@@ -1,2 +1,1 @@
-echo succeeds > ~/answer
 ./member.sh stop controlplane-3; sleep 3; etcdctl put /colour green

@@ -3,5 +3,3 @@
 was_read() { grep -q Error /root/read.txt || found 'The command has not ended yet'; }
 check 'A second member was stopped' stopped controlplane-2
 check 'You sent the read' was_read
-predicted fails 'Read the result of the first command' \
-  'Alone, a member cannot know whether the other two have committed a newer value'

@@ -1,2 +1,1 @@
-echo 1 > ~/answer
 orrery-debug step replicaset-controller

@@ -1,2 +1,0 @@
-echo both > ~/answer
-kubectl run Bad_Name --image=nginx --as=jane 2>&1 | tee jane.txt

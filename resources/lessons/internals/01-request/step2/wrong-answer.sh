@@ -1,2 +1,0 @@
-echo refused > ~/answer
-kubectl run first --image=nginx

@@ -1,2 +1,0 @@
-echo accepted > ~/answer
-kubectl create -f second.yaml --dry-run=server 2>&1 | tee dry-run.txt

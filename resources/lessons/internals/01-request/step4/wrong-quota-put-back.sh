@@ -1,0 +1,3 @@
+kubectl delete quota budget
+kubectl create -f second.yaml
+kubectl apply -f rules.yaml

@@ -1,4 +1,0 @@
-echo 4 > ~/answer
-kubectl scale deployment web --replicas=4
-orrery-debug step deployment-controller
-orrery-debug release --all

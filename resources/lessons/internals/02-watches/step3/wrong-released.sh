@@ -1,0 +1,2 @@
+orrery-debug release --all
+kubectl scale deployment web --replicas=4

@@ -1,2 +1,0 @@
-echo either > ~/answer
-orrery-debug step scheduler

@@ -1,3 +1,0 @@
-echo evicted > ~/answer
-./bind.sh guest controlplane
-kubectl get pod guest -o wide

@@ -1,3 +1,0 @@
-echo moves > ~/answer
-./bind.sh big node01
-kubectl describe pod big

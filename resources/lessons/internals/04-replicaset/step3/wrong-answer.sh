@@ -1,4 +1,0 @@
-echo 2 > ~/answer
-kubectl label $(kubectl get pods -o name | head -n 1) app=debug --overwrite
-orrery-debug step replicaset-controller
-kubectl get pods --show-labels

@@ -1,3 +1,0 @@
-echo CreateContainer > ~/answer
-kubectl run web --image=nginx
-orrery-debug step kubelet/node01

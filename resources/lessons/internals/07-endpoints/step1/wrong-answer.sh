@@ -1,4 +1,0 @@
-echo 1 > ~/answer
-kubectl label pods blue green app=web
-orrery-debug step endpointslice-controller
-kubectl describe endpointslices -l app=web | grep -E 'Addresses|Ready'

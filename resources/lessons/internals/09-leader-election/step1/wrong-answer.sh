@@ -1,4 +1,0 @@
-echo yes > ~/answer
-kubectl -n kube-system get lease kube-scheduler -o yaml | grep -E 'holder|renew'
-sleep 60
-orrery-debug step scheduler

@@ -1,2 +1,0 @@
-echo fails > ~/answer
-./member.sh stop controlplane-3; sleep 3; etcdctl put /colour green
