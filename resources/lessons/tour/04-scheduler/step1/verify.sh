@@ -5,5 +5,5 @@ check 'Pod nginx is unschedulable' \
 read -r left cores <<< "$(kubectl describe node node01 --request-timeout=3s 2>/dev/null | awk '
   function millis(amount) { return amount ~ /m$/ ? amount + 0 : amount * 1000 }
   $1 == "cpu:" { total = millis($2) } $1 == "cpu" { left = total - millis($2); print left, left / 1000 }')"
-check 'You named the CPU that is left' answered "(${left}m?|$cores)( cpu)?" \
+check 'You named the CPU that is left' answered "(${left:-^$}( ?m| millicores)?|${cores/./[.,]}0*( cores?)?)( cpus?)?" \
   'Read the CPU figure beside the bars of node01'

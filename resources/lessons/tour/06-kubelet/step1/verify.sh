@@ -2,5 +2,5 @@
 check '/tmp/hello exists in pod web' \
   saying 'The container of web has no /tmp/hello yet' \
   kubectl exec web -- test -f /tmp/hello
-check 'You named the stage' answered '(pod )?sandbox' \
+check 'You named the stage' answered '(the )?(pod )?sandbox( stage)?' \
   'Read the headings above the lanes, from left to right'

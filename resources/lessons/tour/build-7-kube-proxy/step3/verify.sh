@@ -1,2 +1,2 @@
 . /opt/orrery/assemble.sh
-check 'page.html holds the answer of nginx' grep -q nginx /root/page.html
+check 'page.html holds the answer of nginx' grep -q 'Welcome to nginx' /root/page.html

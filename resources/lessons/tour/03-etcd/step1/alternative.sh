@@ -1,0 +1,3 @@
+kubectl create configmap greeting --from-literal=text=hello
+echo "revision $(kubectl get configmap greeting -o jsonpath='{.metadata.resourceVersion}')" > ~/answer
+kubectl label configmap greeting seen=yes
