@@ -1,0 +1,77 @@
+import type { Problem } from '../../../../renderer/objects/diagnosis/problems.ts'
+import type { Batch, Trial } from './batch.ts'
+import type { Verdict } from './verdict.ts'
+
+const hasError = ({ findings }: Trial): boolean => findings.some(({ diagnosis }) => !diagnosis.warning)
+
+export function findingText({ diagnosis, affected }: Problem, isWhole: boolean): string {
+  const { origin, cause, warning, ...rest } = diagnosis
+  const headline = `${warning ? 'warning' : 'error'} ${origin.kind}/${origin.metadata.name}: ${cause}`
+  if (!isWhole) return headline.replaceAll('\n', ' ').slice(0, 200)
+  const victims = affected.map(({ kind, metadata }) => `${kind}/${metadata.name}`)
+  return `${headline}\n      ${JSON.stringify({ ...rest, affected: victims })}`
+}
+
+/** One line, followed by every finding if `isVerbose`. */
+export function trialText(trial: Trial, isVerbose: boolean): string {
+  const { application, mode, mutant, findings, breakage, judgement, undo } = trial
+  const outcome = judgement?.verdict ?? (hasError(trial) ? 'flagged' : 'works')
+  const parts = [
+    `${outcome.padEnd(7)} ${application.name} ${mode} ${mutant?.label ?? 'CONTROL'}`,
+    breakage,
+    findings.length > 0 && `findings: ${findings.length}`,
+    judgement?.change === 'fault' && 'change found',
+    judgement?.change === 'other' && 'FALSE BLAME',
+    undo && (undo.failure ? `UNDO FAILS (${undo.failure.replaceAll('\n', ' ')})` : 'undo repairs'),
+    !isVerbose && findings[0] && findingText(findings[0], false),
+  ]
+  const details = isVerbose ? [...findings.map((each) => findingText(each, true)), ...(undo?.commands ?? [])] : []
+  return [parts.filter(Boolean).join(' | '), ...details].join('\n    ')
+}
+
+/** The summary's lines, and the aims that the batches miss. */
+export function summarize(batches: readonly Batch[]): { lines: string[]; missed: string[] } {
+  const mutants = batches.flatMap((batch) => batch.mutants)
+  const broken = mutants.filter(({ judgement }) => judgement)
+  const working = mutants.filter(({ judgement }) => !judgement)
+  const count = (test: (trial: Trial) => unknown, trials = broken): number => trials.filter(test).length
+  const judged = (verdict: Verdict, trials = broken) => count((each) => each.judgement?.verdict === verdict, trials)
+  const verdicts = (title: string, trials: Trial[]): string => {
+    const counts = (['named', 'symptom', 'wrong', 'silent'] as const).map((each) => `${each} ${judged(each, trials)}`)
+    const share = ((100 * judged('named', trials)) / Math.max(1, trials.length)).toFixed(1)
+    return `${title}: ${trials.length} breaking; ${counts.join(', ')} (${share} % named)`
+  }
+  const groups = (keyOf: (trial: Trial) => string): string[] =>
+    [...new Set(broken.map(keyOf))].map((key) =>
+      verdicts(
+        `  ${key}`,
+        broken.filter((trial) => keyOf(trial) === key),
+      ),
+    )
+  const findingCounts = [...new Set(broken.map(({ findings }) => findings.length))].sort((a, b) => a - b)
+  const falseBlames = count(({ judgement }) => judgement?.change === 'other')
+  const failedUndos = count(({ undo }) => undo?.failure, mutants)
+  const flaggedControls = batches.filter(({ control }) => control.findings.length > 0).length
+  const lines = [
+    verdicts('All', broken),
+    ...groups(({ mode }) => mode),
+    ...groups(({ application }) => application.name),
+    `The mutated object is the first suspect: ${count(({ judgement }) => judgement?.isFirstSuspect)}`,
+    `Findings per fault: ${findingCounts.map((n) => `${count(({ findings }) => findings.length === n)} with ${n}`).join(', ')}`,
+    `What changed: the fault ${count(({ judgement }) => judgement?.change === 'fault')}, something else ${falseBlames}`,
+    `Undos: ${count(({ undo }) => undo, mutants)} offered, ${failedUndos} do not repair`,
+    `Mutants that still work: ${working.length}, of which ${count(hasError, working)} have an error`,
+    `Controls: ${batches.length}, of which ${flaggedControls} have a finding`,
+    `Findings about no application: ${batches.flatMap(({ strays }) => strays).length}`,
+  ]
+  const aims = {
+    'some mutants break the application': broken.length > 0,
+    'none is silent': judged('silent') === 0,
+    'at least 90 % are named': judged('named') >= 0.9 * broken.length,
+    'under 2 % are wrong': judged('wrong') === 0 || judged('wrong') < 0.02 * broken.length,
+    'no other change is blamed': falseBlames === 0,
+    'every undo repairs': failedUndos === 0,
+    'no control has a finding': flaggedControls === 0,
+  }
+  return { lines, missed: Object.entries(aims).flatMap(([aim, isMet]) => (isMet ? [] : [aim])) }
+}
