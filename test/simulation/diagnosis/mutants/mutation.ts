@@ -25,7 +25,8 @@ interface Edit {
   readonly after: unknown
 }
 
-const identity = /\.(apiVersion|kind)$|^\.metadata\.name(space)?$/
+/** An object's own metadata is its identity, or is harmless to change. */
+const identity = /\.(apiVersion|kind)$|^\.metadata\./
 
 /** The leaves that can change and the list items that can go. A script after `-c` is a program, so it stays. */
 function sitesOf(object: Manifest): (Field & { readonly drops: boolean })[] {
