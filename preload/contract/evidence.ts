@@ -1,5 +1,6 @@
 /** What a lab saw fail and change. API objects do not show it, so a real cluster and the past have none. */
 import type { ObjectId } from './finding.ts'
+import type { ObjectFailure } from './object-failure.ts'
 
 export interface PodName {
   readonly namespace: string
@@ -139,6 +140,7 @@ export interface LabEvidence {
   /** When the records begin. They do not survive a restart. */
   readonly since: number
   readonly calls: readonly FailingCall[]
+  readonly failures: readonly ObjectFailure[]
   /** Only runs that have ended, by `workloadKey`. */
   readonly goodRuns: Readonly<Record<string, GoodRun>>
 }

@@ -30,7 +30,9 @@ const processInterface = ['processes', 'files', 'images', 'persisted-files.ts'].
 )
 /** Types only: the values that components expose to dashboards. */
 const topics = 'preload/contract/topics'
-const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics]
+/** Types only: why a component refused or failed an object. */
+const failures = 'preload/contract/object-failure.ts'
+const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics, failures]
 const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel']
 /** etcd's gRPC messages, shared by the server and etcdctl. */
 const etcdApi = 'main/api/etcd'

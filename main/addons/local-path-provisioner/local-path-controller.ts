@@ -24,6 +24,7 @@ import {
 } from '../shared/external-provisioning.ts'
 import { textOf } from '../../control-plane/controllers/framework/pod-control.ts'
 import { checkClaim, helperName, helperPod, provisionerName, volumeFor, type HelperAction } from './plan.ts'
+import { failureIn, reportFailure } from '../../api/machinery/typed-failure.ts'
 
 const claimPrefix = 'claim '
 const volumePrefix = 'volume '
@@ -102,7 +103,7 @@ class LocalPathController {
     const storageClass = claim && this.#classes.get(undefined, storageClassOf(claim))
     if (!claim || !storageClass || !shouldProvision(claim, storageClass, provisionerName)) return undefined
     if (this.#volumes.get(undefined, volumeNameOf(claim))) return undefined
-    const { events } = this.#context
+    const { events, process } = this.#context
     const selectedNode = claim.metadata.annotations?.[selectedNodeAnnotation]
     if (selectedNode && !this.#nodes.get(undefined, selectedNode)) return this.#clearSelectedNode(claim, selectedNode)
     if (!this.#helpers.has(helperName('create', volumeNameOf(claim))))
@@ -113,6 +114,7 @@ class LocalPathController {
         `External provisioner is provisioning volume for claim ${quote(keyOf(claim))}`,
       )
     if (claim.spec?.volumeMode === 'Block') {
+      reportFailure(process.kernel.trace, claim.metadata.uid, 'provisioning', { reason: 'volume-mode' })
       events.event(
         claim,
         'Warning',
@@ -133,6 +135,8 @@ class LocalPathController {
       events.event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`)
       await this.#deleteHelperPod('create', volume)
     } catch (error) {
+      const failure = failureIn(error, 'provisioning') ?? { reason: 'other' }
+      reportFailure(process.kernel.trace, claim.metadata.uid, 'provisioning', failure)
       events.event(
         claim,
         'Warning',

@@ -1,6 +1,7 @@
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/generated/types.ts'
 import { quantityValue } from '../../api/machinery/quantity.ts'
 import { provisionedByAnnotation, selectedNodeAnnotation, volumeNameOf } from '../shared/external-provisioning.ts'
+import { withFailure } from '../../api/machinery/typed-failure.ts'
 
 export const provisionerName = 'rancher.io/local-path'
 /** The parent directory of volumes on every node. */
@@ -9,9 +10,14 @@ const helperSeconds = 120
 
 /** Throws if the claim requests something that a node directory cannot provide. */
 export function checkClaim({ spec, metadata }: PersistentVolumeClaim): void {
-  if (spec?.selector) throw new Error('claim.Spec.Selector is not supported')
+  if (spec?.selector)
+    throw withFailure(new Error('claim.Spec.Selector is not supported'), 'provisioning', { reason: 'selector' })
   if (spec?.accessModes?.some((mode) => mode !== 'ReadWriteOnce' && mode !== 'ReadWriteOncePod'))
-    throw new Error('NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes')
+    throw withFailure(
+      new Error('NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes'),
+      'provisioning',
+      { reason: 'access-mode' },
+    )
   if (!metadata.annotations?.[selectedNodeAnnotation]) throw new Error('configuration error, no node was specified')
 }
 

@@ -11,7 +11,7 @@ import { podKind } from '../../api/kinds/core/pod/pod.ts'
 import { decisionAnnotations } from './annotations.ts'
 import { DecisionLog, nodesShown, previewOf } from './decisions.ts'
 import { explainNodes } from './explain.ts'
-import { fitErrorMessage, noNodesMessage } from './framework/diagnosis.ts'
+import { filterRejections, fitErrorMessage, noNodesMessage } from './framework/diagnosis.ts'
 import { Framework, type EnabledPlugin } from './framework/framework.ts'
 import type { FrameworkHandle } from './framework/plugin.ts'
 import { podInfoOf, type PodInfo } from './framework/pod-info.ts'
@@ -26,6 +26,7 @@ import type { QueueEntry } from './queue/queue-entry.ts'
 import { SchedulingQueue } from './queue/scheduling-queue.ts'
 import { placementReason } from './reason.ts'
 import type { VolumeSources } from './volumes/volume-sources.ts'
+import { reportFailure } from '../../api/machinery/typed-failure.ts'
 
 /**
  * How long an attempt that finds no node occupies the scheduler; upstream's benchmarks reach about 1,300 attempts a
@@ -329,6 +330,10 @@ export class Scheduler {
       process.journal.error('Error scheduling pod; retrying', { pod: named(info), err: message })
     } else {
       process.journal.info('Unable to schedule pod; no fit; waiting', { pod: named(info), err: message })
+    }
+    if (outcome === 'unschedulable') {
+      const rejections = filterRejections(selection.nodeToStatus, this.cache.nodes.length)
+      reportFailure(process.kernel.trace, info.uid, 'scheduling', { rejections })
     }
     this.metrics.attempted(framework.profileName, outcome, 0)
     const setOutcome = this.decisions.add({

@@ -58,6 +58,8 @@ import { StatusManager } from './status/status-manager.ts'
 import { admitSysctls } from './lifecycle/sysctls.ts'
 import { TokenCache } from './volumes/token-cache.ts'
 import { VolumeExpansion } from './volumes/volume-expansion.ts'
+import { reportFailure } from '../../api/machinery/typed-failure.ts'
+import { lastLines } from './pleg/last-lines.ts'
 
 /** Limits from the KubeletConfiguration. Unset fields use upstream's defaults. */
 export interface KubeletLimits {
@@ -186,6 +188,7 @@ export class Kubelet implements Program {
       metrics,
     )
     const events = new KubeletEvents(
+      process.kernel.trace,
       this.isStandalone ? { event: () => {} } : eventRecorder(process, eventClient, 'kubelet', options.nodeName),
       options.nodeName,
       (pod) => this.#quietStart?.covers(pod.metadata.uid) ?? false,
@@ -207,7 +210,16 @@ export class Kubelet implements Program {
       onGone: (uid) => this.#registry.remove(uid),
     })
     events.onPodEvent = status.recordEvent.bind(status)
-    const cache = new PodRuntimeCache(runtime, (uid) => this.#registry.runtimeChanged(uid))
+    const cache = new PodRuntimeCache(
+      runtime,
+      (uid) => this.#registry.runtimeChanged(uid),
+      (uid, container) => {
+        // The containers of a terminating pod are expected to end.
+        if ((this.#registry.worker(uid)?.state ?? 'sync') !== 'sync') return
+        const exit = { code: container.exitCode, lines: lastLines(container, runtime) }
+        reportFailure(process.kernel.trace, uid, 'exit', exit, container.config.name)
+      },
+    )
     const prober = new Prober({
       process,
       runtime,

@@ -23,6 +23,7 @@ import { noteText } from '../../kernel/not-simulated.ts'
 import { missingCommand } from './images/missing-commands.ts'
 import { PodMemory } from './processes/pod-memory.ts'
 import { Tmpfs } from './files/tmpfs.ts'
+import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 
 /** The size that container runtimes give /dev/shm. */
 const shmBytes = 64 * 1_048_576
@@ -147,7 +148,7 @@ export class ContainerLauncher {
     } catch (error) {
       if (failsInExec(error) || lacksOwnCommand(container, error)) return
       throw error instanceof ExecError || error instanceof InitError
-        ? new CriError('Unknown', this.#state.identity.failedStart(error).message)
+        ? withFailureOf(new CriError('Unknown', this.#state.identity.failedStart(error).message), error)
         : error
     }
   }

@@ -10,6 +10,7 @@ import { Pipe } from './processes/pipe.ts'
 import { Terminal } from './processes/terminal.ts'
 import { ExecError } from './processes/program.ts'
 import { asOutput, NoteOutput } from './processes/note-output.ts'
+import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 
 /** The latency of starting a process in a container. */
 const execCostMs = 22
@@ -198,10 +199,11 @@ export class ContainerSessions {
       return { process, terminal }
     } catch (error) {
       if (!(error instanceof ExecError)) throw error
-      throw new CriError(
+      const failure = new CriError(
         'Unknown',
         `failed to exec in container: failed to start exec "${this.#newId()}": OCI runtime exec failed: exec failed: unable to start container process: ${error.runtimeText}`,
       )
+      throw withFailureOf(failure, error)
     }
   }
 

@@ -5,6 +5,7 @@ import { currentAction, userActionsOf } from '../user-actions.ts'
 import type { CallRing } from './call-record.ts'
 import { callNames, type AnswerFrame, type CallFrame } from './socket.ts'
 import type { SimulatedRuntime } from './runtime.ts'
+import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 
 export const unknownService = 'unknown service runtime.v1.RuntimeService'
 
@@ -61,7 +62,8 @@ export function serveCall(
   method.apply(runtime, call.arguments as unknown[]).then(
     (value) => answer({ id: call.id, value }),
     (error: unknown) => {
-      if (error instanceof CriError) return answer({ id: call.id, error: { code: error.code, message: error.message } })
+      if (error instanceof CriError)
+        return answer({ id: call.id, error: withFailureOf({ code: error.code, message: error.message }, error) })
       // A bug in Orrery. Report it as a kernel error, and still respond so that the caller does not hang.
       answer({ id: call.id, error: { code: 'Internal', message: String(error) } })
       process.kernel.schedule(0, () => {

@@ -22,6 +22,7 @@ import {
 import { callNames, socketAddress, type AnswerFrame, type CallFrame, type CallName } from './socket.ts'
 import { footprintOf } from './footprint.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
+import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 
 interface Pending {
   readonly cause: number
@@ -248,7 +249,7 @@ export class RuntimeClient implements ContainerRuntime {
     pending.timer?.cancel()
     // Trace the response under the caller's span, not the runtime's current one.
     this.#process.kernel.trace.current = pending.cause
-    if (answer.error) pending.reject(new CriError(answer.error.code, answer.error.message))
+    if (answer.error) pending.reject(withFailureOf(new CriError(answer.error.code, answer.error.message), answer.error))
     else pending.resolve(answer.value)
   }
 }

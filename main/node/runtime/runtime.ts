@@ -44,6 +44,7 @@ import { substitutionOf } from './substitution.ts'
 import { serveCall } from './cri-server.ts'
 import { InitError, memoryProblem } from './container-init.ts'
 import { requireProfiles } from './security/profiles.ts'
+import { withFailure, withFailureOf } from '../../api/machinery/typed-failure.ts'
 
 export interface ContainerRuntimeOptions {
   readonly network: ContainerNetwork
@@ -194,16 +195,21 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
 
   async runPodSandbox(config: PodSandboxConfig): Promise<string> {
     if (config.runtimeHandler !== '' && !this.identity.handlers.includes(config.runtimeHandler))
-      throw new CriError(
-        'Unknown',
-        `failed to get sandbox runtime: no runtime for ${JSON.stringify(config.runtimeHandler)} is configured`,
+      throw withFailure(
+        new CriError(
+          'Unknown',
+          `failed to get sandbox runtime: no runtime for ${JSON.stringify(config.runtimeHandler)} is configured`,
+        ),
+        'setup',
+        { reason: 'runtime-handler', handler: config.runtimeHandler },
       )
     const network = this.#options.network
     if (!config.hostNetwork && !network.ready) {
-      throw new CriError(
+      const error = new CriError(
         'Unknown',
         `failed to setup network for sandbox: ${network.message === '' ? 'cni plugin not initialized' : network.message}`,
       )
+      throw withFailure(error, 'setup', { reason: 'network' })
     }
     const missing = this.#options.taskProblem?.()
     if (missing) throw new CriError('Unknown', `failed to create containerd task: ${missing}`)
@@ -228,9 +234,11 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
       }
     } catch (error) {
       this.#state.sandboxes.delete(sandbox.id)
-      throw error instanceof CriError
-        ? error
-        : new CriError('Unknown', `failed to setup network for sandbox "${sandbox.id}": ${(error as Error).message}`)
+      const failure =
+        error instanceof CriError
+          ? error
+          : new CriError('Unknown', `failed to setup network for sandbox "${sandbox.id}": ${(error as Error).message}`)
+      throw withFailure(failure, 'setup', { reason: 'network' })
     }
     await this.#spend(costs.runPodSandbox)
     sandbox.state = 'ready'
@@ -294,7 +302,8 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
       image.config.entrypoint.length === 0 &&
       image.config.cmd.length === 0
     ) {
-      throw new CriError('Unknown', 'failed to generate container spec: failed to generate spec: no command specified')
+      const message = 'failed to generate container spec: failed to generate spec: no command specified'
+      throw withFailure(new CriError('Unknown', message), 'start', { reason: 'no-command' })
     }
     for (const mount of config.mounts) {
       if (!mount.image) continue
@@ -359,7 +368,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
       const failed = this.identity.failedStart(error)
       container.finish({ time: this.#now(), signal: 0, ...failed })
       this.#emit({ type: 'stopped', sandboxId: sandbox.id, podUid: sandbox.config.uid, containerId })
-      throw new CriError('Unknown', failed.message)
+      throw withFailureOf(new CriError('Unknown', failed.message), error)
     }
     this.#emit({ type: 'started', sandboxId: sandbox.id, podUid: sandbox.config.uid, containerId })
   }
@@ -558,7 +567,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     try {
       return await (registries.pull?.(reference, auth, requested, this.#process) ?? registries.resolve(reference, auth))
     } catch (error) {
-      if (error instanceof PullRefusal) throw this.identity.failedPull(error)
+      if (error instanceof PullRefusal) throw withFailureOf(this.identity.failedPull(error), error)
       throw error
     }
   }

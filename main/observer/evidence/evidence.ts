@@ -11,6 +11,8 @@ import { NetworkCalls } from './network-calls.ts'
 import type { ObjectCache } from './object-cache.ts'
 import { ObjectWrites } from './object-writes.ts'
 import { PodIdentities } from './pod-identities.ts'
+import type { FailureReport } from '../../api/machinery/typed-failure.ts'
+import { ObjectFailures } from './object-failures.ts'
 
 /** Keeps what failed and what changed, for the window's diagnoses. */
 export class Evidence {
@@ -21,6 +23,7 @@ export class Evidence {
   readonly #since: number
   readonly #calls: CallLedger
   readonly #api: ApiCalls
+  readonly #failures = new ObjectFailures()
   readonly #goodRuns = new GoodRuns()
   readonly #writes = new ObjectWrites()
   readonly #stop: () => void
@@ -40,7 +43,12 @@ export class Evidence {
   }
 
   view(): LabEvidence {
-    return { since: this.#since, calls: this.#calls.list(), goodRuns: this.#goodRuns.list() }
+    return {
+      since: this.#since,
+      calls: this.#calls.list(),
+      failures: this.#failures.list(),
+      goodRuns: this.#goodRuns.list(),
+    }
   }
 
   writes(): ObjectWrite[] {
@@ -62,8 +70,11 @@ export class Evidence {
 
   #observe(spanEvent: SpanEvent): void {
     if (spanEvent.name === 'webhook-call') return this.#api.webhookCalled(spanEvent as WebhookCall)
+    if (spanEvent.name === 'object-failure' && this.#failures.record(spanEvent as FailureReport)) notify(this.listeners)
     if (spanEvent.name !== 'cache-change') return
     const { kind, event } = spanEvent as CacheChange
+    // Nothing reads the failures of a deleted object, so their removal need not be sent.
+    if (event?.type === 'DELETED' && !this.#failures.isEmpty) this.#failures.forget(event.object.metadata.uid ?? '')
     if (event && kind.kind === 'Pod' && this.#goodRuns.podChanged(event, this.#network.kernel.now()))
       notify(this.listeners)
   }

@@ -3,6 +3,7 @@ import type { Pod } from '../../api/generated/types.ts'
 import { isPodReady } from '../../api/machinery/pod.ts'
 import { shortText } from '../../kernel/short-text.ts'
 import type { Action } from './action.ts'
+import { filterResults } from '../../api/machinery/scheduler-message.ts'
 
 type Description = Pick<Action, 'title' | 'sentence' | 'detail' | 'failed' | 'settles' | 'minor'>
 
@@ -92,7 +93,7 @@ function describePod(before: Pod, after: Pod): Description | undefined {
   const { conditions, phase, containerStatuses = [], initContainerStatuses = [] } = after.status ?? {}
   const unscheduled = conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')
   if (unscheduled) {
-    const message = quoted(unscheduled.message?.split(/\. (?:preemption|no new claims)/)[0])
+    const message = quoted(filterResults(unscheduled.message ?? ''))
     return {
       title: 'Pod unschedulable',
       failed: true,

@@ -3,6 +3,7 @@ import { counted } from '../../shared/format/number.ts'
 import { listText } from '../picture/words.ts'
 import { pointsOf, reasonText, scoreSegments, type ScoreSegment } from './node-rows.ts'
 import { outcomeText } from './scheduler-views.ts'
+import { filterResults } from '../../../main/api/machinery/scheduler-message.ts'
 
 function choiceReason(decision: Decision): string {
   const [first, second] = decision.scored
@@ -13,16 +14,13 @@ function choiceReason(decision: Decision): string {
   return `it scored highest of ${decision.feasible} feasible nodes, mainly for ${decisive!.label}`
 }
 
-const rejections = ({ message }: Decision): string =>
-  message.split(/\. (?:preemption|no new claims)/)[0]!.replace(/\.$/, '')
-
 /** What happened to the pod, as the rest of a sentence that starts with its name. */
 export function decisionCaption(decision: Decision): string {
   if (decision.outcome === 'bound') return `was bound to ${decision.node}: ${choiceReason(decision)}.`
   if (decision.outcome !== 'unschedulable') return `is not bound yet. ${outcomeText(decision)}`
   if (decision.nominatedNode)
     return `fits nowhere, so pods of lower priority are preempted on ${decision.nominatedNode}.`
-  return `fits nowhere and stays Pending. ${rejections(decision)}.`
+  return `fits nowhere and stays Pending. ${filterResults(decision.message)}.`
 }
 
 export function decisionSteps(decision: Decision): string[] {

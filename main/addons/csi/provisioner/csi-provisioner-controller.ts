@@ -37,6 +37,7 @@ import {
 import { textOf } from '../../../control-plane/controllers/framework/pod-control.ts'
 import { volumeSnapshotContentKind, volumeSnapshotKind } from '../snapshots/kinds.ts'
 import { accessibility, createRequest, provisionerFinalizer, volumeOf, withFileSystem } from './volume-request.ts'
+import { reportFailure } from '../../../api/machinery/typed-failure.ts'
 
 const claimPrefix = 'claim '
 const volumePrefix = 'volume '
@@ -147,6 +148,10 @@ class CsiProvisioner {
       this.#reportedProvisioning.delete(claim.metadata.uid!)
       events.event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`)
     } catch (error) {
+      const isFull = error instanceof RpcError && error.code === 'ResourceExhausted'
+      reportFailure(this.#context.process.kernel.trace, claim.metadata.uid, 'provisioning', {
+        reason: isFull ? 'capacity' : 'other',
+      })
       events.event(
         claim,
         'Warning',
@@ -154,11 +159,7 @@ class CsiProvisioner {
         `failed to provision volume with StorageClass ${quote(storageClass.metadata.name)}: ${textOf(error)}`,
       )
       // The selected node has no capacity, so the scheduler must pick another.
-      if (
-        error instanceof RpcError &&
-        error.code === 'ResourceExhausted' &&
-        claim.metadata.annotations?.[selectedNodeAnnotation]
-      ) {
+      if (isFull && claim.metadata.annotations?.[selectedNodeAnnotation]) {
         const { [selectedNodeAnnotation]: _withdrawn, ...annotations } = claim.metadata.annotations
         await client.update(persistentVolumeClaimKind, { ...claim, metadata: { ...claim.metadata, annotations } })
         return undefined

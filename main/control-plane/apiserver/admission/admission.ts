@@ -12,6 +12,8 @@ import { AdmissionMetrics } from './admission-metrics.ts'
 import { positionOf } from './order.ts'
 import type { AdmissionPluginName } from './order.ts'
 import type { AdmissionStep } from '../pipeline/request-record.ts'
+import type { AdmissionRefusal } from '../../../../preload/contract/object-failure.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
@@ -197,13 +199,18 @@ function snapshot(object: KubeObject): KubeObject {
 }
 
 /** The Forbidden error for a request that a plugin rejects. */
-export function admissionForbidden(attributes: AdmissionAttributes, message: string): StatusError {
+export function admissionForbidden(
+  attributes: AdmissionAttributes,
+  message: string,
+  refusal?: AdmissionRefusal,
+): StatusError {
   const { kind, name, object } = attributes
-  return forbidden(
+  const error = forbidden(
     { group: kind.group, resource: kind.plural },
     name || object?.metadata.name || (object?.metadata.generateName ? object.metadata.generateName : '') || 'Unknown',
     message,
   )
+  return refusal ? withFailure(error, 'admission', refusal) : error
 }
 
 /** Adds an audit annotation. Keys have the form `<plugin prefix>/<key>`. */

@@ -5,8 +5,14 @@ import { formatQuantity, milliValueOf, mustParseQuantity, valueOf } from '../../
 import type { Quantity, ResourceList } from '../../../api/machinery/quantity.ts'
 import { targetsResource, admissionForbidden } from './admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
+import type { LimitViolation } from '../../../../preload/contract/object-failure.ts'
 
 const annotation = 'kubernetes.io/limit-ranger'
+
+interface Problem {
+  readonly text: string
+  readonly violation: LimitViolation
+}
 
 /**
  * Applies the default requests and limits of the namespace's LimitRanges, and rejects objects outside their bounds.
@@ -39,7 +45,8 @@ export function limitRanger(rangesOf: (namespace: string) => readonly LimitRange
           attributes.kind.plural === 'pods'
             ? podProblems(attributes.object as Pod, items)
             : claimProblems(attributes.object as PersistentVolumeClaim, items)
-        if (problems.length > 0) throw admissionForbidden(attributes, aggregateText(problems))
+        if (problems[0])
+          throw admissionForbidden(attributes, aggregateText(problems.map(({ text }) => text)), problems[0].violation)
       }
     },
   }
@@ -75,7 +82,7 @@ function applyDefaults(pod: Pod, { spec }: LimitRange): void {
     }
 }
 
-function podProblems(pod: Pod, items: readonly LimitRangeItem[]): string[] {
+function podProblems(pod: Pod, items: readonly LimitRangeItem[]): Problem[] {
   return items.flatMap((item) => {
     if (item.type === 'Pod') return boundProblems(item, podRequests(pod), podLimits(pod))
     if (item.type !== 'Container') return []
@@ -85,62 +92,84 @@ function podProblems(pod: Pod, items: readonly LimitRangeItem[]): string[] {
   })
 }
 
-function claimProblems({ spec }: PersistentVolumeClaim, items: readonly LimitRangeItem[]): string[] {
+/** Returns a function that makes the one problem of a bound. `ending` completes its text. */
+function problemsOf(
+  scope: string,
+  bound: LimitViolation['bound'],
+  resource: string,
+  amount: string,
+): (side: LimitViolation['side'], ending: string) => Problem[] {
+  const subject = {
+    min: `minimum ${resource} usage`,
+    max: `maximum ${resource} usage`,
+    maxLimitRequestRatio: `${resource} max limit to request ratio`,
+  }[bound]
+  return (side, ending) => [
+    {
+      text: `${subject} per ${scope} is ${textOf(amount)}${ending}`,
+      violation: { reason: 'limit-range', scope, bound, resource, side },
+    },
+  ]
+}
+
+function claimProblems({ spec }: PersistentVolumeClaim, items: readonly LimitRangeItem[]): Problem[] {
   const requests = spec?.resources?.requests ?? {}
   return items.flatMap((item) => {
     if (item.type !== 'PersistentVolumeClaim') return []
-    const tooMuch = sortedEntries(item.max).flatMap(([name, bound]): string[] => {
-      const text = `maximum ${name} usage per ${item.type} is ${textOf(bound)}`
-      if (requests[name] === undefined) return [`${text}.  No request is specified`]
-      return isLess(bound, requests[name]) ? [`${text}, but request is ${textOf(requests[name])}`] : []
+    const tooMuch = sortedEntries(item.max).flatMap(([name, bound]) => {
+      const problem = problemsOf(item.type, 'max', name, bound)
+      if (requests[name] === undefined) return problem('requests', '.  No request is specified')
+      return isLess(bound, requests[name]) ? problem('requests', `, but request is ${textOf(requests[name])}`) : []
     })
     return [...minimumProblems(item, requests, {}), ...tooMuch]
   })
 }
 
-function boundProblems(item: LimitRangeItem, requests: ResourceList, limits: ResourceList): string[] {
-  const tooMuch = sortedEntries(item.max).flatMap(([name, bound]): string[] => {
-    const text = `maximum ${name} usage per ${item.type} is ${textOf(bound)}`
+function boundProblems(item: LimitRangeItem, requests: ResourceList, limits: ResourceList): Problem[] {
+  const tooMuch = sortedEntries(item.max).flatMap(([name, bound]) => {
+    const problem = problemsOf(item.type, 'max', name, bound)
     const [request, limit] = [requests[name], limits[name]]
-    if (limit === undefined) return [`${text}.  No limit is specified`]
-    if (isLess(bound, limit)) return [`${text}, but limit is ${textOf(limit)}`]
-    return request !== undefined && isLess(bound, request) ? [`${text}, but request is ${textOf(request)}`] : []
+    if (limit === undefined) return problem('limits', '.  No limit is specified')
+    if (isLess(bound, limit)) return problem('limits', `, but limit is ${textOf(limit)}`)
+    return request !== undefined && isLess(bound, request)
+      ? problem('requests', `, but request is ${textOf(request)}`)
+      : []
   })
-  const tooFar = sortedEntries(item.maxLimitRequestRatio).flatMap(
-    ([name, bound]) => ratioProblem(item.type, name, bound, requests[name], limits[name]) ?? [],
+  const tooFar = sortedEntries(item.maxLimitRequestRatio).flatMap(([name, bound]) =>
+    ratioProblems(item.type, name, bound, requests[name], limits[name]),
   )
   return [...minimumProblems(item, requests, limits), ...tooMuch, ...tooFar]
 }
 
-function minimumProblems(item: LimitRangeItem, requests: ResourceList, limits: ResourceList): string[] {
-  return sortedEntries(item.min).flatMap(([name, bound]): string[] => {
-    const text = `minimum ${name} usage per ${item.type} is ${textOf(bound)}`
+function minimumProblems(item: LimitRangeItem, requests: ResourceList, limits: ResourceList): Problem[] {
+  return sortedEntries(item.min).flatMap(([name, bound]) => {
+    const problem = problemsOf(item.type, 'min', name, bound)
     const [request, limit] = [requests[name], limits[name]]
-    if (request === undefined) return [`${text}.  No request is specified`]
-    if (isLess(request, bound)) return [`${text}, but request is ${textOf(request)}`]
-    return limit !== undefined && isLess(limit, bound) ? [`${text}, but limit is ${textOf(limit)}`] : []
+    if (request === undefined) return problem('requests', '.  No request is specified')
+    if (isLess(request, bound)) return problem('requests', `, but request is ${textOf(request)}`)
+    return limit !== undefined && isLess(limit, bound) ? problem('limits', `, but limit is ${textOf(limit)}`) : []
   })
 }
 
-function ratioProblem(
+function ratioProblems(
   type: string,
   name: string,
   bound: string,
   request: string | undefined,
   limit: string | undefined,
-): string | undefined {
-  const text = `${name} max limit to request ratio per ${type} is ${textOf(bound)}`
+): Problem[] {
+  const problem = problemsOf(type, 'maxLimitRequestRatio', name, bound)
   if (request === undefined || mustParseQuantity(request).nano === 0n)
-    return `${text}, but no request is specified or request is 0`
+    return problem('requests', ', but no request is specified or request is 0')
   if (limit === undefined || mustParseQuantity(limit).nano === 0n)
-    return `${text}, but no limit is specified or limit is 0`
+    return problem('limits', ', but no limit is specified or limit is 0')
   // Compare milli-values unless they would overflow.
   const inMillis = [request, limit, bound].every((amount) => valueOf(mustParseQuantity(amount)) <= milliValueMax)
   const amount = (quantity: Quantity): number => (inMillis ? milliValueOf(quantity) : valueOf(quantity))
   const ratio = amount(mustParseQuantity(limit)) / amount(mustParseQuantity(request))
   const allowed = mustParseQuantity(bound)
   const isTooFar = valueOf(allowed) <= milliValueMax ? ratio * 1000 > milliValueOf(allowed) : ratio > valueOf(allowed)
-  return isTooFar ? `${text}, but provided ratio is ${ratio.toFixed(6)}` : undefined
+  return isTooFar ? problem('limits', `, but provided ratio is ${ratio.toFixed(6)}`) : []
 }
 
 /** The largest value whose milli-value fits in an int64. */

@@ -48,7 +48,11 @@ export function priorityAdmission(classes: WatchCache): AdmissionPlugin {
         const system = systemPriorityClasses.find((each) => each.name === spec.priorityClassName)
         const found = find(spec.priorityClassName)
         if (!found && !system)
-          throw admissionForbidden(attributes, `no PriorityClass with name ${spec.priorityClassName} was found`)
+          throw admissionForbidden(attributes, `no PriorityClass with name ${spec.priorityClassName} was found`, {
+            reason: 'missing-object',
+            kind: 'PriorityClass',
+            name: spec.priorityClassName,
+          })
         priority = found?.value ?? system?.value ?? 0
         policy = found?.preemptionPolicy ?? policy
       }

@@ -117,7 +117,14 @@ export function resourceQuotaAdmission(parts: ResourceQuotaParts): AdmissionPlug
     const { hard = {}, used = {} } = quota.status ?? {}
     const restricted = evaluator.matching(Object.keys(hard))
     const constraint = evaluator.constraint?.(restricted, object)
-    if (constraint !== undefined) throw admissionForbidden(attributes, `failed quota: ${name}: ${constraint}`)
+    if (constraint !== undefined) {
+      const resources = restricted.filter((resource) => evaluator.constraint?.([resource], object)).sort(compareBytes)
+      throw admissionForbidden(attributes, `failed quota: ${name}: ${constraint}`, {
+        reason: 'quota-unset',
+        quota: name,
+        resources,
+      })
+    }
     if (restricted.some((resource) => used[resource] === undefined))
       throw admissionForbidden(
         attributes,
@@ -146,6 +153,7 @@ export function resourceQuotaAdmission(parts: ResourceQuotaParts): AdmissionPlug
       throw admissionForbidden(
         attributes,
         `exceeded quota: ${name}, requested: ${of(requested)}, used: ${of(used)}, limited: ${of(hard)}`,
+        { reason: 'quota-exceeded', quota: name, resources: exceeded.toSorted(compareBytes) },
       )
     }
     return charged

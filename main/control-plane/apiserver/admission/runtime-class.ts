@@ -23,7 +23,12 @@ export function runtimeClassAdmission(parts: RuntimeClassParts): AdmissionPlugin
     const problem = lookupProblem(name)
     if (problem) throw new StatusError(failure(500, '', problem))
     return parts.read(name).then((found) => {
-      if (!found) throw admissionForbidden(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`)
+      if (!found)
+        throw admissionForbidden(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`, {
+          reason: 'missing-object',
+          kind: 'RuntimeClass',
+          name,
+        })
       act(found)
     })
   }

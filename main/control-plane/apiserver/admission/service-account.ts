@@ -54,6 +54,7 @@ export function serviceAccountAdmission(parts: ServiceAccountParts): AdmissionPl
           throw admissionForbidden(
             attributes,
             `error looking up service account ${attributes.namespace}/${spec.serviceAccountName}: ${error.message}`,
+            { reason: 'missing-object', kind: 'ServiceAccount', name: spec.serviceAccountName ?? '' },
           )
         },
       )

@@ -17,6 +17,7 @@ import type { Mutator } from './mutator.ts'
 import { invocationsOf, isSubjectToPolicies, namespaceFor } from './policy-matching.ts'
 import type { Invocation, PolicyParts } from './policy-matching.ts'
 import type { PolicySource } from './source.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 export type MutatingPolicies = PolicySource<MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutator>
 type Step = Invocation<MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutator>
@@ -31,6 +32,7 @@ interface Memory {
 }
 
 interface Problem {
+  readonly policy: string
   readonly text: string
   /** '' for a configuration error. */
   readonly reason: string
@@ -46,6 +48,7 @@ export function mutatingAdmissionPolicy(source: MutatingPolicies, parts: PolicyP
       const invocations = await invocationsOf(source.hooks, subject, parts, ({ policy, binding, message }) => {
         if (policy.spec?.failurePolicy === 'Ignore') return
         problems.push({
+          policy: policy.metadata.name,
           reason: '',
           text: binding
             ? `policy '${policy.metadata.name}' with binding '${binding.metadata.name}' denied request: ${message}`
@@ -83,6 +86,7 @@ async function run(
     const problem = (text: string): void => {
       if (!evaluator.ignoresErrors)
         problems.push({
+          policy: policy.metadata.name,
           reason: 'Invalid',
           text: `policy '${policy.metadata.name}' with binding '${binding.metadata.name}' denied request: ${text}`,
         })
@@ -128,10 +132,11 @@ async function run(
 function errorOf(attributes: AdmissionAttributes, problems: readonly Problem[]): StatusError {
   const { status } = admissionForbidden(attributes, 'admission request denied by policy')
   const [first] = problems
-  return new StatusError({
+  const error = new StatusError({
     ...status,
     message: first!.text,
     ...(first!.reason === '' ? {} : { reason: first!.reason }),
     details: { ...status.details, causes: problems.map(({ text }) => ({ message: text })) },
   })
+  return withFailure(error, 'admission', { reason: 'policy', isMutating: true, policy: first?.policy ?? '' })
 }

@@ -12,6 +12,7 @@ import type { PolicyParts } from './policy-matching.ts'
 import type { PolicySource } from './source.ts'
 import { evaluatePolicy } from './validator.ts'
 import type { Validator } from './validator.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 export type ValidatingPolicies = PolicySource<ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, Validator>
 
@@ -116,10 +117,11 @@ function errorOf(attributes: AdmissionAttributes, { policy, binding, message, re
   const text = `ValidatingAdmissionPolicy '${policy}'${binding === undefined ? '' : ` with binding '${binding}'`} denied request: ${message}`
   const { status } = admissionForbidden(attributes, text)
   const shown = reason || 'Invalid'
-  return new StatusError({
+  const error = new StatusError({
     ...status,
     reason: shown,
     details: { ...status.details, causes: [{ message: text }] },
     code: codes[shown] ?? 422,
   })
+  return withFailure(error, 'admission', { reason: 'policy', isMutating: false, policy })
 }

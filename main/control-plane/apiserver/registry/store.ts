@@ -43,6 +43,7 @@ import { largeIntegerNote } from '../../../api/machinery/codec/large-integers.ts
 import { noteText, type Note } from '../../../kernel/not-simulated.ts'
 import { withPrivilegedPolicy } from '../../../api/kinds/core/container/privileged-policy.ts'
 import { newErrors, roundAmounts, type Precedent } from './ratcheting.ts'
+import { reportRefusal } from './report-refusal.ts'
 
 export interface WriteOptions {
   readonly dryRun: boolean
@@ -173,7 +174,12 @@ export class Store {
       undefined,
       optionsObject('CreateOptions', options),
     )
-    await this.#parts.admission.admit(attributes)
+    try {
+      await this.#parts.admission.admit(attributes)
+    } catch (error) {
+      reportRefusal(attributes, error)
+      throw error
+    }
     // Mutating admission must not change the object's namespace.
     if ((object.metadata.namespace ?? '') !== attributes.namespace)
       throw badRequest('the namespace of the provided object does not match the namespace sent on the request')
@@ -188,6 +194,7 @@ export class Store {
           attributes,
         )
       } catch (error) {
+        reportRefusal(attributes, error)
         if (!generated || !isAlreadyExists(error)) throw error
         if (attempt >= generateAttemptsMax)
           throw generateNameConflict(this.groupResource, error.status.details?.name ?? '', 1)

@@ -21,6 +21,7 @@ import type { ReviewResult } from './review.ts'
 import { formOf } from './versioned-objects.ts'
 import type { Versioned, VersionedObjects } from './versioned-objects.ts'
 import type { WebhookMetrics } from './webhook-metrics.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 export interface WebhookParts {
   readonly process: Process
@@ -196,7 +197,7 @@ export function applyFailurePolicy(
   if (!(error instanceof CallFailure)) return error
   if (webhook.failurePolicy !== 'Ignore') {
     process.journal.warning('Failed calling webhook, failing closed', { webhook: webhook.name, err: error.message })
-    return internalError(error.message)
+    return withFailure(internalError(error.message), 'admission', { reason: 'webhook-failed', webhook: webhook.name })
   }
   process.journal.warning('Failed calling webhook, failing open', { webhook: webhook.name, err: error.message })
   metrics.failedOpen(webhook.name, type)

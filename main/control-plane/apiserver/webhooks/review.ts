@@ -10,6 +10,7 @@ import type { AdmissionAttributes } from '../admission/admission.ts'
 import { formOf } from './versioned-objects.ts'
 import type { Versioned } from './versioned-objects.ts'
 import type { Subject } from './matching.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 const group = 'admission.k8s.io'
 const versions = ['v1', 'v1beta1']
@@ -135,9 +136,10 @@ export function denial(webhook: string, status: Status | undefined): StatusError
     : reason
       ? `${deniedBy}: ${reason}`
       : `${deniedBy} without explanation`
-  return new StatusError({
+  const error = new StatusError({
     ...failure(code < 400 ? 400 : code, '', text),
     ...(reason ? { reason } : {}),
     ...(details ? { details } : {}),
   })
+  return withFailure(error, 'admission', { reason: 'webhook-denied', webhook })
 }

@@ -36,6 +36,7 @@ import {
   uniqueVolumeName,
 } from './attachable.ts'
 import { AttachAttempts } from './attach-attempts.ts'
+import { reportFailure } from '../../../api/machinery/typed-failure.ts'
 
 const csiPrefix = 'kubernetes.io/csi/'
 /** The retry delay when a node marks a volume in use just before its detach. */
@@ -342,13 +343,15 @@ class AttachDetachController {
       `timed out waiting for external-attacher of ${driver} CSI driver to attach volume ${volumeHandle}`,
     )
     if (failure !== undefined)
-      for (const pod of pods)
+      for (const pod of pods) {
+        reportFailure(this.#context.process.kernel.trace, pod.metadata.uid, 'setup', { reason: 'attach' })
         events.event(
           pod,
           'Warning',
           'FailedAttachVolume',
           `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${failure}`,
         )
+      }
     return requeueAfterMs
   }
 
@@ -440,13 +443,15 @@ class AttachDetachController {
     if (this.#reportedMultiAttach.has(key) || !elsewhere.some(({ status }) => status?.attached)) return false
     this.#reportedMultiAttach.add(key)
     const others = elsewhere.flatMap(({ spec }) => this.#desiredOn(spec.nodeName).get(name)?.pods ?? [])
-    for (const pod of pods)
+    for (const pod of pods) {
+      reportFailure(this.#context.process.kernel.trace, pod.metadata.uid, 'setup', { reason: 'multi-attach' })
       this.#context.events.event(
         pod,
         'Warning',
         'FailedAttachVolume',
         multiAttachMessage(volume.metadata.name, pod, others),
       )
+    }
     return false
   }
 

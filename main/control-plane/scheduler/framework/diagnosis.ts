@@ -1,5 +1,6 @@
 import type { NodeToStatus } from './plugin.ts'
 import { type Status } from './status.ts'
+import type { FilterRejection } from '../../../../preload/contract/object-failure.ts'
 
 /** Why a pod is unschedulable. */
 export interface Diagnosis {
@@ -13,6 +14,22 @@ export interface Diagnosis {
 }
 
 export const noNodesMessage = 'no nodes available to schedule pods'
+
+const nodesNamedMax = 3
+
+/** The counts of `fitErrorMessage`, as data. Nodes that a PreFilter left out of the search are not among them. */
+export function filterRejections({ byNode, absent }: NodeToStatus, nodeCount: number): FilterRejection[] {
+  if (byNode.size === 0 && absent.plugin) return [{ filter: absent.plugin, detail: '', count: nodeCount }]
+  const found = new Map<string, { filter: string; detail: string; count: number; nodes: string[] }>()
+  for (const [node, { plugin: filter = '', details = [''] }] of byNode)
+    for (const detail of details) {
+      const key = `${filter} ${detail}`
+      const rejection = found.get(key) ?? { filter, detail, count: 0, nodes: [] }
+      found.set(key, rejection)
+      if (rejection.count++ < nodesNamedMax) rejection.nodes.push(node)
+    }
+  return [...found.values()]
+}
 
 /**
  * Upstream's FitError message: `0/4 nodes are available: 1 node(s) were unschedulable, 3 Insufficient cpu. preemption:

@@ -10,6 +10,8 @@ export interface Status {
   readonly reasons: readonly string[]
   /** The plugin that returned it, set by the framework. */
   readonly plugin?: string
+  /** For a plugin with several rules: the one behind each reason, or the scarce resource. */
+  readonly details?: readonly string[]
 }
 
 export function unschedulable(...reasons: string[]): Status {
@@ -18,6 +20,10 @@ export function unschedulable(...reasons: string[]): Status {
 
 export function unresolvable(...reasons: string[]): Status {
   return { code: 'UnschedulableAndUnresolvable', reasons }
+}
+
+export function detailed(status: Status, ...details: string[]): Status {
+  return { ...status, details }
 }
 
 export function failed(error: unknown): Status {

@@ -5,7 +5,7 @@ import { StateKey } from '../framework/cycle-state.ts'
 import type { NodeInfo } from '../framework/node-info.ts'
 import { maxNodeScore, type ClusterView, type Plugin } from '../framework/plugin.ts'
 import { podInfoOf, termMatches, type AffinityTerm, type PodInfo } from '../framework/pod-info.ts'
-import { skip, unresolvable, unschedulable } from '../framework/status.ts'
+import { detailed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 
 export interface InterPodAffinityOptions {
   /** The score weight of an existing pod's required affinity to the incoming pod; default 1. */
@@ -14,9 +14,12 @@ export interface InterPodAffinityOptions {
   readonly ignorePreferredTermsOfExistingPods?: boolean
 }
 
-const affinityMissed = unresolvable("node(s) didn't match pod affinity rules")
-const antiAffinityMissed = unschedulable("node(s) didn't match pod anti-affinity rules")
-const existingAntiAffinityMissed = unschedulable("node(s) didn't satisfy existing pods anti-affinity rules")
+const affinityMissed = detailed(unresolvable("node(s) didn't match pod affinity rules"), 'affinity')
+const antiAffinityMissed = detailed(unschedulable("node(s) didn't match pod anti-affinity rules"), 'anti-affinity')
+const existingAntiAffinityMissed = detailed(
+  unschedulable("node(s) didn't satisfy existing pods anti-affinity rules"),
+  'other-pods',
+)
 
 /** Pods by topology: key -> value -> count (or sum of weights). */
 type TopologyCounts = Map<string, Map<string, number>>

@@ -5,12 +5,12 @@ import { NodeInfo } from '../framework/node-info.ts'
 import { maxNodeScore, type Plugin } from '../framework/plugin.ts'
 import { podInfoOf, type PodInfo } from '../framework/pod-info.ts'
 import { amountOf, isScalar, type Resources } from '../framework/resources.ts'
-import { unresolvable, unschedulable } from '../framework/status.ts'
+import { detailed, unresolvable, unschedulable } from '../framework/status.ts'
 import { ratioRate } from './utilization-shape.ts'
 
 /** An insufficient resource. `unresolvable` means that even the empty node has too little. */
 interface Shortage {
-  readonly reason: string
+  readonly resource: string
   readonly unresolvable: boolean
 }
 
@@ -51,8 +51,10 @@ export function nodeResourcesFit(
     filter(_, pod, node) {
       const shortages = shortagesOf(pod, node, backingClassOf, ignored)
       if (shortages.length === 0) return undefined
-      const reasons = shortages.map(({ reason }) => reason)
-      return shortages.some((shortage) => shortage.unresolvable) ? unresolvable(...reasons) : unschedulable(...reasons)
+      const scarce = shortages.map(({ resource }) => resource)
+      const reasons = scarce.map((resource) => (resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`))
+      const reject = shortages.some((shortage) => shortage.unresolvable) ? unresolvable : unschedulable
+      return detailed(reject(...reasons), ...scarce)
     },
     score(_, pod, node) {
       let sum = 0
@@ -92,14 +94,14 @@ function shortagesOf(
   ignored: (name: string) => boolean = () => false,
 ): readonly Shortage[] {
   const shortages: Shortage[] = []
-  if (node.pods.size + 1 > node.allowedPods) shortages.push({ reason: 'Too many pods', unresolvable: false })
-  const check = (reason: string, wanted: number, used: number, allocatable: number): void => {
-    if (wanted > 0 && wanted > allocatable - used) shortages.push({ reason, unresolvable: wanted > allocatable })
+  if (node.pods.size + 1 > node.allowedPods) shortages.push({ resource: 'pods', unresolvable: false })
+  const check = (resource: string, wanted: number, used: number, allocatable: number): void => {
+    if (wanted > 0 && wanted > allocatable - used) shortages.push({ resource, unresolvable: wanted > allocatable })
   }
-  check('Insufficient cpu', requests.milliCpu, node.requested.milliCpu, node.allocatable.milliCpu)
-  check('Insufficient memory', requests.memory, node.requested.memory, node.allocatable.memory)
+  check('cpu', requests.milliCpu, node.requested.milliCpu, node.allocatable.milliCpu)
+  check('memory', requests.memory, node.requested.memory, node.allocatable.memory)
   check(
-    'Insufficient ephemeral-storage',
+    'ephemeral-storage',
     requests.ephemeralStorage,
     node.requested.ephemeralStorage,
     node.allocatable.ephemeralStorage,
@@ -107,7 +109,7 @@ function shortagesOf(
   for (const [name, wanted] of requests.scalars ?? []) {
     const allocatable = node.allocatable.scalars?.get(name) ?? 0
     if (wanted === 0 || (name.includes('/') && (ignored(name) || (allocatable === 0 && backingClassOf(name))))) continue
-    check(`Insufficient ${name}`, wanted, node.requested.scalars?.get(name) ?? 0, allocatable)
+    check(name, wanted, node.requested.scalars?.get(name) ?? 0, allocatable)
   }
   return shortages
 }

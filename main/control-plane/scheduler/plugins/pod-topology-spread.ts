@@ -6,7 +6,7 @@ import { StateKey } from '../framework/cycle-state.ts'
 import type { NodeInfo } from '../framework/node-info.ts'
 import { maxNodeScore, type ClusterView, type Plugin } from '../framework/plugin.ts'
 import type { PodInfo } from '../framework/pod-info.ts'
-import { skip, unresolvable, unschedulable } from '../framework/status.ts'
+import { detailed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 import { nodeSelectedByPod } from './node-selection.ts'
 import { SelectorCounts } from './selector-counts.ts'
 import { blocksScheduling, untoleratedTaint } from './tolerations.ts'
@@ -14,7 +14,10 @@ import { blocksScheduling, untoleratedTaint } from './tolerations.ts'
 const hostnameLabel = 'kubernetes.io/hostname'
 const zoneLabel = 'topology.kubernetes.io/zone'
 const tooUneven = unschedulable("node(s) didn't match pod topology spread constraints")
-const noLabel = unresolvable("node(s) didn't match pod topology spread constraints (missing required label)")
+const noLabel = detailed(
+  unresolvable("node(s) didn't match pod topology spread constraints (missing required label)"),
+  'label',
+)
 
 interface Constraint {
   readonly maxSkew: number

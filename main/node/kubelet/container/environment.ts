@@ -5,6 +5,7 @@ import { podsDirectory, type MachineFiles } from '../../machine-files.ts'
 import { variableIn } from './environment-file.ts'
 import { expand } from './expansion.ts'
 import { podFieldValue, resourceFieldValue, type NodeFacts } from './field-path.ts'
+import { missingKey, missingObject } from './missing-data.ts'
 
 export interface EnvironmentVariable {
   readonly name: string
@@ -44,12 +45,12 @@ export async function containerEnvironment(
     const prefix = from.prefix ?? ''
     if (from.configMapRef) {
       const map = await sources.configMap(from.configMapRef.name ?? '')
-      if (!map && !from.configMapRef.optional) throw new Error(`configmap "${from.configMapRef.name}" not found`)
+      if (!map && !from.configMapRef.optional) throw missingObject('start', 'ConfigMap', from.configMapRef.name)
       for (const key of Object.keys(map?.data ?? {}).sort())
         set(prefix + key, map!.data![key]!, { value: map!.data![key]!, source: `ConfigMap ${from.configMapRef.name}` })
     } else if (from.secretRef) {
       const secret = await sources.secret(from.secretRef.name ?? '')
-      if (!secret && !from.secretRef.optional) throw new Error(`secret "${from.secretRef.name}" not found`)
+      if (!secret && !from.secretRef.optional) throw missingObject('start', 'Secret', from.secretRef.name)
       for (const key of Object.keys(secret?.data ?? {}).sort())
         set(prefix + key, decodeBase64Text(secret!.data![key]!), {
           source: `Secret ${from.secretRef.name}`,
@@ -121,11 +122,16 @@ async function valueFrom(
     const map = await sources.configMap(name ?? '')
     if (!map) {
       if (optional) return undefined
-      throw new Error(`configmap "${name}" not found`)
+      throw missingObject('start', 'ConfigMap', name)
     }
     const value = map.data?.[key]
     if (value === undefined && !optional)
-      throw new Error(`couldn't find key ${key} in ConfigMap ${pod.metadata.namespace}/${name}`)
+      throw missingKey(
+        'start',
+        'ConfigMap',
+        key,
+        `couldn't find key ${key} in ConfigMap ${pod.metadata.namespace}/${name}`,
+      )
     return value
   }
   if (from.secretKeyRef) {
@@ -133,12 +139,12 @@ async function valueFrom(
     const secret = await sources.secret(name ?? '')
     if (!secret) {
       if (optional) return undefined
-      throw new Error(`secret "${name}" not found`)
+      throw missingObject('start', 'Secret', name)
     }
     const value = secret.data?.[key]
     if (value === undefined) {
       if (optional) return undefined
-      throw new Error(`couldn't find key ${key} in Secret ${pod.metadata.namespace}/${name}`)
+      throw missingKey('start', 'Secret', key, `couldn't find key ${key} in Secret ${pod.metadata.namespace}/${name}`)
     }
     return decodeBase64Text(value)
   }

@@ -1,5 +1,8 @@
 import type { EventRecorder } from '../../../api/client/contract.ts'
 import type { Container, Node, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts'
+import type { Failures, Stage } from '../../../../preload/contract/object-failure.ts'
+import { reportFailure } from '../../../api/machinery/typed-failure.ts'
+import type { Trace } from '../../../kernel/trace.ts'
 
 /** Sees a pod's events before they are rate-limited. `container` is '' for the pod as a whole. */
 type PodEventListener = (uid: string, container: string, reason: string, message: string) => void
@@ -7,11 +10,13 @@ type PodEventListener = (uid: string, container: string, reason: string, message
 /** Records the kubelet's events for pods, containers and the node. */
 export class KubeletEvents {
   onPodEvent: PodEventListener | undefined
+  readonly #trace: Trace
   readonly #recorder: EventRecorder
   readonly #nodeName: string
   readonly #isQuiet: (pod: Pod) => boolean
 
-  constructor(recorder: EventRecorder, nodeName: string, isQuiet: (pod: Pod) => boolean = () => false) {
+  constructor(trace: Trace, recorder: EventRecorder, nodeName: string, isQuiet: (pod: Pod) => boolean = () => false) {
+    this.#trace = trace
     this.#recorder = recorder
     this.#nodeName = nodeName
     this.#isQuiet = isQuiet
@@ -36,6 +41,11 @@ export class KubeletEvents {
       host: this.#nodeName,
       fieldPath: containerFieldPath(pod, container.name),
     })
+  }
+
+  /** Gives the observer the cause, as data. It makes no Event. */
+  failure<S extends Stage>(pod: Pod, stage: S, failure: Failures[S], container?: string): void {
+    reportFailure(this.#trace, pod.metadata.uid, stage, failure, container)
   }
 
   claim(claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void {

@@ -4,7 +4,7 @@ import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { ContainerRuntime, MachineFootprint } from '../../cri.ts'
 import type { Rejection } from '../lifecycle/admission.ts'
-import { limitsLocalStorage, localStorageViolation, pressureMessage } from './messages.ts'
+import { limitsLocalStorage, localStorageViolation, pressureMessage, type Eviction } from './messages.ts'
 import { isCriticalPod, rankForEviction, rankingView, type PodContainerUsage, type PodUsage } from './ranking.ts'
 import {
   conditionOfSignal,
@@ -110,6 +110,8 @@ export class EvictionManager {
       )
         return undefined
     }
+    const [condition = ''] = this.#conditions
+    this.#options.events.failure(pod, 'eviction', { reason: 'node-condition', condition })
     return { reason: 'Evicted', message: `The node had condition: [${[...this.#conditions].join(' ')}]. ` }
   }
 
@@ -201,7 +203,8 @@ export class EvictionManager {
         })
         continue
       }
-      if (this.#evict(usage.pod, pressureMessage(threshold, seen[threshold.signal], usage), grace, true))
+      const message = pressureMessage(threshold, seen[threshold.signal], usage)
+      if (this.#evict(usage.pod, { message, failure: { reason: 'node-low', resource } }, grace, true))
         return this.#options.onEviction?.(threshold.signal)
     }
     process.journal.info('Eviction manager: unable to evict any pods from the node')
@@ -210,14 +213,15 @@ export class EvictionManager {
   #localStorageEviction(usages: readonly PodUsage[]): void {
     for (const usage of usages) {
       if (!limitsLocalStorage(usage.pod) || isCriticalPod(usage.pod)) continue
-      const message = localStorageViolation(usage)
-      if (message !== undefined) this.#evict(usage.pod, message, hardGraceSeconds, false)
+      const eviction = localStorageViolation(usage)
+      if (eviction) this.#evict(usage.pod, eviction, hardGraceSeconds, false)
     }
   }
 
-  #evict(pod: Pod, message: string, graceSeconds: number, disruption: boolean): boolean {
+  #evict(pod: Pod, { message, failure }: Eviction, graceSeconds: number, disruption: boolean): boolean {
     for (const worker of this.#options.workers()) {
       if (worker.uid !== pod.metadata.uid || worker.state !== 'sync') continue
+      this.#options.events.failure(pod, 'eviction', failure)
       this.#options.events.pod(pod, 'Warning', 'Evicted', message)
       worker.evict({
         reason: 'Evicted',

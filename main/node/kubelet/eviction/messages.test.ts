@@ -54,7 +54,7 @@ test.each<[string, PodSpec, string | undefined]>([
 ])('a pod that wrote 30 MiB, with %s', (_name, spec, message) => {
   const used = usage(spec, { a: 30 * mebibyte }, mebibyte)
   expect(limitsLocalStorage(used.pod)).toBe(true)
-  expect(localStorageViolation(used)).toBe(message)
+  expect(localStorageViolation(used)?.message).toBe(message)
 })
 
 function underPressure(signal: string, threshold: string, available: number, used: PodUsage): string {

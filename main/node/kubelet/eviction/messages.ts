@@ -4,6 +4,12 @@ import { podLimits } from '../../../api/machinery/pod-resources.ts'
 import { canonicalQuantity, formatQuantity, quantityOf, quantityValue } from '../../../api/machinery/quantity.ts'
 import { usageOf, type PodUsage } from './ranking.ts'
 import { resourceOfSignal, thresholdAmount, type EvictionThreshold, type Observation } from './thresholds.ts'
+import type { KubeletEviction } from '../../../../preload/contract/object-failure.ts'
+
+export interface Eviction {
+  readonly message: string
+  readonly failure: KubeletEviction
+}
 
 const binaryText = (amount: number): string => formatQuantity(quantityOf(amount, 'BinarySI'))
 const allContainers = ({ spec }: Pod): Container[] => [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]
@@ -37,26 +43,35 @@ export function pressureMessage(
 }
 
 /**
- * The message for a pod that exceeds an ephemeral storage limit, or undefined. Like localStorageEviction, it checks
+ * The eviction of a pod that exceeds an ephemeral storage limit, or undefined. Like localStorageEviction, it checks
  * emptyDir volumes, then the pod's total, then each container.
  */
-export function localStorageViolation(usage: PodUsage): string | undefined {
+export function localStorageViolation(usage: PodUsage): Eviction | undefined {
   const { pod, containers, volumes } = usage
   const exceeds = (bytes: number | undefined, limit: string): boolean =>
     quantityValue(limit) > 0 && (bytes ?? 0) > quantityValue(limit)
   for (const { name, emptyDir } of pod.spec?.volumes ?? []) {
     const limit = emptyDir?.sizeLimit ?? '0'
     if (exceeds(volumes.get(name), limit))
-      return `Usage of EmptyDir volume "${name}" exceeds the limit "${canonicalQuantity(limit)}". `
+      return {
+        message: `Usage of EmptyDir volume "${name}" exceeds the limit "${canonicalQuantity(limit)}". `,
+        failure: { reason: 'volume-limit', volume: name },
+      }
   }
   // A container without a limit adds nothing to the total, but its usage counts.
   const total = podLimits(pod)['ephemeral-storage'] ?? '0'
   if (exceeds(usageOf('nodefs.available', usage), total))
-    return `Pod ephemeral local storage usage exceeds the total limit of containers ${canonicalQuantity(total)}. `
+    return {
+      message: `Pod ephemeral local storage usage exceeds the total limit of containers ${canonicalQuantity(total)}. `,
+      failure: { reason: 'storage-limit' },
+    }
   for (const container of pod.spec?.containers ?? []) {
     const limit = storageLimitOf(container) ?? '0'
     if (exceeds(containers.get(container.name)?.storageBytes, limit))
-      return `Container ${container.name} exceeded its local ephemeral storage limit "${canonicalQuantity(limit)}". `
+      return {
+        message: `Container ${container.name} exceeded its local ephemeral storage limit "${canonicalQuantity(limit)}". `,
+        failure: { reason: 'storage-limit', container: container.name },
+      }
   }
   return undefined
 }

@@ -11,6 +11,7 @@ import type { KubeletMetrics } from '../metrics/kubelet-metrics.ts'
 import { PullRecords } from './pull-records.ts'
 import { Cancelled, type Cancellation } from '../pod-workers/cancellation.ts'
 import { StartError } from '../kuberuntime/start-error.ts'
+import { failureIn, withFailure } from '../../../api/machinery/typed-failure.ts'
 
 /** Records an event. */
 export type RecordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) => void
@@ -144,7 +145,8 @@ export class ImagePuller {
       recordEvent('Warning', 'Failed', `Failed to pull image ${JSON.stringify(requested)}: ${text}`)
       this.#backOff.next(key, clock.now(), clock.now())
       this.#previousErrors.set(key, `ErrImagePull: ${text}`)
-      throw new StartError('ErrImagePull', text, clock.now() + this.#backOff.delayMs(key))
+      const failure = { reason: 'other' as const, ...failureIn(error, 'pull'), image: requested }
+      throw withFailure(new StartError('ErrImagePull', text, clock.now() + this.#backOff.delayMs(key)), 'pull', failure)
     } finally {
       this.#process.endSpan(span)
     }

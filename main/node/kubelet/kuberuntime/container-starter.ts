@@ -13,6 +13,7 @@ import type { PodDependencies } from '../pod-workers/pod-dependencies.ts'
 import type { PodProgress } from '../pod-workers/pod-progress.ts'
 import type { PodVolumes } from '../volumes/pod-volumes.ts'
 import { StartError } from './start-error.ts'
+import { failureIn, withFailure } from '../../../api/machinery/typed-failure.ts'
 
 /** postStart hooks have no timeout, but CRI calls need one. */
 const hookTimeoutMs = 3_600_000
@@ -41,17 +42,22 @@ export async function startContainer(
 ): Promise<void> {
   const { events } = dependencies
   const { sandboxId, podIps, runtime, volumes, secrets, images, progress } = at
-  const fail = (reason: string, message: string): never => {
+  const fail = (reason: string, cause: unknown): never => {
+    const message = cause instanceof Error ? cause.message : String(cause)
+    events.failure(pod, 'start', failureIn(cause, 'start') ?? { reason: 'other' }, container.name)
     events.container(pod, container, 'Warning', 'Failed', `Error: ${message}`)
     throw new StartError(reason, message)
+  }
+  const failPull = (error: StartError): never => {
+    const failure = failureIn(error, 'pull')
+    if (failure) events.failure(pod, 'pull', failure, container.name)
+    events.container(pod, container, 'Warning', 'Failed', `Error: ${error.reason}`)
+    throw error
   }
   const missing = (container.volumeMounts ?? [])
     .map(({ name }) => images.get(name))
     .findLast((image) => image instanceof StartError)
-  if (missing instanceof StartError) {
-    events.container(pod, container, 'Warning', 'Failed', `Error: ${missing.reason}`)
-    throw missing
-  }
+  if (missing instanceof StartError) return failPull(missing)
   let imageId: string
   try {
     const recordEvent: RecordEvent = (type, reason, message) => {
@@ -69,7 +75,7 @@ export async function startContainer(
     progress.pullEnded(true)
   } catch (cause) {
     progress.pullEnded(false)
-    if (cause instanceof StartError) events.container(pod, container, 'Warning', 'Failed', `Error: ${cause.reason}`)
+    if (cause instanceof StartError) return failPull(cause)
     throw cause
   }
   const previous = newestContainer(runtime, container.name)
@@ -109,19 +115,19 @@ export async function startContainer(
     const cpus = dependencies.cpusOf(pod, container)
     if (cpus !== undefined) config = { ...config, resources: { ...config.resources, cpus } }
   } catch (cause) {
-    return fail('CreateContainerConfigError', cause instanceof Error ? cause.message : String(cause))
+    return fail('CreateContainerConfigError', cause)
   }
   let id: string
   try {
     id = await dependencies.runtime.createContainer(sandboxId, config)
   } catch (cause) {
-    return fail('CreateContainerError', cause instanceof Error ? cause.message : String(cause))
+    return fail('CreateContainerError', cause)
   }
   events.container(pod, container, 'Normal', 'Created', 'Container created')
   try {
     await dependencies.runtime.startContainer(id)
   } catch (cause) {
-    return fail('RunContainerError', cause instanceof Error ? cause.message : String(cause))
+    return fail('RunContainerError', cause)
   }
   events.container(pod, container, 'Normal', 'Started', 'Container started')
   const hook = container.lifecycle?.postStart
@@ -139,6 +145,7 @@ export async function startContainer(
     )
   } catch (cause) {
     if (cause instanceof Cancelled) throw cause
+    events.failure(pod, 'kill', { reason: 'post-start', time: dependencies.process.clock.now() }, container.name)
     events.container(pod, container, 'Warning', 'FailedPostStartHook', 'PostStartHook failed')
     await killContainer(
       pod,
@@ -164,16 +171,19 @@ async function verifyRunAsNonRoot(
   const shared = pod.spec?.securityContext
   if (!(own?.runAsNonRoot ?? shared?.runAsNonRoot ?? false)) return
   const about = `(pod: ${JSON.stringify(podText(pod))}, container: ${container.name})`
+  const refusal = (reason: 'root-user' | 'root-image' | 'named-user', text: string): Error =>
+    withFailure(new Error(`${text} ${about}`), 'start', { reason })
   const runAsUser = own?.runAsUser ?? shared?.runAsUser
   if (runAsUser !== undefined) {
-    if (runAsUser === 0) throw new Error(`container's runAsUser breaks non-root policy ${about}`)
+    if (runAsUser === 0) throw refusal('root-user', "container's runAsUser breaks non-root policy")
     return
   }
   const user = (await dependencies.runtime.imageStatus(imageId))?.user?.split(':')[0] ?? ''
-  if (user === '' || user === '0') throw new Error(`container has runAsNonRoot and image will run as root ${about}`)
+  if (user === '' || user === '0') throw refusal('root-image', 'container has runAsNonRoot and image will run as root')
   if (!/^\d+$/.test(user))
-    throw new Error(
-      `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${about}`,
+    throw refusal(
+      'named-user',
+      `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root`,
     )
 }
 

@@ -17,6 +17,7 @@ import { containerHash, sandboxConfig } from './sandbox-config.ts'
 import { StartError } from './start-error.ts'
 import type { ContainerType } from '../metrics/kubelet-metrics.ts'
 import { actionsReason } from './reason.ts'
+import { failureIn } from '../../../api/machinery/typed-failure.ts'
 
 export interface RuntimeSyncResult {
   /** Why containers did not start, by container name. */
@@ -84,6 +85,10 @@ export async function syncPod(
     }
   } else {
     for (const kill of actions.containersToKill) {
+      if (kill.reason === 'livenessProbe' || kill.reason === 'startupProbe') {
+        const reason = kill.reason === 'livenessProbe' ? 'liveness' : 'startup'
+        dependencies.events.failure(pod, 'kill', { reason, time: dependencies.process.clock.now() }, kill.name)
+      }
       try {
         await killContainer(
           pod,
@@ -108,6 +113,7 @@ export async function syncPod(
       await dependencies.devices.prepare(pod)
     } catch (cause) {
       progress.set({ sandboxProblem: `Failed to prepare dynamic resources: ${(cause as Error).message}` })
+      dependencies.events.failure(pod, 'setup', { reason: 'devices' })
       // This does not fail the sync, so it is retried at the next regular sync.
       dependencies.events.pod(
         pod,
@@ -140,6 +146,7 @@ export async function syncPod(
     } catch (cause) {
       progress.set({ sandboxProblem: rpcText(cause) })
       dependencies.metrics.podSandboxFailed(rpcText(cause))
+      dependencies.events.failure(pod, 'setup', failureIn(cause, 'setup') ?? { reason: 'sandbox' })
       dependencies.events.pod(
         pod,
         'Warning',

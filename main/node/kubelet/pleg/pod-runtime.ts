@@ -41,12 +41,21 @@ export class PodRuntimeCache {
   readonly #runtime: ContainerRuntime
   readonly #pods = new Map<string, Entry>()
   readonly #changed: (uid: string) => void
+  readonly #crashed: (uid: string, container: ContainerStatus) => void
   #unsubscribe: (() => void) | undefined
 
-  /** `changed` is called with the pod's UID when a sandbox or container starts or stops. */
-  constructor(runtime: ContainerRuntime, changed: (uid: string) => void) {
+  /**
+   * `changed` is called with the pod's UID when a sandbox or container starts or stops, and `crashed` once for each
+   * container that exits with an error.
+   */
+  constructor(
+    runtime: ContainerRuntime,
+    changed: (uid: string) => void,
+    crashed: (uid: string, container: ContainerStatus) => void,
+  ) {
     this.#runtime = runtime
     this.#changed = changed
+    this.#crashed = crashed
   }
 
   /** Lists all sandboxes after the kubelet or runtime starts, then follows events until `stop`. */
@@ -70,7 +79,9 @@ export class PodRuntimeCache {
     }
     for (const container of containers) {
       const uid = podOf.get(container.sandboxId)
-      if (uid !== undefined) this.#entry(uid).containers.set(container.id, withLogMessage(container, this.#runtime))
+      if (uid === undefined) continue
+      this.#entry(uid).containers.set(container.id, withLogMessage(container, this.#runtime))
+      if (hasCrashed(container)) this.#crashed(uid, container)
     }
   }
 
@@ -162,11 +173,16 @@ export class PodRuntimeCache {
     ])
     if (sandbox) entry.sandboxes.set(id, sandbox)
     else entry.sandboxes.delete(id)
+    for (const container of containers)
+      if (sandbox && hasCrashed(container) && entry.containers.get(container.id)?.state !== 'exited')
+        this.#crashed(sandbox.config.uid, container)
     for (const [containerId, container] of entry.containers)
       if (container.sandboxId === id) entry.containers.delete(containerId)
     for (const container of containers) entry.containers.set(container.id, withLogMessage(container, this.#runtime))
   }
 }
+
+const hasCrashed = ({ state, reason }: ContainerStatus): boolean => state === 'exited' && reason === 'Error'
 
 const logMessageLinesMax = 80
 const logMessageBytesMax = 2048

@@ -98,8 +98,9 @@ export class PodWorker {
       dependencies.events.pod(this.#pod, type, reason, message),
     )
     this.#cancellation = new Cancellation(dependencies.process.clock)
-    this.#volumes = new PodVolumes(dependencies, (message) => {
+    this.#volumes = new PodVolumes(dependencies, (message, failure) => {
       this.progress.set({ volumeProblem: message })
+      dependencies.events.failure(this.#pod, 'setup', failure)
       const { namespace, name } = this.#pod.metadata
       dependencies.process.journal.error('Volume operation failed', { err: message, pod: `${namespace}/${name}` })
       dependencies.events.pod(this.#pod, 'Warning', 'FailedMount', message)
@@ -374,6 +375,7 @@ export class PodWorker {
     }
     const problem = dependencies.networkProblem()
     if (problem !== undefined && !this.#pod.spec!.hostNetwork) {
+      dependencies.events.failure(this.#pod, 'setup', { reason: 'network' })
       dependencies.events.pod(this.#pod, 'Warning', 'NetworkNotReady', `network is not ready: ${problem}`)
       this.progress.set({ sandboxProblem: `network is not ready: ${problem}` })
       throw new NetworkNotReady(`network is not ready: ${problem}`)
@@ -385,13 +387,15 @@ export class PodWorker {
       this.progress.facts.volumesMounted = true
     } catch (error) {
       if (!(error instanceof Cancelled)) this.progress.facts.volumeProblem ??= (error as Error).message
-      if (!(error instanceof Cancelled) && !(error instanceof VolumesTimedOut))
+      if (!(error instanceof Cancelled) && !(error instanceof VolumesTimedOut)) {
+        dependencies.events.failure(this.#pod, 'setup', { reason: 'mount' })
         dependencies.events.pod(
           this.#pod,
           'Warning',
           'FailedMount',
           `Unable to attach or mount volumes: ${error instanceof Error ? error.message : String(error)}`,
         )
+      }
       throw error
     }
     if (this.#state !== 'sync') return 0

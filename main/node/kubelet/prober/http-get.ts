@@ -4,9 +4,22 @@ import { DialError } from '../../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import { HttpClient, HttpTimeout, type HttpResponse } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
+import type { ProbeFailure } from '../../../../preload/contract/object-failure.ts'
+import { handshakeFailureOf } from '../../../kernel/tls.ts'
 
 /** A request failed without a response. The message is that of Go's net/http. */
-export class HttpGetError extends Error {}
+export class HttpGetError extends Error {
+  readonly reason: ProbeFailure['reason']
+
+  constructor(message: string, reason: ProbeFailure['reason'] = 'other') {
+    super(message)
+    this.reason = reason
+  }
+}
+
+export function dialReason({ code }: DialError): ProbeFailure['reason'] {
+  return code === 'unreachable' ? 'other' : code
+}
 
 /** Sends one GET from `stack`, for a probe or lifecycle hook. */
 export async function httpGet(
@@ -36,9 +49,15 @@ export async function httpGet(
     if (error instanceof HttpTimeout)
       throw new HttpGetError(
         `Get ${JSON.stringify(url)}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
+        'timeout',
       )
-    if (error instanceof DialError) throw new HttpGetError(`Get ${JSON.stringify(url)}: ${error.message}`)
-    throw new HttpGetError(`Get ${JSON.stringify(url)}: ${error instanceof Error ? error.message : String(error)}`)
+    if (error instanceof DialError)
+      throw new HttpGetError(`Get ${JSON.stringify(url)}: ${error.message}`, dialReason(error))
+    const isPlain = error instanceof Error && handshakeFailureOf(error) === 'not-tls'
+    throw new HttpGetError(
+      `Get ${JSON.stringify(url)}: ${error instanceof Error ? error.message : String(error)}`,
+      isPlain ? 'not-tls' : 'other',
+    )
   } finally {
     scope.close()
   }

@@ -8,13 +8,17 @@ import { HttpClient, HttpTimeout } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { CriError, type ContainerRuntime } from '../../cri.ts'
 import { expand } from '../container/expansion.ts'
-import { bodyText, httpGetFollowing, HttpGetError } from './http-get.ts'
+import { bodyText, dialReason, httpGetFollowing, HttpGetError } from './http-get.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
+import type { ProbeFailure } from '../../../../preload/contract/object-failure.ts'
+import { failureIn } from '../../../api/machinery/typed-failure.ts'
 
 /** The result of one probe attempt. `errored` means that the probe could not be run. */
 export interface ProbeResult {
   readonly outcome: 'success' | 'failure' | 'warning' | 'errored'
   readonly output: string
+  /** Absent after a success, or if the cause has no type. */
+  readonly failure?: ProbeFailure | undefined
 }
 
 export interface ProbeTarget {
@@ -63,7 +67,11 @@ export async function runProbe(
         return { outcome: 'warning', output: `Probe terminated redirects, Response body: ${bodyText(response.body)}` }
       if (response.status >= 200 && response.status < 300)
         return { outcome: 'success', output: bodyText(response.body) }
-      return { outcome: 'failure', output: `HTTP probe failed with statuscode: ${response.status}` }
+      return {
+        outcome: 'failure',
+        output: `HTTP probe failed with statuscode: ${response.status}`,
+        failure: { reason: 'status', status: response.status },
+      }
     }
     if (probe.tcpSocket)
       return await tcpProbe(
@@ -76,9 +84,21 @@ export async function runProbe(
       return await grpcProbe(target.podIp, probe.grpc.port, probe.grpc.service ?? '', timeoutMs, dependencies)
     return { outcome: 'errored', output: `missing probe handler for ${target.container.name}` }
   } catch (error) {
-    if (error instanceof HttpGetError) return { outcome: 'failure', output: error.message }
-    return { outcome: 'errored', output: error instanceof Error ? error.message : String(error) }
+    if (error instanceof HttpGetError)
+      return { outcome: 'failure', output: error.message, failure: { reason: error.reason } }
+    return {
+      outcome: 'errored',
+      output: error instanceof Error ? error.message : String(error),
+      failure: failureToRun(error),
+    }
   }
+}
+
+class UnknownPort extends Error {}
+
+function failureToRun(error: unknown): ProbeFailure | undefined {
+  if (error instanceof UnknownPort) return { reason: 'unknown-port' }
+  return failureIn(error, 'start')?.reason === 'no-executable' ? { reason: 'no-executable' } : undefined
 }
 
 /** Expands `$(VAR)` in a probe's command, using only the container's literal env values. */
@@ -96,12 +116,15 @@ async function execProbe(
     const result = await dependencies.runtime.execSync(target.containerId, command, timeoutMs)
     const decoder = new TextDecoder()
     const output = (decoder.decode(result.stdout) + decoder.decode(result.stderr)).slice(0, outputLengthMax)
-    return { outcome: result.exitCode === 0 ? 'success' : 'failure', output }
+    return result.exitCode === 0
+      ? { outcome: 'success', output }
+      : { outcome: 'failure', output, failure: { reason: 'exit-code' } }
   } catch (error) {
     if (error instanceof CriError && error.code === 'DeadlineExceeded') {
       return {
         outcome: 'failure',
         output: `command timed out: ${quote(command.join(' '))} timed out after ${formatDuration(timeoutMs)}`,
+        failure: { reason: 'timeout' },
       }
     }
     throw error
@@ -118,7 +141,7 @@ async function tcpProbe(
   const dialing = dependencies.stack.dial({ address: host, port }, 'tcp', undefined, dependencies.process.name)
   return new Promise((resolve) => {
     const timer = clock.after(timeoutMs, () => {
-      resolve({ outcome: 'failure', output: `dial tcp ${host}:${port}: i/o timeout` })
+      resolve({ outcome: 'failure', output: `dial tcp ${host}:${port}: i/o timeout`, failure: { reason: 'timeout' } })
       void dialing.then(
         (late) => late.close(),
         () => {},
@@ -135,6 +158,7 @@ async function tcpProbe(
         resolve({
           outcome: error instanceof DialError ? 'failure' : 'errored',
           output: error instanceof Error ? error.message : String(error),
+          failure: error instanceof DialError ? { reason: dialReason(error) } : undefined,
         })
       },
     )
@@ -183,12 +207,17 @@ async function grpcProbe(
       : { outcome: 'failure', output: `service unhealthy (responded with ${quote(status)})` }
   } catch (error) {
     if (error instanceof HttpTimeout)
-      return { outcome: 'failure', output: `timeout: health rpc did not complete within ${formatDuration(timeoutMs)}` }
+      return {
+        outcome: 'failure',
+        output: `timeout: health rpc did not complete within ${formatDuration(timeoutMs)}`,
+        failure: { reason: 'timeout' },
+      }
     // gRPC retries the dial until the timeout, so a dial error is reported as one.
     if (error instanceof DialError)
       return {
         outcome: 'failure',
         output: `timeout: failed to connect service ${quote(`${host}:${port}`)} within ${formatDuration(timeoutMs)}: context deadline exceeded`,
+        failure: { reason: dialReason(error) },
       }
     throw error
   } finally {
@@ -206,5 +235,5 @@ export function portOf(port: number | string, container: Container): number {
   if (named) return named.containerPort
   const parsed = Number(port)
   if (Number.isInteger(parsed) && parsed > 0 && parsed < 65536) return parsed
-  throw new Error(`couldn't find port: ${quote(port)} in container: ${quote(container.name)}`)
+  throw new UnknownPort(`couldn't find port: ${quote(port)} in container: ${quote(container.name)}`)
 }

@@ -13,6 +13,7 @@ const probeTypes = ['startup', 'liveness', 'readiness'] as const
 export type ProbeType = (typeof probeTypes)[number]
 
 const title: Readonly<Record<ProbeType, string>> = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' }
+const socketsMax = 16
 const errorRetries = 3
 
 export interface ProberOptions extends ProbeDependencies {
@@ -287,6 +288,7 @@ class ProbeWorker {
       podIp: status.podIP ?? '',
     })
     if (this.#stopped || id !== this.#containerId) return true
+    this.#reportFailure(pod, attempt, status.podIP ?? '')
     this.#lastResult = attempt
     this.#lastAt = process.clock.now()
     this.#recordEvent(pod, attempt)
@@ -318,6 +320,20 @@ class ProbeWorker {
       if (probeResult.outcome !== 'errored') break
     }
     return probeResult
+  }
+
+  #reportFailure(pod: Pod, { outcome, failure = { reason: 'other' } }: ProbeResult, podIp: string): void {
+    if (outcome === 'success' || outcome === 'warning') return
+    // A healthy container often fails its first probe, which has no effect unless it kills the container.
+    const kills = this.type !== 'readiness' && this.#probe.failureThreshold === 1
+    if (outcome !== this.#lastResult?.outcome && !kills) return
+    const { stack, events } = this.#options
+    const sockets = pod.spec?.hostNetwork ? undefined : stack.network.stackAt(podIp, stack)?.listening()
+    const listening = sockets
+      ?.filter(({ protocol }) => protocol === 'tcp')
+      .slice(0, socketsMax)
+      .map(({ address, port }) => ({ address, port }))
+    events.failure(pod, this.type, { ...failure, listening }, this.#container.name)
   }
 
   #recordEvent(pod: Pod, attempt: ProbeResult): void {

@@ -1,4 +1,5 @@
 import type { FileInfo, MachineFiles } from '../../machine-files.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 /** The file type that each hostPath type requires, and its name in error messages. */
 const expected: Readonly<
@@ -23,5 +24,8 @@ export function checkHostPath(files: MachineFiles, path: string, type: string | 
   if (!found && wanted.create) {
     if (wanted.kind === 'directory') files.makeDirectory(path, { parents: true })
     else files.write(path, '', { mode: 0o644 })
-  } else if (found?.kind !== wanted.kind) throw new Error(`hostPath type check failed: ${path} is not ${wanted.noun}`)
+  } else if (found?.kind !== wanted.kind)
+    throw withFailure(new Error(`hostPath type check failed: ${path} is not ${wanted.noun}`), 'setup', {
+      reason: 'host-path',
+    })
 }

@@ -15,6 +15,8 @@ import { refuseMissingPlugin } from './missing-plugins.ts'
 import { MountFailed, VolumeNotAttached, VolumeNotProcessed, VolumesTimedOut } from './volume-errors.ts'
 import { volumeFiles, type VolumeSources } from './volume-files.ts'
 import { applyFsGroup } from './volume-ownership.ts'
+import type { SetupFailure } from '../../../../preload/contract/object-failure.ts'
+import { failureIn } from '../../../api/machinery/typed-failure.ts'
 
 const firstRetryMs = 500
 const maxRetryMs = 122_000
@@ -35,12 +37,12 @@ export interface VolumeDependencies {
  */
 export class PodVolumes {
   readonly #dependencies: VolumeDependencies
-  readonly #onFailure: (message: string) => void
+  readonly #onFailure: (message: string, failure: SetupFailure) => void
   readonly #ready = new Map<string, MountedVolume>()
   readonly #retry = new Map<string, { delayMs: number; at: number }>()
   readonly #unattached = new Set<string>()
 
-  constructor(dependencies: VolumeDependencies, onFailure: (message: string) => void) {
+  constructor(dependencies: VolumeDependencies, onFailure: (message: string, failure: SetupFailure) => void) {
     this.#dependencies = dependencies
     this.#onFailure = onFailure
   }
@@ -141,6 +143,7 @@ export class PodVolumes {
     }
     this.#onFailure(
       error instanceof MountFailed ? message : `MountVolume.SetUp failed for volume "${volume.name}" : ${message}`,
+      { ...(failureIn(error, 'setup') ?? { reason: 'mount' }), volume: volume.name },
     )
   }
 

@@ -4,6 +4,8 @@ import { decodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { podFieldValue, resourceFieldValue, type NodeFacts } from '../container/field-path.ts'
 import type { ProjectedFile } from './projected-directory.ts'
 import { commonUser } from './volume-ownership.ts'
+import { withFailureOf } from '../../../api/machinery/typed-failure.ts'
+import { missingKey, missingObject } from '../container/missing-data.ts'
 
 /** The sources of volume contents. Lookups return undefined for missing objects. */
 export interface VolumeSources {
@@ -38,6 +40,7 @@ export async function volumeFiles(
   const mode = volume.projected.defaultMode ?? defaultMode
   const files: ProjectedFile[] = []
   const errors: string[] = []
+  let firstError: unknown
   for (const source of volume.projected.sources ?? []) {
     try {
       if (source.configMap)
@@ -68,10 +71,11 @@ export async function volumeFiles(
         })
       } else errors.push('unsupported projected volume source')
     } catch (error) {
+      firstError ??= error
       errors.push(error instanceof Error ? error.message : String(error))
     }
   }
-  if (errors.length > 0) throw new Error(aggregateText(errors))
+  if (errors.length > 0) throw withFailureOf(new Error(aggregateText(errors)), firstError)
   // If two sources have the same path, the later one wins.
   return byPath([...new Map(files.map((file) => [file.path, file])).values()])
 }
@@ -84,14 +88,8 @@ async function configMapFiles(
   sources: VolumeSources,
 ): Promise<ProjectedFile[]> {
   const map = await sources.configMap(name)
-  if (!map && !optional) throw new Error(`configmap "${name}" not found`)
-  return keyedFiles(
-    map ? encoded(map) : new Map(),
-    items,
-    optional === true,
-    mode,
-    'configmap references non-existent config key: ',
-  )
+  if (!map && !optional) throw missingObject('setup', 'ConfigMap', name)
+  return keyedFiles(map ? encoded(map) : new Map(), items, optional === true, mode, 'ConfigMap')
 }
 
 const encodings = new WeakMap<ConfigMap, ReadonlyMap<string, Uint8Array>>()
@@ -118,10 +116,15 @@ async function secretFiles(
   sources: VolumeSources,
 ): Promise<ProjectedFile[]> {
   const secret = await sources.secret(name)
-  if (!secret && !optional) throw new Error(`secret "${name}" not found`)
+  if (!secret && !optional) throw missingObject('setup', 'Secret', name)
   const payload = new Map<string, Uint8Array>()
   for (const [key, base64] of Object.entries(secret?.data ?? {})) payload.set(key, decodeBase64(base64))
-  return keyedFiles(payload, items, optional === true, mode, 'references non-existent secret key: ')
+  return keyedFiles(payload, items, optional === true, mode, 'Secret')
+}
+
+const missingKeyTexts = {
+  ConfigMap: 'configmap references non-existent config key',
+  Secret: 'references non-existent secret key',
 }
 
 function keyedFiles(
@@ -129,14 +132,14 @@ function keyedFiles(
   items: readonly KeyToPath[] | undefined,
   optional: boolean,
   mode: number,
-  missing: string,
+  kind: keyof typeof missingKeyTexts,
 ): ProjectedFile[] {
   if (!items || items.length === 0) return byPath([...payload].map(([path, bytes]) => ({ path, mode, bytes })))
   const files: ProjectedFile[] = []
   for (const item of items) {
     const bytes = payload.get(item.key)
     if (bytes) files.push({ path: item.path, mode: item.mode ?? mode, bytes })
-    else if (!optional) throw new Error(`${missing}${item.key}`)
+    else if (!optional) throw missingKey('setup', kind, item.key, `${missingKeyTexts[kind]}: ${item.key}`)
   }
   return byPath(files)
 }

@@ -4,6 +4,9 @@ import type { Scope } from '../../../kernel/scope.ts'
 import type { ImageCatalogue } from './catalogue.ts'
 import type { ImageManifest } from './image.ts'
 import { canonicalReference, repositoryOf, type ImageReference } from './reference.ts'
+import type { ImagePullFailure } from '../../../../preload/contract/object-failure.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
+import { editDistance } from '../../../api/machinery/edit-distance.ts'
 
 /** A registry refused a pull. Holds the error text of each runtime's registry library. */
 export class PullRefusal extends Error {
@@ -70,6 +73,24 @@ export interface RegistryOptions {
   readonly nameServer?: string
 }
 
+const slipDistanceMax = 2
+const similarMax = 40
+
+/** The catalogue's tags of the repository, or else the repositories whose names differ by a slip. */
+function similarImages(catalogue: ImageCatalogue, reference: ImageReference): string[] {
+  const repository = repositoryOf(reference)
+  const declared = catalogue.declaration(repository)
+  if (declared?.credentials) return []
+  const similar = declared
+    ? Object.keys(declared.versions ?? {}).map((tag) => `${repository}:${tag}`)
+    : catalogue
+        .repositories()
+        .filter((name) => Math.abs(name.length - repository.length) <= slipDistanceMax)
+        .filter((name) => editDistance(name, repository) <= slipDistanceMax)
+        .map((name) => `${name}:${reference.tag ?? 'latest'}`)
+  return similar.slice(0, similarMax)
+}
+
 /** Registries that serve only the catalogue's images. */
 export function catalogueRegistries(options: RegistryOptions): Registries {
   const hosts = new Set([
@@ -95,15 +116,21 @@ export function catalogueRegistries(options: RegistryOptions): Registries {
       const url = `https://${apiHost}/v2/${reference.path}/manifests/${version}`
       const repository = repositoryOf(reference)
       const unreachable = (why: string): never => {
-        throw new PullRefusal(
+        const refusal = new PullRefusal(
           'Unknown',
           name,
           `failed to do request: Head "${url}": ${why}`,
           `pinging container registry ${apiHost}: Get "https://${apiHost}/v2/": ${why}`,
         )
+        throw withFailure(refusal, 'pull', {
+          reason: 'unreachable',
+          similar: similarImages(options.catalogue, reference),
+        })
       }
-      const refused = (code: string, resolving: string, why: string): never => {
-        throw new PullRefusal(code, name, resolving, `reading manifest ${version} in ${repository}: ${why}`)
+      const refused = (reason: ImagePullFailure['reason'], resolving: string, why: string): never => {
+        const code = reason === 'not-found' ? 'NotFound' : 'Unknown'
+        const refusal = new PullRefusal(code, name, resolving, `reading manifest ${version} in ${repository}: ${why}`)
+        throw withFailure(refusal, 'pull', { reason, similar: similarImages(options.catalogue, reference) })
       }
       if (!hosts.has(reference.host) && !options.catalogue.hasHost(reference.host)) {
         const bare = reference.host.split(':')[0]!
@@ -118,26 +145,26 @@ export function catalogueRegistries(options: RegistryOptions): Registries {
       if (image) return image
       if (!allowed || !options.catalogue.hasRepository(repository)) {
         // Some registries report a missing repository to anonymous clients. The others require a login first.
-        if (reference.host === 'registry.k8s.io') refused('NotFound', `${name}: not found`, 'manifest unknown')
+        if (reference.host === 'registry.k8s.io') refused('not-found', `${name}: not found`, 'manifest unknown')
         if (reference.host === 'ghcr.io')
           refused(
-            'Unknown',
+            'denied',
             `failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://ghcr.io/token?scope=repository%3A${encodeURIComponent(reference.path)}%3Apull&service=ghcr.io: 403 Forbidden`,
             'denied',
           )
         if (reference.host === 'quay.io')
           refused(
-            'Unknown',
+            'denied',
             `unexpected status from HEAD request to ${url}: 401 UNAUTHORIZED`,
             'unauthorized: access to the requested resource is not authorized',
           )
         refused(
-          'Unknown',
+          'no-repository',
           'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
           'requested access to the resource is denied',
         )
       }
-      return refused('NotFound', `${name}: not found`, 'manifest unknown')
+      return refused('not-found', `${name}: not found`, 'manifest unknown')
     },
   }
 }

@@ -11,6 +11,7 @@ import type { Credentials, FileSystem } from '../files/file-system.ts'
 import type { OpenFile } from './open-file.ts'
 import type { Signal, SignalAction } from './signals.ts'
 import type { Terminal } from './terminal.ts'
+import { withFailure } from '../../../api/machinery/typed-failure.ts'
 
 /**
  * A simulated executable, which returns its exit code. A killed program is never resumed, so cleanup must be registered
@@ -306,6 +307,8 @@ export class ExecError extends Error {
     this.command = command
     this.inScript = inScript
     this.interpreter = interpreter
+    if (reason !== 'no-process')
+      withFailure(this, 'start', { reason: reason === 'not-found' ? 'no-executable' : 'not-executable', command })
   }
 
   /** Whether a real image might have the missing file. None has one whose name ends in a carriage return. */

@@ -20,6 +20,7 @@ import { assumptionsFor } from '../../input/input.ts'
 import { runningContainersOf, type Workload } from '../../input/workloads.ts'
 import type { Problem, WorkloadResult } from '../../report/run-result.ts'
 import type { Stage } from './stage.ts'
+import { filterResults } from '../../../api/machinery/scheduler-message.ts'
 
 /** The fields of any workload. */
 export type Live = KubeObject & {
@@ -159,7 +160,7 @@ export class Subject {
     for (const { metadata, status } of waiting) {
       const scheduled = status?.conditions?.find(({ type }) => type === 'PodScheduled')
       if (scheduled?.status !== 'False') continue
-      const message = (scheduled.message ?? '').replace(/\.?(?: no new claims to deallocate,)? preemption: .*/s, '')
+      const message = filterResults(scheduled.message ?? '')
       return { text: `pod ${metadata.name} cannot be scheduled: ${message}`, isUnschedulable: true }
     }
     const [pod] = waiting

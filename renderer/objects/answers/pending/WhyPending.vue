@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { isSidecar, podCondition } from '../../../../main/api/machinery/pod.ts'
+import { filterResults } from '../../../../main/api/machinery/scheduler-message.ts'
 import MeterBar from '../../../dashboards/picture/MeterBar.vue'
 import NodeName from '../../../dashboards/picture/NodeName.vue'
 import { reasonText } from '../../../dashboards/scheduler/node-rows.ts'
@@ -84,10 +85,8 @@ const verdict = computed(() => {
     return `It is nominated for ${status.nominatedNodeName}, and waits for the preempted pods there to end.`
   if (decision.value && decision.value.outcome !== 'unschedulable') return outcomeText(decision.value)
   const message = decision.value?.message ?? refusal.value
-  return (
-    message.split(/ no new claims| preemption:/)[0] ||
-    `No scheduler named ${spec?.schedulerName ?? 'default-scheduler'} has tried to place it yet.`
-  )
+  if (message) return `${filterResults(message)}.`
+  return `No scheduler named ${spec?.schedulerName ?? 'default-scheduler'} has reported on it yet.`
 })
 const gaps = computed(() =>
   refusal.value && !decision.value

@@ -12,6 +12,7 @@ import type { CheckedPod } from './pod-check.ts'
 import { compareLevels, isFullyPrivileged, levelText, policyOf } from './policy.ts'
 import type { LevelVersion, Policy } from './policy.ts'
 import type { Release } from '../../../../api/machinery/releases.ts'
+import { withFailure } from '../../../../api/machinery/typed-failure.ts'
 
 /** Exemptions from all checks, from the plugin's configuration. Empty by default. */
 export interface Exemptions {
@@ -125,11 +126,13 @@ export function podSecurity(parts: PodSecurityParts): AdmissionPlugin {
       )
     if (violations.length > 0) {
       const { kind, name } = attributes
-      throw forbidden(
+      const error = forbidden(
         { group: kind.group, resource: kind.plural },
         name,
         `violates PodSecurity ${quote(levelText(policy.enforce))}: ${violationsText(violations)}`,
       )
+      const checks = violations.map(({ reason }) => reason)
+      throw withFailure(error, 'admission', { reason: 'pod-security', level: levelText(policy.enforce), checks })
     }
     const warned = violationsOf(pod, policy.warn, parts.release)
     if (warned.length > 0)

@@ -207,7 +207,7 @@ export class ImageDownloader {
       return image
     } catch (error) {
       throw error instanceof LayerError
-        ? new PullFailure('invalid', `failed to extract layer: ${error.message}`)
+        ? new PullFailure('invalid', `failed to extract layer: ${error.message}`, { reason: 'corrupt' })
         : error
     }
   }
@@ -226,7 +226,7 @@ export class ImageDownloader {
     blobs.set(layer.digest, blob)
     if (!('problem' in read)) return read
     const failure = (why: string): PullFailure =>
-      new PullFailure('invalid', `failed to extract layer ${layer.digest}: ${why}`)
+      new PullFailure('invalid', `failed to extract layer ${layer.digest}: ${why}`, { reason: 'corrupt' })
     if (read.problem === 'damaged') throw failure(read.message)
     if (read.problem === 'digest') {
       if (!stored) throw digestMismatch(layer.digest)

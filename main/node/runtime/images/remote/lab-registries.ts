@@ -15,6 +15,7 @@ import { isLabRegistry } from './lab-registry.ts'
 import { PullFailure } from './pull-failure.ts'
 import { registryOrigin } from './registry-client.ts'
 import { StoredImages } from './stored-images.ts'
+import { failureIn, withFailure } from '../../../../api/machinery/typed-failure.ts'
 
 /** What a lab does with an image that its catalogue lacks.
  *  - `ask`: downloads it if the user has agreed, and otherwise fails and offers the remedies.
@@ -153,7 +154,8 @@ export class LabRegistries implements Registries {
       if (absent) this.#noteMissing({ image: requested })
       const note = absent ? ' (orrery: enable a registry add-on, and push the image to it)' : ''
       const { code, resolving, reading, resolved } = runtimeErrors(reference, failure)
-      throw new PullRefusal(code, canonicalReference(reference), resolving + note, reading + note, resolved)
+      const error = new PullRefusal(code, canonicalReference(reference), resolving + note, reading + note, resolved)
+      throw withFailure(error, 'pull', { reason: failure.reason })
     }
   }
 
@@ -184,7 +186,12 @@ export class LabRegistries implements Registries {
         : auth && failure.kind === 'missing'
           ? ' (orrery: imagePullSecrets are never sent to a real registry, so private images cannot be downloaded)'
           : ''
-      throw new PullRefusal(code, offline.image, resolving + note, reading + note, resolved)
+      const error = new PullRefusal(code, offline.image, resolving + note, reading + note, resolved)
+      const notInCatalogue = known ? 'tag-not-in-catalogue' : 'image-not-in-catalogue'
+      throw withFailure(error, 'pull', {
+        ...failureIn(offline, 'pull'),
+        reason: refusal ? notInCatalogue : failure.reason,
+      })
     }
   }
 }

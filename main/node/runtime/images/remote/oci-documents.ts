@@ -58,7 +58,7 @@ export function jsonFields(bytes: Uint8Array): Fields {
 }
 
 const noPlatform = (): PullFailure =>
-  new PullFailure('invalid', 'no match for platform in manifest: not found', { code: 'NotFound' })
+  new PullFailure('invalid', 'no match for platform in manifest: not found', { code: 'NotFound', reason: 'platform' })
 
 /** A manifest, or for an index the descriptor of its linux/amd64 manifest. Throws PullFailure. */
 export function readManifest(bytes: Uint8Array): OciManifest | Descriptor {

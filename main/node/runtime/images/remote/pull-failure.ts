@@ -1,4 +1,7 @@
 import type { DownloadRefusal } from '../../../../kernel/downloads.ts'
+import type { ImagePullFailure } from '../../../../../preload/contract/object-failure.ts'
+
+const usualReasons = { missing: 'denied', unreachable: 'unreachable', unavailable: 'other', invalid: 'other' } as const
 
 /** Why a pull from a real registry failed. The message is containerd's. */
 export class PullFailure extends Error {
@@ -11,11 +14,12 @@ export class PullFailure extends Error {
   /** Whether another attempt at the same digest could succeed. */
   readonly transient: boolean
   readonly refusal: DownloadRefusal | undefined
+  readonly reason: ImagePullFailure['reason']
 
   constructor(
     kind: PullFailure['kind'],
     message: string,
-    more: Partial<Pick<PullFailure, 'code' | 'resolved' | 'transient' | 'refusal'>> = {},
+    more: Partial<Pick<PullFailure, 'code' | 'resolved' | 'transient' | 'refusal' | 'reason'>> = {},
   ) {
     super(message)
     this.kind = kind
@@ -23,5 +27,6 @@ export class PullFailure extends Error {
     this.resolved = more.resolved ?? kind === 'invalid'
     this.transient = more.transient ?? kind !== 'invalid'
     this.refusal = more.refusal
+    this.reason = more.reason ?? usualReasons[kind]
   }
 }

@@ -86,6 +86,7 @@ export class RegistryClient {
     if (body.length < size)
       throw new PullFailure('invalid', `short read: expected ${size} bytes but got ${body.length}: unexpected EOF`, {
         transient: true,
+        reason: 'corrupt',
       })
     if (body.length > size) throw digestMismatch(digest)
     return body
@@ -202,7 +203,7 @@ function nextLink(header: string): string | undefined {
 export function digestMismatch(expected: string): PullFailure {
   const cause = `unexpected commit digest, expected ${expected}: failed precondition`
   const message = `failed commit on ref "${expected}": ${cause}`
-  return new PullFailure('invalid', message, { code: 'FailedPrecondition', transient: true })
+  return new PullFailure('invalid', message, { code: 'FailedPrecondition', transient: true, reason: 'corrupt' })
 }
 
 const statusLine = (status: number): string => `${status} ${statusText(status, '')}`.trim()
@@ -216,16 +217,26 @@ function statusFailure(reference: ImageReference, { url }: DownloadRequest, resp
   const detail = typeof code === 'string' && typeof message === 'string' ? ` - Server message: ${serverMessage}` : ''
   if (url.includes('/blobs/sha256:') || status === 429) {
     const text = `failed to copy: httpReadSeeker: failed open: unexpected status code ${url}: ${statusLine(status)}`
-    return new PullFailure('unavailable', text + detail, { resolved: true })
+    return new PullFailure('unavailable', text + detail, {
+      resolved: true,
+      reason: status === 429 ? 'rate-limit' : 'other',
+    })
   }
   if (status === 404)
-    return new PullFailure('missing', `${canonicalReference(reference)}: not found`, { code: 'NotFound' })
+    return new PullFailure('missing', `${canonicalReference(reference)}: not found`, {
+      code: 'NotFound',
+      reason: 'not-found',
+    })
   const denied = 'pull access denied, repository does not exist or may require authorization'
   const challenge = headers['www-authenticate'] ?? ''
   if (status === 401 && /^basic /i.test(challenge))
-    return new PullFailure('missing', `${denied}: authorization failed: no basic auth credentials`)
+    return new PullFailure('missing', `${denied}: authorization failed: no basic auth credentials`, {
+      reason: 'no-repository',
+    })
   if (status === 401 && challenge.includes('insufficient_scope'))
-    return new PullFailure('missing', `${denied}: server message: insufficient_scope: authorization failed`)
+    return new PullFailure('missing', `${denied}: server message: insufficient_scope: authorization failed`, {
+      reason: 'no-repository',
+    })
   const kind = status === 401 || status === 403 ? 'missing' : 'unavailable'
   return new PullFailure(kind, `unexpected status from HEAD request to ${url}: ${statusLine(status)}`)
 }

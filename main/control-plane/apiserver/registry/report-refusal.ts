@@ -1,0 +1,25 @@
+import type { AdmissionRefusal } from '../../../../preload/contract/object-failure.ts'
+import { hasCause, isAlreadyExists, StatusError } from '../../../api/machinery/status-error.ts'
+import { failureIn, reportFailure } from '../../../api/machinery/typed-failure.ts'
+import type { AdmissionAttributes } from '../admission/admission.ts'
+
+const controllerUsers = 'system:serviceaccount:kube-system:'
+
+/** Tells the observer why a controller could not create an object. A user reads the error instead. */
+export function reportRefusal({ object, kind, namespace, dryRun, context }: AdmissionAttributes, error: unknown): void {
+  if (!object || dryRun || isAlreadyExists(error) || hasCause(error, 'NamespaceTerminating')) return
+  const { name, ownerReferences } = object.metadata
+  const owner = ownerReferences?.find(({ controller }) => controller)
+  const refusal = refusalIn(error)
+  if (!owner && (!refusal || !context.user.name.startsWith(controllerUsers))) return
+  reportFailure(context.process.kernel.trace, owner?.uid ?? `${namespace}/${name}`, 'admission', {
+    ...(refusal ?? { reason: 'other' }),
+    refused: kind.kind,
+  })
+}
+
+function refusalIn(error: unknown): AdmissionRefusal | undefined {
+  const isInvalid = error instanceof StatusError && error.reason === 'Invalid'
+  const field = isInvalid ? error.status.details?.causes?.[0]?.field : undefined
+  return failureIn(error, 'admission') ?? (field ? { reason: 'invalid', field } : undefined)
+}
