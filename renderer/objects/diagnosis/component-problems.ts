@@ -5,7 +5,7 @@ import { commandText } from '../../shared/commands/shell-command.ts'
 import { clockText } from '../../shared/format/time.ts'
 import { evidence, type Diagnosis, type Finding } from './diagnosis.ts'
 
-function findingOf({ component, name, fault }: ComponentProblem): Finding {
+export function findingOf({ component, name, fault }: ComponentProblem): Finding {
   return {
     reason: fault.state === 'down' ? 'Component down' : 'Component degraded',
     cause: fault.cause,

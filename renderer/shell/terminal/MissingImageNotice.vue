@@ -6,7 +6,7 @@ import type { MissingImage } from '../../../preload/contract/images.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import ImageRemedies from '../../objects/diagnosis/ImageRemedies.vue'
-import { notInCatalogue } from '../../objects/diagnosis/rules/container.ts'
+import { notInCatalogue } from '../../objects/diagnosis/rules/image.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 

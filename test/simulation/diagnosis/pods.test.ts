@@ -5,7 +5,8 @@ import { manifestNames, startPodStatesLab, type PodStatesLab } from '../pod-stat
 import { scenarios } from '../pod-states/scenarios.ts'
 import { podStates } from '../pod-states/states.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
-import { readSnapshot } from './read-snapshot.ts'
+import { expectSourcesToAgree } from './failure-sources.ts'
+import { readLabSnapshot, readSnapshot } from './read-snapshot.ts'
 
 const causes = {
   'claim-missing': 'PersistentVolumeClaim `nowhere`, which does not exist',
@@ -52,7 +53,7 @@ const causes = {
 }
 
 let at: PodStatesLab
-/** Several instants, to catch crash loops in different phases. */
+/** Several instants, to catch crash loops in different phases, each without and with the lab's evidence. */
 const snapshots: Snapshot[] = []
 const diagnose = (snapshot: Snapshot, name: string) => createDiagnoser(snapshot)(snapshot.get('Pod', name, 'default'))
 
@@ -65,7 +66,7 @@ beforeAll(async () => {
   await at.lab.cluster.kernel.runFor(80_000)
   for (let count = 0; count < 12; count++) {
     await at.lab.cluster.kernel.runFor(7_000)
-    snapshots.push(await readSnapshot(at.lab))
+    snapshots.push(await readSnapshot(at.lab), await readLabSnapshot(at.lab))
   }
 })
 
@@ -88,6 +89,22 @@ test('no other pod gets a diagnosis', () => {
       .map(({ metadata }) => metadata.name)
     expect(diagnosed.sort()).toEqual(Object.keys(causes).sort())
   }
+})
+
+test('the components and their messages give the same typed failures', () => {
+  expect(expectSourcesToAgree(snapshots.at(-1)!)).toEqual(
+    expect.arrayContaining([
+      'eviction',
+      'kill',
+      'liveness',
+      'pull',
+      'readiness',
+      'scheduling',
+      'setup',
+      'start',
+      'startup',
+    ]),
+  )
 })
 
 test('a node under memory pressure is diagnosed', () => {

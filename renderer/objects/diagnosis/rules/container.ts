@@ -1,116 +1,21 @@
-import type { Container, ContainerStatus } from '../../../../main/api/generated/types.ts'
+import type { StartFailure } from '../../../../preload/contract/object-failure.ts'
+import type { ContainerStateTerminated } from '../../../../main/api/generated/types.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
-import { lastSeen } from '../../../shared/api/events.ts'
-import { code, eventEvidence, evidence, kubectl, type Finding } from '../diagnosis.ts'
+import { code, evidence, kubectl, type Finding, type LogSource } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
-
-interface Subject {
-  readonly pod: Stored<'Pod'>
-  readonly spec: Container
-  readonly status: ContainerStatus
-  readonly snapshot: Snapshot
-  /** "Container `web`" or "Init container `setup`". */
-  readonly title: string
-  readonly event: (reason: RegExp, message?: RegExp) => Stored<'Event'> | undefined
-}
+import { podField } from '../suspects.ts'
+import { fixStep, withoutValue } from './advice.ts'
+import { mountedFiles } from './container-inputs.ts'
+import { containerField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { failureEvidence } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+import { imageFailure } from './image.ts'
+import { leadInLog } from './log-causes.ts'
+import { missingData } from './missing-data.ts'
+import { probeFinding, unreadyContainer } from './probe.ts'
 
 /** A crash-looping container runs briefly between crashes; its diagnosis should not flicker. */
 const stableAfterSeconds = 30
-
-export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
-  const groups = [
-    ['Init container', pod.spec?.initContainers, pod.status?.initContainerStatuses],
-    ['Container', pod.spec?.containers, pod.status?.containerStatuses],
-  ] as const
-  for (const [label, specs, statuses] of groups) {
-    for (const status of statuses ?? []) {
-      const spec = specs?.find(({ name }) => name === status.name)
-      if (!spec) continue
-      const event: Subject['event'] = (reason, message = /^/) =>
-        snapshot
-          .events(pod, reason)
-          .find((each) => each.involvedObject.fieldPath?.endsWith(`{${spec.name}}`) && message.test(each.message ?? ''))
-      const subject = { pod, spec, status, snapshot, event, title: `${label} ${code(spec.name)}` }
-      const finding = imageFailure(subject) ?? creationFailure(subject) ?? crash(subject) ?? probeFailure(subject)
-      if (finding) return finding
-    }
-  }
-  return undefined
-}
-
-/** The phrase that the runtime adds to a pull error caused by the simulation, not by a registry. */
-export const notInCatalogue = "is not in Orrery's offline catalogue"
-
-const pullCauses: readonly (readonly [RegExp, string])[] = [
-  [/InvalidImageName/, 'its name is not a valid image reference'],
-  [/ErrImageNeverPull/, 'imagePullPolicy is Never and the node does not have it'],
-  [/this tag is not in Orrery/, `its tag is wrong, or ${notInCatalogue}`],
-  [/this image is not in Orrery/, `it ${notInCatalogue}`],
-  [/429 Too Many Requests/, "the registry's rate limit was exceeded"],
-  [/no match for platform/, 'it is not built for linux/amd64'],
-  [/unexpected commit digest|short read|failed to extract layer/, 'the registry sent a corrupt layer'],
-  [/repository does not exist/, 'the repository does not exist or needs credentials'],
-  [/not found|manifest unknown/i, 'the registry has no such name or tag'],
-  [/unauthorized|forbidden|denied|no basic auth/i, 'the registry refuses access'],
-  [/no such host|dial tcp|i\/o timeout/, 'the node cannot reach the registry'],
-]
-
-const registryAddons = [
-  [5000, 'registry'],
-  [5001, 'private-registry'],
-] as const
-
-function imageFailure({ pod, spec, status, event, snapshot }: Subject): Finding | undefined {
-  const { reason = '', message } = status.state?.waiting ?? {}
-  if (!reason.includes('Image')) return undefined
-  const pull = /^(ErrImagePull|ImagePullBackOff)$/.test(reason)
-  const failed = pull ? event(/^Failed$/, /^Failed to pull/) : undefined
-  // Events are rate-limited, so the container's state has the newer error.
-  const error = message?.includes('rpc error') ? message : (failed?.message ?? message)
-  const why = pullCauses.find(([pattern]) => pattern.test(`${reason} ${error}`))?.[1]
-  return {
-    // The kubelet alternates between ErrImagePull and ImagePullBackOff, so report one stable reason.
-    reason: pull ? 'ImagePullBackOff' : reason,
-    cause: `Image ${code(spec.image)} cannot be pulled${why ? `: ${why}` : ''}.`,
-    evidence: [
-      ...(failed ? eventEvidence(failed) : evidence('Container state', message ?? reason)),
-      ...eventEvidence(snapshot.events(pod, /^FailedToRetrieveImagePullSecret$/)[0]),
-    ],
-    next: editImage(pod, snapshot),
-    image: pull ? spec.image : undefined,
-    addon: registryAddons.find(([port]) => error?.includes(`127.0.0.1:${port}: connect: connection refused`))?.[1],
-  }
-}
-
-/** A change to a controller's pod is lost with that pod, so the fix belongs in the template. */
-function editImage(pod: Stored<'Pod'>, snapshot: Snapshot): Finding['next'] {
-  const { namespace, ownerReferences: [owner] = [] } = pod.metadata
-  if (owner?.kind !== 'ReplicaSet' && owner?.kind !== 'StatefulSet' && owner?.kind !== 'DaemonSet')
-    return kubectl('describe', pod, 'Check the image name, tag and pull policy')
-  const controller = snapshot.get(owner.kind, owner.name, namespace)
-  const parent = controller?.metadata.ownerReferences?.find(({ kind }) => kind === 'Deployment')
-  const workload = (parent && snapshot.get('Deployment', parent.name, namespace)) ?? controller
-  return kubectl('edit', workload ?? pod, 'Correct the image in the pod template')
-}
-
-function creationFailure({ pod, status, title }: Subject): Finding | undefined {
-  const { reason = '', message = '' } = status.state?.waiting ?? {}
-  if (!reason.startsWith('CreateContainer')) return undefined
-  const finding = (why: string, next = kubectl('get', pod, 'Check the container spec', { '-o': 'yaml' })): Finding => ({
-    reason,
-    cause: `${title} cannot be created: ${why}.`,
-    evidence: evidence('Container state', message || reason),
-    next,
-  })
-  const [, key, kind = '', name = ''] = /couldn't find key (\S+) in (ConfigMap|Secret) [^/]+\/(\S+)/.exec(message) ?? []
-  if (key) {
-    const command = buildCommand('kubectl describe', [kind.toLowerCase(), name], { '-n': pod.metadata.namespace })
-    return finding(`${kind} ${code(name)} has no key ${code(key)}`, { purpose: 'List the keys it has', command })
-  }
-  if (message.includes('will run as root')) return finding('runAsNonRoot is set, but its image runs as root')
-  if (message.includes('no command specified')) return finding('neither the pod nor the image specifies a command')
-  return finding(message || 'its configuration is invalid')
-}
 
 export const exitMeanings: Readonly<Record<number, string>> = {
   126: ' (command not executable)',
@@ -120,8 +25,119 @@ export const exitMeanings: Readonly<Record<number, string>> = {
   143: ' (SIGTERM)',
 }
 
-function crash({ pod, spec, status, title, event, snapshot }: Subject): Finding | undefined {
-  const { running, terminated, waiting } = status.state ?? {}
+export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
+  const groups = [
+    ['Init container', 'initContainers', pod.status?.initContainerStatuses],
+    ['Container', 'containers', pod.status?.containerStatuses],
+  ] as const
+  let symptom: Finding | undefined
+  for (const [label, list, statuses] of groups) {
+    for (const status of statuses ?? []) {
+      const index = pod.spec?.[list]?.findIndex(({ name }) => name === status.name) ?? -1
+      const spec = pod.spec?.[list]?.[index]
+      if (!spec) continue
+      const title = `${label} ${code(spec.name)}`
+      const subject = { object: pod, container: spec.name, spec, status, snapshot, title, path: ['spec', list, index] }
+      const finding = imageFailure(subject) ?? creationFailure(subject) ?? crash(subject) ?? unreadyContainer(subject)
+      // One container may fail only because another cannot start.
+      if (finding && !finding.isSymptom) return finding
+      symptom ??= finding
+    }
+  }
+  return symptom
+}
+
+/** A security setting of the container, or else of its pod. */
+function securityField(subject: ContainerSubject, name: 'runAsUser' | 'runAsNonRoot'): Lead['suspects'][0] {
+  const { object: pod, spec, snapshot } = subject
+  return spec.securityContext?.[name] === undefined && pod.spec?.securityContext?.[name] !== undefined
+    ? podField(pod, ['spec', 'securityContext', name], snapshot)
+    : containerField(subject, ['securityContext', name])
+}
+
+function commandLead(subject: ContainerSubject, command: string, why: string): Lead {
+  const list = (['command', 'args'] as const).find((each) => subject.spec[each]?.[0] === command)
+  const suspect = containerField(subject, list ? [list, 0] : ['image'])
+  const file = mountedFiles(subject).find(({ path }) => path === command)
+  const volume = subject.object.spec?.volumes?.findIndex(
+    ({ name }) => file && name === subject.spec.volumeMounts?.[file.mount]?.name,
+  )
+  if (file && volume !== undefined)
+    return {
+      why: `${why}. It comes from ${file.place}, and needs a #! line and a mode such as 0755`,
+      suspects: [withoutValue(podField(subject.object, ['spec', 'volumes', volume], subject.snapshot)), suspect],
+      fix: "Set the volume's defaultMode, or run the file with a shell",
+    }
+  const hint = /\s/.test(command) ? '. Each argument must be a list item of its own' : ''
+  return {
+    why: why + hint,
+    suspects: list ? [suspect, containerField(subject, ['image'])] : [suspect],
+    fix: 'Correct the command',
+  }
+}
+
+/** Here `why` is a clause. */
+function startLead(subject: ContainerSubject, failure: StartFailure | undefined): Lead | undefined {
+  const user = (why: string): Lead => ({
+    why: `runAsNonRoot is set, but ${why}`,
+    suspects: [securityField(subject, 'runAsUser'), securityField(subject, 'runAsNonRoot')],
+    fix: 'Set runAsUser to a user other than 0',
+  })
+  switch (failure?.reason) {
+    case 'root-image':
+      return user('its image runs as root')
+    case 'root-user':
+      return user('runAsUser is 0')
+    case 'named-user':
+      return user("its image's user is a name, which the kubelet cannot check")
+    case 'no-command':
+      return {
+        why: 'neither the pod nor the image specifies a command',
+        suspects: [containerField(subject, ['command'])],
+        fix: 'Add a command',
+      }
+    case 'no-executable':
+      return commandLead(subject, failure.command, `its image has no executable ${code(failure.command)}`)
+    case 'not-executable':
+      return commandLead(subject, failure.command, `${code(failure.command)} cannot be executed`)
+    default:
+      return undefined
+  }
+}
+
+/** `opening` is a clause that says what fails. */
+function startFinding(subject: ContainerSubject, reason: string, opening: string): Finding {
+  const { object: pod, snapshot } = subject
+  const failure = failureOf(subject, 'start')
+  const facts = failureEvidence(subject, 'start')
+  const lead = startLead(subject, failure)
+  const isMissing = failure?.reason === 'missing-key' || failure?.reason === 'missing-object'
+  const advice = lead
+    ? {
+        cause: `${opening}: ${lead.why}.`,
+        suspects: lead.suspects,
+        next: fixStep(lead.suspects[0], lead.fix, pod, snapshot),
+      }
+    : isMissing && missingData(pod, failure, opening, snapshot)
+  return {
+    reason,
+    evidence: facts,
+    ...(advice || {
+      cause: `${opening}: ${facts[0]?.text.replace(/\.$/, '') ?? 'its configuration is invalid'}.`,
+      next: kubectl('get', pod, 'Check the container spec', { '-o': 'yaml' }),
+    }),
+  }
+}
+
+function creationFailure(subject: ContainerSubject): Finding | undefined {
+  const { reason = '' } = subject.status.state?.waiting ?? {}
+  if (!reason.startsWith('CreateContainer')) return undefined
+  return startFinding(subject, reason, `${subject.title} cannot be created`)
+}
+
+function crash(subject: ContainerSubject): Finding | undefined {
+  const { object: pod, spec, status, title, snapshot } = subject
+  const { running, terminated } = status.state ?? {}
   const exit = terminated ?? status.lastState?.terminated
   if (!exit || exit.reason === 'RestartingAllContainers') return undefined
   if (running && (status.restartCount < 2 || snapshot.secondsSince(running.startedAt) > stableAfterSeconds))
@@ -129,91 +145,77 @@ function crash({ pod, spec, status, title, event, snapshot }: Subject): Finding 
   const policy = spec.restartPolicy ?? (pod.spec?.initContainers?.includes(spec) ? undefined : pod.spec?.restartPolicy)
   if (terminated?.exitCode === 0 && (policy !== 'Always' || pod.status?.phase === 'Failed')) return undefined
 
+  const ending = `${exit.reason ?? 'Terminated'}, exit code ${exit.exitCode}, restart count ${status.restartCount}`
+  if (exit.reason === 'StartError' || exit.reason === 'ContainerCannotRun') {
+    const finding = startFinding(subject, 'StartError', `${title} cannot start`)
+    return { ...finding, evidence: [...evidence('Last termination', ending), ...finding.evidence] }
+  }
   const { name, namespace = '' } = pod.metadata
   const log = { namespace, pod: name, container: spec.name, previous: !terminated, restarts: status.restartCount }
-  const facts = [
-    ...evidence(
-      'Last termination',
-      `${exit.reason ?? 'Terminated'}, exit code ${exit.exitCode}, restart count ${status.restartCount}`,
-    ),
-    ...evidence('Termination message', exit.message),
-  ]
-  const finding = (reason: string, what: string, next: Finding['next'], more: Finding['evidence'] = []): Finding => ({
-    reason,
-    cause: `${title} ${what}.`,
-    evidence: [...more, ...facts],
-    log,
-    next,
-  })
-  // Events outlive the run that caused them. Repeats are rate-limited, so allow for a late last report.
-  const recent = (found: Stored<'Event'> | undefined): boolean =>
-    !!found && !(Date.parse(lastSeen(found) ?? '') < Date.parse(exit.startedAt ?? '') - 600_000)
-
-  if (exit.reason === 'OOMKilled') {
-    const limit = spec.resources?.limits?.['memory']
-    const what = limit
-      ? `was killed for exceeding its memory limit of ${code(limit)}`
-      : 'has no memory limit and was killed when its node ran out of memory'
-    return finding('OOMKilled', what, kubectl('describe', pod, 'Check the memory requests and limits'))
-  }
-  if (exit.reason === 'StartError' || exit.reason === 'ContainerCannotRun') {
-    const missing = /exec: "([^"]+)".*(not found|no such file)/.exec(exit.message ?? '')?.[1]
-    const why = missing ? `its image has no executable ${code(missing)}` : 'the runtime cannot run its command'
-    return {
-      ...finding('StartError', `cannot start: ${why}`, kubectl('describe', pod, 'Check the command and arguments')),
-      log: undefined,
-    }
-  }
-  const hook = event(/^FailedPostStartHook$/)
-  if (recent(hook) || waiting?.reason === 'PostStartHookError') {
-    const next = kubectl('get', pod, 'Check lifecycle.postStart', { '-o': 'yaml' })
-    return finding('PostStartHookError', 'is killed because its postStart hook fails', next, eventEvidence(hook))
-  }
-  const killing = event(/^Killing$/, /failed (liveness|startup) probe/)
-  if (recent(killing)) {
-    const probe = killing?.message?.includes('failed liveness') ? 'Liveness' : 'Startup'
-    return finding(
-      `${probe} probe failed`,
-      `is killed by the kubelet because its ${probe.toLowerCase()} probe fails`,
-      kubectl('describe', pod, 'Compare the probe with what the container serves'),
-      eventEvidence(event(/^Unhealthy$/, new RegExp(`^${probe}`)) ?? killing),
-    )
-  }
-  const looping = status.restartCount > 0 && pod.status?.phase !== 'Failed'
-  if (exit.exitCode === 0) {
-    const next = kubectl('describe', pod, 'Check the command: it must keep running, or belongs in a Job')
-    return finding(
-      looping ? 'CrashLoopBackOff' : 'Completed',
-      'exits with code 0, and the restart policy starts it again each time',
-      next,
-    )
-  }
-  return finding(
-    looping ? 'CrashLoopBackOff' : 'Error',
-    `${looping ? 'keeps exiting' : 'exited'} with code ${exit.exitCode}${exitMeanings[exit.exitCode] ?? ''}`,
-    {
-      purpose: 'Read the log of the run that failed',
-      command: buildCommand('kubectl logs', [name], { '-n': namespace, '-c': spec.name, '--previous': log.previous }),
-    },
-  )
+  const finding =
+    exit.reason === 'OOMKilled' ? outOfMemory(subject) : (killed(subject, exit) ?? exited(subject, exit, log))
+  const facts = [...evidence('Last termination', ending), ...evidence('Termination message', exit.message)]
+  return { ...finding, log, evidence: [...finding.evidence, ...facts] }
 }
 
-function probeFailure({ pod, spec, status, title, event, snapshot }: Subject): Finding | undefined {
-  if (!status.state?.running || status.ready) return undefined
-  const [label, probe] = status.started === false ? ['Startup', spec.startupProbe] : ['Readiness', spec.readinessProbe]
-  if (!probe) return undefined
-  // Allows for probe failures while the container starts.
-  const attempts = label === 'Startup' ? (probe.failureThreshold ?? 3) : 1
-  const allowed = (probe.initialDelaySeconds ?? 0) + attempts * (probe.periodSeconds ?? 10) + 2
-  if (snapshot.secondsSince(status.state.running.startedAt) < allowed) return undefined
-  const { httpGet, tcpSocket, grpc, exec } = probe
-  const target = httpGet
-    ? `GET ${httpGet.path} on port ${httpGet.port}`
-    : (exec?.command?.join(' ') ?? `port ${(tcpSocket ?? grpc)?.port}`)
+function outOfMemory(subject: ContainerSubject): Finding {
+  const { object: pod, spec, title, snapshot } = subject
+  const own = spec.resources?.limits?.['memory']
+  const limit = own ?? pod.spec?.resources?.limits?.['memory']
+  const suspect =
+    limit && !own
+      ? podField(pod, 'spec.resources.limits.memory', snapshot)
+      : containerField(subject, ['resources', limit ? 'limits' : 'requests', 'memory'])
   return {
-    reason: `${label} probe failed`,
-    cause: `${title} runs, but its ${label.toLowerCase()} probe fails, so Services send it no traffic.`,
-    evidence: [...evidence(`${label} probe`, target), ...eventEvidence(event(/^Unhealthy$/, new RegExp(`^${label}`)))],
-    next: kubectl('describe', pod, 'Compare the probe with what the container serves'),
+    reason: 'OOMKilled',
+    cause: limit
+      ? `${title} was killed for exceeding its memory limit of ${code(limit)}.`
+      : `${title} has no memory limit and was killed when its node ran out of memory.`,
+    suspects: [suspect],
+    evidence: [],
+    next: fixStep(suspect, limit ? 'Raise the limit' : 'Request the memory that it needs', pod, snapshot),
+  }
+}
+
+function killed(subject: ContainerSubject, exit: ContainerStateTerminated): Finding | undefined {
+  const { object: pod, status, title, snapshot } = subject
+  const kill = failureOf(subject, 'kill')
+  const reason = kill && !(kill.time < Date.parse(exit.startedAt ?? '')) ? kill.reason : undefined
+  if (reason === 'liveness' || reason === 'startup')
+    return probeFinding(subject, reason, `${title} is killed by the kubelet because its ${reason} probe fails.`)
+  if (!reason && status.state?.waiting?.reason !== 'PostStartHookError') return undefined
+  const suspect = containerField(subject, ['lifecycle', 'postStart'])
+  return {
+    reason: 'PostStartHookError',
+    cause: `${title} is killed because its postStart hook fails.`,
+    suspects: [suspect],
+    evidence: failureEvidence(subject, 'kill'),
+    next: fixStep(suspect, 'Correct the hook', pod, snapshot),
+  }
+}
+
+function exited(subject: ContainerSubject, { exitCode }: ContainerStateTerminated, log: LogSource): Finding {
+  const { object: pod, status, title, snapshot } = subject
+  const looping = status.restartCount > 0 && pod.status?.phase !== 'Failed'
+  const common = { isSymptom: true, evidence: [] }
+  if (exitCode === 0)
+    return {
+      ...common,
+      reason: looping ? 'CrashLoopBackOff' : 'Completed',
+      cause: `${title} exits with code 0, and the restart policy starts it again each time.`,
+      next: kubectl('describe', pod, 'Check the command: it must keep running, or belongs in a Job'),
+    }
+  const output = failureOf(subject, 'exit')
+  const lead = output?.code === exitCode ? leadInLog(output.lines, subject) : undefined
+  const ending = `${title} ${looping ? 'keeps exiting' : 'exited'} with code ${exitCode}${exitMeanings[exitCode] ?? ''}.`
+  const flags = { '-n': log.namespace, '-c': log.container, '--previous': log.previous }
+  return {
+    ...common,
+    reason: looping ? 'CrashLoopBackOff' : 'Error',
+    cause: lead ? `${ending} ${lead.why}` : ending,
+    suspects: lead?.suspects,
+    next: lead
+      ? fixStep(lead.suspects[0], lead.fix, pod, snapshot)
+      : { purpose: 'Read the log of the run that failed', command: buildCommand('kubectl logs', [log.pod], flags) },
   }
 }

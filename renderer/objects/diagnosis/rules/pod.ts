@@ -1,3 +1,4 @@
+import { jsonEqual } from '../../../../main/api/machinery/equality.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
 import {
   causedBy,
@@ -13,7 +14,12 @@ import {
 } from '../diagnosis.ts'
 import { dependenciesOf } from '../../relations/references.ts'
 import type { Stored } from '../snapshot.ts'
+import { fieldOf, podField } from '../suspects.ts'
+import { namesOf, nearestText } from './advice.ts'
 import { diagnoseContainers } from './container.ts'
+import { missingObject } from './missing-data.ts'
+import { endedByKubelet } from './pod-ending.ts'
+import { setupFailure } from './pod-setup.ts'
 import { diagnoseScheduling } from './scheduling.ts'
 
 type Pod = Stored<'Pod'>
@@ -22,7 +28,9 @@ export function diagnosePod(pod: Pod, context: Context): RuleResult {
   const { snapshot } = context
   if (pod.status?.phase === 'Succeeded') return undefined
   if (pod.status?.phase === 'Failed')
-    return pod.metadata.deletionTimestamp ? undefined : (endedByKubelet(pod) ?? diagnoseContainers(pod, snapshot))
+    return pod.metadata.deletionTimestamp
+      ? undefined
+      : (endedByKubelet(pod, snapshot) ?? diagnoseContainers(pod, snapshot))
   const nodeName = pod.spec?.nodeName
   const node = nodeName ? snapshot.get('Node', nodeName) : undefined
   if (node && !condition(node, 'Ready', 'True')) return causedBy(context, [node], "The pod's node is not ready.")
@@ -31,7 +39,8 @@ export function diagnosePod(pod: Pod, context: Context): RuleResult {
   if (snapshot.lacks('Node', nodeName)) {
     return {
       reason: 'Node not found',
-      cause: `The pod is bound to node ${code(nodeName)}, which does not exist.`,
+      cause: `The pod is bound to node ${code(nodeName)}, which does not exist.${nearestText(nodeName, namesOf(snapshot, 'Node'))}`,
+      suspects: [podField(pod, 'spec.nodeName', snapshot)],
       evidence: evidence('spec.nodeName', nodeName),
       next: listStep('nodes', '', 'List the nodes'),
     }
@@ -39,45 +48,10 @@ export function diagnosePod(pod: Pod, context: Context): RuleResult {
   return (
     missingDependency(pod, context) ??
     diagnoseContainers(pod, snapshot) ??
-    setupFailure(pod, context) ??
+    setupFailure(pod, snapshot) ??
     notReady(pod, context) ??
     stuckResize(pod)
   )
-}
-
-function endedByKubelet(pod: Pod): RuleResult {
-  const { reason, message = '' } = pod.status ?? {}
-  if (!reason) return undefined
-  const nodeName = pod.spec?.nodeName ?? ''
-  const node = `Node ${code(nodeName)}`
-  const onNode = {
-    purpose: "Check the node's labels, conditions and pods",
-    command: buildCommand('kubectl describe node', [nodeName]),
-  }
-  const onPod = kubectl('get', pod, "Check the pod's limits", { '-o': 'yaml' })
-  const finding = (cause: string, next = onNode): RuleResult => ({
-    reason,
-    cause,
-    evidence: evidence('Pod status', message || reason),
-    next,
-  })
-  if (reason.startsWith('OutOf'))
-    return finding(`${node} rejected the pod, which requests more ${code(reason.slice(5))} than is left there.`)
-  if (reason === 'NodeAffinity')
-    return finding(`${node} rejected the pod, whose node selector or affinity excludes it.`)
-  if (reason === 'NodePorts') return finding(`${node} rejected the pod because its host port is in use.`)
-  if (reason === 'Preempting') return finding('The kubelet stopped the pod to make room for a critical pod.')
-  if (reason === 'DeadlineExceeded')
-    return finding(`The pod ran longer than its activeDeadlineSeconds of ${pod.spec?.activeDeadlineSeconds}.`, onPod)
-  const scarce = /low on resource: ([\w-]+)/.exec(message)?.[1]
-  if (scarce) return finding(`${node} ran low on ${scarce} and evicted the pod.`)
-  const pressure = /had condition: \[?(\w+)/.exec(message)?.[1]
-  if (pressure) return finding(`${node} rejected the pod because it is under ${pressure}.`)
-  const volume = /EmptyDir volume "(.+?)"/.exec(message)?.[1]
-  if (volume)
-    return finding(`The pod was evicted because emptyDir volume ${code(volume)} exceeded its sizeLimit.`, onPod)
-  if (/ephemeral/.test(message)) return finding('The pod was evicted for exceeding its ephemeral-storage limit.', onPod)
-  return finding(`${node} terminated the pod with reason ${code(reason)}.`)
 }
 
 function missingDependency(pod: Pod, context: Context): RuleResult {
@@ -93,36 +67,11 @@ function missingDependency(pod: Pod, context: Context): RuleResult {
     return causedBy(context, claims, 'The pod is waiting for a volume.')
   }
   const { kind, name } = missing
-  const event = snapshot.events(pod, /^Failed/).find(({ message }) => message?.includes(`"${name}"`))
+  const [event] = snapshot.events(pod, /^Failed/)
   return {
     reason: `${kind === 'PersistentVolumeClaim' ? 'Claim' : kind} not found`,
-    cause: `The pod needs ${kind} ${code(name)}, which does not exist in namespace ${code(namespace)}.`,
     evidence: event ? eventEvidence(event) : evidence('Pod spec', `${kind} ${name}`),
-    next: listStep(`${kind.toLowerCase()}s`, namespace, 'Look for a misspelled name, or create it'),
-  }
-}
-
-function setupFailure(pod: Pod, { snapshot }: Context): RuleResult {
-  if (pod.status?.phase !== 'Pending' || condition(pod, 'PodReadyToStartContainers', 'True')) return undefined
-  const [event] = snapshot.events(
-    pod,
-    /^(Failed(Mount|AttachVolume|MapVolume|CreatePodSandBox|PrepareDynamicResources)|NetworkNotReady)$/,
-  )
-  if (!event) return undefined
-  const { reason = '', message = '' } = event
-  const handler = /no runtime for "(.+?)"/.exec(message)?.[1]
-  const volume = /for volume "(.+?)"/.exec(message)?.[1]
-  let why = 'the node cannot create its sandbox'
-  if (handler) why = `the node has no runtime handler ${code(handler)} for its RuntimeClass`
-  else if (/Mount|Volume/.test(reason))
-    why = `${volume ? `volume ${code(volume)}` : 'a volume'} cannot be attached or mounted`
-  else if (reason.endsWith('Resources')) why = 'the node cannot prepare its devices'
-  else if (/network/i.test(message)) why = 'the CNI plugin cannot set up its network'
-  return {
-    reason,
-    cause: `The pod cannot start: ${why}.`,
-    evidence: eventEvidence(event),
-    next: kubectl('describe', pod, "Read the kubelet's events"),
+    ...missingObject(pod, kind, name, snapshot),
   }
 }
 
@@ -141,6 +90,7 @@ function notReady(pod: Pod, { snapshot }: Context): RuleResult {
       ...common,
       reason: ready.reason,
       cause: `No controller has set readiness gate ${code(gate.conditionType)} to True.`,
+      suspects: [podField(pod, 'spec.readinessGates', snapshot, gate.conditionType)],
     }
   const done = pod.status?.containerStatuses?.find(
     ({ state }) => snapshot.secondsSince(state?.terminated?.finishedAt) > 10,
@@ -150,6 +100,7 @@ function notReady(pod: Pod, { snapshot }: Context): RuleResult {
     return {
       ...common,
       reason: 'NotReady',
+      isSymptom: true,
       cause: `Container ${code(done.name)} has finished while another still runs, so ${result}.`,
     }
   }
@@ -160,6 +111,7 @@ function notReady(pod: Pod, { snapshot }: Context): RuleResult {
   return {
     ...common,
     reason: 'Init container running',
+    isSymptom: true,
     cause: `Init container ${code(init.name)} has run for over a minute, and the other containers wait for it.`,
     log: { namespace, pod: name, container: init.name, previous: false, restarts: init.restartCount },
     next: {
@@ -173,12 +125,17 @@ function stuckResize(pod: Pod): RuleResult {
   const pending = condition(pod, 'PodResizePending', 'True')
   const resize = pending ?? condition(pod, 'PodResizeInProgress', 'True')
   if (!resize?.reason) return undefined
+  const resized = (pod.spec?.containers ?? []).findIndex(({ name, resources = {} }) => {
+    const actual = pod.status?.containerStatuses?.find((status) => status.name === name)?.resources
+    return !jsonEqual(resources, actual ?? {})
+  })
   return {
     reason: `Resize${resize.reason}`,
     warning: true,
     cause:
       `The pod keeps its old resources: ` +
       `${pending ? 'its node lacks the resources for the resize' : 'the kubelet cannot apply the new limits'}.`,
+    suspects: resized < 0 ? undefined : [fieldOf(pod, ['spec', 'containers', resized, 'resources'])],
     evidence: conditionEvidence(resize),
     next: kubectl('get', pod, 'Compare the resources in spec and status', { '-o': 'yaml' }),
   }

@@ -1,18 +1,16 @@
 import type { ApiObject } from '../../../shared/api/object.ts'
-import { buildCommand } from '../../../shared/commands/build-command.ts'
 import {
   causedBy,
-  code,
   condition,
   conditionEvidence,
-  eventEvidence,
   evidence,
   kubectl,
-  listStep,
   type Context,
   type RuleResult,
 } from '../diagnosis.ts'
 import { isKind, type Stored } from '../snapshot.ts'
+import { fieldOf, workloadOf } from '../suspects.ts'
+import { failedCreate } from './refusal.ts'
 
 type Replicated = Stored<'Deployment'> | Stored<'ReplicaSet'> | Stored<'StatefulSet'> | Stored<'DaemonSet'>
 
@@ -62,6 +60,7 @@ function diagnoseRollout(deployment: Stored<'Deployment'>, context: Context, eff
       reason: 'Rollout paused',
       warning: true,
       cause: 'The Deployment is paused, so its new pod template is not rolled out.',
+      suspects: [fieldOf(deployment, 'spec.paused')],
       evidence: [
         ...evidence('spec.paused', 'true'),
         ...evidence('Updated replicas', `${updatedReplicas} of ${replicas}`),
@@ -77,47 +76,11 @@ function diagnoseRollout(deployment: Stored<'Deployment'>, context: Context, eff
         stalled.reason === 'ProgressDeadlineExceeded'
           ? `The rollout made no progress for ${deployment.spec?.progressDeadlineSeconds} seconds.`
           : 'The Deployment cannot create its new ReplicaSet.',
+      checked: ['none of its ReplicaSets and pods has a known problem'],
       evidence: conditionEvidence(stalled),
       next: kubectl('describe', deployment, 'Check its ReplicaSets and events'),
     }
   )
-}
-
-function failedCreate(owner: ApiObject, { snapshot }: Context): RuleResult {
-  const failure = condition(owner, 'ReplicaFailure', 'True')
-  // These two kinds report a failed create as a condition. The others emit an Event.
-  const [event] = /^Replica(Set|tionController)$/.test(owner.kind)
-    ? []
-    : snapshot.events(owner, /^(Failed|Successful)Create$/)
-  if (!failure && event?.reason !== 'FailedCreate') return undefined
-  const message = (failure ?? event)?.message ?? ''
-  const { namespace } = owner.metadata
-  const finding = (why: string, next = kubectl('describe', owner, 'Read the rejection in its events')): RuleResult => ({
-    reason: 'FailedCreate',
-    cause: `New pods are rejected ${why}.`,
-    evidence: failure ? conditionEvidence(failure) : eventEvidence(event),
-    next,
-  })
-  const [, how, quota] = /(exceeded|failed) quota: ([\w.-]+)/.exec(message) ?? []
-  if (quota) {
-    const why = how === 'exceeded' ? 'they would exceed' : 'they lack the requests or limits required by'
-    const command = buildCommand('kubectl describe resourcequota', [quota], { '-n': namespace })
-    return finding(`because ${why} ResourceQuota ${code(quota)}`, {
-      purpose: 'Compare usage with the hard limits',
-      command,
-    })
-  }
-  const account = /serviceaccount "(.+?)" not found/.exec(message)?.[1]
-  if (account)
-    return finding(
-      `because ServiceAccount ${code(account)} does not exist`,
-      listStep('serviceaccounts', namespace, 'List the accounts that exist'),
-    )
-  const level = /violates PodSecurity "(.+?)"/.exec(message)?.[1]
-  if (level) return finding(`because they violate Pod Security level ${code(level)}`)
-  const webhook = /webhook "(.+?)"/.exec(message)?.[1]
-  if (webhook) return finding(`at admission webhook ${code(webhook)}`)
-  return finding(/usage per (Container|Pod)/.test(message) ? 'because they violate a LimitRange' : 'by the API server')
 }
 
 export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
@@ -126,12 +89,16 @@ export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
   const failed = condition(job, 'Failed', 'True')
   if (!failed) return failedCreate(job, context) ?? causedBy(context, pods, 'The Job has not completed.')
   const late = failed.reason === 'DeadlineExceeded'
+  const workload = workloadOf(job, context.snapshot)
+  const deadline = `${workload === job ? '' : 'spec.jobTemplate.'}spec.activeDeadlineSeconds`
   return (
     causedBy(context, late ? [] : pods, `The Job failed with ${failed.reason}.`) ?? {
       reason: failed.reason ?? 'Failed',
       cause: late
         ? `The Job ran longer than its activeDeadlineSeconds of ${job.spec?.activeDeadlineSeconds}.`
         : 'The Job stopped retrying after its pods failed.',
+      isSymptom: true,
+      suspects: late ? [fieldOf(workload, deadline)] : undefined,
       evidence: conditionEvidence(failed),
       next: kubectl('describe', job, 'Check its limits and events'),
     }
@@ -141,5 +108,5 @@ export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
 export function diagnoseCronJob(cronJob: ApiObject, context: Context): RuleResult {
   const created = (job: ApiObject): number => Date.parse(job.metadata.creationTimestamp ?? '')
   const [latest] = context.snapshot.ownedBy('Job', cronJob).toSorted((a, b) => created(b) - created(a))
-  return causedBy(context, [latest], 'The latest Job has not succeeded.')
+  return failedCreate(cronJob, context) ?? causedBy(context, [latest], 'The latest Job has not succeeded.')
 }

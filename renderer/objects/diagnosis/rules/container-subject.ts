@@ -1,0 +1,35 @@
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { Container, ContainerStatus } from '../../../../main/api/generated/types.ts'
+import type { FieldPath } from '../../../shared/api/field-path.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { podField } from '../suspects.ts'
+
+/** A container that is being diagnosed. */
+export interface ContainerSubject {
+  readonly object: Stored<'Pod'>
+  readonly container: string
+  readonly snapshot: Snapshot
+  readonly spec: Container
+  readonly status: ContainerStatus
+  /** Where `spec` is in the pod. */
+  readonly path: FieldPath
+  /** "Container `web`" or "Init container `setup`". */
+  readonly title: string
+}
+
+/** What to edit, if that is known, and why. */
+export interface Lead {
+  /** Whole sentences. */
+  readonly why: string
+  readonly suspects: readonly [Suspect, ...Suspect[]]
+  /** The purpose of the next step. */
+  readonly fix: string
+}
+
+export function containerField(
+  { object, path, snapshot }: ContainerSubject,
+  field: FieldPath,
+  shown?: string,
+): Suspect {
+  return podField(object, [...path, ...field], snapshot, shown)
+}

@@ -1,0 +1,179 @@
+/** The only place that reads applications' logs. It names a field only if the error itself points to it. */
+import { code } from '../diagnosis.ts'
+import { isNear } from '../suspects.ts'
+import { nearestText, withoutValue } from './advice.ts'
+import {
+  commandInputs,
+  inputsOf,
+  mountedFiles,
+  mountInputs,
+  nearPath,
+  occurrences,
+  pathsIn,
+  placeOf,
+  variablesOf,
+  type Occurrence,
+} from './container-inputs.ts'
+import { containerField, type ContainerSubject, type Lead } from './container-subject.ts'
+
+const errorWords =
+  /error|emerg|fatal|panic|fail|invalid|illegal|unknown|unrecogni|unexpected|cannot|can't|can not|could not|couldn't|unable|not found|no such|not exist|denied|read-only|\bbad\b|missing|required|must |not set|unbound|^>>> /i
+const harmless = /\b(info|notice|debug|warn|warning)\b[\]:]/i
+/** The address may be right and the server down, so a failing call explains these better. */
+const networkError = /connect|timed? ?out|refused|unreachable|resolve|bad address/i
+const absence = /no such file|not found|not exist|nonexistent|can't cd/i
+const unsetWords =
+  /not (set|defined|specified|provided)|unset|unbound|undefined|required|missing|must|specify|KeyError/i
+/** A script that prints the error contains its words without causing it. */
+const printing = /\b(echo|printf|print|console\.\w+|raise|throw|exit\()[^;&|]*$/
+const errorsReadMax = 3
+const placesMax = 2
+const quoteMax = 160
+
+/** The last lines that report an error, last first. */
+function errorsIn(lines: readonly string[]): string[] {
+  const usage = lines.findIndex((line) => /^usage:/i.test(line))
+  return (usage < 0 ? lines : lines.slice(0, usage))
+    .filter((line) => errorWords.test(line) && !harmless.test(line))
+    .slice(-errorsReadMax)
+    .reverse()
+}
+
+/** The error without a timestamp and process ID, so that the finding stays the same from one run to the next. */
+function quoted(error: string): string {
+  const text = error.replace(/^.*\d\d:\d\d:\d\d\S* (\[\w+\] )?(\d+#\d+: )?/, '').replaceAll('`', "'")
+  return code(text.length > quoteMax ? `${text.slice(0, quoteMax)}…` : text.trim())
+}
+
+function isPrinted({ line }: Occurrence, word: string): boolean {
+  return line
+    .split(word)
+    .slice(0, -1)
+    .every((before) => printing.test(before))
+}
+
+/** The error names a file, and perhaps a line, that comes from a ConfigMap or Secret. */
+function inMountedFile(error: string, subject: ContainerSubject): Lead | undefined {
+  const named = pathsIn(error)
+  const file = mountedFiles(subject).find(({ path }) => named.includes(path))
+  if (!file) return undefined
+  const after = error.slice(error.lastIndexOf(file.path) + file.path.length)
+  const number = Number((/^['"]?: ?(\d+)/.exec(after) ?? /\bline:? (\d+)/i.exec(error))?.[1])
+  const line = file.text.split('\n')[number - 1]?.trim()
+  if (line === undefined && /denied|read-only/i.test(error)) return undefined
+  // A script in the file may only be reporting that something else failed.
+  if (line === undefined && networkError.test(error)) return undefined
+  const place = line === undefined ? file.place : `line ${number} of ${file.place}`
+  return {
+    why: `Its error points to ${place}${file.isSecret ? '' : `: ${quoted(error)}`}.`,
+    suspects: [line === undefined ? withoutValue(file.suspect()) : file.suspect(line)],
+    fix: line === undefined ? 'Correct the file' : `Correct line ${number}`,
+  }
+}
+
+/** The error names a path that does not exist, while a mount or a mounted file has nearly that path. */
+function besideMount(error: string, subject: ContainerSubject): Lead | undefined {
+  if (!absence.test(error)) return undefined
+  const files = mountedFiles(subject)
+  const mounts = mountInputs(subject)
+  for (const path of pathsIn(error)) {
+    const asked = occurrences(path, inputsOf(subject)).filter((each) => !isPrinted(each, path))
+    const ends = asked.slice(0, 1).map(({ input, line }) => input.suspect(line))
+    const prefix = (mount: string): string => path.split('/').slice(0, mount.split('/').length).join('/')
+    const isMounted = mounts.some(({ text }) => prefix(text) === text)
+    const mount = isMounted ? undefined : mounts.find(({ text }) => isNear(prefix(text), text))
+    const opening = `It cannot find ${code(path)}`
+    if (mount)
+      return {
+        why: `${opening}, and its volume is mounted at ${code(mount.text)}.`,
+        suspects: [mount.suspect(), ...ends],
+        fix: 'Make the two paths agree',
+      }
+    const siblings = files.filter((file) => file.path.replace(/[^/]+$/, '') === path.replace(/[^/]+$/, ''))
+    const file = siblings.find((each) => isNear(each.path, path)) ?? siblings[0]
+    if (!file || files.some((each) => each.path === path) || !isMounted) continue
+    const key = withoutValue(file.suspect())
+    return {
+      why: `${opening}, and the volume there has ${code(file.path)}, from ${file.place}.`,
+      suspects: ends[0] ? [ends[0], key] : [key],
+      fix: 'Make the two file names agree',
+    }
+  }
+  return undefined
+}
+
+/** The words that an error singles out, the most specific first. */
+function wordsNamedIn(error: string): string[] {
+  const phrases = [...error.matchAll(/(?<!\w)(?:'([^']+)'|"([^"]+)"|‘([^’]+)’)(?!\w)/g)].map(
+    ([, ...groups]) => groups.find(Boolean) ?? '',
+  )
+  const option = /(?:option|flag)(?: provided but not defined)?(?: --|:)? '?(-{0,2}[\w-]+)'?$/.exec(error)?.[1]
+  // Redis quotes a whole directive, and a shell puts the word between colons.
+  const directive = error.startsWith('>>> ') ? (phrases[0]?.match(/[^\s"]+/g) ?? []).reverse() : []
+  const between = /: ([^\s:]+): (?:command )?not found/.exec(error)?.[1]
+  const words = [option?.length === 1 ? `-${option}` : option, between, ...directive, ...phrases, ...pathsIn(error)]
+  return words.flatMap((word) => (word && word.length > 1 && !/\s/.test(word) ? word : []))
+}
+
+/** The error quotes a word that the container was given. */
+function inInput(error: string, subject: ContainerSubject): Lead | undefined {
+  if (networkError.test(error)) return undefined
+  const inputs = inputsOf(subject)
+  const program = subject.spec.command?.[0]
+  const named = wordsNamedIn(error).flatMap((word) => {
+    const found = occurrences(word, inputs).filter((each) => !isPrinted(each, word) && each.line !== program)
+    return found[0] && found.length <= placesMax ? [{ word, found, first: found[0] }] : []
+  })
+  const best = named.find(({ first }) => !first.input.isSecret) ?? named[0]
+  if (!best) return undefined
+  const { word, first } = best
+  const near = word.startsWith('/') ? nearPath(word, inputs) : undefined
+  const others = [...named.flatMap(({ found }) => found), ...(near ? [near] : [])]
+    .filter(({ input }) => input !== first.input && !input.isSecret)
+    .slice(0, placesMax)
+  // Redis' line also has the directive's value, which may be a password.
+  const isPrivate = named.some((each) => each.first.input.isSecret) || error.startsWith('>>> ')
+  const subjectText = first.input.isSecret ? 'the value of' : `${code(word)}, from`
+  return {
+    why: `Its error names ${subjectText} ${placeOf(first)}${isPrivate ? '' : `: ${quoted(error)}`}.${near ? nearestText(word, [near.path], 'path') : ''}`,
+    suspects: [first.input.suspect(first.line), ...others.map(({ input, line }) => input.suspect(line))],
+    fix: 'Correct what the error names',
+  }
+}
+
+/** The log asks for a variable that is not set. */
+function unsetVariable(lines: readonly string[], subject: ContainerSubject): Lead | undefined {
+  const complaints = errorsIn(lines).filter((line) => unsetWords.test(line))
+  if (complaints.length === 0) return undefined
+  const variables = variablesOf(subject)
+  const namesIn = (some: readonly string[]): string[] =>
+    (some.join('\n').match(/\b[A-Z][A-Z\d]*(?:_[A-Z\d]+)+\b|(?<=: |\$)[A-Z]{3,}(?=: (?:param|unbound))/g) ?? []).filter(
+      (name) => !variables.some((each) => each.name === name),
+    )
+  for (const name of namesIn(lines)) {
+    const near = variables.find((each) => isNear(each.name, name))
+    if (near)
+      return {
+        why: `Its log asks for variable ${code(name)}, but it is given ${code(near.name)}.`,
+        suspects: [near.declaration()],
+        fix: `Rename it to ${name}`,
+      }
+  }
+  const [name] = namesIn(complaints.toReversed())
+  if (!name || subject.spec.envFrom?.length) return undefined
+  const uses = occurrences(name, commandInputs(subject))
+  if (uses.length > 0 && uses.every((use) => isPrinted(use, name))) return undefined
+  return {
+    why: `Its log asks for variable ${code(name)}, which is not set.`,
+    suspects: [withoutValue(containerField(subject, ['env']))],
+    fix: `Set ${name}`,
+  }
+}
+
+/** What to edit, by the last lines that a container wrote before it failed. */
+export function leadInLog(lines: readonly string[], subject: ContainerSubject): Lead | undefined {
+  const errors = errorsIn(lines)
+  const firstLead = (read: (error: string, subject: ContainerSubject) => Lead | undefined): Lead | undefined =>
+    errors.map((error) => read(error, subject)).find(Boolean)
+  return unsetVariable(lines, subject) ?? firstLead(besideMount) ?? firstLead(inMountedFile) ?? firstLead(inInput)
+}
