@@ -1,8 +1,9 @@
 /** What every finding has, whether a rule over API objects or a reading of the machines made it. */
 
-/** The window quotes `words`. A `script` holds only fixed text and IDs. */
+/** The window quotes `words`, and pipes `input` to them. A `script` holds only fixed text and IDs. */
 export type ShellCommand =
-  { readonly words: readonly string[]; readonly node?: string } | { readonly script: string; readonly node: string }
+  | { readonly words: readonly string[]; readonly node?: string; readonly input?: string }
+  | { readonly script: string; readonly node: string }
 
 export interface ObjectId {
   readonly group: string
@@ -29,9 +30,9 @@ export interface Suspect {
 export interface FieldChange {
   readonly path: string
   /** Absent if the field was added. */
-  readonly before?: string
+  readonly before?: string | undefined
   /** Absent if the field was removed. */
-  readonly after?: string
+  readonly after?: string | undefined
 }
 
 export interface Change {

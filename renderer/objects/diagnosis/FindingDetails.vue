@@ -7,7 +7,9 @@ import { call } from '../../shared/bridge/bridge.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import DashboardLink from '../../shared/components/DashboardLink.vue'
+import CheckedList from './CheckedList.vue'
 import type { Finding } from './diagnosis.ts'
+import FindingHistory from './FindingHistory.vue'
 import ImageRemedies from './ImageRemedies.vue'
 import { logPath } from './log-path.ts'
 import WaitActions from './WaitActions.vue'
@@ -40,7 +42,14 @@ watch(
 
 <template>
   <div class="details">
-    <div>
+    <FindingHistory v-if="finding.history" :history="finding.history" class="wide" />
+    <CheckedList
+      v-if="finding.checked"
+      :checked="finding.checked"
+      :has-suspect="!!finding.suspects?.length"
+      class="wide"
+    />
+    <div v-if="finding.evidence.length || finding.log">
       <h3>Evidence</h3>
       <dl>
         <div v-for="(item, index) in finding.evidence" :key="index">
@@ -73,6 +82,10 @@ watch(
   font-size: var(--size-2);
   overflow-wrap: anywhere;
 }
+.wide {
+  grid-column: 1 / -1;
+}
+
 h3 {
   margin-bottom: var(--space-1);
   font-size: var(--size-2);

@@ -1,12 +1,14 @@
 <script setup lang="ts">
 import { computed, toRaw } from 'vue'
-import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { referenceTo, sameReference, type ApiObject } from '../../shared/api/object.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import CauseText from './CauseText.vue'
 import { createDiagnoser } from './diagnose.ts'
 import FindingDetails from './FindingDetails.vue'
 import HiddenNotice from './HiddenNotice.vue'
+import { countedProblems, markOf } from './marks.ts'
 import ReasonLabel from './ReasonLabel.vue'
+import SuspectList from './SuspectList.vue'
 import { useSnapshot } from './use-snapshot.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -19,9 +21,15 @@ const lab = useLab()
 const inScope = computed(
   () => !lab.remote?.namespace || [undefined, lab.remote.namespace].includes(props.object.metadata.namespace),
 )
-const diagnosis = computed(() =>
-  visibility.visible && inScope.value ? createDiagnoser(snapshot)(toRaw(props.object)) : undefined,
-)
+const diagnosis = computed(() => {
+  if (!visibility.visible || !inScope.value) return undefined
+  const own = createDiagnoser(snapshot)(toRaw(props.object))
+  const caused = countedProblems.value.find(({ culprit }) =>
+    sameReference(culprit && referenceTo(culprit), referenceTo(props.object)),
+  )
+  return caused && (!own || own.warning) ? caused.diagnosis : own
+})
+const isVictim = computed(() => diagnosis.value && markOf(props.object, diagnosis.value, snapshot).isVictim)
 </script>
 
 <template>
@@ -29,13 +37,16 @@ const diagnosis = computed(() =>
   <section v-if="diagnosis || visibility.mode !== 'shown'" class="diagnosis" aria-label="Diagnosis" tabindex="-1">
     <HiddenNotice v-if="!visibility.visible" />
     <template v-else-if="diagnosis">
-      <div class="summary" :class="{ warning: diagnosis.warning }">
-        <h2><ReasonLabel :finding="diagnosis" /></h2>
+      <div class="summary" :class="{ warning: diagnosis.warning, victim: isVictim }">
+        <h2><ReasonLabel :finding="diagnosis" :is-victim="isVictim" /></h2>
         <p v-if="diagnosis.effect" class="second effect">
-          <CauseText :text="diagnosis.effect" /> Traced to {{ diagnosis.origin.kind }}
-          <ObjectLink :reference="referenceTo(diagnosis.origin)" />
+          <CauseText :text="diagnosis.effect" />
+          <template v-if="!diagnosis.suspects?.length && diagnosis.origin.metadata.uid !== object.metadata.uid">
+            Traced to {{ diagnosis.origin.kind }} <ObjectLink :reference="referenceTo(diagnosis.origin)" />
+          </template>
         </p>
         <p class="selectable"><CauseText :text="diagnosis.cause" /></p>
+        <SuspectList v-if="diagnosis.suspects?.length" :suspects="diagnosis.suspects" />
       </div>
       <FindingDetails :key="diagnosis.origin.metadata.name" :finding="diagnosis" />
     </template>
@@ -62,6 +73,10 @@ const diagnosis = computed(() =>
 .summary.warning {
   background: color-mix(in srgb, var(--warning) 9%, var(--depth-2));
 }
+.summary.victim {
+  background: var(--depth-1);
+}
+
 .effect {
   font-size: var(--size-2);
 }

@@ -1,19 +1,45 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import { identityOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import type { Suspect } from '../../../preload/contract/finding.ts'
+import { identityOf, referenceTo } from '../../shared/api/object.ts'
 import { counted } from '../../shared/format/number.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
+import { templatePathOf } from '../relations/pod-template.ts'
 import CauseText from './CauseText.vue'
 import type { Finding } from './diagnosis.ts'
+import { useExpectedDenials } from './expected-denials.ts'
 import FindingDetails from './FindingDetails.vue'
+import type { Problem } from './problems.ts'
 import ReasonLabel from './ReasonLabel.vue'
+import SuspectList from './SuspectList.vue'
+import SuspectText from './SuspectText.vue'
 
-/** `objects` starts with the origin of the problem. */
-const props = defineProps<{ finding: Finding; objects: readonly ApiObject[]; initiallyOpen: boolean }>()
+/** `problem` is absent for a finding that concerns no object. */
+const props = defineProps<{ finding: Finding; problem?: Problem; initiallyOpen: boolean }>()
+const expected = useExpectedDenials()
 const open = ref(props.initiallyOpen)
-const origin = computed(() => props.objects[0] && referenceTo(props.objects[0]))
 const linksMax = 12
+const effectsMax = 3
+
+const subject = computed((): Suspect | undefined => {
+  const origin = props.problem?.diagnosis.origin
+  return props.finding.suspects?.[0] ?? (origin && { target: referenceTo(origin) })
+})
+const victims = computed(() => {
+  const { diagnosis, affected = [], culprit } = props.problem ?? {}
+  return diagnosis ? [diagnosis.origin, ...affected].filter((object) => object !== culprit) : []
+})
+const othersCount = computed(() => (props.finding.suspects?.length ? victims.value.length : victims.value.length - 1))
+const effects = computed(() => {
+  // What happens to pods says more than their controllers' replica counts.
+  const members = (props.problem?.members ?? []).filter(({ object }) => !templatePathOf(object))
+  return [...new Set(members.flatMap(({ diagnosis }) => diagnosis.effect || []))].slice(0, effectsMax)
+})
+const denials = computed(() =>
+  props.finding.warning ? (props.problem?.members ?? []).flatMap(({ diagnosis }) => diagnosis.denial ?? []) : [],
+)
+const isExpected = computed(() => denials.value.length > 0 && denials.value.every(expected.has))
 </script>
 
 <template>
@@ -23,23 +49,34 @@ const linksMax = 12
         <ReasonLabel :finding="finding" class="why" />
         <span class="words">
           <CauseText :text="finding.cause" />
-          <span v-if="origin" class="third where">
-            {{ origin.kind }} <span class="fact second">{{ origin.name }}</span>
-            <template v-if="origin.namespace"> in {{ origin.namespace }}</template>
-            <template v-if="objects.length > 1"> · affects {{ counted(objects.length - 1, 'other object') }}</template>
+          <span v-if="subject" class="second where">
+            <SuspectText :suspect="subject" />
+            <template v-if="othersCount > 0"> · affects {{ counted(othersCount, 'other object') }}</template>
+            <template v-if="finding.checked && !finding.suspects?.length"> · cause not known</template>
           </span>
         </span>
         <ChevronRight :size="15" class="chevron third" aria-hidden="true" />
       </button>
     </h2>
     <div v-if="open" class="body">
+      <SuspectList v-if="finding.suspects?.length" :suspects="finding.suspects" />
+      <div v-if="victims.length" class="victims">
+        <h3>Affected</h3>
+        <p v-for="effect in effects" :key="effect" class="second"><CauseText :text="effect" /></p>
+        <ul class="objects" aria-label="Affected objects">
+          <li v-for="object in victims.slice(0, linksMax)" :key="identityOf(object)">
+            <span class="third">{{ object.kind }}</span><ObjectLink :reference="referenceTo(object)" />
+          </li>
+          <li v-if="victims.length > linksMax" class="third">and {{ victims.length - linksMax }} more</li>
+        </ul>
+      </div>
       <FindingDetails :finding="finding" />
-      <ul v-if="objects.length" class="objects" aria-label="Affected objects">
-        <li v-for="object in objects.slice(0, linksMax)" :key="identityOf(object)">
-          <span class="third">{{ object.kind }}</span><ObjectLink :reference="referenceTo(object)" />
-        </li>
-        <li v-if="objects.length > linksMax" class="third">and {{ objects.length - linksMax }} more</li>
-      </ul>
+      <p v-if="denials.length" class="expected second">
+        <button class="button" @click="expected.set(denials, !isExpected)">
+          {{ isExpected ? 'Report it again' : 'Mark as expected' }}
+        </button>
+        {{ isExpected ? 'You marked this denial as expected.' : 'A denial may be intended.' }}
+      </p>
     </div>
   </li>
 </template>
@@ -85,6 +122,24 @@ const linksMax = 12
   gap: var(--space-3);
   padding: var(--space-2) var(--space-4) var(--space-3) 208px;
 }
+.victims {
+  display: grid;
+  gap: 3px;
+  font-size: var(--size-2);
+}
+
+h3 {
+  font-size: inherit;
+  font-weight: 600;
+}
+
+.expected {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  font-size: var(--size-2);
+}
+
 .objects {
   display: flex;
   flex-wrap: wrap;

@@ -7,14 +7,15 @@ import { useApiOutage } from './api-outage.ts'
 import { findingsWithoutObjects } from './component-problems.ts'
 import HiddenNotice from './HiddenNotice.vue'
 import ProblemCard from './ProblemCard.vue'
-import { checkedKinds, findProblems } from './problems.ts'
-import { notInCatalogue } from './rules/image.ts'
+import { checkedKinds, findExpected, findProblems, type Problem } from './problems.ts'
 import { describeFailures, useSnapshot } from './use-snapshot.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useImages } from '../../shared/stores/images.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 
 const components = useComponents()
+const images = useImages()
 const lab = useLab()
 const scope = computed(() => (lab.remote?.namespace ? `namespace ${lab.remote.namespace}` : 'all namespaces'))
 const visibility = useDiagnosisVisibility()
@@ -27,6 +28,9 @@ const pageSize = 50
 const limit = ref(pageSize)
 const filter = ref('')
 const problems = computed(() => (visibility.visible && !loading.value ? findProblems(snapshot) : []))
+const expected = computed(() => (visibility.visible && !loading.value ? findExpected(snapshot) : []))
+/** The lab lacks the image, which is no mistake of the user's. */
+const hasRemedy = ({ diagnosis: { image } }: Problem): boolean => !!image && images.missingFor(image) !== undefined
 const others = computed(() =>
   visibility.visible ? findingsWithoutObjects(snapshot.sources.componentProblems(), problems.value, outage.value) : [],
 )
@@ -34,15 +38,15 @@ const all = computed(() => [...others.value, ...problems.value.map(({ diagnosis 
 const matches = (text: string): boolean => text.toLowerCase().includes(filter.value.trim().toLowerCase())
 const matchingOthers = computed(() => others.value.filter(({ reason, cause }) => [reason, cause].some(matches)))
 const matching = computed(() => {
-  return problems.value.filter(({ diagnosis: { origin, reason, cause }, affected }) => {
-    const names = [origin, ...affected].map(
+  return problems.value.filter(({ diagnosis: { origin, reason, cause }, affected, culprit }) => {
+    const names = [origin, ...affected, culprit ?? origin].map(
       ({ kind, metadata }) => `${kind} ${metadata.namespace ?? ''}/${metadata.name}`,
     )
     return [reason, cause, ...names].some(matches)
   })
 })
 const sentence = computed(() => {
-  if (all.value.length === 0) return `Unhealthy objects in ${scope.value}, grouped by root cause.`
+  if (all.value.length === 0) return `What is broken in ${scope.value}, grouped by root cause.`
   const warnings = all.value.filter(({ warning }) => warning).length
   const errors = all.value.length - warnings
   return `${counted(errors, 'error')} and ${counted(warnings, 'warning')} in ${scope.value}, grouped by root cause.`
@@ -83,15 +87,14 @@ function moveFocus(event: KeyboardEvent, by: number): void {
           v-for="(finding, index) in matchingOthers"
           :key="finding.cause"
           :finding="finding"
-          :objects="[]"
           :initially-open="index === 0"
         />
         <ProblemCard
-          v-for="{ id, diagnosis, affected } in matching.slice(0, limit)"
-          :key="id"
-          :finding="diagnosis"
-          :objects="[diagnosis.origin, ...affected]"
-          :initially-open="problems.length === 1 || diagnosis.cause.includes(notInCatalogue)"
+          v-for="problem in matching.slice(0, limit)"
+          :key="problem.id"
+          :finding="problem.diagnosis"
+          :problem="problem"
+          :initially-open="problems.length === 1 || hasRemedy(problem)"
         />
       </ul>
       <EmptyState v-else-if="components.awaitsApiServer && !all.length" title="No problems found"
@@ -102,18 +105,41 @@ function moveFocus(event: KeyboardEvent, by: number): void {
       <EmptyState v-else-if="!failures.length" title="No problems found">
         Checked {{ counted(snapshot.list('Node').length, 'node') }}, {{ counted(snapshot.list('Pod').length, 'pod') }},
         {{ lab.remote ? '' : 'the control plane,' }} workloads, Services, routes{{
-          lab.remote ? ' and storage' : ', storage and custom resources'
+          lab.remote
+            ? ', storage and references'
+            : ', storage, custom resources, references and the calls that pods make'
         }}. The list updates as the cluster changes.
       </EmptyState>
       <EmptyState v-else title="No problems in what could be read" />
       <button v-if="matching.length > limit" class="button" @click="limit += pageSize">
         Show more ({{ matching.length - limit }} left)
       </button>
+      <details v-if="expected.length" class="expected">
+        <summary class="second">{{ counted(expected.length, 'expected denial') }}</summary>
+        <ul class="problems" aria-label="Expected denials">
+          <ProblemCard
+            v-for="problem in expected"
+            :key="problem.id"
+            :finding="problem.diagnosis"
+            :problem="problem"
+            :initially-open="false"
+          />
+        </ul>
+      </details>
     </template>
   </Dashboard>
 </template>
 
 <style scoped>
+.expected {
+  flex: none;
+}
+
+summary {
+  margin-bottom: var(--space-2);
+  font-size: var(--size-2);
+}
+
 .problems {
   flex: none;
   border: 1px solid var(--hairline);

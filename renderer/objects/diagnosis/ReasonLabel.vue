@@ -3,14 +3,16 @@ import { TriangleAlert } from '@lucide/vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import type { Finding } from './diagnosis.ts'
 
-defineProps<{ finding: Finding }>()
+/** `isVictim`: the label is for an object that suffers from the finding, and is not its culprit. */
+defineProps<{ finding: Finding; isVictim?: boolean | undefined }>()
 </script>
 
 <template>
-  <span class="reason" :class="{ warning: finding.warning }">
-    <TriangleAlert v-if="finding.warning" :size="13" role="img" aria-label="Warning" />
+  <span class="reason" :class="{ warning: finding.warning, victim: isVictim }">
+    <StateMark v-if="isVictim" mark="pending" :size="13" label="Affected" />
+    <TriangleAlert v-else-if="finding.warning" :size="13" role="img" aria-label="Warning" />
     <StateMark v-else mark="failed" :size="13" label="Error" />
-    {{ finding.reason }}
+    {{ isVictim ? 'Affected by:' : '' }} {{ finding.reason }}
   </span>
 </template>
 
@@ -26,5 +28,9 @@ defineProps<{ finding: Finding }>()
 }
 .warning {
   color: var(--warning);
+}
+
+.victim {
+  color: var(--text-second);
 }
 </style>

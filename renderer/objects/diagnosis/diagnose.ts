@@ -1,15 +1,23 @@
-import { groupOf, type ApiObject, gatewayGroup } from '../../shared/api/object.ts'
+import type { FailingCall } from '../../../preload/contract/evidence.ts'
+import { workloadKey } from '../../../main/api/machinery/workloads.ts'
+import { groupOf, keyOf, referenceTo, type ApiObject, gatewayGroup } from '../../shared/api/object.ts'
+import { callsOf, explainCall } from './calls/calls.ts'
 import { withComponentCause } from './component-problems.ts'
 import type { Context, Diagnosis, RuleResult } from './diagnosis.ts'
+import { pastOf, type Past } from './history/history.ts'
+import { revisionsOf, type Revision } from './history/revisions.ts'
 import { diagnoseClaim } from './rules/claim.ts'
 import { diagnoseLease, diagnoseNode } from './rules/cluster.ts'
 import { diagnoseDeletion } from './rules/deletion.ts'
 import { diagnoseGateway, diagnoseGatewayClass } from './rules/gateway.ts'
 import { diagnoseIngress, diagnoseService } from './rules/network.ts'
 import { diagnosePod } from './rules/pod.ts'
+import { withCalls } from './rules/pod-calls.ts'
+import { withReferences } from './rules/references.ts'
 import { diagnoseRoute, isRoute } from './rules/route.ts'
 import { diagnoseApiService, diagnoseAutoscaler, diagnoseBudget, diagnoseStatus } from './rules/status.ts'
 import { withWait } from './rules/wait.ts'
+import { diagnoseWebhooks } from './rules/webhook.ts'
 import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './rules/workload.ts'
 import { isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
 
@@ -26,6 +34,8 @@ const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) 
   DaemonSet: diagnoseReplicated,
   Job: diagnoseJob,
   CronJob: diagnoseCronJob,
+  MutatingWebhookConfiguration: diagnoseWebhooks,
+  ValidatingWebhookConfiguration: diagnoseWebhooks,
 }
 
 type Rule = (object: ApiObject, context: Context) => RuleResult
@@ -39,25 +49,72 @@ const otherRules = new Map<string, Rule>([
   [`${gatewayGroup}/Gateway`, diagnoseGateway],
 ])
 
-/** The returned function caches its results, so create a new one when the snapshot changes. */
-export function createDiagnoser(snapshot: Snapshot): Context['diagnose'] {
-  const results = new Map<ApiObject, Diagnosis | undefined>()
-  const context = { snapshot, diagnose }
-  function diagnose(object: ApiObject | undefined): Diagnosis | undefined {
-    if (!object) return undefined
-    if (!results.has(object)) {
-      // Breaks cycles, such as a scheduler whose own pod waits for a scheduler.
-      results.set(object, undefined)
-      const own = diagnoseDeletion(object, context) ?? applyRule(object.kind as KindName, object, context)
-      const result = withWait(object, own, context)
-      results.set(
-        object,
-        result && withComponentCause({ origin: object, ...result }, snapshot.sources.componentProblems()),
-      )
-    }
-    return results.get(object)
+interface Engine extends Context {
+  readonly explainCall: (call: FailingCall) => Diagnosis | undefined
+}
+
+/** Caches a function. A call that leads back to itself gets undefined, such as a scheduler that waits for a scheduler. */
+function once<K>(compute: (key: K) => Diagnosis | undefined): (key: K | undefined) => Diagnosis | undefined {
+  const results = new Map<K, Diagnosis | undefined>()
+  return (key) => {
+    if (key === undefined) return undefined
+    if (!results.has(key)) results.set(key, undefined).set(key, compute(key))
+    return results.get(key)
   }
-  return diagnose
+}
+
+function createEngine(snapshot: Snapshot): Engine {
+  const engine: Engine = {
+    snapshot,
+    diagnose: once((object: ApiObject) => {
+      const own = diagnoseDeletion(object, engine) ?? applyRule(object.kind as KindName, object, engine)
+      const called = isKind(object, 'Pod') ? withCalls(object, own, engine) : own
+      const result = withWait(object, withReferences(object, called, engine), engine)
+      return result && withComponentCause({ origin: object, ...result }, snapshot.sources.componentProblems())
+    }),
+    explainCall: once((call: FailingCall) => explainCall(call, engine)),
+    failingCalls: (pod, matches) =>
+      callsOf(pod, snapshot)
+        .filter(matches)
+        .flatMap((call) => engine.explainCall(call) ?? []),
+  }
+  return engine
+}
+
+function isGoneIn(snapshot: Snapshot, { call, origin, isUnused }: Diagnosis): boolean {
+  const engine = createEngine(snapshot)
+  const isOfCall = call && call.failure.type !== 'webhook'
+  const left = isOfCall ? engine.explainCall(call) : engine.diagnose(snapshot.find(referenceTo(origin)) ?? undefined)
+  return !left || (left.isUnused === true && !isUnused)
+}
+
+export interface Diagnoser {
+  (object: ApiObject | undefined): Diagnosis | undefined
+  readonly ofCall: (call: FailingCall) => Diagnosis | undefined
+}
+
+/** The returned function caches its results, so create a new one when the snapshot changes. */
+export function createDiagnoser(snapshot: Snapshot): Diagnoser {
+  const engine = createEngine(snapshot)
+  const pasts = new Map<string, Past>()
+  let revisions: readonly Revision[] | undefined
+  const allRevisions = (): readonly Revision[] => (revisions ??= revisionsOf(snapshot.sources.writes(), snapshot))
+  const withPast = (diagnosis: Diagnosis | undefined): Diagnosis | undefined => {
+    if (!diagnosis) return undefined
+    const { origin, call, cause } = diagnosis
+    // Replicas that fail in the same way have the same history.
+    const key = `${call?.id ?? (origin.kind === 'Pod' ? workloadKey(origin.metadata) : keyOf(referenceTo(origin)))} ${cause}`
+    if (!pasts.has(key))
+      pasts.set(
+        key,
+        pastOf(diagnosis, snapshot, allRevisions, (other) => isGoneIn(other, diagnosis)),
+      )
+    return { ...diagnosis, ...pasts.get(key) }
+  }
+  return Object.assign(
+    once((object: ApiObject) => withPast(engine.diagnose(object))),
+    { ofCall: (call: FailingCall) => withPast(engine.explainCall(call)) },
+  )
 }
 
 function applyRule<K extends KindName>(kind: K, object: ApiObject, context: Context): RuleResult {
@@ -74,5 +131,6 @@ function otherRuleFor(object: ApiObject): Rule | undefined {
  * Such objects, like an autoscaler with new metrics, can change without a new count of the problems.
  */
 export function mayMatter(object: ApiObject, diagnose: Context['diagnose']): boolean {
-  return groupOf(object.apiVersion) === gatewayGroup || object.kind === 'ReplicationController' || !!diagnose(object)
+  const isRead = ['ReplicationController', 'PodDisruptionBudget'].includes(object.kind)
+  return isRead || groupOf(object.apiVersion) === gatewayGroup || !!diagnose(object)
 }

@@ -1,6 +1,7 @@
 import type { RemedyAddon } from '../../../preload/contract/addons.ts'
 import type { InstanceKey } from '../../../preload/contract/component-health.ts'
 import type { Wait } from '../../../preload/contract/debugger.ts'
+import type { FailingCall } from '../../../preload/contract/evidence.ts'
 import type { Explanation } from '../../../preload/contract/finding.ts'
 import { conditionsOf } from '../../shared/api/health.ts'
 import { groupOf, type ApiObject } from '../../shared/api/object.ts'
@@ -38,6 +39,14 @@ export interface Finding extends Explanation {
   readonly isSymptom?: boolean | undefined
   /** Marks a warning rather than an error: the state may be intended, or the cause is only inferred. */
   readonly warning?: boolean
+  /** A broken reference that nothing is known to need. It ranks last. */
+  readonly isUnused?: boolean | undefined
+  /** Identifies a call that a policy or RBAC denies, so that the user can mark it as expected. */
+  readonly denial?: string | undefined
+  /** The failing call that this explains. */
+  readonly call?: FailingCall | undefined
+  /** The objects besides the origin in which a change could have caused it. */
+  readonly path?: readonly ApiObject[] | undefined
   readonly evidence: readonly Evidence[]
   readonly log?: LogSource | undefined
   readonly next: NextStep
@@ -52,10 +61,10 @@ export interface Finding extends Explanation {
 }
 
 export interface Diagnosis extends Finding {
-  /** The object that the cause is about. */
+  /** The object on which the cause was found. The culprit is the first suspect, if there is one. */
   readonly origin: ApiObject
   /** The effect on the diagnosed object, when that object is not the origin. */
-  readonly effect?: string
+  readonly effect?: string | undefined
 }
 
 export type RuleResult = Finding | Diagnosis | undefined
@@ -63,6 +72,8 @@ export type RuleResult = Finding | Diagnosis | undefined
 export interface Context {
   readonly snapshot: Snapshot
   readonly diagnose: (object: ApiObject | undefined) => Diagnosis | undefined
+  /** The causes of those calls of a pod that `matches`. */
+  readonly failingCalls: (pod: Stored<'Pod'>, matches: (call: FailingCall) => boolean) => Diagnosis[]
 }
 
 /** Attributes an effect to the first unhealthy object among the suspects, preferring errors to warnings. */

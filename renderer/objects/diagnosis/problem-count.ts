@@ -8,6 +8,7 @@ import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
 import { useApiOutage } from './api-outage.ts'
 import { findingsWithoutObjects } from './component-problems.ts'
 import { createDiagnoser, mayMatter } from './diagnose.ts'
+import { countedProblems, marksOf } from './marks.ts'
 import { checkedKinds, findProblems } from './problems.ts'
 import { Snapshot, type OtherKinds, type Stored } from './snapshot.ts'
 import { useSnapshot } from './use-snapshot.ts'
@@ -83,16 +84,9 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   )
 
   const effect = new ReactiveEffect(() => {
-    const diagnose = createDiagnoser(snapshot)
-    const problems = live.loading.value ? [] : findProblems(snapshot, diagnose)
-    findings.publish(
-      problems
-        .flatMap(({ diagnosis, affected }) => [diagnosis.origin, ...affected])
-        .map((object) => {
-          const { reason, warning, effect } = diagnose(object)!
-          return [object.metadata.uid ?? '-', { reason, warning, effect }]
-        }),
-    )
+    const problems = live.loading.value ? [] : findProblems(snapshot)
+    findings.publish(marksOf(problems, snapshot))
+    countedProblems.value = problems
     const all = [
       ...findingsWithoutObjects(snapshot.sources.componentProblems(), problems, outage.value),
       ...problems.map(({ diagnosis }) => diagnosis),
@@ -106,6 +100,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
   onScopeDispose(() => {
     recount.cancel()
     findings.publish([])
+    countedProblems.value = []
   })
 }
 

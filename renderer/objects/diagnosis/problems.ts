@@ -1,20 +1,34 @@
-import { referenceTo, type ApiObject, keyOf } from '../../shared/api/object.ts'
-import { createDiagnoser } from './diagnose.ts'
-import type { Diagnosis } from './diagnosis.ts'
-import { isKind, type KindName, type Snapshot } from './snapshot.ts'
+import type { Suspect } from '../../../preload/contract/finding.ts'
 import { groupBy } from '../../shared/api/group-by.ts'
+import { keyOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
+import { podNamed } from './calls/call.ts'
+import { keepsFailing } from './calls/calls.ts'
+import { createDiagnoser } from './diagnose.ts'
+import { condition, type Diagnosis } from './diagnosis.ts'
+import { isKind, type KindName, type Snapshot } from './snapshot.ts'
+
+/** An object, and what a root cause does to it. */
+export interface Member {
+  readonly object: ApiObject
+  readonly diagnosis: Diagnosis
+}
 
 export interface Problem {
   readonly id: string
   readonly diagnosis: Diagnosis
-  /** The other objects with this root cause. */
+  /** The object to edit. Absent if that is a file, has been deleted or is not known. */
+  readonly culprit: ApiObject | undefined
+  /** The objects with this root cause, other than the diagnosis' origin. */
   readonly affected: readonly ApiObject[]
+  readonly members: readonly Member[]
 }
 
 /** In display order: cluster-wide causes first. The snapshot's other kinds follow. */
 export const checkedKinds: readonly KindName[] = [
   'Lease',
   'Node',
+  'MutatingWebhookConfiguration',
+  'ValidatingWebhookConfiguration',
   'Namespace',
   'Ingress',
   'Service',
@@ -29,7 +43,23 @@ export const checkedKinds: readonly KindName[] = [
   'PersistentVolume',
   'ConfigMap',
   'Secret',
+  'NetworkPolicy',
+  'ServiceAccount',
+  'RoleBinding',
+  'ClusterRoleBinding',
 ]
+
+const isExpected = ({ denial, warning }: Diagnosis, snapshot: Snapshot): boolean =>
+  warning === true && denial !== undefined && snapshot.sources.isExpected(denial)
+
+/** The calls that keep failing. A pod's own diagnosis shows only one of them. */
+function failingCalls(snapshot: Snapshot, diagnose: ReturnType<typeof createDiagnoser>): Member[] {
+  return (snapshot.sources.evidence()?.calls ?? []).flatMap((call) => {
+    const diagnosis = keepsFailing(call, snapshot) ? diagnose.ofCall(call) : undefined
+    const caller = call.caller.type === 'pod' ? podNamed(snapshot, call.caller.pod) : undefined
+    return diagnosis ? [{ object: caller ?? diagnosis.origin, diagnosis }] : []
+  })
+}
 
 /** One entry per root cause, errors first. Replicas that fail in the same way count as one. */
 export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snapshot)): Problem[] {
@@ -38,25 +68,99 @@ export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snap
     ...snapshot.sources.otherKinds().values(),
   ]
     .flat()
-    .filter((object) => diagnose(object))
-  const rank = ({ diagnosis: { origin, warning } }: Problem): number => {
-    const index = checkedKinds.findIndex((kind) => isKind(origin, kind))
-    return (warning ? checkedKinds.length + 1 : 0) + (index < 0 ? checkedKinds.length : index)
-  }
-  return [...groupBy(unhealthy, (object) => [problemId(diagnose(object)!)])]
-    .map(([id, objects]): Problem => {
-      const { origin } = diagnose(objects[0])!
-      return { id, diagnosis: diagnose(origin)!, affected: objects.filter((object) => object !== origin) }
+    .flatMap((object): Member[] => {
+      const diagnosis = diagnose(object)
+      return diagnosis ? [{ object, diagnosis }] : []
     })
-    .sort((a, b) => rank(a) - rank(b) || a.id.localeCompare(b.id))
+  const calls = failingCalls(snapshot, diagnose).filter(({ diagnosis }) => !isExpected(diagnosis, snapshot))
+  return problemsOf([...unhealthy, ...calls], snapshot)
 }
 
-function problemId({ origin, reason, instance, waitsFor }: Diagnosis): string {
+/** The denials that the user has marked as expected, and that still happen. */
+export function findExpected(snapshot: Snapshot, diagnose = createDiagnoser(snapshot)): Problem[] {
+  return problemsOf(
+    failingCalls(snapshot, diagnose).filter(({ diagnosis }) => isExpected(diagnosis, snapshot)),
+    snapshot,
+  )
+}
+
+function problemsOf(members: readonly Member[], snapshot: Snapshot): Problem[] {
+  const groups = [...groupBy(members, ({ diagnosis }) => [problemId(diagnosis)])]
+    .map(([id, list]) => ({ id, members: list, lead: leadOf(list) }))
+    .sort((a, b) => rankOf(a.lead) - rankOf(b.lead) || a.id.localeCompare(b.id))
+  // A lesser finding about a field that a greater one already names is the same fault, seen from its other end.
+  const bySuspect = new Map<string, Member[]>()
+  const kept = groups.filter(({ members: own, lead: { suspects = [], warning, checked } }) => {
+    const greater = suspects[0] && (warning || checked) ? bySuspect.get(suspectKey(suspects[0])) : undefined
+    if (greater && suspects[0]?.value !== undefined) {
+      greater.push(...own)
+      return false
+    }
+    for (const suspect of suspects) if (!bySuspect.has(suspectKey(suspect))) bySuspect.set(suspectKey(suspect), own)
+    return true
+  })
+  return kept.map(({ id, members: all, lead }) => ({
+    id,
+    diagnosis: all.some(({ object }) => hasFailedForGood(object)) ? withoutUndo(lead) : lead,
+    culprit: culpritOf(lead, snapshot),
+    affected: [...new Set(all.map(({ object }) => object))].filter((object) => object !== lead.origin),
+    members: all,
+  }))
+}
+
+export function culpritOf({ suspects }: Diagnosis, snapshot: Snapshot): ApiObject | undefined {
+  const target = suspects?.[0]?.target
+  return (target && 'kind' in target && snapshot.find(target)) || undefined
+}
+
+/** The diagnosis that speaks for a group. It is an error if any of them is. */
+function leadOf(members: readonly Member[]): Diagnosis {
+  const score = ({ object, diagnosis }: Member): number =>
+    (diagnosis.warning ? 0 : 8) +
+    (diagnosis.isUnused ? 0 : 4) +
+    (diagnosis.call ? 2 : 0) +
+    Number(object === diagnosis.origin)
+  const { diagnosis } = members.reduce((best, each) => (score(each) > score(best) ? each : best))
+  return { ...diagnosis, effect: undefined }
+}
+
+/** Errors, then warnings, then unused references. In each, known causes come before symptoms. */
+function rankOf({ origin, warning, isUnused, checked, suspects }: Diagnosis): number {
+  const index = checkedKinds.findIndex((kind) => isKind(origin, kind))
+  const isSymptom = checked !== undefined && !suspects?.length
+  const tier = (isUnused ? 4 : 0) + (warning ? 2 : 0) + Number(isSymptom)
+  return tier * (checkedKinds.length + 1) + (index < 0 ? checkedKinds.length : index)
+}
+
+/** No controller runs these again. */
+function hasFailedForGood(object: ApiObject): boolean {
+  if (object.metadata.ownerReferences?.length) return false
+  return isKind(object, 'Pod')
+    ? object.status?.phase === 'Failed'
+    : isKind(object, 'Job') && !!condition(object, 'Failed', 'True')
+}
+
+/** An undo that replaces the failed Job or pod itself does repair it. */
+function withoutUndo(diagnosis: Diagnosis): Diagnosis {
+  const { history } = diagnosis
+  const change = history?.worked ? history.change : undefined
+  if (!history || !change || ('kind' in change.target && ['Job', 'Pod'].includes(change.target.kind))) return diagnosis
+  return { ...diagnosis, history: history.worked ? { ...history, change: { ...change, undo: undefined } } : history }
+}
+
+function suspectKey({ target, field = '' }: Suspect): string {
+  return `${'kind' in target ? keyOf(target) : `${target.machine}:${target.path}`} ${field}`
+}
+
+function problemId({ origin, reason, instance, waitsFor, suspects: [culprit] = [], denial }: Diagnosis): string {
   if (instance) return `${instance.component}@${instance.name}`
   if (waitsFor) return `${waitsFor.type} ${waitsFor.target.id}`
+  // Calls that merely lack a rule are separate decisions for the user, even if one policy denies them all.
+  if (denial && culprit?.value === undefined && (!culprit || culprit.field)) return denial
+  if (culprit) return suspectKey(culprit)
   const owner = origin.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind !== 'Node')
   const reference = referenceTo(origin)
   return owner && origin.kind === 'Pod'
     ? `${keyOf({ ...reference, name: owner.name })}/${owner.kind}/${reason}`
-    : keyOf(reference)
+    : `${keyOf(reference)}/${reason}`
 }

@@ -3,7 +3,7 @@ import type { Wait } from '../../../preload/contract/debugger.ts'
 import type { LabEvidence, ObjectWrite } from '../../../preload/contract/evidence.ts'
 import type * as Api from '../../../main/api/generated/types.ts'
 import type { RouteState } from '../../../preload/contract/routing.ts'
-import { groupOf, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
+import { groupOf, referenceTo, sameReference, type ApiObject, type ObjectReference } from '../../shared/api/object.ts'
 import { groupBy } from '../../shared/api/group-by.ts'
 import { sortEvents } from '../../shared/api/events.ts'
 
@@ -81,7 +81,17 @@ export function isKind<K extends KindName>(object: ApiObject, kind: K): object i
   return object.kind === kind && groupOf(object.apiVersion) === snapshotKinds[kind][0]
 }
 
+function addressesOf({ spec, status }: Api.Service): string[] {
+  return [
+    ...(spec?.clusterIPs ?? []),
+    ...(spec?.externalIPs ?? []),
+    ...(status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? []),
+    ...(spec?.ports ?? []).flatMap(({ nodePort }) => (nodePort ? `:${nodePort}` : [])),
+  ]
+}
+
 const indexers = {
+  address: (service) => addressesOf(service as Api.Service),
   name: ({ metadata }) => [`${metadata.namespace ?? ''}/${metadata.name}`],
   namespace: ({ metadata }) => [metadata.namespace ?? ''],
   owner: ({ metadata }) => (metadata.ownerReferences ?? []).map(({ uid }) => uid),
@@ -109,6 +119,8 @@ export interface Sources {
   readonly waits: () => readonly Wait[]
   readonly evidence: () => LabEvidence | undefined
   readonly writes: () => readonly ObjectWrite[]
+  /** Whether the user has marked a finding's `denial` as expected. */
+  readonly isExpected: (denial: string) => boolean
 }
 
 const noSources: Sources = {
@@ -118,6 +130,7 @@ const noSources: Sources = {
   waits: () => [],
   evidence: () => undefined,
   writes: () => [],
+  isExpected: () => false,
 }
 
 /** Indexed read access to a cluster's objects. */
@@ -174,6 +187,36 @@ export class Snapshot {
     return this.#lookUp('Pod', 'label', `${service.metadata.namespace}/${wanted[0].join('=')}`).filter((pod) =>
       wanted.every(([key, value]) => pod.metadata.labels?.[key] === value),
     )
+  }
+
+  /** The pods of a workload, through its ReplicaSets or Jobs too. A pod stands for itself. */
+  podsOfWorkload(workload: ApiObject): readonly Stored<'Pod'>[] {
+    if (isKind(workload, 'Pod')) return [workload]
+    const between = workload.kind === 'CronJob' ? 'Job' : 'ReplicaSet'
+    const owners = ['Deployment', 'CronJob'].includes(workload.kind) ? this.ownedBy(between, workload) : [workload]
+    return owners.flatMap((owner) => this.ownedBy('Pod', owner))
+  }
+
+  /** The Service that has an address, or else has `port` as a node port. */
+  serviceAt(address: string, port?: number): Stored<'Service'> | undefined {
+    const [service] = this.#lookUp('Service', 'address', address)
+    const isNode = this.list('Node').some(({ status }) => status?.addresses?.some((each) => each.address === address))
+    return service ?? (isNode ? this.#lookUp('Service', 'address', `:${port}`)[0] : undefined)
+  }
+
+  /** A snapshot in which one object is different, or is gone. */
+  with(reference: ObjectReference, object: ApiObject | undefined): Snapshot {
+    const { group, kind } = reference
+    const swap = (list: readonly ApiObject[] | undefined = []): ApiObject[] => [
+      ...list.filter((each) => !sameReference(referenceTo(each), reference)),
+      ...(object ? [object] : []),
+    ]
+    if (isKindName(kind) && snapshotKinds[kind][0] === group) {
+      const list = swap(this.#source(kind))
+      return new Snapshot((each) => (each === kind ? list : this.#source(each)), this.now, this.sources)
+    }
+    const others = new Map(this.sources.otherKinds()).set(`${group}/${kind}`, swap(this.listOther(group, kind)))
+    return new Snapshot(this.#source, this.now, { ...this.sources, otherKinds: () => others })
   }
 
   /** Newest first. */

@@ -9,6 +9,7 @@ import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { useTime } from '../../shared/stores/time.ts'
+import { useExpectedDenials } from './expected-denials.ts'
 import { Snapshot, snapshotKinds, type KindName } from './snapshot.ts'
 import { useOtherKinds, type ListFailure } from './use-other-kinds.ts'
 
@@ -69,6 +70,7 @@ export function useSnapshot(
       waits: () => (isPast.value ? [] : debug.state.waits),
       evidence: () => evidence.current,
       writes: evidence.writes,
+      isExpected: useExpectedDenials().has,
     },
   )
   return {

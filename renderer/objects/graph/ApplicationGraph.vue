@@ -4,6 +4,8 @@ import { referenceTo } from '../../shared/api/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import CauseText from '../diagnosis/CauseText.vue'
 import { createDiagnoser } from '../diagnosis/diagnose.ts'
+import { markOf } from '../diagnosis/marks.ts'
+import { culpritOf } from '../diagnosis/problems.ts'
 import ReasonLabel from '../diagnosis/ReasonLabel.vue'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
@@ -35,6 +37,16 @@ const diagnoses = computed(() => {
   const diagnose = createDiagnoser(props.snapshot)
   const objects = visibility.visible ? props.application.nodes.flatMap((node) => node.objects) : []
   return new Map(objects.map((object) => [object, diagnose(object)]))
+})
+const findings = computed(() => {
+  const found = [...diagnoses.value].flatMap(([object, diagnosis]) => (diagnosis ? [{ object, diagnosis }] : []))
+  const culprits = found.flatMap(({ diagnosis }) => {
+    const object = culpritOf(diagnosis, props.snapshot)
+    return object ? [{ object, diagnosis }] : []
+  })
+  return new Map(
+    [...found, ...culprits].map(({ object, diagnosis }) => [object, markOf(object, diagnosis, props.snapshot)]),
+  )
 })
 const problemsMax = 3
 const problems = computed(() => {
@@ -113,7 +125,7 @@ const hovered = ref<string>()
           :target="card.target"
           :links="card.links"
           :load="load"
-          :diagnoses="diagnoses"
+          :diagnoses="findings"
           @pointerenter="hovered = card.node.id"
           @pointerleave="hovered = undefined"
         />

@@ -14,13 +14,13 @@ import {
   UserRound,
 } from '@lucide/vue'
 import { computed, type Component } from 'vue'
-import { withFinding } from '../../shared/api/finding-health.ts'
+import { withFinding, type FindingSummary } from '../../shared/api/finding-health.ts'
 import { referenceTo, type ApiObject, type ObjectReference, keyOf } from '../../shared/api/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { showRehearseMenu } from '../../shared/stores/rehearsal.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { condition, type Diagnosis } from '../diagnosis/diagnosis.ts'
+import { condition } from '../diagnosis/diagnosis.ts'
 import { isKind } from '../diagnosis/snapshot.ts'
 import { counted } from '../../shared/format/number.ts'
 import CardLoad from './CardLoad.vue'
@@ -32,7 +32,7 @@ import { summaryOf } from './summary.ts'
 
 const props = defineProps<{
   node: GraphNode
-  diagnoses: ReadonlyMap<ApiObject, Diagnosis | undefined>
+  diagnoses: ReadonlyMap<ApiObject, FindingSummary>
   /** The object that a click opens. For a missing object, it is the object that references it. */
   target: ObjectReference
   /** The card's links in words, for screen readers. */
@@ -68,9 +68,11 @@ const shortKinds: Readonly<Record<string, string>> = {
 }
 const kind = computed(() => props.node.reference.kind)
 const object = computed(() => props.node.objects[0])
-/** Only the origin of a problem is highlighted. */
+/** A problem's victims are not highlighted. */
 const fault = computed(() =>
-  props.node.objects.map((each) => props.diagnoses.get(each)).find((found) => found && !found.effect),
+  props.node.objects
+    .map((each) => props.diagnoses.get(each))
+    .find((found) => found && !found.effect && !found.isVictim),
 )
 const readiness = computed(() => {
   const { objects } = props.node

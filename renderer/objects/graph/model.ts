@@ -112,7 +112,7 @@ class GraphBuilder {
           from: idOf(service),
           to: id,
           type: 'traffic',
-          broken: targetPortMismatch(service, pods)?.reason,
+          broken: targetPortMismatch(service, pods, snapshot)?.reason,
           idle,
         })
       }

@@ -6,12 +6,14 @@ export interface FindingSummary {
   readonly warning?: boolean | undefined
   /** Set if the cause lies in another object. */
   readonly effect?: string | undefined
+  /** The culprit is outside its workload. */
+  readonly isVictim?: boolean | undefined
 }
 
-/** An object's own health, corrected by what Problems lists for it: an error is failed, and a warning is pending. */
+/** An object's own health, corrected by what Problems lists for it: an error's culprit is failed, and the rest pending. */
 export function withFinding(own: Health, finding: FindingSummary | undefined): Health {
   if (!finding || own.mark === 'terminating') return own
-  const isFailed = !finding.warning && (!finding.effect || own.mark === 'failed')
+  const isFailed = !finding.warning && !finding.isVictim && (!finding.effect || own.mark === 'failed')
   const looksWell = own.mark === 'running' || own.mark === 'completed'
   return {
     mark: isFailed ? 'failed' : 'pending',

@@ -8,5 +8,6 @@ export function commandText(command: ShellCommand): string {
   const quote = (word: string): string => quoteWord(word, 'posix')
   const words = command.words.map(quote)
   // ssh joins its arguments and the node's shell parses them again.
-  return (command.node === undefined ? words : ['ssh', command.node, ...words].map(quote)).join(' ')
+  const line = (command.node === undefined ? words : ['ssh', command.node, ...words].map(quote)).join(' ')
+  return command.input === undefined ? line : `printf %s ${quote(command.input)} | ${line}`
 }

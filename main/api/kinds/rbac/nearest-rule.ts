@@ -10,11 +10,15 @@ export interface NearestRule {
   readonly rule: PolicyRule | undefined
   /** `Role reader grants get, not list.` */
   readonly sentence: string
+  /** The field that differs. The path is empty if the request needs a rule of its own. */
+  readonly edit: { readonly in: 'role' | 'binding'; readonly path: readonly (string | number)[] }
 }
 
 interface Difference {
   readonly distance: number
   readonly text: string
+  /** The rule's field, or undefined for the binding's namespace. */
+  readonly field: keyof PolicyRule | undefined
 }
 
 /** One wrong field is a likelier cause than a missing role, and that than a rule for another resource. */
@@ -25,10 +29,16 @@ const listedMax = 6
 export function nearestRule(grants: Grants, user: Identity, request: AccessRequest): NearestRule | undefined {
   let nearest: NearestRule | undefined
   let least = Infinity
-  const consider = (distance: number, grant: Grant, rule: PolicyRule | undefined, sentence: string): void => {
+  const consider = (
+    distance: number,
+    grant: Grant,
+    rule: PolicyRule | undefined,
+    sentence: string,
+    edit: NearestRule['edit'],
+  ): void => {
     if (distance >= least) return
     least = distance
-    nearest = { grant, rule, sentence }
+    nearest = { grant, rule, sentence, edit }
   }
   for (const grant of grants.of(user)) {
     const role = `${grant.roleRef.kind} ${grant.roleRef.name}`
@@ -39,11 +49,19 @@ export function nearestRule(grants: Grants, user: Identity, request: AccessReque
         grant,
         undefined,
         `${bindingText(grant)} refers to ${role}, which does not exist.`,
+        { in: 'binding', path: ['roleRef', 'name'] },
       )
-    for (const rule of rules ?? []) {
+    for (const [index, rule] of (rules ?? []).entries()) {
       const found = differences(grant, rule, request)
       const distance = found.reduce((sum, each) => sum + each.distance, 0)
-      if (found.length > 0) consider(distance, grant, rule, `${role} ${found.map(({ text }) => text).join(', and ')}.`)
+      if (found.length > 0)
+        consider(
+          distance,
+          grant,
+          rule,
+          `${role} ${found.map(({ text }) => text).join(', and ')}.`,
+          editOf(found, index),
+        )
     }
   }
   const own = subjectOf(user)
@@ -52,9 +70,16 @@ export function nearestRule(grants: Grants, user: Identity, request: AccessReque
     const rule = grant.subject.name.toLowerCase() === name && grants.allowingRule(grant, request)
     if (!rule) continue
     const sentence = `${bindingText(grant)} grants it to ${subjectText(grant.subject)}, not to ${subjectText(own)}.`
-    consider(distances.field, grant, rule, sentence)
+    consider(distances.field, grant, rule, sentence, { in: 'binding', path: ['subjects'] })
   }
   return nearest
+}
+
+function editOf([first, second]: readonly Difference[], index: number): NearestRule['edit'] {
+  if (!first || second || first.distance > distances.field) return { in: 'role', path: [] }
+  return first.field
+    ? { in: 'role', path: ['rules', index, first.field] }
+    : { in: 'binding', path: ['metadata', 'namespace'] }
 }
 
 /** Empty for a rule that is unrelated to the request. */
@@ -63,7 +88,9 @@ function differences(grant: Grant, rule: PolicyRule, request: AccessRequest): Di
   const targets = isResource ? rule.resources : rule.nonResourceURLs
   if (!targets?.length) return []
   const found: Difference[] = []
-  const add = (text: string, distance = distances.field): void => void found.push({ distance, text })
+  const add = (field: Difference['field'], text: string, distance = distances.field): void =>
+    void found.push({ distance, text, field })
+  const targetField = isResource ? 'resources' : 'nonResourceURLs'
   const matches = isResource
     ? resourceMatches(rule, resource, subresource)
     : ruleAllows(request, { ...rule, verbs: ['*'] })
@@ -72,18 +99,21 @@ function differences(grant: Grant, rule: PolicyRule, request: AccessRequest): Di
   // Everyone has the discovery roles, which say nothing about what this user was meant to do.
   if (!isRelated && grant.subject.kind === 'Group' && isUniversalGroup(grant.subject.name)) return []
 
-  if (!has(rule.verbs, verb)) add(`grants ${listed(rule.verbs)}, not ${verb}`)
+  if (!has(rule.verbs, verb)) add('verbs', `grants ${listed(rule.verbs)}, not ${verb}`)
   const wanted = !isResource ? request.path : subresource ? `${resource}/${subresource}` : resource
-  if (!isRelated) add(`covers ${listed(targets)}, not ${wanted}`, distances.otherResource)
-  else if (!matches) add(`covers ${listed(similar)}, not ${wanted}`)
+  if (!isRelated) add(targetField, `covers ${listed(targets)}, not ${wanted}`, distances.otherResource)
+  else if (!matches) add(targetField, `covers ${listed(similar)}, not ${wanted}`)
   if (isResource && isRelated) {
     if (!has(rule.apiGroups, group))
-      add(`names API group ${listed((rule.apiGroups ?? []).map((each) => `"${each}"`))}, not "${group}"`)
+      add('apiGroups', `names API group ${listed((rule.apiGroups ?? []).map((each) => `"${each}"`))}, not "${group}"`)
     if (!nameMatches(rule, name))
-      add(`covers only ${resource} named ${listed(rule.resourceNames ?? [])}, not ${name || 'all of them'}`)
+      add(
+        'resourceNames',
+        `covers only ${resource} named ${listed(rule.resourceNames ?? [])}, not ${name || 'all of them'}`,
+      )
   }
   if (!appliesIn(grant, namespace))
-    add(`is bound in namespace ${grant.namespace}, not ${namespace ? `in ${namespace}` : 'cluster-wide'}`)
+    add(undefined, `is bound in namespace ${grant.namespace}, not ${namespace ? `in ${namespace}` : 'cluster-wide'}`)
   return found
 }
 
@@ -101,7 +131,7 @@ function listed(values: readonly string[]): string {
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
 }
 
-function subjectOf(user: Identity): RbacSubject {
+export function subjectOf(user: Identity): RbacSubject {
   if (!user.name.startsWith(serviceAccountPrefix)) return { kind: 'User', name: user.name }
   const [namespace = '', name = ''] = user.name.slice(serviceAccountPrefix.length).split(':')
   return { kind: 'ServiceAccount', namespace, name }

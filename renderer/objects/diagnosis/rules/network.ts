@@ -1,4 +1,9 @@
-import type { ServicePort } from '../../../../main/api/generated/types.ts'
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { IngressServiceBackend, ServicePort } from '../../../../main/api/generated/types.ts'
+import { selectorFromSet } from '../../../../main/api/machinery/labels.ts'
+import { fieldAt, leavesOf } from '../../../shared/api/field-path.ts'
+import { nearMisses } from '../../relations/selectors.ts'
+import { causedByComponent } from '../component-cause.ts'
 import {
   causedBy,
   code,
@@ -14,6 +19,10 @@ import {
 } from '../diagnosis.ts'
 import { backendsOf, servesBackend } from '../../relations/references.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
+import { containersOf } from '../pod-settings.ts'
+import { present } from '../present.ts'
+import { fieldOf, isNear, podField, workloadOf } from '../suspects.ts'
+import { nameOf } from '../wording.ts'
 import { diagnoseRefusal } from './route.ts'
 
 type Service = Stored<'Service'>
@@ -30,10 +39,12 @@ export function diagnoseService(service: Service, context: Context): RuleResult 
   if (!hasSelector(service) || !snapshot.knows('Pod')) return undefined
   const pods = snapshot.podsOf(service)
   if (pods.length === 0) return noPods(service, context)
-  const mismatch = targetPortMismatch(service, pods)
-  if (mismatch) return mismatch
+  const mismatch = targetPortMismatch(service, pods, snapshot)
+  if (mismatch && !mismatch.warning) return mismatch
   if (!service.spec?.publishNotReadyAddresses && !pods.some((pod) => condition(pod, 'Ready', 'True')))
-    return causedBy(context, pods, 'The Service has no ready endpoints.')
+    return causedBy(context, pods, 'The Service has no ready endpoints.') ?? mismatch
+  const unserved = mismatch ?? withoutRules(service, snapshot)
+  if (unserved) return unserved
   if (service.spec?.type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return undefined
   const [event] = snapshot.events(service, /LoadBalancer|AllocationFailed/)
   if (snapshot.secondsSince(service.metadata.creationTimestamp) < (event ? 60 : unclaimedSeconds)) return undefined
@@ -45,6 +56,15 @@ export function diagnoseService(service: Service, context: Context): RuleResult 
     addon: service.spec.loadBalancerClass ? undefined : 'load-balancer',
     next: kubectl('describe', service, 'Read its events and find its node port'),
   }
+}
+
+/** kube-proxy's rules outlast it, so only a Service that it has not seen is without them. */
+function withoutRules(service: Service, snapshot: Snapshot): RuleResult {
+  const problem = snapshot.sources.componentProblems().find(({ component }) => component === 'kube-proxy')
+  const isNew = Date.parse(service.metadata.creationTimestamp ?? '') > (problem?.fault.since ?? Infinity)
+  const cause =
+    isNew && service.spec?.clusterIP !== 'None' ? causedByComponent(snapshot, 'kube-proxy', service) : undefined
+  return cause && { ...cause, effect: 'The Service has no rules where kube-proxy does not work.' }
 }
 
 function noPods(service: Service, context: Context): RuleResult {
@@ -62,44 +82,36 @@ function noPods(service: Service, context: Context): RuleResult {
       reason: 'Scaled to zero',
       warning: true,
       cause: `The Service has no endpoints because ${idle.kind} ${code(idle.metadata.name)} is scaled to zero.`,
+      suspects: [fieldOf(idle, 'spec.replicas')],
       evidence: evidence(`spec.replicas of the ${idle.kind}`, 0),
       next: kubectl('scale', idle, 'Start a replica', { '--replicas=': 1 }),
     }
   }
   if (workloads.length > 0) return causedBy(context, workloads, 'The Service has no endpoints.')
-  const closest = closestPod(service, snapshot)
+  const [nearest] = nearMisses(selectorFromSet(selector), snapshot.list('Pod', namespace))
+  const [difference] = nearest?.differences ?? []
+  const [key = ''] = difference?.wanted.split('=') ?? Object.keys(selector)
+  const [label] = difference?.found?.split('=') ?? []
+  const isSlip = nearest?.differences.length === 1 && isNear(difference?.wanted ?? '', difference?.found ?? '')
+  const hint = isSlip ? ` The nearest label is ${code(difference?.found)}, on ${nameOf(nearest.object, snapshot)}.` : ''
   return {
     reason: 'No matching pods',
     cause:
       `Selector ${code(labelText(selector))} matches no pod in namespace ${code(namespace)}, ` +
-      `so the Service has no endpoints.`,
+      `so the Service has no endpoints.${hint}`,
+    suspects: present(
+      fieldOf(service, ['spec', 'selector', key]),
+      isSlip && label !== undefined && podField(nearest.object, ['metadata', 'labels', label], snapshot),
+    ),
     evidence: [
       ...evidence('spec.selector', labelText(selector)),
-      ...evidence(`Labels of the closest match, ${closest?.metadata.name}`, labelText(closest?.metadata.labels)),
+      ...evidence(
+        `Labels of the closest match, ${nearest?.object.metadata.name}`,
+        labelText(nearest?.object.metadata.labels),
+      ),
     ],
     next: listStep('pods', namespace, "Compare the selector with the pods' labels", { '--show-labels': true }),
   }
-}
-
-/** The pod with the label values that share the longest prefixes with the selector's values or the Service's name. */
-function closestPod(service: Service, snapshot: Snapshot): Stored<'Pod'> | undefined {
-  const wanted = [service.metadata.name, ...Object.values(service.spec?.selector ?? {})]
-  let best: { pod?: Stored<'Pod'>; score: number } = { score: 2 }
-  for (const pod of snapshot.list('Pod', service.metadata.namespace)) {
-    const values = Object.values(pod.metadata.labels ?? {})
-    const score = wanted.reduce(
-      (sum, word) => sum + Math.max(0, ...values.map((value) => sharedPrefix(word, value))),
-      0,
-    )
-    if (score > best.score) best = { pod, score }
-  }
-  return best.pod
-}
-
-function sharedPrefix(a: string, b: string): number {
-  let length = 0
-  while (length < a.length && a[length] === b[length]) length++
-  return length
 }
 
 /** Default ports of official images, for pods that declare none. The API does not expose an image's own list. */
@@ -136,7 +148,11 @@ function misses(pod: Stored<'Pod'>, { port, targetPort = port }: ServicePort): b
   return likely.length > 0 && !likely.includes(targetPort)
 }
 
-export function targetPortMismatch(service: Service, pods: readonly Stored<'Pod'>[]): Finding | undefined {
+export function targetPortMismatch(
+  service: Service,
+  pods: readonly Stored<'Pod'>[],
+  snapshot: Snapshot,
+): Finding | undefined {
   const wrong = service.spec?.ports?.find((port) => pods.every((pod) => misses(pod, port)))
   const [pod] = pods
   if (!wrong || !pod) return undefined
@@ -145,13 +161,24 @@ export function targetPortMismatch(service: Service, pods: readonly Stored<'Pod'
   const declared = containers.flatMap(({ ports = [] }) =>
     ports.map(({ name, containerPort }) => `${containerPort}${name ? ` (${name})` : ''}`),
   )
+  const ports = containersOf(pod).flatMap(({ container, path }) =>
+    (container.ports ?? []).map((port, index) => ({ ...port, path: [...path, 'ports', index] })),
+  )
+  const near = ports.find(({ name = '' }) => isNear(name, String(target)))
+  const other =
+    typeof target === 'string' ? near && [...near.path, 'name'] : ports[0] && [...ports[0].path, 'containerPort']
   return {
     reason: 'targetPort mismatch',
+    suspects: present(
+      fieldOf(service, ['spec', 'ports', service.spec?.ports?.indexOf(wrong) ?? 0, 'targetPort']),
+      other && podField(pod, other, snapshot),
+    ),
+    path: [workloadOf(pod, snapshot)],
     // Only a warning, because a process may listen on a port that its container does not declare.
     warning: typeof target === 'number',
     cause:
       typeof target === 'string'
-        ? `The Service sends traffic to targetPort ${code(target)}, but its pods have no port of that name.`
+        ? `The Service sends traffic to targetPort ${code(target)}, but its pods have no port of that name.${near ? ` The nearest is ${code(near.name)}.` : ''}`
         : `The Service sends traffic to targetPort ${code(target)}, but its pods appear ` +
           `to listen on ${code(likelyPorts(pod).join(', '))}.`,
     evidence: [
@@ -175,6 +202,7 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): R
     const port = backend.port?.name ?? backend.port?.number
     return {
       reason: service ? 'Port not found' : 'Service not found',
+      suspects: service && backendEnds(ingress, backend, service),
       cause:
         `The Ingress routes to Service ${code(backend.name)}, which ` +
         `${service ? `has no port ${code(port)}` : 'does not exist'}.`,
@@ -204,9 +232,31 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): R
   }
 }
 
+function backendEnds(ingress: Stored<'Ingress'>, backend: IngressServiceBackend, service: Service): Suspect[] {
+  const field = leavesOf(ingress.spec, ['spec']).find(
+    ({ path }) => fieldAt(ingress, path.slice(0, -1)) === backend.port,
+  )
+  const key = backend.port?.name ? 'name' : 'port'
+  return present(field && fieldOf(ingress, field.path), fieldOf(service, ['spec', 'ports', 0, key]))
+}
+
 function noAddress({ metadata, spec, status }: Stored<'Ingress'>, snapshot: Snapshot): RuleResult {
-  if (status?.loadBalancer?.ingress?.length) return undefined
   const hasNoClass = snapshot.knows('IngressClass') && snapshot.list('IngressClass').length === 0
+  const className = spec?.ingressClassName
+  if (className && !hasNoClass && snapshot.lacks('IngressClass', className))
+    return {
+      reason: 'IngressClass not found',
+      cause: `The Ingress names IngressClass ${code(className)}, which does not exist.`,
+      evidence: evidence(
+        'IngressClasses',
+        snapshot
+          .list('IngressClass')
+          .map((each) => each.metadata.name)
+          .join(', '),
+      ),
+      next: listStep('ingressclasses', '', 'List the classes that exist'),
+    }
+  if (status?.loadBalancer?.ingress?.length) return undefined
   if (snapshot.secondsSince(metadata.creationTimestamp) < (hasNoClass ? unclaimedSeconds : 60)) return undefined
   return {
     reason: 'No address',

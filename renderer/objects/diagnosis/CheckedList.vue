@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import CauseText from './CauseText.vue'
+
+/** For a symptom whose cause was not found. With a suspect, the cause is likely and not proven. */
+defineProps<{ checked: readonly string[]; hasSuspect?: boolean }>()
+</script>
+
+<template>
+  <div class="checked">
+    <h3>{{ hasSuspect ? 'The culprit is likely, not proven' : 'The cause is not known' }}. What was checked:</h3>
+    <ul class="second selectable">
+      <li v-for="clause in checked" :key="clause">
+        <CauseText :text="`${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`" />
+      </li>
+    </ul>
+  </div>
+</template>
+
+<style scoped>
+.checked,
+h3 {
+  font-size: var(--size-2);
+}
+
+h3 {
+  font-weight: 600;
+}
+
+ul {
+  padding-left: var(--space-4);
+  list-style: disc;
+}
+</style>

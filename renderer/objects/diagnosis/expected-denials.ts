@@ -1,0 +1,26 @@
+import { useLab } from '../../shared/stores/lab.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+
+const expectedMax = 200
+
+export interface ExpectedDenials {
+  readonly has: (denial: string) => boolean
+  readonly set: (denials: readonly string[], isExpected: boolean) => void
+}
+
+/** The denials that the user has marked as expected in this lab. They are settings, so the cluster stays unchanged. */
+export function useExpectedDenials(): ExpectedDenials {
+  const lab = useLab()
+  const settings = useSettings()
+  const entryOf = (denial: string): string => `${lab.state?.name}: ${denial}`
+  // The file can be edited by hand.
+  const all = (): readonly string[] => [settings.all.expectedDenials ?? []].flat()
+  return {
+    has: (denial) => all().includes(entryOf(denial)),
+    set(denials, isExpected) {
+      const entries = [...new Set(denials.map(entryOf))]
+      const others = all().filter((entry) => !entries.includes(entry))
+      settings.set({ expectedDenials: [...others, ...(isExpected ? entries : [])].slice(-expectedMax) })
+    },
+  }
+}
