@@ -1,15 +1,17 @@
 . /opt/orrery/lesson.sh
-# The disks that the required terms admit, of those that a node could have.
+# The disks of the new nodes that could take a pod. Such a node has the usual labels too.
 admitted() {
-  kubectl get deployment cache -o json | jq -r '.spec.template.spec
-    | .affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms as $terms
-    | [("hdd", "nvme", "ssd", "tape") as $disk | select(any($terms[]; all(.matchExpressions[];
-        .key == "disk" and (.operator == "Exists" or (.operator == "In") == any(.values[]; . == $disk))))) | $disk]
-    | join(" ")'
+  kubectl get deployment cache -o json | jq -r '.spec.template.spec | . as $pod
+    | def holds($node): $node[.key] as $value | any(.values[]?; . == $value) as $listed
+      | {In: $listed, NotIn: ($listed | not), Exists: ($value != null), DoesNotExist: ($value == null)}[.operator];
+    (.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms // [{}]) as $terms
+    | [["hdd", "nvme", "ssd", "none", ($terms[].matchExpressions[]? | select(.key == "disk").values[]?)] | unique[] | . as $disk
+      | ({"kubernetes.io/os": "linux", "kubernetes.io/hostname": "new"} + if . == "none" then {} else {disk: .} end) as $node
+      | select(($pod.nodeSelector // {} | to_entries | all($node[.key] == .value))
+        and any($terms[]; all(.matchExpressions[]?; holds($node))))] | join(" ")'
 }
 check 'cache requires an ssd or nvme disk, and accepts both' \
-  saying '\(if . == "" then "cache has no required node affinity for disk alone" else "cache accepts: \(.)" end)' \
-  prints '^nvme ssd$' admitted
+  saying 'cache accepts new nodes with these disks: \(split(" ") | words)' prints '^nvme ssd$' admitted
 check 'Its pods are on such nodes' saying 'The pods are on: \(split(" ") | words)' \
   prints '^node0[23] node0[23]$' field pods '.items[*].spec.nodeName' -l app=cache
 check 'It has 2 ready, up-to-date replicas' rolled_out deployment/cache 2

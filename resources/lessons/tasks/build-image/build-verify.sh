@@ -11,7 +11,7 @@ no_token() {
   work=$(mktemp -d)
   $tool save site:1.0 | tar -xC "$work" || found 'There is no image site:1.0' || status=1
   for layer in $(jq -r '.[0].Layers[]' "$work/manifest.json"); do
-    if tar -xOf "$work/$layer" | grep -aq DEPLOY_TOKEN; then found 'A layer holds DEPLOY_TOKEN' || status=1; fi
+    if tar -xOf "$work/$layer" | grep -aEq 'DEPLOY_TOKEN|practice-only'; then found 'A layer holds DEPLOY_TOKEN' || status=1; fi
   done
   rm -r "$work"
   return $status
@@ -23,3 +23,4 @@ check 'It has both files of the site' \
   inside 'index.html or style.css is missing from /usr/share/nginx/html, or has other content' \
   'cd /usr/share/nginx/html && grep "Opening soon" index.html && grep teal style.css'
 check 'No layer has the token' no_token
+check '/root/site/Dockerfile exists' test -s /root/site/Dockerfile

@@ -11,6 +11,6 @@ check 'The registry has site:1.0' \
 check 'The Deployment uses that image, without volumes' \
   saying 'It uses \(.spec.template.spec | "\(.containers[0].image), with \(.volumes | length) volumes")' \
   satisfies deployment/site \
-  '.spec.template.spec | .containers[0].image == "localhost:5000/site:1.0" and .volumes == null'
+  '.spec.template.spec | (.containers[0].image | split("@")[0]) == "localhost:5000/site:1.0" and .volumes == null'
 check 'It has 2 ready replicas' rolled_out deployment/site 2
 check 'They serve the site' prints 'Opening soon' served

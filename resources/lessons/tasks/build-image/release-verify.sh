@@ -10,7 +10,7 @@ is_new() {
   [ "$id" != "$(cat /opt/orrery/first-image)" ] || found 'site:1.1 is the same image as the first site:1.0'
 }
 updated() {
-  equals localhost:5000/site:1.1 deployment/site '.spec.template.spec.containers[0].image' &&
+  prints '^localhost:5000/site:1\.1(@|$)' field deployment/site '.spec.template.spec.containers[0].image' &&
     rolled_out deployment/site 2
 }
 served() {
@@ -23,11 +23,12 @@ archived() {
   local id
   id=$(image_id 1.1) || return
   [ -f /root/site-1.1.tar ] || found 'The file /root/site-1.1.tar does not exist' || return
-  saying 'It is not an archive of that image' prints "${id#sha256:}" tar -xOf /root/site-1.1.tar manifest.json
+  saying 'It is not an archive of that image' prints "${id#sha256:}" tar -tf /root/site-1.1.tar
 }
 check 'The registry has a new image as site:1.1' is_new
 check 'The Deployment has 2 ready replicas of it' updated
-check 'They serve the new heading' prints 'Now open' served
+new_heading() { prints 'Now open' served && not prints 'Opening soon' served; }
+check 'They serve the new heading' new_heading
 check '/root/site-1.1.tar is an archive of that image' archived
 guard 'The tag 1.0 is unchanged' saying 'In the registry, site:1.0 is no longer the first image' \
   test "$(image_id 1.0)" = "$(cat /opt/orrery/first-image)"

@@ -8,7 +8,7 @@ check 'web mounts it where nginx reads pages' saying \
   'Its volumes are: \([.spec.template.spec.volumes[]?.name] | words). Its container mounts: \([.spec.template.spec.containers[0].volumeMounts[]?.mountPath] | words)' pod '
   [.volumes[]? | select(any(.configMap, .projected.sources[]?.configMap; .name == "site")).name] as $volumes
   | any(.containers[0].volumeMounts[]?;
-    (.name | IN($volumes[])) and (.mountPath | test("^/usr/share/nginx/html(/|/index.html)?$")))'
+    (.name | IN($volumes[])) and (.mountPath | test("^/usr/share/nginx(/html(/index.html)?)?/?$")))'
 check 'The Service serves the page' prints 'Spring catalogue' responds web 80
 from_secret() {
   field secret/api .metadata.name || return
@@ -16,9 +16,12 @@ from_secret() {
   saying 'The container of web does not take API_TOKEN from that Secret' pod "$1"
 }
 check 'API_TOKEN comes from Secret api' from_secret "${keys:-[]}"' as $keys | .containers[0]
-  | (.env // [] | map(select(.name == "API_TOKEN")) | last) as $variable
+  | def variable($name): .env // [] | map(select(.name == $name)) | last;
+  # A value of $(OTHER) takes that variable.
+  ((variable("API_TOKEN").value // "" | capture("^[$][(](?<name>.+)[)]$").name) // "API_TOKEN") as $name
+  | variable($name) as $variable
   | if $variable then $variable.valueFrom.secretKeyRef | .name == "api" and (.key | IN($keys[]))
-    else any(.envFrom[]?; .secretRef.name == "api" and (.prefix + $keys[] == "API_TOKEN")) end'
+    else any(.envFrom[]?; .secretRef.name == "api" and (.prefix + $keys[] == $name)) end'
 check 'It is right in the container' \
   saying 'The running container has no API_TOKEN with that value' \
   prints '^API_TOKEN=practice-only$' kubectl exec deployment/web -- env

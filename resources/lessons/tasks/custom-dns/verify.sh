@@ -8,12 +8,18 @@ answers() {
   [ -n "$servers" ] || found 'No DNS server is ready' || return
   for server in $servers; do
     answer=$(dig +short +time=1 +tries=1 "@$server" "$1")
-    grep -Fx "$2" <<< "$answer" || found "For $1, the server $server answers: ${answer:-no address}" || return
+    [ "$(grep -E '^[0-9.]+$' <<< "$answer" | sort -u)" = "$2" ] || found "For $1, the server $server answers: ${answer:-no address}" || return
   done
 }
 check 'Every DNS server resolves ledger.corp.example to 192.0.2.25' answers ledger.corp.example 192.0.2.25
 check 'The pod client gets that address' saying 'In client, the name does not resolve to that address' \
   prints '192\.0\.2\.25\b' lookup ledger.corp.example
 check 'Service names resolve' answers kubernetes.default.svc.cluster.local 10.96.0.1
-guard 'Other names do not resolve to 192.0.2.25' saying 'wiki.corp.example resolves to it too' \
-  not answers wiki.corp.example 192.0.2.25
+# Besides similar names, each name on a line of the configuration that could define one.
+no_others() {
+  not_resolved $(similar_names ledger.corp.example) corp.example $(kubectl -n kube-system get configmap coredns -o json |
+    jq -r '.data[] | split("\n")[] | sub("#.*"; "") | select(test("192[.]0[.]2[.]25|rewrite "))
+      | scan("(?:^| )([a-z][a-z0-9.-]*)(?= |$)")[0] | rtrimstr(".")' | sort -u |
+    grep -Evx 'ledger\.corp\.example|.*\.cluster\.local|rewrite|name|exact|stop|answer|auto')
+}
+guard 'No other new name resolves' no_others

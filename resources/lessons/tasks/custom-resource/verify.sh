@@ -9,7 +9,7 @@ EOF
 }
 validates() {
   local value
-  for value in 1 365; do saying "A Backup with keep: $value is refused" accepts $value || return; done
+  for value in 1 2 100000; do saying "A Backup with keep: $value is refused" accepts $value || return; done
   for value in 0 -3 1.5 many; do ! accepts $value || found "A Backup with keep: $value is accepted" || return; done
 }
 check 'Backup is a namespaced kind' equals Namespaced crd/backups.ops.example.com .spec.scope

@@ -3,6 +3,9 @@ covered() {
   local selector
   selector=$(saying 'The budget has an empty selector' selector_of poddisruptionbudget/web) || return
   [[ $selector != *pod-template-hash* ]] || found 'The budget selects the pods of one release only' || return
+  # A selector that only excludes ledger would cover the next component too.
+  prints '^[^!]+(=| in \([^,]+\)$)' grep -Evx 'app(=shop| in \(shop\))' <<< "${selector//,/$'\n'}" ||
+    found 'The budget would cover the pods of another component too' || return
   saying 'The budget covers: \([.items[].metadata.name] | words)' \
     equals "$(field pods '.items[*].metadata.name' -l component=web)" pods '.items[*].metadata.name' -l "$selector"
 }

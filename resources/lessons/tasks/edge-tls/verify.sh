@@ -17,8 +17,12 @@ limited() {
     found "The controller has the authority's own key"
 }
 redirects() {
-  local answer=$(curl -si -m 2 -H Host:shop.example "http://$edge/cart")
-  grep -iq '^location: https://shop.example/' <<< "$answer" || found "HTTP answers with: $(head -n 1 <<< "$answer" | tr -d '\r')"
+  local path answer
+  for path in / /cart; do
+    answer=$(curl -si -m 2 -H Host:shop.example "http://$edge$path")
+    grep -Eiq '^location: https://shop.example(:443)?(/|\s*$)' <<< "$answer" ||
+      found "HTTP answers $path with: $(head -n 1 <<< "$answer" | tr -d '\r')" || return
+  done
 }
 check 'Customers can verify the shop over HTTPS' trusted
 check 'The certificate has its own key, and at most 90 days' limited

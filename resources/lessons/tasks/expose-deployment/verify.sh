@@ -15,7 +15,7 @@ cluster_ip() {
 node_port() {
   local address
   saying 'It has the type \(.spec.type), and its node ports are: \([.spec.ports[].nodePort] | words)' \
-    equals 30080 service/web '.spec.ports[?(@.port==8080)].nodePort' || return
+    satisfies service/web 'any(.spec.ports[]; .nodePort == 30080)' || return
   for address in $(field nodes '.items[*].status.addresses[?(@.type=="InternalIP")].address'); do
     prints nginx curl -fsS -m 1 "http://$address:30080" || return
   done

@@ -13,6 +13,7 @@ created_since() {
 }
 check 'controlplane-3 is off, and the cluster has noticed' is_off
 check 'web was created after its last heartbeat' created_since
-check 'web has 2 ready replicas' rolled_out deployment/web 2
+runs_nginx() { rolled_out deployment/web 2 && prints nginx field deployment/web '.spec.template.spec.containers[*].image'; }
+check 'web has 2 ready nginx replicas' runs_nginx
 members=$(etcdctl member list 2>/dev/null | wc -l)
 guard 'etcd still lists 3 members' saying "It lists $members" test "$members" = 3

@@ -14,7 +14,9 @@ separate() {
   jq -en --argjson one "$(objects one)" --argjson two "$(objects two)" '
     def selects($release): . as $selector | length > 0 and
       all(keys[]; $selector[.] == $release.Deployment.spec.template.metadata.labels[.]);
-    [$one.Service.spec.selector, $one.Deployment.spec.selector.matchLabels] | all(selects($one) and (selects($two)
+    [$one.Service.spec.selector, ($one.Deployment.spec.selector | .matchLabels
+      + ([.matchExpressions[]? | select(.operator == "In" and (.values | length) == 1) | {(.key): .values[0]}] | add))]
+    | all(selects($one) and (selects($two)
       | not))'
 }
 check "The objects have the release's name" \
@@ -37,6 +39,6 @@ has_message() {
     '.ConfigMap.data.MESSAGE | rtrimstr("\n") == "Hello"' one &&
     showing 'With a colon and quotes in the message, MESSAGE is \(.ConfigMap.data.MESSAGE | tojson)' \
       '.ConfigMap.data.MESSAGE
-      | rtrimstr("\n") == "Note: \"closed\" #1"' one --set-string 'message=Note: "closed" #1'
+      | rtrimstr("\n") == "Note: it\u0027s \"closed\" #1"' one --set-string "message=Note: it's \"closed\" #1"
 }
 check 'message sets the text, even with a colon or quotes, and defaults to Hello' has_message

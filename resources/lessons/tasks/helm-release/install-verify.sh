@@ -17,5 +17,8 @@ running() {
   rolled_out "$name" 2 -n site
 }
 check 'The release web is deployed from nginx 1.0.0' release '.status == "deployed" and .chart == "nginx-1.0.0"'
-check 'Its values ask for 2 replicas and a NodePort Service' values '.replicaCount == 2 and .service.type == "NodePort"'
+check 'Its values ask for 2 replicas and a NodePort Service' values '(.replicaCount | tonumber) == 2 and .service.type == "NodePort"'
 check 'Its Deployment has 2 ready replicas' running
+check 'Its Service is a NodePort' \
+  saying 'The type of the Service is \([.items[].spec.type] | words)' \
+    equals NodePort services '.items[*].spec.type' -n site -l app.kubernetes.io/instance=web

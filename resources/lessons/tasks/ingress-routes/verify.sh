@@ -21,7 +21,13 @@ check 'All paths of https://shop.example reach shop' reaches_shop
 check 'It presents shop.crt' saying 'The controller does not present that certificate for shop.example' \
   shop / --cacert /root/shop.crt
 check 'All paths of http://docs.example reach docs' reaches_docs
-check 'Other hosts get a 404' prints '^HTTP.* 404' get other.example /
+other_hosts() {
+  prints '^HTTP.* 404' get other.example / &&
+    saying 'A rule is for another host, or for every host' satisfies ingresses \
+      'all(.items[].spec.rules[]?; .http == null or (.host | IN("shop.example", "docs.example")))' &&
+    no_other_hosts 'Welcome to nginx|It works' "$address" shop.example/
+}
+check 'Other hosts get a 404' other_hosts
 keeps_port() { saying "Service $1 no longer has port $2, which its other clients use" satisfies service/$1 "any(.spec.ports[]; .port == $2)"; }
 keep_ports() { keeps_port shop 80 && keeps_port docs 8080; }
 guard 'The Services keep their ports' keep_ports

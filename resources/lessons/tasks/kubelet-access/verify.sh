@@ -8,7 +8,10 @@ answers() {
 }
 closed() {
   systemctl is-active kubelet || found 'The kubelet is not running' || return
-  not curl -s -m 1 http://controlplane:10255/healthz || found 'Port 10255 answers'
+  not curl -s -m 1 http://controlplane:10255/healthz || found 'Port 10255 answers' || return
+  local port=$(kubectl get --raw /api/v1/nodes/controlplane/proxy/configz --request-timeout=3s |
+    jq '.kubeletconfig.readOnlyPort | select(. > 0)')
+  [ -z "$port" ] || found "The read-only port has only moved, to $port"
 }
 logs() { kubectl logs visitor --tail=1 --request-timeout=3s || found 'It fails for the pod visitor'; }
 check 'A caller without credentials gets 401' answers 401 /pods

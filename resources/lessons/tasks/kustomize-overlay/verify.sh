@@ -7,7 +7,8 @@ builds() {
       + .template.spec.containers[0].image) | join("; ")' <<< "$built")"
 }
 includes_base() {
-  cat shop/staging/[kK]ustomization* | yq '(.resources // [])[], (.bases // [])[]' | grep -E '\.\./base/?$'
+  (cd shop/staging && cat [kK]ustomization* | yq '(.resources // [])[], (.bases // [])[]' | xargs realpath -m) |
+    grep -x /root/shop/base
 }
 applied() {
   saying 'web was not made with kubectl apply' \
@@ -19,7 +20,7 @@ check 'The overlay includes the base' \
   saying 'shop/staging has no kustomization that lists the base among its resources' includes_base
 check 'It builds web in staging' builds '.metadata | .name == "web" and .namespace == "staging"'
 check 'It builds 2 replicas of nginx:1.27' \
-  builds '.spec | .replicas == 2 and .template.spec.containers[0].image == "nginx:1.27"'
+  builds '.spec | .replicas == 2 and (.template.spec.containers[0].image | test("(^|/)nginx:1[.]27$"))'
 check 'The overlay is applied' applied
 check 'web has 2 ready replicas in staging' rolled_out deployment/web 2 -n staging
 guard 'The base is unchanged' saying 'A file in shop/base has changed' sha256sum -c /opt/orrery/base.sha256

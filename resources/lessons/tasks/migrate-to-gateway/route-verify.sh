@@ -11,7 +11,16 @@ check 'The Gateway shop is programmed' \
     // "No controller has acted on it")' equals True gateway/shop '.status.conditions[?(@.type=="Programmed")].status'
 check 'Paths under /api reach api, without that prefix' api
 check 'Other paths reach storefront' storefront
-check 'Other hosts get 404' saying "other.example $answered" prints ' 404$' get / other.example
+other_hosts() {
+  saying "other.example $answered" prints ' 404$' get / other.example &&
+    no_other_hosts '^orders' "$address" shop.example/api/orders && no_other_hosts '^storefront' "$address" shop.example/ &&
+    saying 'A route also names another host' satisfies httproutes \
+      'all(.items[].spec.hostnames[]?; . == "shop.example" or startswith("*"))'
+}
+check 'Other hosts get 404' other_hosts
+guard 'The Ingresses are as they were' saying 'An Ingress has been edited or deleted' \
+  satisfies ingresses '[.items[].metadata | select(.generation == 1 and (.name | IN("api", "storefront")))
+    | .annotations["nginx.ingress.kubernetes.io/rewrite-target"]] == ["/$2", null]'
 since=$(sed 's/^/--since-time=/' /opt/orrery/continued-at 2>/dev/null)
 guard 'No customer has lost a request' saying 'The log of the pod customers has a line with LOST' \
   not prints LOST kubectl logs customers $since

@@ -3,7 +3,11 @@ has_new_key() {
   local key
   key=$(kubectl -n billing exec deployment/billing -- cat /etc/bank/key) ||
     found 'No pod of billing runs in the namespace billing with the file /etc/bank/key' || return
-  [ "$key" = practice-new-8135 ] || found 'The pod has another key than the one in /root/new-key'
+  [ "$key" = practice-new-8135 ] || found 'The pod has another key than the one in /root/new-key' || return
+  saying 'The Secret bank in billing does not hold the new key' \
+    satisfies secret/bank 'any(.data[]; @base64d | startswith("practice-new-8135"))' -n billing &&
+    saying 'The pods do not mount the Secret bank' satisfies deployment/billing \
+      'any(.spec.template.spec.volumes[]; .secret.secretName, .projected.sources[]?.secret.name | . == "bank")' -n billing
 }
 apps_is_clean() {
   local left
@@ -11,9 +15,10 @@ apps_is_clean() {
   [ -z "$left" ] || found "apps still has $(echo $left)"
 }
 creates() { kubectl --as dana -n "$@" --image=busybox --dry-run=server 2>&1; }
+refused='cannot create|denied request'
 kept_out() {
-  [[ $(creates billing run orrery-check) == *'cannot create'* ]] || found 'dana can create a pod in billing' || return
-  [[ $(creates billing create deployment orrery-check) == *'cannot create'* ]] ||
+  [[ $(creates billing run orrery-check) =~ $refused ]] || found 'dana can create a pod in billing' || return
+  [[ $(creates billing create deployment orrery-check) =~ $refused ]] ||
     found 'dana can create a Deployment in billing, and so a pod'
 }
 works() { creates apps run orrery-check || found 'The API server refuses that now'; }

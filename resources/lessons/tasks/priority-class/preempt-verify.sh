@@ -5,7 +5,7 @@ check 'The PriorityClass critical has the value 100000, and is not the default' 
 check 'checkout runs with that class' \
   saying 'Its pods: \([.items[] | "\(.status.phase) with the class \(.spec.priorityClassName | words)"] | words)' \
   satisfies pods \
-  'any(.items[]; .spec.priorityClassName == "critical" and .status.phase == "Running")' -l app=checkout
+  'any(.items[]; .metadata.ownerReferences and .spec.priorityClassName == "critical" and .status.phase == "Running")' -l app=checkout
 check 'The scheduler preempted a pod of batch' saying 'No event shows that a pod of batch was preempted' \
   prints '(^| )batch-' field events '.items[*].involvedObject.name' \
   --field-selector reason=Preempted

@@ -8,7 +8,7 @@ check 'reports runs with that class' \
   saying 'Its pods: \([.items[] | "\(.status.phase) with the class \(.spec.priorityClassName | words)"
     + " and the policy \(.spec.preemptionPolicy)"] | words)' satisfies pods \
   'any(.items[]; .spec.priorityClassName == "next-in-line" and .spec.preemptionPolicy == "Never"
-    and .status.phase == "Running")' \
+    and .metadata.ownerReferences and .status.phase == "Running")' \
   -l app=reports
 guard 'batch is unchanged' saying 'batch was edited, scaled or replaced' \
   unchanged deployment/batch '.metadata.uid} {.spec'

@@ -1,7 +1,8 @@
 . /opt/orrery/lesson.sh
 pod() { satisfies deployment/invoices ".spec.template.spec | $1" -n billing; }
 has_login() {
-  field secret/registry-login '.data.\.dockerconfigjson' -n billing | base64 -d | jq -e '.auths | to_entries
+  field secret/registry-login '.data.\.dockerconfigjson}{.data.\.dockercfg' -n billing | base64 -d |
+    jq -e '.auths // . | to_entries
     | any(.[]; (.key | contains("localhost:5001"))
       and (.value | if .auth then .auth | @base64d else .username + ":" + .password end) == "orrery:orrery-password")'
 }

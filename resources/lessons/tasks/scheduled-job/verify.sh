@@ -9,7 +9,8 @@ printed() {
 }
 check 'report starts daily at 02:30' \
   saying 'Its schedule is \(.spec.schedule | tojson)\(if .spec.suspend then ", and it is suspended" else "" end)' \
-  satisfies cronjob/report '.spec | (.schedule | test("^30 +0?2( +[*?]){3}$")) and (.suspend | not)'
+  satisfies cronjob/report '.spec | (.suspend | not)
+  and (.schedule | test("^ *30 +0?2 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$"; "i"))'
 check 'It skips overlapping runs' equals Forbid cronjob/report .spec.concurrencyPolicy
 check 'A run has 3 busybox pods, 2 at a time' \
   saying '\(.spec.jobTemplate.spec | "A run has completions: \(.completions // 1), parallelism: \(.parallelism // 1)"

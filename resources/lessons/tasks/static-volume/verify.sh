@@ -10,16 +10,18 @@ only_on_node01() {
   while read -r selector; do
     saying 'Its node affinity admits: \([.items[].metadata.name] | words)' \
       equals node01 nodes '.items[*].metadata.name' -l "$selector" || return
+    grep -Eq '(^|,)[^!, ]+( in |,|$)' <<< "$(sed -E 's/[^, ]+ notin \([^)]*\)//g' <<< "$selector")" ||
+      found 'Its node affinity only excludes nodes, so it would admit a new one' || return
   done <<< "$selectors"
 }
 serves_page() {
   [ -n "$address" ] || found 'No pod archive is running' || return
-  prints 'Annual reports' curl -fsS -m 1 "http://$address"
+  prints nginx field pod/archive '.spec.containers[*].image' && prints 'Annual reports' curl -fsS -m 1 "http://$address"
 }
 check 'The volume is /srv/archive' saying 'Its path is \(.spec | (.local // .hostPath).path | words)' \
   satisfies pv/archive '.spec | (.local // .hostPath).path | test("^/srv/archive/?$")'
 check 'It is 1Gi and ReadWriteOnce' \
-  equals '1Gi ReadWriteOnce' pv/archive '.spec.capacity.storage} {.spec.accessModes[*]'
+  prints '^(1Gi|1073741824) ReadWriteOnce$' field pv/archive '.spec.capacity.storage} {.spec.accessModes[*]'
 check 'It is usable only on node01' only_on_node01
 check 'It outlives its claim' equals Retain pv/archive .spec.persistentVolumeReclaimPolicy
 check 'The claim is bound to it' saying 'The claim is \(.status.phase), and its volume is \(.spec.volumeName | words)' \

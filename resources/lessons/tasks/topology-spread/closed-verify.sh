@@ -3,7 +3,8 @@ constrained() {
   local selector
   selector=$(saying 'web has no constraint on zones with a selector, maxSkew 1 and DoNotSchedule' \
     selector_of deployment/web '.spec.template.spec.topologySpreadConstraints | map(select(.maxSkew == 1
-    and .topologyKey == "topology.kubernetes.io/zone" and .whenUnsatisfiable == "DoNotSchedule"))[0].labelSelector') &&
+    and .topologyKey == "topology.kubernetes.io/zone" and .whenUnsatisfiable == "DoNotSchedule"))[0]
+    | select(.labelSelector) | .labelSelector * if any(.matchLabelKeys[]?; . == "app") then {matchLabels: {app: "web"}} else {} end') &&
     saying 'The constraint does not count the pods of web' \
       prints . field pods '.items[*].metadata.name' -l "app=web,$selector"
 }

@@ -11,8 +11,14 @@ if try get --raw /readyz; then
   try delete secret $name --dry-run=server
   try patch rolebinding kube-proxy -n kube-system -p "metadata: {annotations: {$name: x}}" --dry-run=server
   try delete rolebinding $name --dry-run=server
-  try get configmap $name
+  try get --raw "/api/v1/namespaces/shop/secrets?watch=1&timeoutSeconds=1&labelSelector=$name"
+  try patch secret payment-key -p "metadata: {annotations: {$name: x}}" --field-manager=$name --dry-run=server
+  try replace --raw "/api/v1/namespaces/shop/secrets/$name?dryRun=All" -f - <<< "{\"metadata\": {\"name\": \"$name\"}}"
+  try replace --raw "/apis/rbac.authorization.k8s.io/v1/namespaces/shop/rolebindings/$name?dryRun=All" -f - \
+    <<< "{\"metadata\": {\"name\": \"$name\"}}"
+  try get {configmap,pod,serviceaccount,deployment}/$name
   try create role $name --verb=get --resource=pods --dry-run=server
+  try create clusterrolebinding $name --clusterrole=view --user=nobody --dry-run=server
   sleep 0.2
 fi
 events=$(tail -n 200 $log 2>/dev/null | grep -F $name)
@@ -24,7 +30,7 @@ has() { grep "\"resource\":\"$1\"" <<< "$events" | grep -q "$2"; }
 secrets() {
   logging || return
   local verb
-  for verb in get create delete; do
+  for verb in get watch create update patch delete; do
     has secrets "\"verb\":\"$verb\"" || found "A request to $verb a Secret left no event" || return
   done
   has secrets '"verb":"list"' || found 'A request to list the Secrets of default left no event' || return
@@ -35,12 +41,13 @@ bindings() {
   has rolebindings '"verb":"create".*"requestObject"' || found 'A new RoleBinding left no event with its body' || return
   has rolebindings '"verb":"patch".*"requestObject"' ||
     found 'A patch of a RoleBinding in kube-system left no event with its body' || return
+  has rolebindings '"verb":"update".*"requestObject"' || found 'An update of a RoleBinding left no event with its body' || return
   has rolebindings '"verb":"delete"' || found 'A request to delete a RoleBinding left no event'
 }
 nothing_else() {
   logging || return
-  not has configmaps . || found 'A request for a ConfigMap is in the log' || return
-  not has roles . || found 'A request for a Role is in the log'
+  local other=$(jq -r '.objectRef.resource // empty' <<< "$events" | grep -Evxm1 'secrets|rolebindings')
+  [ -z "$other" ] || found "A request for $other is in the log"
 }
 check 'Secrets are logged without their contents' secrets
 check 'RoleBindings are logged with their body' bindings

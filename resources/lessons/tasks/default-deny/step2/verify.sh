@@ -9,11 +9,31 @@ blocked() {
   [[ $(kubectl -n "$1" exec "$2" -- curl -sS -m 1 "$address:${5:-80}" 2>&1) == *'(28)'* ]] ||
     found "A connection from $1/$2 to port ${5:-80} of $3/$4 does not time out"
 }
-no_other_egress() {
-  blocked shop web partner stranger && blocked shop web partner payments 81 && blocked shop web shop db 81 &&
-    blocked shop db partner payments && blocked shop web default payments
+# One port that no rule should open, and each that a rule names.
+other_ports=$(kubectl -n shop get networkpolicies -o json |
+  jq '[81, (.items[].spec | .. | objects | .port, .endPort | numbers)] - [53, 80] | unique[:4][]')
+labels_of() { kubectl get "$@" --no-headers --show-labels | awk '{ printf "%s,", $NF }'; }
+# No pod can stand for an address range or for a label that nothing has yet.
+names_nothing_else() {
+  local known=$(labels_of namespaces shop partner kube-system)$(labels_of pods -A -l 'run in (web,db,payments)')
+  known+=$(labels_of pods -n kube-system -l k8s-app=kube-dns)
+  saying 'A rule is open to addresses, namespaces or pods that the task does not name' satisfies networkpolicies '
+    def labels: [(.matchLabels // {} | to_entries[] | "\(.key)=\(.value)"),
+      (.matchExpressions[]? | if .operator == "In" then "\(.key)=\(.values[])" else select(.operator == "Exists").key end)];
+    def among($list): labels - ($list | split(",") | . + map(split("=")[0])) == [];
+    all(.items[].spec | .ingress[]?.from[]?, .egress[]?.to[]?; .ipBlock.cidr == "10.96.0.10/32"
+      or (.ipBlock == null and all(.podSelector, .namespaceSelector; among("'"$known"'"))))' -n shop
 }
-no_other_ingress() { blocked partner stranger shop db && blocked default web shop db && blocked shop db shop web; }
+no_other_egress() {
+  local port
+  for port in $other_ports; do blocked shop web partner payments $port && blocked shop web shop db $port || return; done
+  blocked shop web partner stranger && blocked shop db partner payments && blocked shop web default payments &&
+    blocked shop web partner dropbox 53 && names_nothing_else
+}
+no_other_ingress() {
+  blocked partner stranger shop db && blocked default web shop db && blocked shop db shop web &&
+    blocked partner payments shop web && blocked partner payments shop db
+}
 check 'web reaches db' reaches db.shop
 check 'web reaches payments' reaches payments.partner
 guard 'Nothing else gets out' no_other_egress

@@ -15,6 +15,13 @@ old_key_gone() {
   started=$(crictl inspect "$container" | jq -r .status.startedAt)
   (($(date -d "$started" +%s) >= $(stat -c %Y $file))) || found 'The API server has not read the file since it last changed'
 }
+# What the next Secret is written with: the first key of the first provider that applies.
+encrypts_next() {
+  local file=/etc/kubernetes/pki/encryption.yaml
+  grep -Eq "^[^#]*$file" /etc/kubernetes/manifests/kube-apiserver.yaml || found "The API server does not use $file" || return
+  yq -o json $file | jq -e 'first(.resources[] | select(any(.resources[]; IN("secrets", "*.", "*.*"))))
+    | .providers[0][].keys[0].name == "key2"' || found 'The first provider for Secrets does not begin with key2'
+}
 readable() {
   kubectl get --raw /version --request-timeout=2s || found 'The API server does not answer' || return
   [ "$(field secret/payment-key .data.key -n shop | base64 -d)$(field secret/mail-key .data.key | base64 -d)" = \
@@ -22,4 +29,5 @@ readable() {
 }
 check 'Every Secret in etcd is encrypted with key2' all_encrypted
 check 'The API server no longer has the old key' old_key_gone
+check 'New Secrets get key2 too' encrypts_next
 check 'The API server returns their values' readable

@@ -3,11 +3,12 @@ again='Remove it with kubectl delete service api, and expose the Deployment agai
 selects() {
   kubectl get service api ||
     found 'There is no Service api yet. kubectl expose needs --port, and --cluster-ip must not name an address that is taken.' || return
-  saying "The Service has the selector \\(.spec.selector | words). $again" equals api service/api .spec.selector.app &&
-    backs api api
+  local endpoints=$(endpoints_of api)
+  [ -n "$endpoints" ] && [ "$endpoints" = "$(pods_of api)" ] ||
+    found "The Service has the selector $(field service/api .spec.selector), and the endpoints: $(xargs <<< "${endpoints:-none}"). $again"
 }
 answers() {
-  saying "The Service has the port \\(.spec.ports[0].port). $again" equals 80 service/api '.spec.ports[0].port' &&
+  saying "The Service has the port \\(.spec.ports[0].port). $again" satisfies service/api 'any(.spec.ports[]; .port == 80)' &&
     responds api 80
 }
 check 'The endpoints of the Service api are the pods of api' selects

@@ -6,7 +6,8 @@ probes() {
     else "makes no HTTP request" end)' \
     container '[80, (.ports[]? | select(.containerPort == 80).name)] as $ports | .'"$1"'
     | .periodSeconds == 5
-      and (.httpGet | .path == "'"$2"'" and (.port | IN($ports[])) and .scheme == "HTTP" and .host == null)'
+      and (.httpGet | "/" + (.path | ltrimstr("/") | split("?")[0]) == "'"$2"'"
+        and (.port | IN($ports[])) and .scheme == "HTTP" and .host == null)'
 }
 check '/ready on port 80 controls traffic, every 5 seconds' probes readinessProbe /ready
 check '/healthz on port 80 controls restarts, every 5 seconds' probes livenessProbe /healthz

@@ -8,7 +8,7 @@ sometimes() {
 }
 both_answer() { sometimes v2 && sometimes v1; }
 weighted() {
-  satisfies ingresses "any(.items[] | select(.spec.rules[0].http.paths[0].backend.service.name == \"shop-v2\")
+  satisfies ingresses "any(.items[] | select(any(.spec.rules[]?.http.paths[]?; .backend.service.name == \"shop-v2\"))
     | .metadata.annotations // {};
     (.[\"$prefix/canary-weight\"] // 0 | tonumber) * 5 == ([(.[\"$prefix/canary-weight-total\"] // 0 | tonumber), 100] | max))"
 }
@@ -17,6 +17,6 @@ check 'An Ingress gives shop-v2 a weight of 20%' \
     | select(.key | contains("/canary-weight")) | "\($name) has \(.key | sub(".*/"; "")) \(.value)"] | words)' \
   weighted
 check 'Both versions answer for shop.example' both_answer
-guard 'shop still points to shop-v1' \
-  saying 'It points to \(.spec.rules[0].http.paths[0].backend.service.name | words)' \
-  equals shop-v1 ingress/shop '.spec.rules[0].http.paths[0].backend.service.name'
+guard 'shop is unchanged' saying 'Its rules or its settings for the controller have changed' \
+  satisfies ingress/shop '[.spec.rules[] | .host, (.http.paths[] | .path, .pathType, .backend.service.name)]
+    == ["shop.example", "/", "Prefix", "shop-v1"] and all(.metadata.annotations // {} | keys[]; startswith("nginx.") | not)'

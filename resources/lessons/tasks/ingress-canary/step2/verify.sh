@@ -1,9 +1,9 @@
 . /opt/orrery/lesson.sh
 address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
 only_v2() {
-  local answer
-  for _ in $(seq 10); do
-    answer=$(curl -s -m 1 -H 'Host: shop.example' "$address/cart")
+  local path answer
+  for path in / /cart /cart/{1..8}; do
+    answer=$(curl -s -m 1 -H 'Host: shop.example' "$address$path")
     [ "$answer" != v1 ] || found 'v1 still answers' || return
     [ "$answer" = v2 ] || found 'A request reaches neither version' || return
   done

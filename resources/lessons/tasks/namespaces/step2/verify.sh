@@ -2,7 +2,10 @@
 deployed() {
   if ! kubectl get deployment web -n shop && kubectl get deployment web -n default; then
     found 'The Deployment web is in the namespace default. Create it again with -n shop.'
-  else rolled_out deployment/web 2 -n shop; fi
+  else
+    rolled_out deployment/web 2 -n shop &&
+      prints '(^|/)nginx:1\.27$' field deployment/web '.spec.template.spec.containers[0].image' -n shop
+  fi
 }
 check 'The namespace shop exists' saying 'There is no namespace shop yet' kubectl get namespace shop
-check 'Its Deployment web has 2 ready replicas' deployed
+check 'Its Deployment web has 2 ready replicas of nginx:1.27' deployed

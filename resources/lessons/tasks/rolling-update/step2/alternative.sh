@@ -4,3 +4,4 @@ spec:
     spec:
       terminationGracePeriodSeconds: 30
       containers: [{name: nginx, image: "nginx:1.27", env: null}]'
+kubectl rollout restart deployment/web

@@ -3,7 +3,7 @@ served() {
   local text
   ready pod/web || return
   if text=$(kubectl exec web -- cat /usr/share/nginx/html/hours.txt); then
-    [[ ${text,,} == *open* ]] || found "hours.txt is in the right place, but holds \"$text\"."
+    [[ ${text,,} =~ ^[[:space:]\"]*open[[:space:]\".]*$ ]] || found "hours.txt is in the right place, but holds \"$text\"."
   elif kubectl exec web -- sh -c 'test -e /hours.txt || test -e /tmp/hours.txt'; then
     found 'hours.txt is in another directory of the container. Write its whole path after the >.'
   else

@@ -13,8 +13,11 @@ short_lived() {
   present || return
   seconds=$(jq -R 'split(".")[1] | gsub("-"; "+") | gsub("_"; "/") | @base64d | fromjson | (.exp // 1e9 + .iat) - .iat' <<< "$token")
   ((seconds <= 900)) || found "The token is valid for $seconds seconds" || return
-  [ -n "$(field deployment/web '.spec.template.spec.volumes[*].projected.sources[*].serviceAccountToken' -n shop)" ] ||
-    found 'The token is a copy, which nothing renews'
+  # The kubelet never updates a mount with subPath.
+  saying 'The file is a copy or a subPath mount, which nothing renews' satisfies deployment/web '.spec.template.spec
+    | .volumes as $volumes | any(.containers[0].volumeMounts[]? | select((.subPath // .subPathExpr) == null); . as $mount
+      | any($volumes[] | select(.name == $mount.name).projected.sources[]?.serviceAccountToken | values;
+        "\($mount.mountPath)/\(.path)" | gsub("/(\\.?/)+"; "/") | test("^(/var)?/run/secrets/ledger/token$")))' -n shop
 }
 check 'ledger would accept the token' for_ledger
 check 'The API server rejects it' not_for_api

@@ -1,0 +1,9 @@
+# The list has a second user.
+kubectl apply -f - <<'EOF'
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: helpdesk}
+rules:
+  - {apiGroups: [""], resources: [users], resourceNames: [trainee, manager], verbs: [impersonate]}
+  - {apiGroups: [""], resources: [groups], resourceNames: [customers], verbs: [impersonate]}
+EOF
