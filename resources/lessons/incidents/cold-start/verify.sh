@@ -8,7 +8,8 @@ restarted() {
   rolled_out deployment/storefront 2 -n shop
 }
 waits() {
-  satisfies deployment/storefront '.spec.template.spec.containers[0] | .readinessProbe // .startupProbe' -n shop
+  satisfies deployment/storefront \
+    '.spec.template.spec.containers[0] | .readinessProbe // .startupProbe // .lifecycle.postStart' -n shop
 }
 check 'A pod gets requests only when it can serve them' \
   saying 'A new pod gets requests as soon as its container has started' waits

@@ -6,6 +6,7 @@ addresses() {
     jq -r '.items[] | .ports[0].port as $port | .endpoints[]? | select(.conditions.ready) | "\(.addresses[0]):\($port)"'
 }
 catalogs=$(addresses catalog)
+proxy=$(field pod/proxy .status.podIP -n edge)
 reaches_both() {
   local address answers=''
   for address in $catalogs; do
@@ -22,6 +23,22 @@ closed() {
     ! calls "$1" "$2" "$address" || found "A request from ${2#*/} to $address gets an answer" || return
   done
 }
+# A refusal means that the policies let the request through to a port on which nothing listens.
+no_other_port() {
+  local address
+  for address in $catalogs; do
+    [[ $(kubectl -n shop exec deployment/storefront -- curl -sS -m 0.5 "http://${address%:*}:81" 2>&1) != *'(7)'* ]] ||
+      found 'The storefront reaches port 81 of the catalogue' || return
+  done
+}
+# No pod can stand for the addresses outside the cluster.
+no_range() {
+  saying 'A policy opens a range of addresses' satisfies networkpolicies \
+    'all(.items[].spec | .. | objects | .ipBlock | values; .cidr == "10.96.0.10/32")' -n shop
+}
+nothing_else() {
+  closed shop deployment/catalog-v4 "$(addresses storefront | head -1)" "$proxy" && no_other_port && no_range
+}
 lockdown() {
   unchanged networkpolicy/default-deny .spec -n shop && unchanged networkpolicy/reports .spec -n shop &&
     ready pod/reports -n shop && ready pod/proxy -n edge
@@ -34,4 +51,5 @@ guard 'reports reaches neither the storefront nor the catalogue' \
   closed shop reports $catalogs "$(addresses storefront | head -1)"
 guard 'edge does not reach the catalogue' closed edge proxy $catalogs
 guard 'The storefront reaches neither reports nor edge' closed shop deployment/storefront \
-  "$(field pod/reports .status.podIP -n shop)" "$(field pod/proxy .status.podIP -n edge)"
+  "$(field pod/reports .status.podIP -n shop)" "$proxy"
+guard 'Nothing else has been opened' nothing_else

@@ -2,10 +2,13 @@
 pod=pod/kube-controller-manager-controlplane
 # Which component it is, is for the learner to find.
 healthy() { ready $pod -n kube-system || found 'A component of the control plane is not working'; }
+# Tries each kubeconfig that the pod mounts, or that a flag names in a mounted directory.
 uses_admin() {
   local file
-  for file in $(field $pod '.spec.volumes[*].hostPath.path' -n kube-system); do
-    [ -f "$file" ] && grep -q 'kubernetes-\(super-\)\?admin' "$file" && return 0
+  for file in $(field $pod '.spec.volumes[*].hostPath.path} {.spec.containers[0].command[*]' -n kube-system |
+    grep -Eo '/[^ =]+' | sort -u); do
+    [ -f "$file" ] && grep -q 'current-context' "$file" &&
+      kubectl --kubeconfig "$file" auth can-i '*' '*' --request-timeout=2s && return 0
   done
   return 1
 }

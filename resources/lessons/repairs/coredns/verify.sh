@@ -10,3 +10,13 @@ others_resolve() { resolves kubernetes default && resolves kube-dns kube-system 
 check 'client reaches storefront' saying 'A request from client to http://storefront does not get the page' \
   prints nginx client wget -q -T 1 -O - http://storefront
 check 'It can find other Services too' others_resolve
+# The upstream server knows no such name, and says so. A server that cannot ask it fails instead.
+forwards() {
+  local server
+  for server in $(field endpointslices '.items[*].endpoints[?(@.conditions.ready==true)].addresses[0]' \
+    -n kube-system -l kubernetes.io/service-name=kube-dns); do
+    ! dig +time=1 +tries=1 "@$server" outside.test | grep -Eq 'status: (SERVFAIL|REFUSED)' ||
+      found 'A lookup of a name outside the cluster fails' || return
+  done
+}
+guard 'Names outside the cluster are still looked up' forwards

@@ -1,12 +1,13 @@
 . /opt/orrery/lesson.sh
 verified() {
   field namespace/shop .metadata.name &&
-    saying 'kubectl would accept any server' not prints 'insecure-skip-tls-verify: true' kubectl config view --minify
+    saying 'kubectl would accept any server' not prints 'insecure-skip-tls-verify: true' kubectl config view --minify &&
+    saying 'A component would accept any server' not grep -Eq '^[^#]*insecure-skip-tls-verify: *true' /etc/kubernetes/*.conf
 }
 lasting() {
   local file
-  for file in admin super-admin controller-manager scheduler; do
-    awk '/client-certificate-data/ {print $2}' /etc/kubernetes/$file.conf | base64 -d |
+  for file in /etc/kubernetes/{admin,super-admin,controller-manager,scheduler}.conf /root/.kube/config; do
+    kubectl config view --kubeconfig $file --minify --flatten -o 'jsonpath={.users[0].user.client-certificate-data}' | base64 -d |
       openssl x509 -noout -checkend 5184000 || return
   done
   openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -checkend 5184000

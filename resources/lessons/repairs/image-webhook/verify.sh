@@ -11,8 +11,14 @@ bans() {
 }
 fails_closed() { up && { [[ $(run busybox:unscannable) == *orbidden* ]] || found 'A pod with busybox:unscannable is admitted'; }; }
 admits() { up && { run nginx:1.27 || found 'A pod with nginx:1.27 is rejected'; }; }
+# Follows the flag to the files in use, so that a backup does not count.
 verifies() {
-  not grep -rEq '^[^#]*insecure-skip-tls-verify"?: *true' /etc/kubernetes/pki/admission ||
+  local depth files=/etc/kubernetes/manifests/kube-apiserver.yaml
+  for depth in 1 2 3; do
+    files+=" $(grep -hE '^[^#]*(admission-control-config-file|kubeConfigFile|[ {"]path"?:)' $files | grep -Eo '/[^ ",}]+' |
+      while read -r file; do [ ! -f "$file" ] || echo "$file"; done | xargs)"
+  done
+  not grep -Eq '^[^#]*insecure-skip-tls-verify"?: *true' $files ||
     found 'It would take a verdict from any server at that address'
 }
 check 'The scanner rejects the banned image' bans

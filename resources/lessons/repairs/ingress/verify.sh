@@ -7,5 +7,9 @@ routed() {
 }
 check 'The controller routes shop.example to Service storefront' routed
 guard 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop
-guard 'No other host is routed to it' saying 'A request for other.example gets the page of storefront' \
-  not welcomes other.example
+other_hosts() {
+  no_other_hosts 'Welcome to nginx' "$address" shop.example/ &&
+    saying 'A rule is for another host, or for every host' \
+      satisfies ingresses 'all(.items[].spec.rules[]?; .http == null or .host == "shop.example")' -n shop
+}
+guard 'No other host is routed to it' other_hosts

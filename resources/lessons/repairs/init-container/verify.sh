@@ -1,11 +1,19 @@
 . /opt/orrery/lesson.sh
-init() { field deployment/storefront ".spec.template.spec.initContainers[0].$1" -n shop; }
+# The request that an init container repeats until it succeeds. One that fails is repeated by the kubelet.
+awaited() {
+  field deployment/storefront .spec.template.spec -n shop | jq -er '.initContainers[]? | select(.restartPolicy == null)
+    | .command + .args // [] | join(" ") | gsub("\n"; "; ") | gsub("2>&1|&>"; "") | sub("^(/bin/)?(ba)?sh -e?c +"; "")
+    | select(test("break|exit 0") | not) | sub("^[; ]*(echo [^;|&]*(;|&&)[; ]*)*"; "") | "(wget|curl|nc) [^;|&]*" as $request
+    | capture("^((until|while !) +(?<loop>\($request));[; ]*do[; ]|(?<once>\($request))(&&[^;|]*)?[; ]*$)")
+    | .loop // .once'
+}
 waits() {
-  local host
-  prints '^until wget [^;|]*; do sleep [0-9]+; done$' init 'command[2]' ||
-    found 'New pods would start without waiting for the back end' || return 1
-  host=$(init 'command[2]' | sed -E 's|.*http://([a-z0-9-]+).*|\1|')
-  backs backend "$host" -n shop || found 'What new pods wait for does not lead to the Deployment backend'
+  local request service
+  request=$(awaited) || found 'New pods would start without waiting for the back end' || return
+  for service in $(field services '.items[*].metadata.name' -n shop); do
+    grep -Eq "[/ \"']$service([^a-z0-9-]|\$)" <<< "$request" && backs backend "$service" -n shop && return
+  done
+  found 'What new pods wait for does not lead to the Deployment backend'
 }
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
 check 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop

@@ -1,6 +1,7 @@
 . /opt/orrery/lesson.sh
-# Read from the pod, since a limit can also come from a LimitRange.
-limit=$(kubectl -n shop get pods -l app=storefront -o 'jsonpath={.items[0].spec.containers[0].resources.limits.memory}')
+# Read from the pod, since a limit can also come from a LimitRange, or be the whole pod's.
+limit=$(kubectl -n shop get pods -l app=storefront -o json |
+  jq -r '.items[0].spec | .containers[0].resources.limits.memory // .resources.limits.memory // ""')
 container='.spec.template.spec.containers[0]'
 check 'Deployment storefront has 1 ready, up-to-date replica' rolled_out deployment/storefront 1 -n shop
 check 'The pod has stayed up for 10 seconds' saying 'No pod has been running for that long' \

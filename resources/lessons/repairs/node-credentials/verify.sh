@@ -10,6 +10,12 @@ works() {
   ready node/controlplane
 }
 check 'The node cannot read signing-key' refused -n vault get secret signing-key
+# The Node authorizer lists no rules, so these come from RBAC, and apply whichever pods the node runs.
+no_other_objects() {
+  up && { ! as_node auth can-i --list -n vault | grep -E '^(\*|secrets|configmaps|pods|serviceaccounts)[ ./]' ||
+    found "The kubelet's credentials reach objects that have nothing to do with its pods"; }
+}
+check 'It reaches no further than its pods' no_other_objects
 check 'It cannot give itself the label' \
   refused label node controlplane node-restriction.kubernetes.io/orrery-check=true --dry-run=server
 check 'The kubelet can do its work' works

@@ -7,3 +7,7 @@ check 'It can get a pod' saying 'The ServiceAccount gets Forbidden when it gets 
 guard 'It can do nothing else in the namespace' only_rights '(get|list) pods' $account shop
 guard 'It has no rights in other namespaces' only_rights '' $account default
 guard 'Other ServiceAccounts have no rights' only_rights '' system:serviceaccount:shop:default shop
+# The first binding may stay.
+guard 'No other account has been given a role' saying 'A RoleBinding in shop names another account' \
+  satisfies rolebindings 'all(.items[].subjects[]?; if .kind == "ServiceAccount" then .name == "storefront"
+    and (.namespace // "shop" | IN("shop", "default")) else .name == "'$account'" end)' -n shop
