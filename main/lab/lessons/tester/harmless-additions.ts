@@ -20,6 +20,9 @@ const templateReordering =
   '.spec.template.spec |= ((.volumes, .tolerations, (.containers[] | .ports, .volumeMounts, ' +
   '(.env | select(tostring | contains("$(") | not))) | arrays) |= reverse)'
 
+/** A script's output loses its start after 16,000 characters. */
+const listingBytesMax = 15_000
+
 interface Listed {
   readonly kind: string
   /** '' for a cluster-scoped object. */
@@ -64,12 +67,13 @@ export class HarmlessAdditions {
     const columns =
       ':.kind,:.metadata.namespace,:.metadata.name,:.spec.replicas,:.status.updatedReplicas,:.status.readyReplicas,:.spec.paused'
     const { output } = await this.#runner.script(
-      `kubectl get ${markedResources} -A --no-headers --request-timeout=3s -o custom-columns=${columns} 2>/dev/null`,
+      `kubectl get ${markedResources} -A --no-headers --request-timeout=3s -o custom-columns=${columns} 2>/dev/null |
+        sed -E 's/ +/ /g; s/<none>/-/g' | head -c ${listingBytesMax}`,
     )
     return output.split('\n').flatMap((line) => {
       const [kind = '', namespace = '', name, replicas, updated, ready, paused] = line.split(/\s+/)
-      const isSettled = replicas !== '<none>' && replicas === updated && replicas === ready && paused !== 'true'
-      return name ? [{ kind, namespace: namespace === '<none>' ? '' : namespace, name, isSettled }] : []
+      const isSettled = replicas !== '-' && replicas === updated && replicas === ready && paused !== 'true'
+      return name && paused ? [{ kind, namespace: namespace === '-' ? '' : namespace, name, isSettled }] : []
     })
   }
 

@@ -12,9 +12,11 @@ selected() {
   if [ -n "$extra" ]; then found "$selector also selects ${extra#, }. Compare their labels with your conditions."
   elif [ -n "$missing" ]; then found "$selector misses ${missing#, }. Compare the labels with your conditions."; fi
 }
+# Another label matters only if the selector uses it.
 labels() {
   kubectl get pods blog-dev blog-prod shop-dev shop-staging shop-trial -o json |
-    jq -r '[.items[].metadata.labels | [.[]] | join("/")] | join(" ")'
+    jq -r --arg selector "app env $(cat selector.txt)" '[$selector | scan("[\\w./-]+")] as $words
+      | [.items[].metadata.labels | [to_entries[] | select(.key | IN($words[])).value] | join("/")] | join(" ")'
 }
 check '/root/selector.txt selects the pods of shop outside prod, and no others' selected
 guard 'The pods keep their labels' saying 'A pod or its labels have changed. Undo that, or restart the lesson' \
