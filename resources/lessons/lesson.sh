@@ -210,6 +210,20 @@ _without_harmless() {
   jq 'if .items then {apiVersion: "v1", kind: "Remembered", metadata: {name: "list"}, members: .items} end' <<< "$json" |
     kubectl patch --local -f - --type=merge -p '{}' -o "jsonpath={${2//.items\[/.members[}}"
 }
+
+# is_applied -f FILE|-k FOLDER: the cluster has what the manifests say. `kubectl diff` alone would refuse a harmless
+# addition, once `kubectl edit` or `replace` has copied it into the last applied configuration.
+is_applied() {
+  local list='{items: (.items // [.])}' parts='[.items[] | del(.status) | .metadata |= {name, labels}] | sort' wanted live
+  kubectl diff "$@" && return
+  kubectl diff --server-side --force-conflicts --field-manager=orrery-check "$@" &&
+    kubectl apply --dry-run=server -o json "$@" | jq -e "$list" > /run/orrery-earlier.json &&
+    kubectl get -o json "$@" | jq -e "$list" > /run/orrery-later.json &&
+    wanted=$(jq -eS "$parts" /run/orrery-earlier.json) &&
+    live=$(orrery-grade restore /run/orrery-{earlier,later}.json '' | jq -eS "$parts") && [ "$wanted" = "$live" ] ||
+    _unexpected "kubectl diff $* fails, or shows a difference" none
+}
+
 remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
 
 # happened REGEX...: lines of the cluster's history match, in this order. docs/writing-lessons.md describes the lines.

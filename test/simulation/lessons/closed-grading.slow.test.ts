@@ -240,6 +240,26 @@ test('a harmless change is a remark, whose command undoes it', () =>
     expect((await runner.verify(verify)).checks.map(({ text }) => text)).toEqual(['labels', 'specs', 'files'])
   }))
 
+test('is_applied overlooks only harmless additions', () =>
+  withHeadlessCluster(lesson.spec, async (run) => {
+    const runner = await begun(run, {})
+    const edit = (filter: string): string =>
+      `kubectl get deployment app -o json | jq '${filter}' | kubectl replace -f -`
+    const after = (script: string) =>
+      foundAfter(runner, script, '. /opt/orrery/lesson.sh; guard a is_applied -f app.yaml')
+    const difference = 'kubectl diff -f app.yaml fails, or shows a difference.'
+    expect(await after('kubectl create deployment app --image=nginx --dry-run=client -o yaml > app.yaml')).toBe(
+      difference,
+    )
+    expect(
+      await after(
+        `kubectl apply -f app.yaml; sleep 5; ${edit('.metadata.labels.done = "yes"')}; ! kubectl diff -f app.yaml`,
+      ),
+    ).toBeUndefined()
+    expect(await after(edit('.spec.template.spec.hostNetwork = true'))).toBe(difference)
+    expect(await after(`kubectl apply -f app.yaml; yq -i '.metadata.labels.new = "a"' app.yaml`)).toBe(difference)
+  }))
+
 test('the tester finds a check that refuses a harmless addition', async () => {
   const verify = 'kubectl get configmap done && [ "$(kubectl get namespaces -o name | grep -c scratch)" = 0 ]'
   const steps = [{ text: '', verify, solution: 'kubectl create configmap done' }]

@@ -1,5 +1,6 @@
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import type { Random } from '../../../kernel/random.ts'
+import type { Step } from '../format/lesson.ts'
 import type { LessonRunner } from '../runner/runner.ts'
 
 const markedResources =
@@ -30,6 +31,11 @@ interface Listed {
   readonly name: string
   /** A workload whose replicas are all up to date and ready. */
   readonly isSettled: boolean
+}
+
+/** Whether the step's check has the comment `# additions: EXCEPTION`. */
+export function declaresAdditions({ verify = '' }: Step, exception: 'first' | 'no restart'): boolean {
+  return verify.includes(`# additions: ${exception}`)
 }
 
 /** What a learner might do beside a right answer, and what no check may hold against it. */
@@ -87,7 +93,9 @@ export class HarmlessAdditions {
 
   /** A restart that cannot finish, as under a full quota, is not harmless, so it is rolled back. */
   #restart(objects: readonly Listed[]): string[] {
-    const settled = objects.filter(({ kind, isSettled }) => kind === 'Deployment' && isSettled)
+    const settled = objects.filter(
+      ({ kind, name, isSettled }) => kind === 'Deployment' && isSettled && !name.startsWith('scratch-'),
+    )
     if (settled.length === 0) return []
     const deployment = this.#random.pick(settled)
     const rollout = (verb: string): string =>
@@ -108,7 +116,8 @@ export class HarmlessAdditions {
       `kubectl create namespace ${name}`,
       `${create} configmap ${name} --from-literal=a=b`,
       `${create} serviceaccount ${name}`,
-      `${create} service clusterip ${name} --tcp=80`,
+      // A Service adds a name to its namespace's DNS, which a task may forbid.
+      `${kubectl(name)} create service clusterip ${name} --tcp=80`,
       this.#random.pick([
         `${kubectl(namespace)} run ${name} --image=busybox:1.36 -- sleep infinity`,
         `${create} deployment ${name} --image=nginx:1.27`,

@@ -8,7 +8,7 @@ import type { Downloader } from '../../../kernel/downloads.ts'
 import type { NoteEntry, NoteLog } from '../../../kernel/not-simulated.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'
 import { seeded } from '../format/variation.ts'
-import { HarmlessAdditions } from './harmless-additions.ts'
+import { declaresAdditions, HarmlessAdditions } from './harmless-additions.ts'
 import { testedVariants } from './tested-variants.ts'
 import { expectLoss, expectNoMoreLoss } from './incident-tester.ts'
 import type { Lesson, Step } from '../format/lesson.ts'
@@ -211,6 +211,8 @@ class ClusterTest {
   /** Returns a transcript. */
   async #solve(step: Step, field: string, kind: RightAnswer, before?: CheckResult): Promise<string> {
     const script = step[kind]
+    const addsFirst = declaresAdditions(step, 'first')
+    if (addsFirst && this.#additions) this.#log(await this.#additions.add({ restarts: false }))
     const { exitCode, output } = script ? await this.#runner.script(script) : { exitCode: 0, output: '' }
     if (step.verify === undefined) return `# ${field}: no check\n${output}`
     let transcript = `# ${field}: ${kind} (exit code ${exitCode})\n${output}`
@@ -223,7 +225,9 @@ class ClusterTest {
       throw new Error(`${field}.verify: has ${counts}\n${format(before)}`)
     }
     if (!step.traffic)
-      return this.#additions ? `${transcript}\n${await this.#addTo(step, field, this.#additions)}` : transcript
+      return this.#additions && !addsFirst
+        ? `${transcript}\n${await this.#addTo(step, field, this.#additions)}`
+        : transcript
     // A continued incident has no score to compare, and additions take time.
     const traffic = this.#cluster || this.#additions ? { ...step.traffic, reference: undefined } : step.traffic
     return `${transcript}\n${await expectNoMoreLoss(this.#runner, traffic, field, kind)}`
@@ -232,8 +236,8 @@ class ClusterTest {
   /** Returns a transcript. */
   async #addTo(step: Step, field: string, additions: HarmlessAdditions): Promise<string> {
     // A restart adds a revision, and replaces the pods that a later step may name.
-    const restarts = step === this.#lesson.steps.findLast(({ verify }) => verify)
-    const added = await additions.add({ restarts })
+    const isLast = step === this.#lesson.steps.findLast(({ verify }) => verify)
+    const added = await additions.add({ restarts: isLast && !declaresAdditions(step, 'no restart') })
     const result = await this.#poll(step.verify!, waits.solved)
     if (!result.passed) throw new Error(`${field}.verify: fails after harmless additions\n${format(result)}\n${added}`)
     return `# ${field}: check after harmless additions\n${added}\n${format(result)}`

@@ -13,7 +13,7 @@ built() {
   json_conforms 'What the overlay builds' 'def the($kind): one(.[] | select(.kind == $kind)); '"$1" "$(jq -s . <<< "$objects")"
 }
 applied() {
-  built empty && saying 'kubectl diff -k finds differences; expected the overlay to be applied as it is now' kubectl diff -k $overlay &&
+  built empty && is_applied -k $overlay &&
     backs {{param.ns}}-notes {{param.ns}}-notes -n {{param.ns}}
 }
 check 'The overlay builds the base, with the namespace and prefix' built '

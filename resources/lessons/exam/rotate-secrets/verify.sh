@@ -14,6 +14,7 @@ holds() { conforms secret/$1 "want(\"data\"; .data | map_values(@base64d); $2)" 
 is_rotated() {
   yields 'Reading answers/old.txt' example-{{param.ns}}-1 cat answers/old.txt && holds queue '{user: "billing", password: "example-rotated"}'
 }
+# additions: no restart, because the task says which pods to replace.
 are_replaced() {
   yields 'Reading the password in {{param.reader.env}}' example-rotated inside {{param.reader.env}} main printenv QUEUE_password &&
     yields 'Reading the password in refunds' example-rotated inside refunds main cat /etc/queue-password &&

@@ -12,6 +12,7 @@ probed() {
       accept(.path; IN("/", "/index.html", "/50x.html"); "a page that exists, such as /"))' $ns
 }
 {{#hard}}
+# additions: no restart, because the pod of basket must keep running.
 discarded() {
   conforms deployment/basket 'want(main.image; "nginx:1.26"), must(.spec.paused != true; "is paused; expected it to be resumed")' $ns &&
     rolled_out deployment/basket 1 $ns || return

@@ -14,7 +14,7 @@ applied() {
   saying 'web was not made with kubectl apply' \
     satisfies deployment/web '.metadata | .annotations["kubectl.kubernetes.io/last-applied-configuration"]
     or any(.managedFields[]; .operation == "Apply")' -n staging --show-managed-fields &&
-    saying 'kubectl diff -k shop/staging fails, or shows a difference' kubectl diff -k shop/staging
+    is_applied -k shop/staging
 }
 check 'The overlay includes the base' \
   saying 'shop/staging has no kustomization that lists the base among its resources' includes_base
@@ -23,4 +23,4 @@ check 'It builds 2 replicas of nginx:1.27' \
   builds '.spec | .replicas == 2 and (.template.spec.containers[0].image | test("(^|/)nginx:1[.]27$"))'
 check 'The overlay is applied' applied
 check 'web has 2 ready replicas in staging' rolled_out deployment/web 2 -n staging
-guard 'The base is unchanged' saying 'A file in shop/base has changed' sha256sum -c /opt/orrery/base.sha256
+guard 'The base is unchanged' intact /opt/orrery/base.sha256

@@ -7,4 +7,5 @@ updated() { sizes '.["nginx:1.27"] == 3' && rolled_out deployment/web 3; }
 check 'Three pods of nginx:1.27 are ready' updated
 # The controller notes replicas plus maxSurge on a ReplicaSet whenever it scales it.
 guard 'The rollout used that strategy' saying 'It ran with room for a fourth pod. Start over, and change the strategy first' \
-  satisfies replicasets 'all(.items[] | select(.spec.replicas == 0); .metadata.annotations["deployment.kubernetes.io/max-replicas"] == "3")'
+  satisfies replicasets 'all(.items[] | select(.spec.replicas == 0); .metadata.annotations["deployment.kubernetes.io/max-replicas"] == "3")' \
+  -l app=web
