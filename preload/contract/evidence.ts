@@ -11,6 +11,8 @@ export type Caller =
   | {
       readonly type: 'pod'
       readonly pod: PodName
+      /** Its `workloadKey`. */
+      readonly workload: string
       readonly container?: string | undefined
       /** Made by a command of `kubectl exec`, not by the application. */
       readonly isSession: boolean

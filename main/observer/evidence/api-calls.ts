@@ -72,7 +72,7 @@ export class ApiCalls {
     const attempt = { owner: workload, target: targetOf(record) + name, variant: '' }
     const ends = (failed: Caller): boolean => this.#pods.supersedes(pod, failed)
     if (record.user) this.#ledger.succeeded({ ...attempt, target: targetOf(undefined) }, ends)
-    if (failure) this.#ledger.failed(attempt, { type: 'pod', pod, isSession: false }, failure)
+    if (failure) this.#ledger.failed(attempt, { type: 'pod', pod, workload, isSession: false }, failure)
     else this.#ledger.succeeded(attempt, ends)
   }
 

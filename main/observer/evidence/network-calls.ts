@@ -94,7 +94,11 @@ export class NetworkCalls implements CallWatcher {
     const attempt = { owner: workload, target, variant }
     if (!failure) return this.#ledger.succeeded(attempt, (failed) => this.#pods.supersedes(pod, failed))
     const isSession = origin?.fromExecSession ?? false
-    this.#ledger.failed(attempt, { type: 'pod', pod, container: origin?.facts?.container, isSession }, failure)
+    this.#ledger.failed(
+      attempt,
+      { type: 'pod', pod, workload, container: origin?.facts?.container, isSession },
+      failure,
+    )
   }
 }
 

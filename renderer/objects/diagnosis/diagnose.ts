@@ -1,7 +1,7 @@
 import type { FailingCall } from '../../../preload/contract/evidence.ts'
 import { workloadKey } from '../../../main/api/machinery/workloads.ts'
 import { groupOf, keyOf, referenceTo, type ApiObject, gatewayGroup } from '../../shared/api/object.ts'
-import { callsOf, explainCall } from './calls/calls.ts'
+import { callsOf, explainCall, refusalsOf } from './calls/calls.ts'
 import { withComponentCause } from './component-problems.ts'
 import type { Context, Diagnosis, RuleResult } from './diagnosis.ts'
 import { pastOf, type Past } from './history/history.ts'
@@ -70,7 +70,9 @@ function createEngine(snapshot: Snapshot): Engine {
       const own = diagnoseDeletion(object, engine) ?? applyRule(object.kind as KindName, object, engine)
       const called = isKind(object, 'Pod') ? withCalls(object, own, engine) : own
       const result = withWait(object, withReferences(object, called, engine), engine)
-      return result && withComponentCause({ origin: object, ...result }, snapshot.sources.componentProblems())
+      const diagnosis =
+        result && withComponentCause({ origin: object, ...result }, snapshot.sources.componentProblems())
+      return diagnosis && withRefusingRule(diagnosis, engine)
     }),
     explainCall: once((call: FailingCall) => explainCall(call, engine)),
     failingCalls: (pod, matches) =>
@@ -79,6 +81,14 @@ function createEngine(snapshot: Snapshot): Engine {
         .flatMap((call) => engine.explainCall(call) ?? []),
   }
   return engine
+}
+
+/** The machines show that RBAC refuses a component. The objects show which role or binding is at fault. */
+function withRefusingRule(diagnosis: Diagnosis, engine: Engine): Diagnosis {
+  const { forbiddenUser, instance, effect, cause, call } = diagnosis
+  if (forbiddenUser === undefined || call) return diagnosis
+  const [refusal] = refusalsOf(forbiddenUser, engine.snapshot).flatMap((each) => engine.explainCall(each) ?? [])
+  return refusal ? { ...refusal, instance, effect: effect ?? cause } : diagnosis
 }
 
 function isGoneIn(snapshot: Snapshot, { call, origin, isUnused }: Diagnosis): boolean {

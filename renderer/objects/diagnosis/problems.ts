@@ -1,8 +1,9 @@
 import type { Suspect } from '../../../preload/contract/finding.ts'
+import { workloadKey } from '../../../main/api/machinery/workloads.ts'
 import { groupBy } from '../../shared/api/group-by.ts'
 import { keyOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { podNamed } from './calls/call.ts'
-import { keepsFailing } from './calls/calls.ts'
+import { keepsFailing, refusalsOf } from './calls/calls.ts'
 import { createDiagnoser } from './diagnose.ts'
 import { condition, type Diagnosis } from './diagnosis.ts'
 import { isKind, type KindName, type Snapshot } from './snapshot.ts'
@@ -54,8 +55,11 @@ const isExpected = ({ denial, warning }: Diagnosis, snapshot: Snapshot): boolean
 
 /** The calls that keep failing. A pod's own diagnosis shows only one of them. */
 function failingCalls(snapshot: Snapshot, diagnose: ReturnType<typeof createDiagnoser>): Member[] {
+  // A component that is known to be stuck on a refusal need not have repeated it.
+  const users = snapshot.sources.componentProblems().flatMap(({ fault }) => fault.forbiddenUser ?? [])
+  const refused = new Set(users.flatMap((user) => refusalsOf(user, snapshot)))
   return (snapshot.sources.evidence()?.calls ?? []).flatMap((call) => {
-    const diagnosis = keepsFailing(call, snapshot) ? diagnose.ofCall(call) : undefined
+    const diagnosis = refused.has(call) || keepsFailing(call, snapshot) ? diagnose.ofCall(call) : undefined
     const caller = call.caller.type === 'pod' ? podNamed(snapshot, call.caller.pod) : undefined
     return diagnosis ? [{ object: caller ?? diagnosis.origin, diagnosis }] : []
   })
@@ -152,15 +156,14 @@ function suspectKey({ target, field = '' }: Suspect): string {
   return `${'kind' in target ? keyOf(target) : `${target.machine}:${target.path}`} ${field}`
 }
 
-function problemId({ origin, reason, instance, waitsFor, suspects: [culprit] = [], denial }: Diagnosis): string {
+function problemId(diagnosis: Diagnosis): string {
+  const { origin, reason, instance, waitsFor, suspects: [culprit] = [], denial, forbiddenUser } = diagnosis
+  if (forbiddenUser !== undefined) return `forbidden ${forbiddenUser}`
   if (instance) return `${instance.component}@${instance.name}`
   if (waitsFor) return `${waitsFor.type} ${waitsFor.target.id}`
   // Calls that merely lack a rule are separate decisions for the user, even if one policy denies them all.
-  if (denial && culprit?.value === undefined && (!culprit || culprit.field)) return denial
+  const lacksRule = !culprit || (culprit.field !== undefined && culprit.value === undefined)
+  if (denial && lacksRule && !(diagnosis.history?.worked && diagnosis.history.change)) return denial
   if (culprit) return suspectKey(culprit)
-  const owner = origin.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind !== 'Node')
-  const reference = referenceTo(origin)
-  return owner && origin.kind === 'Pod'
-    ? `${keyOf({ ...reference, name: owner.name })}/${owner.kind}/${reason}`
-    : `${keyOf(reference)}/${reason}`
+  return `${origin.kind === 'Pod' ? workloadKey(origin.metadata) : keyOf(referenceTo(origin))}/${reason}`
 }

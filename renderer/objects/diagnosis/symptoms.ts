@@ -8,7 +8,7 @@ import { workloadOf } from './suspects.ts'
 /** Looks for a cause in the pods that take part in a symptom. Without one, lists what was checked. */
 export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[], { snapshot }: Context): Diagnosis {
   const seen = evidence('Symptom', symptom.cause.replaceAll('`', ''))
-  const facts = { ...symptom, isSymptom: false, evidence: [...seen, ...symptom.evidence] }
+  const facts = { ...symptom, isSymptom: false, warning: false, evidence: [...seen, ...symptom.evidence] }
   const mismatches = pods.flatMap((pod) => mismatchesOf(pod, snapshot).map((each) => ({ ...each, pod })))
   const slip = mismatches.find(({ isSlip }) => isSlip)
   if (!slip && symptom.suspects?.length) return symptom

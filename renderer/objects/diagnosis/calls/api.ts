@@ -5,13 +5,16 @@ import { isNear, nearestName } from '../suspects.ts'
 import { explainSymptom } from '../symptoms.ts'
 import { callerSetting, type Call } from './call.ts'
 import { editStep, logStep } from '../wording.ts'
+import { explainEmptyValue } from './empty-value.ts'
 import { explainForbidden } from './forbidden.ts'
 
 const kindNames = Object.keys(snapshotKinds) as KindName[]
 
 export function explainApiFailure(call: Call<ApiFailure>): RuleResult {
   const { failure, pod, snapshot, context, who } = call
-  const { reason, user } = failure
+  const { reason, user, request } = failure
+  if (pod && request.path.includes('//'))
+    return explainEmptyValue({ ...call, pod }, reason, `${who} leaves a name empty in ${code(request.path)}.`)
   if (user && user.name !== 'system:anonymous') {
     // Granting access to an object that does not exist would not help.
     const missing = missingObject(call)

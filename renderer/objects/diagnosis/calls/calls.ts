@@ -1,5 +1,6 @@
 import type { CallFailure, FailingCall } from '../../../../preload/contract/evidence.ts'
 import { isSystemNamespace } from '../../../../main/api/machinery/system-namespace.ts'
+import { workloadKey } from '../../../../main/api/machinery/workloads.ts'
 import { groupBy } from '../../../shared/api/group-by.ts'
 import { counted } from '../../../shared/format/number.ts'
 import { clockText } from '../../../shared/format/time.ts'
@@ -19,18 +20,24 @@ import { explainName } from './name.ts'
 const attemptsMin = 3
 const spanMinMs = 10_000
 
-const byPod = new WeakMap<readonly FailingCall[], Map<string, FailingCall[]>>()
+const byWorkload = new WeakMap<readonly FailingCall[], Map<string, FailingCall[]>>()
 /** Remembered, so that old calls do not make every tick of the clock a reason to diagnose again. */
 const expired = new WeakSet<FailingCall>()
 
-/** Every recorded call of a pod, also one that failed only once. */
+/** Every recorded call of a pod and its replicas, also one that failed only once. */
 export function callsOf({ metadata }: Stored<'Pod'>, snapshot: Snapshot): readonly FailingCall[] {
   const calls = snapshot.sources.evidence()?.calls
   if (!calls?.length) return []
-  const keysOf = ({ caller }: FailingCall): string[] =>
-    caller.type === 'pod' ? [`${caller.pod.namespace}/${caller.pod.name}`] : []
-  if (!byPod.has(calls)) byPod.set(calls, groupBy(calls, keysOf))
-  return byPod.get(calls)?.get(`${metadata.namespace}/${metadata.name}`) ?? []
+  const keysOf = ({ caller }: FailingCall): string[] => (caller.type === 'pod' ? [caller.workload] : [])
+  if (!byWorkload.has(calls)) byWorkload.set(calls, groupBy(calls, keysOf))
+  return byWorkload.get(calls)?.get(workloadKey(metadata)) ?? []
+}
+
+export function refusalsOf(user: string, snapshot: Snapshot): readonly FailingCall[] {
+  const calls = snapshot.sources.evidence()?.calls ?? []
+  return calls.filter(
+    ({ failure }) => failure.type === 'api' && failure.reason === 'Forbidden' && failure.user?.name === user,
+  )
 }
 
 export function keepsFailing(call: FailingCall, snapshot: Snapshot): boolean {

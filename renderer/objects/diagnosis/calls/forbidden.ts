@@ -4,6 +4,7 @@ import { Grants, type Grant } from '../../../../main/api/kinds/rbac/grants.ts'
 import { nearestRule, subjectOf, subjectText } from '../../../../main/api/kinds/rbac/nearest-rule.ts'
 import { ruleAllows } from '../../../../main/api/kinds/rbac/rule-match.ts'
 import type { Identity } from '../../../../main/api/kinds/rbac/subjects.ts'
+import { isSystemNamespace } from '../../../../main/api/machinery/system-namespace.ts'
 import { referenceTo, type ApiObject } from '../../../shared/api/object.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
 import { code, evidence, type Diagnosis, type RuleResult } from '../diagnosis.ts'
@@ -45,6 +46,7 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
   if (allows(grants)) return undefined
 
   const subject = subjectOf(user)
+  const isComponent = !pod || isSystemNamespace(pod.metadata.namespace ?? '')
   const applies = ({ metadata }: ApiObject): boolean => [undefined, request.namespace].includes(metadata.namespace)
   const held = [...grants.of(user)].filter(({ namespace }) => ['', request.namespace].includes(namespace))
   const roles = present(...held.map((grant) => roleOf(grant, snapshot)))
@@ -57,8 +59,9 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
     origin,
     reason: 'Forbidden',
     // A component has no business that is meant to be refused.
-    warning: pod !== undefined,
-    denial: pod && `${user.name} ${request.verb} ${request.group}/${resource} ${request.namespace}`,
+    warning: !isComponent,
+    forbiddenUser: isComponent ? user.name : undefined,
+    denial: isComponent ? undefined : `${user.name} ${request.verb} ${request.group}/${resource} ${request.namespace}`,
     cause,
     suspects,
     path: [...roles, ...present(...held.map((grant) => bindingOf(grant, snapshot)))],
@@ -66,9 +69,10 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
     next: editStep(suspects[0], origin, snapshot, purpose),
   })
 
-  const roleNames = [...snapshot.list('Role', request.namespace), ...snapshot.list('ClusterRole')]
+  const allowing = [...snapshot.list('Role', request.namespace), ...snapshot.list('ClusterRole')]
+    .filter(applies)
     .filter(wouldAllow)
-    .map(({ metadata }) => metadata.name)
+  const roleNames = allowing.map(({ metadata }) => metadata.name)
   const slip =
     findSlip(roles, [request.verb, request.group, resource, request.name], (_, role) => wouldAllow(role)) ??
     findSlip(
@@ -106,18 +110,42 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
       [fieldOf(ruleless, 'rules')],
       'Add a rule for the request',
     )
+  const isOwn = ({ metadata }: Role): boolean =>
+    metadata.namespace
+      ? metadata.namespace === subject.namespace
+      : metadata.name.split(':').at(-1) === subject.name.split(':').at(-1)
+  const isBound = (role: Role): boolean => grants.all.some((grant) => roleOf(grant, snapshot) === role)
+  const unbound = allowing.find((role) => isOwn(role) && !isBound(role))
+  if (unbound) {
+    const { name, namespace = '' } = unbound.metadata
+    const holder = subject.namespace
+      ? { '--serviceaccount=': `${subject.namespace}:${subject.name}` }
+      : { '--user=': user.name }
+    const kind = unbound.kind.toLowerCase()
+    const target = { ...referenceTo(unbound), kind: `${unbound.kind}Binding` }
+    const existing = snapshot.find(target)
+    const cause = `${refused}. ${titleOf(unbound)} would allow it, but nothing binds that role.`
+    const result = finding(
+      unbound,
+      cause,
+      [existing ? fieldOf(existing, 'roleRef.name') : { target: referenceTo(unbound) }],
+      'Bind the role',
+    )
+    const command = buildCommand(`kubectl create ${kind}binding`, [name], {
+      '-n': namespace,
+      [`--${kind}=`]: name,
+      ...holder,
+    })
+    return existing ? result : { ...result, next: { purpose: 'Bind the role', command } }
+  }
   const nearest = nearestRule(grants, user, request)
   const edited = nearest && (nearest.edit.in === 'role' ? roleOf : bindingOf)(nearest.grant, snapshot)
-  if (nearest && edited) {
-    const suspect =
-      nearest.edit.path.length > 0
-        ? fieldOf(edited, nearest.edit.path)
-        : { target: referenceTo(edited), field: 'rules' }
+  if (nearest && edited && nearest.edit.path.length > 0) {
     const purpose =
       nearest.edit.path[0] === 'metadata'
         ? 'Bind the role where the request goes'
         : 'If the request is wanted, allow it'
-    return finding(edited, `${refused}. ${nearest.sentence}`, [suspect], purpose)
+    return finding(edited, `${refused}. ${nearest.sentence}`, [fieldOf(edited, nearest.edit.path)], purpose)
   }
   const other = pod && granting.find(({ metadata }) => metadata.namespace === pod.metadata.namespace)
   if (other) {
@@ -133,6 +161,17 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
       'Make the service account and the subject agree',
     )
   }
+  const personal = present(
+    ...held.filter((grant) => grant.subject.kind !== 'Group').map((grant) => roleOf(grant, snapshot)),
+  )
+  const home = personal.length === 1 ? personal[0] : personal.find(isOwn)
+  if (home)
+    return finding(
+      home,
+      `${refused}: ${titleOf(home)} has no rule for that.`,
+      [{ target: referenceTo(home), field: 'rules' }],
+      'If the request is wanted, add a rule',
+    )
   const origin = account ?? pod ?? snapshot.get('Namespace', 'kube-system')
   return (
     origin && {

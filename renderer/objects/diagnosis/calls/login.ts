@@ -1,28 +1,31 @@
 import type { LoginFailure } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { decodeBase64Text } from '../../../../main/api/machinery/codec/base64.ts'
 import { code, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { containersOf, partsOf, settingWith } from '../pod-settings.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
-import { podField } from '../suspects.ts'
+import { fieldOf, podField } from '../suspects.ts'
 import { explainSymptom } from '../symptoms.ts'
 import { podNamed, type PodCall } from './call.ts'
 import { editStep, logStep, nameOf } from '../wording.ts'
 
 interface Password {
-  readonly suspect: Suspect
-  /** Equal for two variables that have the same value now. */
-  readonly source: string
+  readonly variable: Suspect
+  /** The key that holds it, if it comes from a Secret. */
+  readonly stored: Suspect | undefined
+  readonly secret: string
+  readonly value: string
 }
 
 function passwordsOf(pod: Stored<'Pod'>, snapshot: Snapshot): Password[] {
   return containersOf(pod).flatMap(({ container, path }) =>
-    (container.env ?? []).flatMap(({ name, value, valueFrom }, index) => {
+    (container.env ?? []).flatMap(({ name, value = '', valueFrom }, index): Password[] => {
       if (!/PASS|PWD|AUTH/.test(name)) return []
       const { name: secret = '', key = '' } = valueFrom?.secretKeyRef ?? {}
-      const stored = snapshot.get('Secret', secret, pod.metadata.namespace)?.data?.[key]
-      const shown = secret ? `${name}, from Secret ${secret}, key ${key}` : name
-      const suspect = podField(pod, [...path, 'env', index], snapshot, shown)
-      return [{ suspect, source: stored === undefined ? (value ?? '') : atob(stored) }]
+      const source = snapshot.get('Secret', secret, pod.metadata.namespace)
+      const variable = podField(pod, [...path, 'env', index], snapshot, source ? `${name}, from key ${key}` : name)
+      const stored = source && fieldOf(source, ['data', key])
+      return [{ variable, stored, secret, value: source ? decodeBase64Text(source.data?.[key] ?? '') : value }]
     }),
   )
 }
@@ -57,9 +60,11 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   if (!explained.checked) return explained
   if (setting) return blame([setting])
   const [sent, expected] = [passwordsOf(pod, snapshot), passwordsOf(target, snapshot)]
-  const agree = sent.some(({ source }) => expected.some((each) => each.source === source))
+  const agree = sent.some(({ value }) => expected.some((each) => each.value === value))
   if (failure.reason !== 'wrong-password' || !sent[0] || !expected[0]) return explained
-  if (!agree) return blame([sent[0].suspect, expected[0].suspect], ' The two pods are given different passwords.')
+  const isOneSecret = sent[0].secret === expected[0].secret
+  const ends = [sent[0], expected[0]].map(({ variable, stored }) => (isOneSecret ? variable : (stored ?? variable)))
+  if (!agree) return blame(ends, ' The two pods are given different passwords.')
   const same =
     'both pods are given the same password now, but each reads it only when it starts, and a database may keep its first one'
   return { ...explained, checked: [same, ...explained.checked] }

@@ -5,6 +5,7 @@ import { causedByComponent } from '../component-cause.ts'
 import { causedBy, code, condition, evidence, kubectl, listStep, type RuleResult } from '../diagnosis.ts'
 import type { Stored } from '../snapshot.ts'
 import { fieldOf, nearestName, podField } from '../suspects.ts'
+import { explainEmptyValue } from './empty-value.ts'
 import { callerSetting, type PodCall } from './call.ts'
 import { present } from '../present.ts'
 import { editStep, titleOf } from '../wording.ts'
@@ -17,6 +18,7 @@ const cacheMs = 30_000
 
 export function explainName(call: Lookup): RuleResult {
   const { failure, pod, snapshot } = call
+  if (failure.name === '') return explainEmptyValue(call, 'Name not found', `${call.who} looks up an empty name.`)
   const labels = failure.name.toLowerCase().replace(/\.$/, '').split('.')
   const svc = labels.indexOf('svc')
   const [first = '', second, third] = svc > 0 ? labels.slice(0, svc) : labels

@@ -105,7 +105,7 @@ export function explainPolicy(
     }
   return {
     ...common,
-    cause: `${titleOf(origin)} has no ${direction} rule that lets ${who} call ${callee} on ${onPort}.`,
+    cause: `No ${direction} rule of a NetworkPolicy lets ${who} call ${callee} on ${onPort}, so the connection is dropped.`,
     suspects: [{ target: referenceTo(origin), field: `spec.${direction}` }],
     evidence: [...nearestRuleOf(origin, crossing), ...common.evidence],
     next: kubectl('edit', origin, `If the call is wanted, add an ${direction} rule for it`),
@@ -164,8 +164,8 @@ function nearestPolicy(
   )
   const score = (policy: Policy): number => {
     const compiled = compilePolicy(policy)
-    const isDefaultDeny = isEverything(compiled.selects) && compiled[crossing.direction]?.length === 0
-    return nearestRuleOf(policy, crossing).length * 2 + Number(!isEverything(compiled.selects)) - Number(isDefaultDeny)
+    const hasRules = (compiled[crossing.direction]?.length ?? 0) > 0
+    return nearestRuleOf(policy, crossing).length * 4 + Number(hasRules) * 2 + Number(!isEverything(compiled.selects))
   }
   return switchedOff ?? isolating.toSorted((a, b) => score(b) - score(a))[0]
 }

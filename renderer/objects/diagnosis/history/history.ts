@@ -68,6 +68,8 @@ export function pastOf(
   const pod = !call && isKind(origin, 'Pod') ? origin : undefined
   const run = pod && goodRunOf(pod, snapshot, evidence)
   const workedAt = call?.workedAt ?? run?.until
+  // A call that never worked may be new, in a workload that worked without it.
+  const earlierRun = caller && workedAt === undefined ? evidence.goodRuns[workloadKey(caller.metadata)] : undefined
   const path = new Set(
     [origin, ...(diagnosis.path ?? []), ...(pod ? partsOf(pod, snapshot) : [])].map((each) => keyOf(referenceTo(each))),
   )
@@ -84,7 +86,8 @@ export function pastOf(
     object.kind !== 'Pod' &&
     (!!call || object.kind !== origin.kind)
   const isRecent = (revision: Revision): boolean => {
-    if (run) return revision.time + roundingMs > run.createdAt
+    const lastGood = run ?? earlierRun
+    if (lastGood) return revision.time + roundingMs > lastGood.createdAt
     return workedAt === undefined || effectiveAt(revision, snapshot) + takesEffectMs > workedAt
   }
   const candidates = revisions.filter((each) => (each.verb === 'created' ? mayBlameCreation(each) : true))
@@ -109,7 +112,7 @@ export function pastOf(
     return before !== undefined && before < revision.time
   }
   const proven = [tried() ?? named].find((each) => each && ranBefore(each))
-  const revision = proven ?? (workedAt === undefined ? undefined : likely[0])
+  const revision = proven ?? (workedAt === undefined && !earlierRun ? undefined : likely[0])
   if (!revision) return diagnosis.instance ? {} : { history: plainHistory(workedAt, subject, snapshot, evidence) }
   const isCertain = revision === proven || likely.length === 1
   const change = changeOf(revision, isCertain ? undoOf(revision, snapshot) : undefined)

@@ -20,6 +20,8 @@ interface MissingUse {
 }
 
 const clusterScoped = /^(Cluster.*|.*Class|VolumeSnapshotContent)$/
+/** The reasons, of our rules and of conditions, that say that a reference is broken without saying which. */
+const unresolvedReasons = /( not found|NotFound|^FailedGetScale|^InvalidCertificateRef)$/
 const cachedUses = new WeakMap<ApiObject, readonly Use[]>()
 
 function listOf({ group, kind, namespace }: ObjectReference, snapshot: Snapshot): readonly ApiObject[] {
@@ -122,8 +124,10 @@ function slipInPod(object: ApiObject, snapshot: Snapshot): Finding | undefined {
 export function withReferences(object: ApiObject, own: RuleResult, { snapshot }: Context): RuleResult {
   if (own && ('origin' in own || own.suspects || own.waitsFor || own.addon || object.kind === 'Pod')) return own
   if (own) {
-    const missing = missingUses(object, snapshot).find(({ mayBeMissing }) => !mayBeMissing)?.finding
-    if (!missing || own.reason === 'Stuck terminating') return own
+    const missing =
+      unresolvedReasons.test(own.reason) &&
+      missingUses(object, snapshot).find(({ mayBeMissing }) => !mayBeMissing)?.finding
+    if (!missing) return own
     return {
       ...own,
       cause: missing.cause,

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import { CallLedger } from './call-ledger.ts'
+
+function setUp() {
+  const clock = { now: 0 }
+  const ledger = new CallLedger(
+    () => clock.now,
+    () => {},
+  )
+  const caller = (workload) => ({ type: 'pod', pod: { namespace: 'a', name: workload }, workload, isSession: false })
+  const fail = (target, owner = 'web', variant = '') =>
+    ledger.failed({ owner, target, variant }, caller(owner), { type: 'name', name: target, status: 'NXDOMAIN' })
+  const succeed = (target, owner = 'web', variant = '') => ledger.succeeded({ owner, target, variant }, () => true)
+  return { clock, ledger, fail, succeed }
+}
+
+test('counts a call from its last success, and forgets it at the next', () => {
+  const { clock, ledger, fail, succeed } = setUp()
+  succeed('db')
+  for (clock.now = 5_000; clock.now <= 15_000; clock.now += 5_000) fail('db')
+  expect(ledger.list()).toMatchObject([{ count: 3, workedAt: 0, since: 5_000, lastAt: 15_000, expiresAt: 75_000 }])
+  succeed('db')
+  expect(ledger.list()).toEqual([])
+})
+
+test('a caller that tries rarely has not stopped between two tries', () => {
+  const { clock, ledger, fail } = setUp()
+  for (const time of [0, 300_000, 300_100]) {
+    clock.now = time
+    fail('db')
+  }
+  expect(ledger.list()[0].expiresAt).toBeGreaterThan(600_100)
+})
+
+test('a healthy backend does not hide a failing one behind the same address', () => {
+  const { ledger, fail, succeed } = setUp()
+  fail('service', 'web', 'canary')
+  succeed('service', 'web', 'stable')
+  expect(ledger.list()).toHaveLength(1)
+})
+
+test('a scan is bounded, and does not displace a call that keeps failing', () => {
+  const { ledger, fail } = setUp()
+  for (let count = 0; count < 3; count++) fail('db')
+  for (let address = 0; address < 5_000; address++) fail(`address ${address}`)
+  expect(ledger.list()).toHaveLength(16)
+  for (let owner = 0; owner < 2_000; owner++) fail('db', `job ${owner}`)
+  expect(ledger.list()).toHaveLength(200)
+  expect(ledger.list().filter(({ count }) => count === 3)).toHaveLength(1)
+})
