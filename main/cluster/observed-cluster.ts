@@ -2,6 +2,7 @@ import { systemNamespace, type ObservedCluster } from '../observer/health/facts/
 import type { Cluster } from './cluster.ts'
 import { observedManifests } from './observed-manifests.ts'
 import { startupStatus } from './startup/status.ts'
+import { hostPort } from '../kernel/network/connection.ts'
 
 /** Gives the observer what it needs to judge the components' health. */
 export function observedCluster(cluster: Cluster): ObservedCluster {
@@ -9,6 +10,15 @@ export function observedCluster(cluster: Cluster): ObservedCluster {
   let hasStarted = false
   void cluster.ready.then(() => (hasStarted = true))
   const changes = new Map<string, { readonly newest: unknown; readonly time: number | undefined }>()
+  // Every failing instance asks for the same lists.
+  const perEvent = <T>(read: () => T): (() => T) => {
+    let known: { readonly executed: number; readonly value: T } | undefined
+    return () => {
+      const { executed } = network.kernel
+      if (known?.executed !== executed) known = { executed, value: read() }
+      return known.value
+    }
+  }
   const observed: ObservedCluster = {
     network,
     nodes,
@@ -29,6 +39,12 @@ export function observedCluster(cluster: Cluster): ObservedCluster {
         changes.set(prefix, { newest, time: timeline.changes.findLast(({ text }) => text.startsWith(prefix))?.time })
       return changes.get(prefix)?.time
     },
+    apiUrl: `https://${hostPort(cluster.server)}`,
+    isNew: !options.randomness?.isRestart,
+    recordsSince: cluster.observer.evidence.view().since,
+    evidence: perEvent(() => cluster.observer.evidence.view()),
+    writes: perEvent(() => cluster.observer.evidence.writes()),
+    goodRuns: (processId, running) => cluster.observer.componentRuns.of(processId, running),
     lastExit: (processId) => cluster.observer.lastKnown.exitOf(processId),
   }
   if (!options.spec.empty) return observed

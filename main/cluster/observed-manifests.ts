@@ -10,12 +10,12 @@ export function observedManifests(cluster: ObservedCluster, node: ObservedNode):
   const folder = (): string => staticPodPathOf(cluster, kubeletInstance(node))
   const paths = (): string[] => (folder() ? listFolder(node, folder()) : [])
   const textOf = (name: string): string | undefined => (folder() ? readFile(node, `${folder()}/${name}`) : undefined)
-  const read = (name: string): { pod?: Pod; problem?: string } => {
+  const read = (name: string): { pod?: Pod; error?: Error } => {
     const text = textOf(name)
     try {
-      return text === undefined ? { problem: `${name} is missing` } : { pod: readPod(text) }
+      return text === undefined ? {} : { pod: readPod(text) }
     } catch (error) {
-      return { problem: `${name} is invalid: ${(error as Error).message}` }
+      return { error: error as Error }
     }
   }
   return {
@@ -28,6 +28,6 @@ export function observedManifests(cluster: ObservedCluster, node: ObservedNode):
     directory: { names: () => paths().map((path) => path.split('/').at(-1)!) },
     textOf,
     podOf: (name) => read(name).pod,
-    problemOf: (name) => read(name).problem,
+    errorOf: (name) => read(name).error,
   }
 }

@@ -20,6 +20,7 @@ import {
 import { withFields } from './with-fields.ts'
 import type { Trace } from './trace.ts'
 import { urlError } from './url-error.ts'
+import { because } from './failure-cause.ts'
 
 /**
  * HTTP inside the simulation. Requests and responses are values, multiplexed on one connection as in HTTP/2. Bodies are
@@ -248,7 +249,8 @@ export function serveConnection(
 }
 
 function refusePlain(connection: Connection, stream: number): void {
-  const response: HttpResponse = { status: 400, headers: {}, body: new TextEncoder().encode(plainHttpText) }
+  const body = because(new TextEncoder().encode(plainHttpText), { reason: 'tls-required' })
+  const response: HttpResponse = { status: 400, headers: {}, body }
   connection.send({
     kind: 'traffic',
     label: '400',

@@ -1,5 +1,6 @@
 import type { ClientCertificate } from './http.ts'
 import type { Connection, Message } from './network/connection.ts'
+import { because } from './failure-cause.ts'
 
 /**
  * Simulated TLS. The handshake exchanges and verifies certificates, but nothing is encrypted. A client on the host gets
@@ -97,6 +98,7 @@ export class NotTls extends Error {
         : 'tls: first record does not look like a TLS handshake',
     )
     this.answer = answer
+    because(this, { reason: 'no-tls' })
   }
 }
 
@@ -106,6 +108,7 @@ export class RemoteAlert extends Error {
   constructor(alert: AlertName) {
     super(`remote error: tls: ${alert}`)
     this.alert = alert
+    because(this, { reason: alert === 'certificate required' ? 'certificate-required' : 'certificate-refused' })
   }
 }
 
@@ -133,7 +136,7 @@ export function clientHandshake(connection: Connection, client: TlsClient): Prom
   return new Promise((resolve, reject) => {
     let isAgreed = false
     // An Error captures its stack, which is too slow to do whenever a probe's connection closes.
-    connection.onClose(() => void (isAgreed || reject(new Error('EOF'))))
+    connection.onClose(() => void (isAgreed || reject(because(new Error('EOF'), { reason: 'no-tls' }))))
     connection.onMessage(({ body }) => {
       if (body instanceof Uint8Array) return reject(new NotTls(body))
       if (isTlsAlert(body)) return reject(new RemoteAlert(body.alert))

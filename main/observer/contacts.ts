@@ -4,9 +4,13 @@ import type { Endpoint } from '../kernel/network/connection.ts'
 import type { Network } from '../kernel/network/network.ts'
 import { shortText } from '../kernel/short-text.ts'
 import { untracedClient } from '../node-commands/clients/request-trace.ts'
+import { causeOf, type FailureCause } from '../kernel/failure-cause.ts'
+import type { Process } from '../kernel/machine.ts'
 
 export interface CallFailure {
+  /** For display. */
   readonly message: string
+  readonly cause: FailureCause | undefined
   /** Undefined if no response arrived. */
   readonly status?: number | undefined
   readonly since: number
@@ -19,6 +23,8 @@ export interface Contact {
   from: string
   to: Endpoint
   hasConnected: boolean
+  /** The last success. */
+  servedAt: number
   failure: CallFailure | undefined
 }
 
@@ -53,17 +59,20 @@ function pathOfCall(caller: string | undefined, url: string): LinkPath | undefin
 const pathOfPodCall = ({ port }: Endpoint, url: string): LinkPath | undefined =>
   port === 443 && url.startsWith('/api') ? 'proxy' : undefined
 
+type Failure = Pick<CallFailure, 'message' | 'cause' | 'status'>
+
 /** Undefined for a response that shows a working path, even if the request itself was wrong. */
-function errorOf(outcome: Outcome): string | undefined {
-  if (outcome instanceof Error) return outcome.message
+function failureOf(outcome: Outcome): Failure | undefined {
+  if (outcome instanceof Error) return { message: outcome.message, cause: causeOf(outcome) }
   const { status, body } = outcome
   if (status !== 400 && status !== 401 && status !== 403) return undefined
+  const cause = causeOf(body)
+  if (status !== 401 && !cause) return undefined
   const text =
     body instanceof Uint8Array
       ? new TextDecoder().decode(body.subarray(0, messageMax)).trim()
-      : ((body as { message?: string } | undefined)?.message ?? '')
-  if (status === 401) return text || 'Unauthorized'
-  return /User .* cannot |^Forbidden \(user=|HTTP request to an HTTPS server/.test(text) ? text : undefined
+      : (body as { message?: string } | undefined)?.message
+  return { message: text || 'Unauthorized', cause, status }
 }
 
 /** The last outcome on each communication path, as its client saw it. */
@@ -76,11 +85,11 @@ export class Contacts {
     network.onCall = ({ name, stack }, to, url, outcome) => {
       const path = stack.parent ? pathOfPodCall(to, url) : pathOfCall(name, url)
       if (!path) return
-      const error = errorOf(outcome)
+      const failure = failureOf(outcome)
       const key = path === 'kubectl' ? '' : path === 'to-kubelet' ? to.address : stack.machine
       // A lesson's checks neither cause nor hide the learner's failures.
-      if (name === untracedClient && (error || this.get(path, key))) return
-      this.#record(path, key, stack.machine, to, error, outcome instanceof Error ? undefined : outcome.status)
+      if (name === untracedClient && (failure || this.get(path, key))) return
+      this.#record(path, key, stack.machine, to, failure)
     }
     network.onPodDial = (from, to, obstacle) => {
       if (!to.parent || from.machine === to.machine) return
@@ -90,7 +99,10 @@ export class Contacts {
           from.machine,
           from.machine,
           { address: to.address, port: 0 },
-          `no route between ${from.address} on ${from.machine} and ${to.address} on ${to.machine}`,
+          {
+            message: `no route between ${from.address} on ${from.machine} and ${to.address} on ${to.machine}`,
+            cause: { reason: 'unreachable' },
+          },
         )
       else if (!obstacle)
         for (const { machine } of [from, to]) this.#record('pods', machine, machine, { address: to.address, port: 0 })
@@ -102,17 +114,25 @@ export class Contacts {
     return this.#byPath.get(path)?.get(key)
   }
 
-  #record(path: LinkPath, key: string, from: string, to: Endpoint, error?: string, status?: number): void {
+  /** Whether the server that a component needs has answered this process. True if it needs none. */
+  wasServed({ name, machine, startedAt }: Pick<Process, 'name' | 'machine' | 'startedAt'>): boolean {
+    const path = pathOfCall(name, name === 'kube-apiserver' ? '' : '/api/v1/nodes')
+    return !path || (this.get(path, machine.name)?.servedAt ?? 0) >= startedAt
+  }
+
+  #record(path: LinkPath, key: string, from: string, to: Endpoint, failure?: Failure): void {
     let contacts = this.#byPath.get(path)
     if (!contacts) this.#byPath.set(path, (contacts = new Map<string, Contact>()))
     let contact = contacts.get(key)
-    if (!contact) contacts.set(key, (contact = { from, to, hasConnected: false, failure: undefined }))
+    if (!contact) contacts.set(key, (contact = { from, to, hasConnected: false, servedAt: 0, failure: undefined }))
     contact.from = from
     contact.to = to
-    contact.hasConnected ||= error === undefined
     const now = this.#network.kernel.now()
-    const since = contact.failure && contact.failure.status === status ? contact.failure.since : now
-    contact.failure =
-      error === undefined ? undefined : { message: shortText(error, messageMax), status, since, lastAt: now }
+    if (!failure) {
+      contact.hasConnected = true
+      contact.servedAt = now
+    }
+    const since = contact.failure && contact.failure.status === failure?.status ? contact.failure.since : now
+    contact.failure = failure && { ...failure, message: shortText(failure.message, messageMax), since, lastAt: now }
   }
 }

@@ -17,6 +17,7 @@ import { WriteLog } from './write-log.ts'
 import { MetricSampler } from './metrics/sampler.node.ts'
 import { ReconcileFeed } from './reconcile-feed.ts'
 import { RequestFeed } from './request-feed.ts'
+import { ComponentRuns } from './component-runs.ts'
 
 /** A machine's warnings about settings that are not simulated. */
 type WarningsOf = (machine: Machine) => { onChange: (() => void) | undefined; list(): SettingWarning[] }
@@ -28,6 +29,7 @@ type WarningsOf = (machine: Machine) => { onChange: (() => void) | undefined; li
 export class Observer {
   readonly messages: MessageFeed
   readonly contacts: Contacts
+  readonly componentRuns: ComponentRuns
   readonly traces: TraceFeed
   readonly writes: WriteLog
   readonly requests: RequestFeed
@@ -59,6 +61,7 @@ export class Observer {
     this.#machines = machines
     this.messages = new MessageFeed(kernel, network)
     this.contacts = new Contacts(network)
+    this.componentRuns = new ComponentRuns(this.contacts)
     this.traces = new TraceFeed(kernel.trace)
     this.writes = new WriteLog(kernel.trace)
     this.requests = new RequestFeed(kernel.trace)
@@ -71,7 +74,10 @@ export class Observer {
 
   watchMachine(machine: Machine): void {
     this.#warningsOf(machine).onChange = () => this.machineryChanged()
-    machine.beforeExit = (process) => this.lastKnown.keep(process)
+    machine.beforeExit = (process) => {
+      this.lastKnown.keep(process)
+      this.componentRuns.exiting(process)
+    }
     this.#stops.push(
       () => (machine.beforeExit = undefined),
       machine.onEvent((event) => {

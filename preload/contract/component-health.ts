@@ -33,6 +33,8 @@ export interface InstanceGroup extends InstanceState {
 }
 
 export interface ComponentFault extends InstanceState, Explanation {
+  /** Faults with the same root cause have the same ID. */
+  readonly id: string
   readonly since: number
   /** A command that prints the evidence. */
   readonly next: { readonly purpose: string; readonly command: ShellCommand }
@@ -45,6 +47,8 @@ export interface ComponentFault extends InstanceState, Explanation {
 /** A root cause, and the first instance that has it. */
 export interface ComponentProblem extends InstanceKey {
   readonly fault: ComponentFault
+  /** It may be intended, and no other component fails because of it. */
+  readonly isWarning: boolean
   /** The Node, or the objects in kube-system, that it makes unhealthy, as `Kind/name`. */
   readonly objects: readonly string[]
 }

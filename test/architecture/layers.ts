@@ -295,7 +295,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'main/observer',
     may: [...simulation, 'main/observer', 'preload/contract'],
-    packages: [],
+    packages: ['diff'],
     instead: belowCluster,
   },
   {

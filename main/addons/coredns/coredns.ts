@@ -9,6 +9,8 @@ import { parseCorefile, type Directive, type ServerBlock } from './corefile.ts'
 import { DnsServer } from './server.ts'
 import { notSimulated, notSimulatedMessage } from '../../api/machinery/settings/settings.ts'
 import { corefileSettings } from './corefile-validation.ts'
+import { because, causeOf } from '../../kernel/failure-cause.ts'
+import { clearLastFailure, recordLastFailure } from '../../kernel/last-failures.ts'
 
 const defaultVersion = '1.14.2'
 /** The reload plugin's check interval and maximum jitter. */
@@ -37,11 +39,24 @@ export async function runCoreDns(
   const path = named ?? 'Corefile'
   const { files, env, cwd } = context
   const warn = (message: string): void => print(`[WARNING] ${message}`)
+  const reporter = { name: `coredns-${context.hostname}`, stack: context.stack, clock: context.clock }
+  const orProblem = <T>(act: () => T): T | string => {
+    try {
+      return act()
+    } catch (error) {
+      if (!(error instanceof CorefileError)) throw error
+      recordLastFailure(reporter, causeOf(error) ?? { reason: 'invalid-file', path }, error.message)
+      return error.message
+    }
+  }
   /** Returns the reason if the Corefile cannot be parsed. */
   const read = (): readonly ServerBlock[] | string => {
     const text = ifReadable(() => files.readText(path)) ?? (named === undefined ? defaultCorefile : undefined)
-    if (text === undefined) return `loading Caddyfile via flag: open ${path}: no such file or directory`
-    return orProblem(() => parseCorefile(text, { path, cwd, files, env, warn }))
+    return orProblem(() => {
+      if (text !== undefined) return parseCorefile(text, { path, cwd, files, env, warn })
+      const error = new CorefileError(`loading Caddyfile via flag: open ${path}: no such file or directory`)
+      throw because(error, { reason: 'missing-file', path })
+    })
   }
   let onLoop!: () => void
   const looped = new Promise<'loop'>((resolve) => (onLoop = () => resolve('loop')))
@@ -49,7 +64,10 @@ export async function runCoreDns(
     client: () => inClusterClient(context, `CoreDNS/${version}`),
     readText: (name) => context.files.readText(name),
     print,
-    onLoop,
+    onLoop(forward) {
+      recordLastFailure(reporter, forward && { reason: 'forwarding-loop', path: forward.file, line: forward.line })
+      onLoop()
+    },
   })
   let running: readonly ServerBlock[] = []
   /** Returns why the Corefile is rejected. */
@@ -58,6 +76,7 @@ export async function runCoreDns(
     const problem = orProblem(() => server.use(blocks))
     if (typeof problem === 'string') return problem
     running = blocks
+    clearLastFailure(reporter)
     const warnings = notSimulated('coredns', [...flags, ...corefileSettings(blocks)])
     for (const setting of warnings) warn(`${notSimulatedMessage}: ${setting}`)
     onWarnings?.(warnings)
@@ -85,7 +104,7 @@ export async function runCoreDns(
             ? `[INFO] plugin/reload: Running configuration SHA512 = ${sha512(JSON.stringify(running))}\n[INFO] Reloading complete`
             : `[ERROR] Restart failed: ${problem}\n[ERROR] plugin/reload: Corefile changed but reload failed: ${problem}`,
         )
-      }
+      } else clearLastFailure(reporter)
       checkFile()
     })
   }
@@ -109,13 +128,4 @@ function lameduckOf(blocks: readonly ServerBlock[]): number {
 
 function directiveOf(blocks: readonly ServerBlock[], plugin: string): Directive | undefined {
   return blocks.flatMap(({ directives }) => directives).find(({ name }) => name === plugin)
-}
-
-function orProblem<T>(act: () => T): T | string {
-  try {
-    return act()
-  } catch (error) {
-    if (error instanceof CorefileError) return error.message
-    throw error
-  }
 }

@@ -2,6 +2,7 @@
 import { absolutePath, directoryName } from '../../node/runtime/files/path.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
+import { because } from '../../kernel/failure-cause.ts'
 
 /** An invalid Corefile. */
 export class CorefileError extends Error {}
@@ -22,8 +23,13 @@ export interface CorefileSource {
   readonly warn: (message: string) => void
 }
 
-export function parseError({ file, line }: Pick<Token, 'file' | 'line'>, message: string): CorefileError {
-  return new CorefileError(`${file}:${line} - Error during parsing: ${message}`)
+export function parseError(
+  { file, line }: Pick<Token, 'file' | 'line'>,
+  message: string,
+  known?: readonly string[],
+): CorefileError {
+  const error = new CorefileError(`${file}:${line} - Error during parsing: ${message}`)
+  return because(error, { reason: 'invalid-file', path: file, line, known })
 }
 
 /** These end an import that includes itself. The first is CoreDNS's. */

@@ -3,6 +3,7 @@ import { parseDuration } from '../../api/machinery/time.ts'
 import type { Setting } from '../../api/machinery/settings/settings.ts'
 import { parseError } from './corefile-tokens.ts'
 import { SetupError, type Directive, type ServerBlock } from './corefile.ts'
+import { because } from '../../kernel/failure-cause.ts'
 
 const oncePerBlock = new Set(['cache', 'errors', 'hosts', 'kubernetes', 'loop', 'prometheus', 'ready'])
 
@@ -37,11 +38,16 @@ export function validateCorefile(blocks: readonly ServerBlock[]): void {
     const seen = new Set<string>()
     for (const directive of directives) {
       const { name } = directive
-      if (seen.has(name) && oncePerBlock.has(name))
-        throw new SetupError(`plugin/${name}: this plugin can only be used once per Server Block`)
+      const rejected = (why: string): SetupError =>
+        because(new SetupError(`plugin/${name}: ${why}`), {
+          reason: 'invalid-file',
+          path: directive.file,
+          line: directive.line,
+        })
+      if (seen.has(name) && oncePerBlock.has(name)) throw rejected('this plugin can only be used once per Server Block')
       seen.add(name)
       const problem = problemOf(directive)
-      if (problem) throw new SetupError(`plugin/${name}: ${parseError(directive, problem).message}`)
+      if (problem) throw rejected(parseError(directive, problem).message)
     }
   }
 }

@@ -65,7 +65,7 @@ function readDirectives(tokens: CorefileTokens, header: Token): Directive[] {
   const directives: Directive[] = []
   for (let first = tokens.next(); first?.text !== '}'; first = tokens.next()) {
     if (!first) throw parseError(header, 'Unexpected EOF')
-    if (!plugins.has(first.text)) throw parseError(first, `Unknown directive '${first.text}'`)
+    if (!plugins.has(first.text)) throw parseError(first, `Unknown directive '${first.text}'`, [...plugins])
     const args: string[] = []
     const block: string[][] = []
     for (let next = tokens.peek(); next && (next.text === '{' || !next.startsLine); next = tokens.peek()) {

@@ -6,7 +6,7 @@ import type { Connection, Protocol } from '../../kernel/network/connection.ts'
 import type { DaemonHost } from '../../node/network/daemon-host.ts'
 import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
 import { informerRecords, type InformerRecords } from './cluster-records.ts'
-import { normalName, zoneOf, type ServerBlock } from './corefile.ts'
+import { normalName, zoneOf, type Directive, type ServerBlock } from './corefile.ts'
 import type { DnsFrame, DnsQuestion, DnsReply } from '../../node/network/dns/message.ts'
 import { lookupLogOf } from '../../node/network/dns/lookup-log.ts'
 import { serverView } from './server-view.ts'
@@ -18,8 +18,8 @@ export interface DnsServerOptions {
   readonly readText: (path: string) => string
   /** Prints a log line. If unset, output is discarded. */
   readonly print?: (line: string) => void
-  /** Called when the loop plugin receives its own probe. */
-  readonly onLoop?: () => void
+  /** Called when the loop plugin receives its own probe, with the directive that forwarded it. */
+  readonly onLoop?: (forward: Directive | undefined) => void
 }
 
 interface ActiveBlock extends ServerBlock {
@@ -141,7 +141,8 @@ export class DnsServer {
         this.#options.print?.(
           `[FATAL] plugin/loop: Loop (${remote.address}:${remote.port} -> :${port}) detected for zone "${zone}.". Query: "HINFO ${question.name}."`,
         )
-        return this.#options.onLoop?.()
+        const block = this.#blocks.find(({ zones }) => zones[0] === zone)
+        return this.#options.onLoop?.(block?.directives.find(({ name }) => name === 'forward'))
       }
       const askedAt = this.#host.clock.now()
       this.#host.clock.after(answerMs, () => {

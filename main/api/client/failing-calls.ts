@@ -1,6 +1,8 @@
 import type { Clock } from '../../kernel/clock.ts'
 import { withoutUrl } from '../../kernel/url-error.ts'
 import { StatusError } from '../machinery/status-error.ts'
+import { causeOf, type FailureCause } from '../../kernel/failure-cause.ts'
+import { HttpTimeout } from '../../kernel/http.ts'
 
 interface Caller {
   readonly name?: string
@@ -13,6 +15,9 @@ interface Caller {
 export interface FailingCall {
   readonly caller: Caller
   readonly message: string
+  readonly cause: FailureCause | undefined
+  /** Whether the failure takes a timeout to show. */
+  readonly isSlow: boolean
   /** Undefined if no response arrived. */
   readonly code: number | undefined
   /** The times of the first, the last but one and the last failure. */
@@ -36,10 +41,15 @@ export function callFailed(caller: Caller, key: unknown, error: unknown): void {
   const before = calls.get(key)
   if (!before && calls.size >= callsMax) return
   const now = caller.clock.now()
+  const cause = causeOf(error)
+  const code = error instanceof StatusError ? error.code : undefined
   calls.set(key, {
     caller,
     message: error instanceof Error ? withoutUrl(error.message) : String(error),
-    code: error instanceof StatusError ? error.code : undefined,
+    cause,
+    isSlow:
+      error instanceof HttpTimeout || code === 504 || cause?.reason === 'timeout' || cause?.reason === 'unreachable',
+    code,
     since: before?.since ?? now,
     previousAt: before?.lastAt ?? now,
     lastAt: now,
@@ -55,7 +65,7 @@ export function callEnded({ stack }: Caller, key: unknown): void {
 /** A watch reports no success, so it counts as recovered unless it fails again in the time that this error takes. */
 export function watchRetried({ stack, clock }: Caller, key: unknown): void {
   const call = stack && byStack.get(stack)?.get(key)
-  if (call?.endsAt === Infinity) call.endsAt = clock.now() + (/timeout|no route/i.test(call.message) ? 31_000 : 1_000)
+  if (call?.endsAt === Infinity) call.endsAt = clock.now() + (call.isSlow ? 31_000 : 1_000)
 }
 
 /** The failing calls of the processes on a network stack. */

@@ -6,6 +6,7 @@ import { formatMicroTime } from '../machinery/time.ts'
 import type { ApiClient, EventRecorder } from './contract.ts'
 import { callEnded, callFailed } from './failing-calls.ts'
 import type { ClientHost } from './reflector.ts'
+import { recordLastFailure } from '../../kernel/last-failures.ts'
 
 export interface LeaderElectionOptions {
   /** The Lease's name: `kube-scheduler`. */
@@ -152,6 +153,8 @@ class LeaseElection implements LeaderElection {
       lock: this.#lockName(),
       err: 'timed out waiting for the condition',
     })
+    const { name, stack, clock } = this.#host
+    if (name && stack) recordLastFailure({ name, stack, clock }, { reason: 'lost-lease' })
     this.#options.onStopped()
   }
 

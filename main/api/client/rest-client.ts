@@ -7,6 +7,7 @@ import type { Status } from '../generated/types.ts'
 import type { ApiClient, DeleteOptions, ListOptions, PatchType, WatchHandle, WriteOptions } from './contract.ts'
 import type { RateLimiter } from './rate-limiter.ts'
 import { decodeBody, WatchDecoder } from './wire.ts'
+import { because, causeOf } from '../../kernel/failure-cause.ts'
 
 export interface RestClientOptions {
   /** In upstream's format: `kube-controller-manager/v1.36.2 (linux/amd64) kubernetes/…/replicaset-controller`. */
@@ -307,10 +308,11 @@ export function errorOf(
   }
   if (typeof body === 'object' && body !== null && (body as Status).kind === 'Status') {
     const status = body as Status
-    return new StatusError(status.code === undefined ? { ...status, code: response.status } : status)
+    const error = new StatusError(status.code === undefined ? { ...status, code: response.status } : status)
+    return because(error, causeOf(response.body))
   }
   const text = response.body instanceof Uint8Array ? new TextDecoder().decode(response.body).slice(0, 2048) : 'unknown'
-  return genericServerResponse(
+  const error = genericServerResponse(
     response.status,
     method,
     { group: kind.group, resource: kind.plural },
@@ -319,6 +321,7 @@ export function errorOf(
     retryAfterSeconds,
     true,
   )
+  return because(error, causeOf(response.body))
 }
 
 function asError(error: unknown): Error {

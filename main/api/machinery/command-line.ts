@@ -7,6 +7,7 @@ import { quote } from './go-text.ts'
 import { parseIp } from './ip.ts'
 import { parseDuration } from './time.ts'
 import { existsIn, type Lifetime, type Release } from './releases.ts'
+import { because } from '../../kernel/failure-cause.ts'
 
 /** A flag's value type. */
 export type FlagKind = 'bool' | 'int' | 'float' | 'duration' | 'ip' | 'pair' | 'text'
@@ -124,7 +125,10 @@ export function readFlags(program: string, flags: FlagTable, words: readonly str
   const declared = [...flags.values()].filter((flag) => !release || existsIn(flag, release))
   const { values, args } = parseFlags(declared, words, { underscores: true })
   if (args.length > 0)
-    throw new FlagError(`"${program}" does not take any arguments, got [${args.map(quote).join(' ')}]`)
+    throw because(new FlagError(`"${program}" does not take any arguments, got [${args.map(quote).join(' ')}]`), {
+      reason: 'stray-argument',
+      value: args[0]!,
+    })
   return CommandLine.of(values)
 }
 

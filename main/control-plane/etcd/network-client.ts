@@ -1,6 +1,6 @@
 import type { ClientHost } from '../../kernel/http.ts'
 import type { CloseReason, Connection, Endpoint } from '../../kernel/network/connection.ts'
-import { clientHandshake, type TlsAlert, type TlsClient } from '../../kernel/tls.ts'
+import { clientHandshake, RemoteAlert, type TlsAlert, type TlsClient } from '../../kernel/tls.ts'
 import { clientOver, type Caller, type EtcdMaintenance } from './callers.ts'
 import {
   EtcdError,
@@ -11,6 +11,7 @@ import {
   type WatchResponse,
 } from './client.ts'
 import { labelOf, type Frame, type Method, type Methods, type Outcome } from './wire.ts'
+import { because, causeOf } from '../../kernel/failure-cause.ts'
 
 /** Keepalive, as in the API server's etcd client: an idle connection is pinged, and closed if there is no reply. */
 const pingAfterMs = 30_000
@@ -64,6 +65,7 @@ class NetworkCaller implements Caller {
   readonly #options: EtcdClientOptions
   /** The error to report if the connection closes before the server's first message. */
   #prefaceError: string | undefined
+  #prefaceAlert: RemoteAlert | undefined
   #endpoint = 0
   #dialed!: Endpoint
   #connection: Promise<Connection> | undefined
@@ -183,6 +185,7 @@ class NetworkCaller implements Caller {
       if (security === 'plain') transmit(connection, 'preface', { type: 'preface' })
       else await clientHandshake(connection, security)
       this.#prefaceError = 'EOF'
+      this.#prefaceAlert = undefined
       return connection
     } catch (error) {
       this.#report(error as Error)
@@ -203,7 +206,11 @@ class NetworkCaller implements Caller {
 
   #receive(frame: Frame | TlsAlert): void {
     this.#lastReceivedAt = this.#process.clock.now()
-    if (frame.type === 'tls-alert') return void (this.#prefaceError = `remote error: tls: ${frame.alert}`)
+    if (frame.type === 'tls-alert') {
+      this.#prefaceAlert = new RemoteAlert(frame.alert)
+      this.#prefaceError = this.#prefaceAlert.message
+      return
+    }
     if (this.#prefaceError) this.#options.onConnected?.()
     this.#prefaceError = undefined
     if (frame.type === 'answer') {
@@ -230,7 +237,10 @@ class NetworkCaller implements Caller {
   #lost(dialing: Promise<Connection>, reason: CloseReason): void {
     if (this.#connection !== dialing) return
     this.#connection = this.#open = undefined
-    if (this.#prefaceError) this.#report(new Error(`error reading server preface: ${this.#prefaceError}`))
+    if (this.#prefaceError) {
+      const cause = causeOf(this.#prefaceAlert) ?? { reason: 'tls-required' }
+      this.#report(because(new Error(`error reading server preface: ${this.#prefaceError}`), cause))
+    }
     this.#endpoint = (this.#endpoint + 1) % this.#endpoints.length
     const error = new EtcdError(
       'unavailable',

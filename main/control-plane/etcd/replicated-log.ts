@@ -50,6 +50,8 @@ const commitDelayMs = 0.02
 export class ReplicatedLog implements CommitLog {
   readonly flushes = new FlushTimes()
   leaderChanges = 0
+  /** When the member last lost its leader. */
+  leaderLostAt: number | undefined
   readonly #options: ReplicatedLogOptions
   readonly #raft: Raft<SnapshotState>
   readonly #writes = new Map<number, PendingWrite>()
@@ -257,6 +259,7 @@ export class ReplicatedLog implements CommitLog {
     this.#leaderSeen = { id: leader, term }
     const { process, member } = this.#options
     process.changed('etcd')
+    if (leader === '') this.leaderLostAt = process.clock.now()
     if (leader === '') return process.journal.info(`raft.node: ${id} lost leader ${seen.id} at term ${term}`)
     this.leaderChanges++
     process.journal.info(`raft.node: ${id} elected leader ${leader} at term ${term}`)

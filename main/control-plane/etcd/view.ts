@@ -37,6 +37,7 @@ export function etcdView({ replica, sent, connections }: ServerFacts): () => Etc
       dbSizeInUseBytes: store.sizeInUseBytes,
       quotaBytes: member.options.quotaBytes,
       alarms: [...alarms],
+      leaderLostAt: log.leaderLostAt,
       connections: connections(),
       wal: {
         segments: wal.segmentCount,

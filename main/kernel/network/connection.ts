@@ -1,5 +1,6 @@
 import type { Scope } from '../scope.ts'
 import type { TrafficKind } from '../traffic-kind.ts'
+import { because } from '../failure-cause.ts'
 
 /** One message on a connection. `body` is passed by reference, and must not change after it is sent. */
 export interface Message {
@@ -54,6 +55,7 @@ export class DialError extends Error {
       isHostName(to.address) ? `dial tcp: lookup ${to.address}: no such host` : `dial tcp ${hostPort(to)}: ${reason}`,
     )
     this.code = code
+    because(this, isHostName(to.address) ? { reason: 'unknown-host', host: to.address } : { reason: code })
   }
 }
 

@@ -15,6 +15,8 @@ import { containerRootMounts, hostProc } from './host-proc.ts'
 import { LoginFileSystem, startedByUser, workspaceMounts } from './login-files.ts'
 import { netnsDirectory } from './namespaces.ts'
 import { HostSession, type LoginOptions, type SessionListener } from './session.ts'
+import { EditLog } from '../../node/runtime/files/edit-log.ts'
+import { baseName } from '../../node/runtime/files/path.ts'
 
 /** The machine state and callbacks that a node's commands use. */
 export interface HostFacts {
@@ -108,7 +110,20 @@ export class Host {
     const workspace = workspaceMounts(facts.workspace, machine.kernel.now())
     this.files = new LoginFileSystem({ ...disk, mounts: joinedMounts(workspace, disk.mounts) })
     this.files.onChange = () => this.state.kept.markEdited()
+    this.state.edits = this.files.edits = new EditLog(disk.now, (uid, path) => this.#authorOf(uid, path))
     this.filesForContainers = new FileSystem(disk)
+  }
+
+  /** A write does not know its process, so this is the newest command that names the file, if there is one. */
+  #authorOf(uid: number, path: string): string {
+    const isPath = (word: string): boolean => baseName(word) === baseName(path)
+    const writer = [...this.processes.sessions]
+      .flatMap(({ processes }) => processes.own())
+      .filter(({ command }) => command.slice(1).some(isPath))
+      .sort((a, b) => a.startedAt - b.startedAt)
+      .at(-1)
+    const login = uid === 0 ? 'root' : (writer?.user ?? `uid ${uid}`)
+    return writer ? `${login} (${baseName(writer.command[0] ?? '')})` : login
   }
 
   /** The view of this node's files that the calling process may use. */

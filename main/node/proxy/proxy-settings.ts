@@ -2,6 +2,7 @@ import { parseCidr, parseIp } from '../../api/machinery/ip.ts'
 import type { Setting } from '../../api/machinery/settings/settings.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import { proxyModes, type ProxyMode } from './proxy-mode.ts'
+import { because, type FailureCause } from '../../kernel/failure-cause.ts'
 
 /** The simulated fields of KubeProxyConfiguration. */
 export interface ProxySettings {
@@ -25,6 +26,13 @@ export function readProxySettings(
   const last = (settings: readonly Setting[], name: string): string =>
     settings.findLast((each) => each.name === name)?.value ?? ''
   const read = (flag: string, field: string): string => (fields ? last(fields, field) : last(flags, flag))
+  const causeAt = (flag: string, field: string, known?: readonly string[]): FailureCause => ({
+    reason: 'invalid-setting',
+    setting: fields ? field : flag,
+    known,
+  })
+  const address = (name: string, flag: string, field: string, port: number): Endpoint | undefined =>
+    bindAddress(name, read(flag, field), port, causeAt(flag, field))
   const modeText = read('--proxy-mode', 'mode')
   const mode = proxyModes.find((each) => each === modeText)
   if (modeText && !mode)
@@ -32,6 +40,7 @@ export function readProxySettings(
       'Mode',
       modeText,
       'must be iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])',
+      causeAt('--proxy-mode', 'mode', proxyModes),
     )
   const cidrs = read('--cluster-cidr', 'clusterCIDR')
   const podCidrs = cidrs ? cidrs.split(',') : []
@@ -41,6 +50,7 @@ export function readProxySettings(
       `DetectLocal.ClusterCIDRs[${wrong}]`,
       podCidrs[wrong]!,
       'must be a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)',
+      causeAt('--cluster-cidr', 'clusterCIDR'),
     )
   return {
     nodeName: (last(flags, '--hostname-override') || last(fields ?? [], 'hostnameOverride') || hostname)
@@ -49,18 +59,22 @@ export function readProxySettings(
     mode,
     scheduler: read('--ipvs-scheduler', 'ipvs.scheduler') || 'rr',
     podCidrs,
-    healthz: bindAddress('HealthzBindAddress', read('--healthz-bind-address', 'healthzBindAddress'), 10_256),
-    metrics: bindAddress('MetricsBindAddress', read('--metrics-bind-address', 'metricsBindAddress'), 10_249),
+    healthz: address('HealthzBindAddress', '--healthz-bind-address', 'healthzBindAddress', 10_256),
+    metrics: address('MetricsBindAddress', '--metrics-bind-address', 'metricsBindAddress', 10_249),
   }
 }
 
-function bindAddress(field: string, text: string, defaultPort: number): Endpoint | undefined {
+function bindAddress(field: string, text: string, defaultPort: number, cause: FailureCause): Endpoint | undefined {
   if (text === '') return undefined
   if (parseIp(text)) return { address: text, port: defaultPort }
   const [, address = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(text) ?? []
-  if (!parseIp(address) || Number(port) < 1 || Number(port) > 65_535) throw invalid(field, text, 'must be IP:port')
+  if (!parseIp(address) || Number(port) < 1 || Number(port) > 65_535)
+    throw invalid(field, text, 'must be IP:port', cause)
   return { address, port: Number(port) }
 }
 
-const invalid = (field: string, value: string, why: string): Error =>
-  new Error(`failed validate: KubeProxyConfiguration.${field}: Invalid value: ${JSON.stringify(value)}: ${why}`)
+const invalid = (field: string, value: string, why: string, cause: FailureCause): Error =>
+  because(
+    new Error(`failed validate: KubeProxyConfiguration.${field}: Invalid value: ${JSON.stringify(value)}: ${why}`),
+    cause,
+  )

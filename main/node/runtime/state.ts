@@ -20,6 +20,7 @@ import { NodeKernel } from './node-kernel.ts'
 import type { PidTable } from './processes/pid-table.ts'
 import { FileQuota } from './processes/budget/file-budget.ts'
 import { labBudget } from './processes/budget/lab-budget.ts'
+import type { EditLog } from './files/edit-log.ts'
 
 /**
  * A node's container state, which outlives the runtime's process: sandboxes, containers (held by their shims), images,
@@ -46,6 +47,8 @@ export class RuntimeState {
   installSystem: (() => void) | undefined
   /** The node's process table. Set by `installSystem`. */
   hostPids: PidTable | undefined
+  /** What the logins have edited. Set at the first login. */
+  edits: EditLog | undefined
   kernel: NodeKernel
   /** Whether containerd last started without its CRI plugin. */
   criDisabled = false

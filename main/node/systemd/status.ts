@@ -20,6 +20,11 @@ export interface UnitStatus {
   readonly enabled: boolean
   /** How the main process last ended: `code=exited, status=1/FAILURE`. */
   readonly ended: string | undefined
+  /** When the last main process that has ended was started; 0 for never. */
+  readonly failedStartAt: number
+  readonly wasKilled: boolean
+  /** Whether systemd could not execute the main command. */
+  readonly execFailed: boolean
   readonly restarts: number
   /** The main process's PID at a time; 0 if that is no longer known. */
   readonly pidAt: (time: number) => number
@@ -52,6 +57,9 @@ export function statusOf(service: Service, enabled: boolean): UnitStatus {
     environmentFiles: settings.EnvironmentFile.map((each) => each.replace(/^-/, '')),
     mainPid: service.main?.pid ?? 0,
     ended: lastExit && exitText(lastExit),
+    failedStartAt: launches.at(service.main ? -2 : -1)?.time ?? 0,
+    wasKilled: lastExit?.signal !== undefined,
+    execFailed: lastExit?.status === 203,
     pidAt: (time) => launches.findLast((launch) => launch.time <= time)?.pid ?? 0,
   }
 }

@@ -4,12 +4,13 @@ import { daemonSetKind } from '../../api/kinds/apps/daemon-set.ts'
 import { deploymentKind } from '../../api/kinds/apps/deployment.ts'
 import type { Setting } from '../../api/machinery/settings/settings.ts'
 import { defaultCniPaths } from '../../node/runtime/cni-configuration.ts'
-import { folderOf, systemNamespace, type ObservedCluster, type ObservedNode } from './facts/cluster.ts'
+import { folderOf, systemNamespace, type ObservedCluster } from './facts/cluster.ts'
 import { kubectl, onNode } from './facts/commands.ts'
 import { findFile, listFolder, readFile } from './facts/files.ts'
 import { apiIdentityOf, certificatesOfInstance } from './facts/identity.ts'
 import { isOnHost, isPlaced, supervisorOf, type Instance } from './facts/instances.ts'
 import { corefilePlugins, mountedFile, settingsOf } from './facts/settings.ts'
+import { runtimeFiles } from './facts/sources.ts'
 
 const settingsMax = 300
 const namesFile = /(file|config|conf|certificate|key)$/i
@@ -74,7 +75,7 @@ function ownFiles({ node, manifest, unit, component, process }: Instance): FileV
   if (manifest)
     return [
       {
-        ...(node.manifests.problemOf(manifest) && { problem: 'invalid' }),
+        ...(node.manifests.errorOf(manifest) && { problem: 'invalid' }),
         ...file('manifest', `${folderOf(node)}/${manifest}`),
       },
     ]
@@ -92,11 +93,6 @@ function ownFiles({ node, manifest, unit, component, process }: Instance): FileV
     ...present('runtime', runtimeFiles(node, unit ?? process)),
     ...present('cni', listFolder(node, defaultCniPaths.confDir)),
   ]
-}
-
-function runtimeFiles(node: ObservedNode, unit: string): string[] {
-  if (unit === 'crio') return ['/etc/crio/crio.conf', ...listFolder(node, '/etc/crio/crio.conf.d')]
-  return [unit === 'docker' ? '/etc/docker/daemon.json' : '/etc/containerd/config.toml']
 }
 
 /** The one-line assignments of a TOML or JSON file, as written. A parser would show nothing of a broken file. */

@@ -1,5 +1,6 @@
 import type {
   Assembly,
+  ComponentFault,
   ComponentProblem,
   ComponentsView,
   InstanceGroup,
@@ -15,8 +16,9 @@ import { logCommand } from './facts/commands.ts'
 import { findInstances, kubeletInstance, runningProcess, supervisorOf, type Instance } from './facts/instances.ts'
 import { logOf } from './facts/logs.ts'
 import { diagnose } from './faults/diagnose.ts'
-import { faultOf, type Context, type Verdict } from './faults/fault.ts'
+import { faultOf, idOf, type Context, type Fault, type Verdict } from './faults/fault.ts'
 import { linksOf } from './faults/links.ts'
+import { withHistory } from './history/file-history.ts'
 
 const problemsMax = 20
 const objectsMax = 50
@@ -54,7 +56,9 @@ export class Survey implements Context {
     if (!this.#verdicts.has(key)) {
       const verdict = diagnose(this, instance)
       const [fault, earlier] = [faultOf(verdict), faultOf(this.#earlier?.get(key))]
-      this.#verdicts.set(key, fault && earlier?.cause === fault.cause ? { ...fault, since: earlier.since } : verdict)
+      const id = fault && idOf(instance, fault)
+      const isSame = earlier !== undefined && earlier.id === id
+      this.#verdicts.set(key, fault ? { ...fault, id, since: isSame ? earlier.since : fault.since } : verdict)
     }
     return this.#verdicts.get(key)
   }
@@ -99,9 +103,10 @@ export class Survey implements Context {
   report(key: InstanceKey, tail: number): InstanceReport {
     const instance = this.find(key)
     if (!instance) return { log: [] }
+    const fault = faultOf(this.verdictOf(instance))
     return {
       supervisor: supervisorOf(instance),
-      fault: faultOf(this.verdictOf(instance)),
+      fault: fault && this.#presented(instance, fault),
       log: logOf(this.cluster, instance)
         .slice(-tail)
         .map((line) => (line.text.length > lineMax ? { ...line, text: `${line.text.slice(0, lineMax)}…` } : line)),
@@ -136,21 +141,51 @@ export class Survey implements Context {
     return groups
   }
 
-  #problems(): ComponentProblem[] {
-    const byCause = new Map<string, ComponentProblem & { objects: string[] }>()
-    for (const instance of Object.values(this.instances).flat()) {
-      const fault = faultOf(this.verdictOf(instance))
-      if (!fault) continue
-      const { component, name, podName, process } = instance
-      if (!fault.dependency && !byCause.has(fault.cause) && byCause.size < problemsMax)
-        byCause.set(fault.cause, { component, name, fault, objects: [] })
-      const objects = byCause.get(fault.cause)?.objects
-      if (!objects || objects.length >= objectsMax) continue
-      if (component === 'kubelet' || component === 'runtime') objects.push(`Node/${name}`)
-      if (podName) objects.push(`Pod/${podName}`)
-      if (component === 'dns') objects.push('Service/kube-dns')
-      if (componentDeclarations[component].electsLeader) objects.push(`Lease/${process}`)
-    }
-    return [...byCause.values()]
+  /** With the history of its root cause, and without what only the rules need. */
+  #presented(instance: Instance, fault: Fault): ComponentFault {
+    const root = (fault.dependency && this.find(fault.dependency)) ?? instance
+    const needsMore = faultOf(this.verdictOf(root))?.needsMore
+    const { cause, suspects, checked, history } = withHistory(this, root, { ...fault, needsMore })
+    const { state, summary, extent, since, next, forbiddenUser, dependency } = fault
+    const id = idOf(instance, fault)
+    return { id, state, summary, extent, since, next, forbiddenUser, dependency, cause, suspects, checked, history }
   }
+
+  #problems(): ComponentProblem[] {
+    const failing = Object.values(this.instances)
+      .flat()
+      .flatMap((instance) => {
+        const fault = faultOf(this.verdictOf(instance))
+        return fault ? { instance, fault } : []
+      })
+    const byRoot = new Map<string, typeof failing>()
+    for (const each of failing) {
+      // The root's own verdict is complete, and a dependent's copy of it may not be.
+      const root = each.fault.dependency && this.find(each.fault.dependency)
+      const id = (root && faultOf(this.verdictOf(root))?.id) ?? idOf(each.instance, each.fault)
+      const group = byRoot.get(id)
+      if (group) group.push(each)
+      else byRoot.set(id, [each])
+    }
+    const roots = [...byRoot.values()].flatMap((group) => {
+      const root = group.find(({ fault }) => !fault.dependency)
+      return root ? { ...root, group } : []
+    })
+    return roots.slice(0, problemsMax).map(({ instance, fault, group }) => ({
+      component: instance.component,
+      name: instance.name,
+      fault: this.#presented(instance, fault),
+      isWarning: group.every((each) => each.fault.extent === 'partial' && !each.fault.isError),
+      objects: [...new Set(group.slice(0, objectsMax).flatMap((each) => objectsOf(each.instance)))],
+    }))
+  }
+}
+
+function objectsOf({ component, name, podName, process }: Instance): string[] {
+  return [
+    ...(component === 'kubelet' || component === 'runtime' ? [`Node/${name}`] : []),
+    ...(podName ? [`Pod/${podName}`] : []),
+    ...(component === 'dns' ? ['Service/kube-dns'] : []),
+    ...(componentDeclarations[component].electsLeader ? [`Lease/${process}`] : []),
+  ]
 }

@@ -4,6 +4,7 @@ export interface EtcdView {
   readonly clusterId: string
   readonly version: string
   readonly leader: string
+  readonly leaderLostAt?: number | undefined
   readonly raft: RaftView
   readonly raftTerm: number
   readonly committedIndex: number

@@ -27,6 +27,10 @@ export interface WorkerView {
   readonly state: 'sync' | 'terminating' | 'terminated'
   readonly phase: string
   readonly lastError: string
+  /** Why the pod was rejected, or its volumes are not mounted. */
+  readonly obstacle?: string | undefined
+  /** The resource for lack of which the pod was rejected. */
+  readonly lackingResource?: string | undefined
   readonly syncs: number
   readonly nextSyncAt: number | undefined
 }

@@ -1,8 +1,11 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CheckedList from '../../objects/diagnosis/CheckedList.vue'
+import FindingHistory from '../../objects/diagnosis/FindingHistory.vue'
 import HiddenNotice from '../../objects/diagnosis/HiddenNotice.vue'
+import SuspectList from '../../objects/diagnosis/SuspectList.vue'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { commandText } from '../../shared/commands/shell-command.ts'
@@ -38,6 +41,9 @@ const { value: report } = useLatest('observe.instance', () => ({
   tail: 12,
 }))
 const fault = computed(() => report.value?.fault)
+/** Closed at first, so that the picture keeps its room. */
+const isOpen = ref(false)
+const hasDetails = computed(() => !!(fault.value?.suspects?.length || fault.value?.checked || fault.value?.history))
 const headline = computed(() => {
   const { summary, processId } = props.instance
   const name = props.component === 'runtime' ? processId.split('@')[0] : componentDeclarations[props.component].process
@@ -80,10 +86,16 @@ function powerOn(): void {
         <template v-if="visibility.visible">
           <button v-if="isNodeOff" class="link" @click="powerOn">Power on {{ instance.machine }}</button>
           <DashboardLink v-else-if="fault.dependency" :to="fault.dependency" />
+          <button v-if="hasDetails" class="link" :aria-expanded="isOpen" @click="isOpen = !isOpen">Details</button>
         </template>
       </header>
       <template v-if="visibility.visible">
         <p class="cause selectable"><CauseText :text="fault.cause" /></p>
+        <div v-if="hasDetails && isOpen" class="details">
+          <SuspectList v-if="fault.suspects?.length" :suspects="fault.suspects" />
+          <CheckedList v-if="fault.checked" :checked="fault.checked" :has-suspect="!!fault.suspects?.length" />
+          <FindingHistory v-if="fault.history" :history="fault.history" />
+        </div>
         <CommandHint
           v-if="!brief"
           :command="commandText(fault.next.command)"
@@ -101,7 +113,7 @@ function powerOn(): void {
         <span class="third">{{ clockText(line.time) }}</span> {{ line.text }}
       </p>
     </div>
-    <dl v-if="!brief">
+    <dl v-if="!brief" class="impact">
       <div>
         <dt class="stops">What stops</dt>
         <dd>{{ impact[0] }}</dd>
@@ -140,7 +152,7 @@ header {
   align-items: center;
   gap: 0 var(--space-2);
 }
-header button {
+header button:first-of-type {
   margin-left: auto;
 }
 h2 {
@@ -154,6 +166,14 @@ h2 {
 .cause {
   font-size: var(--size-3);
   line-height: 17px;
+}
+.details {
+  display: grid;
+  gap: var(--space-2);
+  max-height: 40vh;
+  padding: var(--space-1) 0;
+  overflow: auto;
+  line-height: 1.4;
 }
 .what .command {
   padding-left: 6px;
@@ -169,7 +189,7 @@ h2 {
   text-decoration: underline;
 }
 .log,
-dl {
+.impact {
   display: flex;
   flex: 0 0 26%;
   flex-direction: column;
@@ -178,7 +198,7 @@ dl {
   padding-left: var(--space-3);
   border-left: 1px solid var(--hairline-strong);
 }
-dl {
+.impact {
   flex-basis: 19%;
 }
 h3,
@@ -213,7 +233,7 @@ dd {
   .failure {
     flex-wrap: wrap;
   }
-  dl {
+  .impact {
     flex-basis: 30%;
   }
   .log {

@@ -10,7 +10,11 @@ const state = { state: 'down', summary: 'crash-looping' } as const
 const report: InstanceReport = {
   fault: {
     ...state,
+    id: 'a',
     since: 0,
+    suspects: [{ target: { machine: 'a', path: '/etc/secret.yaml' }, field: '--secret' }],
+    checked: ['no secret is missing'],
+    history: { worked: false },
     cause: 'It exits: `<b>secret</b>`',
     next: { purpose: 'Read it', command: { words: ['cat', 'secret; reboot'] } },
     dependency: { component: 'etcd', name: 'a' },
@@ -34,5 +38,7 @@ test('a lesson hides the cause, the log and the command until the user asks', as
   await view.get('button').trigger('click')
   for (const text of ['<b>secret</b>', 'secret line', "cat 'secret; reboot'", 'Open the etcd dashboard'])
     expect(view.text()).toContain(text)
+  await view.get('button[aria-expanded]').trigger('click')
+  for (const text of ['/etc/secret.yaml', 'No secret is missing', 'never worked']) expect(view.text()).toContain(text)
   view.unmount()
 })

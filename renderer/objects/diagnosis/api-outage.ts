@@ -7,6 +7,7 @@ import { isPast } from '../../shared/bridge/past.ts'
 import { evidence, type Finding } from './diagnosis.ts'
 import { lastHeartbeat } from './rules/cluster.ts'
 import type { LiveSnapshot } from './use-snapshot.ts'
+import { failedChecksIn } from './rules/failure-messages.ts'
 
 const silenceMs = 20_000
 const recheckMs = 3_000
@@ -28,19 +29,16 @@ export function useApiOutage({ snapshot, failures }: LiveSnapshot): Readonly<Sha
   )
 
   function explain(body: string): Finding {
-    const checks = body
-      .split('\n')
-      .filter((line) => line.startsWith('[-]'))
-      .join('\n')
+    const checks = failedChecksIn(body)
     const node = snapshot
       .list('Node')
       .find(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined)
     return {
       reason: 'Control plane down',
-      cause: checks.includes('[-]etcd')
+      cause: checks.names.some((name) => name.startsWith('etcd'))
         ? 'The API server cannot reach `etcd`, so no change can be stored.'
         : 'The API server is not serving requests, so the state shown may be out of date.',
-      evidence: evidence('GET /readyz', checks || body),
+      evidence: evidence('GET /readyz', checks.text || body),
       next: node
         ? {
             purpose: 'Check the kube-apiserver and etcd containers',

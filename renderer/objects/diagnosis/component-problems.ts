@@ -5,11 +5,16 @@ import { commandText } from '../../shared/commands/shell-command.ts'
 import { clockText } from '../../shared/format/time.ts'
 import { evidence, type Diagnosis, type Finding } from './diagnosis.ts'
 
-export function findingOf({ component, name, fault }: ComponentProblem): Finding {
+export function findingOf({ component, name, fault, isWarning }: ComponentProblem): Finding {
+  const { cause, suspects, checked, history, forbiddenUser } = fault
   return {
     reason: fault.state === 'down' ? 'Component down' : 'Component degraded',
-    cause: fault.cause,
-    warning: fault.extent === 'partial',
+    cause,
+    suspects,
+    checked,
+    history,
+    forbiddenUser,
+    warning: isWarning,
     evidence: evidence(
       `${componentDeclarations[component].process} (${name})`,
       `${fault.summary} since ${clockText(fault.since)}`,
@@ -27,7 +32,19 @@ export function withComponentCause(diagnosis: Diagnosis, problems: readonly Comp
     isSymptom && !diagnosis.instance && problems.find(({ objects }) => objects.includes(`${kind}/${metadata.name}`))
   if (!problem) return diagnosis
   const finding = findingOf(problem)
-  return { ...diagnosis, ...finding, reason: diagnosis.reason, evidence: [...finding.evidence, ...diagnosis.evidence] }
+  return {
+    ...diagnosis,
+    ...finding,
+    isSymptom: undefined,
+    reason: diagnosis.reason,
+    evidence: [...finding.evidence, ...diagnosis.evidence],
+  }
+}
+
+/** A problem is known by its first instance, or by the user whom RBAC refuses. */
+function isListedAs({ component, name, fault }: ComponentProblem, { instance, forbiddenUser }: Finding): boolean {
+  if (forbiddenUser !== undefined && forbiddenUser === fault.forbiddenUser) return true
+  return instance?.component === component && instance.name === name
 }
 
 /** The entries of Problems that concern no object: an API outage with its cause, and faults that no object shows. */
@@ -36,14 +53,15 @@ export function findingsWithoutObjects(
   listed: readonly { readonly diagnosis: Diagnosis }[],
   outage: Finding | undefined,
 ): Finding[] {
-  const causes = new Set(listed.map(({ diagnosis }) => diagnosis.cause))
-  const findings = problems.filter(({ fault }) => !causes.has(fault.cause)).map(findingOf)
+  const findings = problems
+    .filter((problem) => !listed.some(({ diagnosis }) => isListedAs(problem, diagnosis)))
+    .map(findingOf)
   if (!outage) return findings
   const root = findings.find(({ instance }) => instance?.component === 'etcd' || instance?.component === 'api-server')
   const explained = root && {
     ...root,
     reason: outage.reason,
-    cause: `${outage.cause} ${root.cause}`,
+    cause: `${root.cause} ${outage.cause}`,
     evidence: [...root.evidence, ...outage.evidence],
   }
   return [explained ?? outage, ...findings.filter((each) => each !== root)]

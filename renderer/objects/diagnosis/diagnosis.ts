@@ -52,6 +52,8 @@ export interface Finding extends Explanation {
   readonly next: NextStep
   /** The broken component, whose dashboard shows the same cause. */
   readonly instance?: InstanceKey
+  /** The user of a component whose requests RBAC refuses. */
+  readonly forbiddenUser?: string | undefined
   /** The debugger's hold or delay that is the cause. */
   readonly waitsFor?: Pick<Wait, 'type' | 'target'>
   /** An add-on that would fix it. */

@@ -351,7 +351,7 @@ export const componentFaults: readonly ComponentFaultCase[] = [
     'kube-proxy',
     'bad mode',
     editedObject('configmap kube-proxy', 's|mode: .*|mode: magic|', newProxies),
-    /unknown proxy mode/,
+    /Line \d+ of config\.conf in the ConfigMap kube-proxy has mode: magic/,
     /Mode: Invalid value: .*magic/,
   ),
   row(
@@ -435,7 +435,7 @@ export const componentFaults: readonly ComponentFaultCase[] = [
       'etcd',
       'partition',
       partitioned('controlplane', 'controlplane-2', 'controlplane-3'),
-      /a partition cuts off controlplane-2/,
+      /partition separates controlplane from controlplane-2, controlplane-3/,
       /NO LEADER/,
     ),
   ].map((each) => ({ ...each, ha: true })),

@@ -5,6 +5,7 @@ import { durationError } from '../time.ts'
 import { readCsvRecord } from './csv.ts'
 import type { FlagDeclaration } from './flag.ts'
 import { FlagValues } from './values.ts'
+import { because, type FailureCause } from '../../../kernel/failure-cause.ts'
 
 /** An invalid command line, with pflag's message. */
 export class FlagError extends Error {
@@ -60,7 +61,10 @@ export function parseFlags(
   const set = (flag: FlagDeclaration, text: string): void => values.set(flag, checkedValue(flag, text, syntax))
   const nextWord = (shown: string): string => words[at++] ?? fail(`flag needs an argument: ${shown}`)
   const skipUnknown = (spelled: string, attached: string | undefined, message: string): void => {
-    if (!allowUnknown) throw new FlagError(message, spelled)
+    if (!allowUnknown) {
+      const known = [...byName.keys()].map((name) => `--${name}`)
+      throw because(new FlagError(message, spelled), { reason: 'unknown-flag', setting: spelled, known })
+    }
     unknown.push(spelled)
     unknownValues.set(spelled, attached ?? (words[at]?.startsWith('-') === false ? words[at++]! : 'true'))
   }
@@ -68,7 +72,7 @@ export function parseFlags(
     const [, name, attached] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? []
     const isGo = syntax === 'go'
     if (name === undefined && isGo && allowUnknown) return skipUnknown(word, '', '')
-    if (name === undefined) fail(`bad flag syntax: ${word}`)
+    if (name === undefined) fail(`bad flag syntax: ${word}`, { reason: 'stray-argument', value: word })
     const flag = byName.get(underscores ? name.replaceAll('_', '-') : name) ?? (isGo ? byLetter.get(name) : undefined)
     const shown = isGo ? `-${name}` : `--${name}`
     if (flag) set(flag, attached ?? bareValue(flag) ?? nextWord(shown))
@@ -104,8 +108,8 @@ export function parseFlags(
   return { values, args: args.concat(words.slice(at)), argsBeforeDash, unknown, unknownValues }
 }
 
-function fail(message: string): never {
-  throw new FlagError(message)
+function fail(message: string, cause?: FailureCause): never {
+  throw because(new FlagError(message), cause)
 }
 
 function bareValue(flag: FlagDeclaration): string | undefined {
@@ -115,12 +119,16 @@ function bareValue(flag: FlagDeclaration): string | undefined {
 /** Validates a value. Booleans are returned as `true` or `false`, and integers in decimal. */
 function checkedValue(flag: FlagDeclaration, text: string, syntax: ParseOptions['syntax']): string {
   const problem = typeProblem(flag, text) ?? flag.check?.(text)
+  const cause = { reason: 'invalid-setting', setting: `--${flag.name}` } as const
   if (problem !== undefined && syntax === 'go') {
     const subject = flag.type === 'bool' ? `boolean value ${quote(text)} for` : `value ${quote(text)} for flag`
-    fail(`invalid ${subject} -${flag.name}: ${flag.check?.(text) ?? 'parse error'}`)
+    fail(`invalid ${subject} -${flag.name}: ${flag.check?.(text) ?? 'parse error'}`, cause)
   }
   if (problem !== undefined)
-    fail(`invalid argument ${quote(text)} for "${flag.short ? `-${flag.short}, ` : ''}--${flag.name}" flag: ${problem}`)
+    fail(
+      `invalid argument ${quote(text)} for "${flag.short ? `-${flag.short}, ` : ''}--${flag.name}" flag: ${problem}`,
+      cause,
+    )
   if (flag.type === 'bool') return String(parseBool(text))
   return flag.type === 'int' ? String(parseIntegerLiteral(text)) : text
 }

@@ -5,7 +5,8 @@ import { sha256 } from '../sha256.ts'
 import { parseIp } from '../ip.ts'
 import { certificatesOf, type Certificate } from './certificate.ts'
 import { partOf } from './name.ts'
-import { goTrustError, trustProblems } from './trust.ts'
+import { firstGoProblem, goTrustError, trustProblems } from './trust.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export interface ServerTrust {
   /** The name that the server's certificate must be valid for. */
@@ -21,7 +22,7 @@ export function verifyingClient({ serverName, authorities, now }: ServerTrust): 
     serverName: parseIp(serverName) ? '' : serverName,
     protocols: ['h2', 'http/1.1'],
     verify({ certificate }) {
-      const problem = goTrustError(
+      const problem = firstGoProblem(
         trustProblems({
           chain: certificatesOf(certificate.certificate),
           authorities: certificatesOf(authorities),
@@ -29,7 +30,10 @@ export function verifyingClient({ serverName, authorities, now }: ServerTrust): 
           name: serverName,
         }),
       )
-      return problem === undefined ? undefined : new Error(`tls: failed to verify certificate: ${problem}`)
+      if (!problem) return undefined
+      const text = goTrustError([problem]) ?? ''
+      const error = new Error(`tls: failed to verify certificate: ${text}`)
+      return because(error, { reason: 'untrusted', problem: problem.kind, name: serverName, text })
     },
   }
 }

@@ -158,10 +158,15 @@ const sameBytes = (one: Uint8Array, other: Uint8Array): boolean =>
 
 const goTime = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+/, '')
 
+/** The problem that Go reports. */
+export function firstGoProblem(problems: readonly TrustProblem[]): TrustProblem | undefined {
+  const order: readonly TrustProblem['kind'][] = ['expired', 'not-yet-valid', 'name', 'unknown-authority', 'use']
+  return [...problems].sort((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind))[0]
+}
+
 /** The error from Go's crypto/x509, such as `x509: certificate signed by unknown authority`, or undefined. */
 export function goTrustError(problems: readonly TrustProblem[]): string | undefined {
-  const order: readonly TrustProblem['kind'][] = ['expired', 'not-yet-valid', 'name', 'unknown-authority', 'use']
-  const problem = [...problems].sort((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind))[0]
+  const problem = firstGoProblem(problems)
   if (!problem) return undefined
   switch (problem.kind) {
     case 'expired':

@@ -3,9 +3,9 @@ import type { Process } from '../../../kernel/machine.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { readPair } from '../../../node/kubelet/certificates/certificate-store.ts'
 import {
-  endpointOf,
   kubeconfigPem,
   loadKubeconfig,
+  serverOf,
   serverTrust,
   textOfData,
   type Kubeconfig,
@@ -16,6 +16,7 @@ import { ignores } from '../../../programs/lib/lenient-flags.ts'
 import { ComponentFiles } from './component-files.ts'
 import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export interface ApiConnection {
   readonly server: Endpoint
@@ -47,10 +48,15 @@ export function connectionOf(
 ): ApiConnection {
   const { files } = context
   const config = { ...loaded, path: absolutePath(context.cwd, loaded.path) }
-  const { address, port } = endpointOf(config.server)
+  const { address, port } = serverOf(config)
   const server = (): Endpoint => ({ address: resolveHost(context, address), port })
   const chain = kubeconfigPem(files, config, 'client-certificate')
-  if (chain !== undefined) readPair(chain, kubeconfigPem(files, config, 'client-key') ?? '')
+  const key = chain === undefined ? '' : (kubeconfigPem(files, config, 'client-key') ?? '')
+  try {
+    if (chain !== undefined) readPair(chain, key)
+  } catch (error) {
+    throw because(error as Error, { reason: 'invalid-file', path: config.path, field: 'client-certificate' })
+  }
   const trust = serverTrust(files, config, () => context.clock.now())
   const { token, tokenFile } = config.user
   const tokenAt = tokenFile && absolutePath(config.path.replace(/[^/]*$/, ''), tokenFile)
@@ -72,8 +78,11 @@ export function connectionOf(
 function inClusterConfig({ env, files }: ProcessContext): Kubeconfig {
   const host = env.get('KUBERNETES_SERVICE_HOST')
   if (!host || !files.exists(tokenPath))
-    throw new Error(
-      'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
+    throw because(
+      new Error(
+        'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
+      ),
+      { reason: 'missing-setting', setting: '--kubeconfig' },
     )
   return {
     path: tokenPath,

@@ -14,6 +14,7 @@ import { isWildcard } from '../../../kernel/network/bind.ts'
 import { addressAt, ipText, parseCidr } from '../../../api/machinery/ip.ts'
 import { selfSignedChain } from '../../../api/machinery/x509/self-signed-chain.ts'
 import { readPair } from '../../../node/kubelet/certificates/certificate-store.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 /** The certificates, CAs and keys that the API server's flags name. */
 export function apiserverCredentials(
@@ -55,7 +56,10 @@ function serviceAccountTokens(files: ComponentFiles, { tokens, keyPairs }: Clust
   const publicKeys = paths.flatMap((path) => {
     const keys = publicKeysOf(files.read(path))
     if (keys.length === 0)
-      throw new Error(`error reading ${path}: data does not contain any valid RSA or ECDSA public keys`)
+      throw because(new Error(`error reading ${path}: data does not contain any valid RSA or ECDSA public keys`), {
+        reason: 'invalid-file',
+        path,
+      })
     return keys
   })
   return fileTokens({ tokens, key: keyPairs.tokenKey }, signingKey, publicKeys)

@@ -6,6 +6,7 @@ import { hostPort } from '../../../kernel/network/connection.ts'
 import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { ComponentFiles } from './component-files.ts'
+import { recordLastFailure } from '../../../kernel/last-failures.ts'
 
 /** How long the API server waits for its first connection before it exits. */
 const dialTimeoutMs = 20_000
@@ -17,6 +18,7 @@ export function connectToEtcd(process: Process, context: ProcessContext, urls: r
   const { clock, journal } = process
   const deadline = clock.after(dialTimeoutMs, () => {
     journal.fatalf(etcdTimeoutMessage)
+    recordLastFailure(process, { reason: 'no-storage' })
     process.scope.close()
   })
   let warnedAt = -Infinity

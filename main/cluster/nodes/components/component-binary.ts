@@ -25,6 +25,8 @@ import { tolerates } from '../../../programs/lib/lenient-flags.ts'
 import { launchFailed, recordLaunch } from '../../../node/runtime/launches.ts'
 import { etcdArguments, etcdCommandLine } from '../etcd/command-line.ts'
 import { readEtcdFlags } from '../etcd/flags.ts'
+import { causeOf } from '../../../kernel/failure-cause.ts'
+import { recordLastFailure } from '../../../kernel/last-failures.ts'
 
 const knownFlags = {
   etcd: etcdFlags,
@@ -43,8 +45,11 @@ export function asComponentBinary(node: NodeContext, [name, program]: ProgramEnt
 }
 
 async function run(node: NodeContext, name: Binary, program: Program, context: ProcessContext): Promise<number> {
-  if (context.stack === node.machine.stack && !isInOtherPod(node, name, context))
-    recordLaunch(node.machine, name, context)
+  const isMachines = context.stack === node.machine.stack && !isInOtherPod(node, name, context)
+  if (isMachines) recordLaunch(node.machine, name, context)
+  const report = (error: unknown): void => {
+    if (isMachines) recordLastFailure({ name, stack: context.stack, clock: context.clock }, causeOf(error))
+  }
   let files = new ComponentFiles(context)
   const { version = kubernetesVersion } = (context.settings ?? {}) as { version?: string }
   const isOn = (flag: string): boolean => (files.flag(flag) ?? 'false') !== 'false'
@@ -61,8 +66,10 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     else readFlags(name, knownFlags[name], context.argv.slice(1), nearestRelease(version))
   } catch (error) {
     const wasUnchecked = name === 'kube-proxy' || (name === 'etcd' && context.stack !== node.machine.stack)
-    if (!wasUnchecked || !tolerates(context, name, (error as Error).message))
+    if (!wasUnchecked || !tolerates(context, name, (error as Error).message)) {
+      report(error)
       return rejectCommandLine(name, context, error as Error)
+    }
   }
   let warnings: string[]
   try {
@@ -71,6 +78,7 @@ async function run(node: NodeContext, name: Binary, program: Program, context: P
     const given = name === 'etcd' ? settings : settingsOfRelease(settings, nearestRelease(version))
     warnings = notSimulated(name, given)
   } catch (error) {
+    report(error)
     // These binaries validate feature gates after parsing, so the error does not name the flag.
     const reason = error instanceof FlagError && name !== 'kube-proxy' ? (error.cause ?? error) : error
     return commandFailed(context, reason, name, 'listener failed')

@@ -5,10 +5,11 @@ import type { CertificateFiles } from '../../../api/machinery/x509/issue-files.t
 import { parsePrivateKey, type PrivateKey } from '../../../api/machinery/x509/keys.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { readPair } from '../../../node/kubelet/certificates/certificate-store.ts'
-import { readOwnFields, readOwnYaml } from '../../../node/kubelet/config/yaml-cache.ts'
+import { invalidYaml, readOwnFields, readOwnYaml } from '../../../node/kubelet/config/yaml-cache.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import type { ServerFiles } from '../../../control-plane/apiserver/audit/log-file.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 const bundlePurposes: Readonly<Record<string, string>> = {
   '--client-ca-file': 'client-ca-bundle',
@@ -53,7 +54,8 @@ export class ComponentFiles {
       return this.relative.readText(path)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
-      throw new Error(`open ${path}: ${error.message.toLowerCase()}`, { cause: error })
+      const failure = new Error(`open ${path}: ${error.message.toLowerCase()}`, { cause: error })
+      throw because(failure, { reason: error.code === 'ENOENT' ? 'missing-file' : 'invalid-file', path })
     }
   }
 
@@ -65,12 +67,22 @@ export class ComponentFiles {
   /** The fields of the `--config` file. */
   fields(): readonly Setting[] {
     const text = this.text('--config')
-    return text === undefined ? [] : readOwnFields(text)
+    try {
+      return text === undefined ? [] : readOwnFields(text)
+    } catch (error) {
+      throw because(error as Error, invalidYaml(this.flag('--config') ?? '', text ?? '', error))
+    }
   }
 
   requireKind(path: string, kind: string): void {
     const config = readOwnYaml(this.read(path)) as { kind?: unknown } | null | undefined
-    if (config?.kind !== kind) throw new Error(`error reading ${path}: expected kind ${kind}`)
+    if (config?.kind !== kind)
+      throw because(new Error(`error reading ${path}: expected kind ${kind}`), {
+        reason: 'invalid-file',
+        path,
+        field: 'kind',
+        known: [kind],
+      })
   }
 
   /** A bundle of CA certificates, as PEM. */
@@ -79,15 +91,25 @@ export class ComponentFiles {
     if (text === undefined || certificatesOf(text).length > 0) return text
     const [path, purpose] = [this.flag(flag), bundlePurposes[flag]]
     const failure = purpose ? `error loading CA bundle for "${purpose}::${path}"` : `error reading ${path}`
-    throw new Error(`${failure}: data does not contain any valid RSA or ECDSA certificates`)
+    throw because(new Error(`${failure}: data does not contain any valid RSA or ECDSA certificates`), {
+      reason: 'invalid-file',
+      path: path ?? '',
+    })
   }
 
   keyPair(certificateFlag: string, keyFlag: string): CertificateFiles | undefined {
     const [certificate, key] = [this.text(certificateFlag), this.text(keyFlag)]
     if (certificate === undefined && key === undefined) return undefined
     if (certificate === undefined || key === undefined)
-      throw new Error(`${certificateFlag} and ${keyFlag} must be set together`)
-    readPair(certificate, key)
+      throw because(new Error(`${certificateFlag} and ${keyFlag} must be set together`), {
+        reason: 'missing-setting',
+        setting: key === undefined ? keyFlag : certificateFlag,
+      })
+    try {
+      readPair(certificate, key)
+    } catch (error) {
+      throw because(error as Error, { reason: 'invalid-pair', settings: [certificateFlag, keyFlag] })
+    }
     return { certificate, key }
   }
 
@@ -96,8 +118,11 @@ export class ComponentFiles {
     if (text === undefined) return undefined
     const key = parsePrivateKey(text)
     if (!key)
-      throw new Error(
-        `error reading private key file ${this.flag(flag)}: data does not contain a valid RSA or ECDSA private key`,
+      throw because(
+        new Error(
+          `error reading private key file ${this.flag(flag)}: data does not contain a valid RSA or ECDSA private key`,
+        ),
+        { reason: 'invalid-file', path: this.flag(flag) ?? '' },
       )
     return key
   }

@@ -8,6 +8,8 @@ import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { FlagError } from '../../../api/machinery/flags/parse.ts'
 import { launchFailed, recordLaunch } from '../../../node/runtime/launches.ts'
 import { copyName, isInOtherPod, type ComponentNode } from './component-copy.ts'
+import { causeOf } from '../../../kernel/failure-cause.ts'
+import { recordLastFailure } from '../../../kernel/last-failures.ts'
 
 /** The idle CPU and memory usage of each component in a small cluster. */
 const footprints: Readonly<Record<string, IdleUsage>> = {
@@ -97,6 +99,7 @@ function runComponent(
     running = machine.start(processName, (process) => component(process, context), { stack })
   } catch (error) {
     machine.process(processName)?.crash()
+    recordLastFailure({ name: processName, stack, clock: context.clock }, causeOf(error))
     return commandFailed(context, error, name)
   }
   return new Promise((resolve) => {

@@ -13,6 +13,8 @@ import { exitUnit } from '../../../node/systemd/systemd.ts'
 import { warnNotSimulated } from './setting-warnings.ts'
 import type { RuntimeSettings } from './containerd-settings.ts'
 import { readRuntimeSettings } from './runtime-settings.ts'
+import { causeOf } from '../../../kernel/failure-cause.ts'
+import { recordLastFailure } from '../../../kernel/last-failures.ts'
 
 /** Starts the container runtime as its flags and files configure it. */
 export function configuredRuntime(
@@ -28,6 +30,7 @@ export function configuredRuntime(
     } catch (error) {
       const { message, cause } = error as Error
       journal.error(`${process.name}: ${message}`, cause ? { error: cause } : undefined)
+      recordLastFailure(process, causeOf(error))
       process.clock.after(1, () => exitUnit(process, 1))
       return {}
     }

@@ -15,6 +15,7 @@ import type { NodeContext, ProgramEntry } from './node-context.ts'
 import { bindProblem } from '../../../kernel/network/bind.ts'
 import { notifyReady } from '../../../node/systemd/notify.ts'
 import { etcdCommandLine } from '../etcd/command-line.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 /** Rounding gives members that stopped at slightly different revisions the same floor. */
 const revisionStep = 1_000_000
@@ -40,7 +41,8 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
     const peerTls = etcdPeerTls(context, line)
     for (const listener of [...flags.listen!.peer, ...flags.listen!.client, ...flags.listen!.metrics]) {
       const problem = bindProblem(process.stack, listener)
-      if (problem) throw new Error(problem)
+      if (problem)
+        throw because(new Error(problem), { reason: 'cannot-listen', address: listener.address, port: listener.port })
     }
     const data = openData(context, flags.dataDir)
     if (!data.isPersistent)

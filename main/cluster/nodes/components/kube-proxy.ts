@@ -10,6 +10,7 @@ import { ignores, tolerates } from '../../../programs/lib/lenient-flags.ts'
 import { component, type NodeContext, type ProgramEntry } from './node-context.ts'
 import { apiConnection } from './api-connection.ts'
 import { ComponentFiles } from './component-files.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export function kubeProxyPrograms({ machine, takePreJoined }: NodeContext): ProgramEntry[] {
   return [
@@ -40,7 +41,7 @@ function settingsOf(
 ): ReturnType<typeof readProxySettings> {
   const fields = configuration === undefined ? undefined : files.fields()
   try {
-    if (configuration !== undefined) requireConfiguration(configuration)
+    if (configuration !== undefined) requireConfiguration(configuration, files.flag('--config') ?? '')
     return readProxySettings(files.flags, fields, context.hostname)
   } catch (error) {
     // Before Orrery 0.5, only an unknown mode stopped kube-proxy.
@@ -61,13 +62,16 @@ function isValid(setting: Setting): boolean {
   }
 }
 
-function requireConfiguration(text: string): void {
+function requireConfiguration(text: string, path: string): void {
   const { kind, apiVersion = '' } = (readOwnYaml(text) ?? {}) as { kind?: unknown; apiVersion?: unknown }
-  if (!kind) throw new Error("failed complete: failed to decode: Object 'Kind' is missing")
-  if (kind !== 'KubeProxyConfiguration' || apiVersion !== 'kubeproxy.config.k8s.io/v1alpha1')
-    throw new Error(
-      `failed complete: failed to decode: no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}`,
-    )
+  const wanted = { kind: 'KubeProxyConfiguration', apiVersion: 'kubeproxy.config.k8s.io/v1alpha1' }
+  if (kind === wanted.kind && apiVersion === wanted.apiVersion) return
+  const field = kind === wanted.kind ? 'apiVersion' : 'kind'
+  const problem = kind
+    ? `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}`
+    : "Object 'Kind' is missing"
+  const error = new Error(`failed complete: failed to decode: ${problem}`)
+  throw because(error, { reason: 'invalid-file', path, field, known: [wanted[field]] })
 }
 
 /** As upstream, --config makes kube-proxy ignore the flags. */

@@ -18,6 +18,7 @@ import { kubeletIdentity, type KubeletIdentity } from './kubelet-identity.ts'
 import { startManagers } from '../../../node/kubelet/config/managers.ts'
 import {
   readKubeletSettings,
+  startFailure,
   type KubeletStartFailure,
   type KubeletSettings,
 } from '../../../node/kubelet/config/settings.ts'
@@ -32,6 +33,8 @@ import { setRunningVersion, runningVersion, runningRelease } from '../../../api/
 import { installedVersion } from '../../../node-commands/packages/package-database.ts'
 import { unknownService } from '../../../node/runtime/cri-server.ts'
 import { settingsOfRelease } from './release-settings.ts'
+import { because } from '../../../kernel/failure-cause.ts'
+import { recordLastFailure } from '../../../kernel/last-failures.ts'
 
 export interface KubeletNode {
   readonly machine: Machine
@@ -63,6 +66,7 @@ function refusingFileErrors(process: Process, start: () => Component): Component
     if (!(error instanceof FileError)) throw error
     return refuseToStart(process, {
       command: `failed to run Kubelet: stat ${error.path}: ${error.message.toLowerCase()}`,
+      cause: { reason: 'invalid-file', path: error.path },
     })
   }
 }
@@ -101,9 +105,9 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
   const { nodeName, access, staticPodPath, configuration } = settings
   const { files } = runtimeState(machine)
   const problem = nodeProblem(node, settings)
-  if (problem) return refuseToStart(process, { command: `failed to run Kubelet: ${problem}` })
+  if (problem) return refuseToStart(process, startFailure(problem, 'failed to run Kubelet: '))
   const listen = listenProblem(node, settings)
-  if (listen) return refuseToStart(process, { listen })
+  if (listen) return refuseToStart(process, listen)
   const { resolvConf } = settings.configuration
   if (typeof resolvConf === 'string' && resolvConf !== '' && !files.exists(resolvConf))
     process.journal.error('Could not open resolv conf file', { err: `open ${resolvConf}: no such file or directory` })
@@ -116,7 +120,7 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
     if (!settings.serverTlsBootstrap && !settings.serving && node.hasHost())
       node.signServingCertificate(settings.certificates, nodeName)
   } catch (error) {
-    return refuseToStart(process, { command: `failed to run Kubelet: ${(error as Error).message}` })
+    return refuseToStart(process, startFailure(error as Error, 'failed to run Kubelet: '))
   }
   const cores = Math.floor(spec.cpuMillis / 1_000)
   const { podsMax } = settings
@@ -179,21 +183,28 @@ function runKubelet(process: Process, invocation: Invocation, node: KubeletNode,
   })(process)
 }
 
-function nodeProblem(node: KubeletNode, { configuration, runtimeEndpoint }: KubeletSettings): string | undefined {
+function nodeProblem(node: KubeletNode, { configuration, runtimeEndpoint }: KubeletSettings): Error | undefined {
   const { criDisabled, kernel } = runtimeState(node.machine)
   const failed = `validate service connection: validate CRI v1 runtime API for endpoint "${runtimeEndpoint}": rpc error:`
+  const noRuntime = (error: string): Error =>
+    because(new Error(`${failed} ${error}`), { reason: 'no-runtime', endpoint: runtimeEndpoint })
   if (!isServed(node, runtimeEndpoint))
-    return `${failed} code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory"`
-  if (criDisabled) return `${failed} code = Unimplemented desc = ${unknownService}`
+    return noRuntime(
+      `code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory"`,
+    )
+  if (criDisabled) return noRuntime(`code = Unimplemented desc = ${unknownService}`)
   if (kernel.swaps.size > 0 && configuration.failSwapOn !== false)
-    return 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false'
+    return because(
+      new Error('running with swap on is not supported, please disable swap or set --fail-swap-on flag to false'),
+      { reason: 'swap' },
+    )
   return undefined
 }
 
 function listenProblem(
   { machine: { stack } }: KubeletNode,
   { serverAccess: listen }: KubeletSettings,
-): string | undefined {
+): KubeletStartFailure | undefined {
   const taken: number[] = []
   for (const [address, port] of [
     [listen.address, listen.enableServer ? listen.port : 0],
@@ -201,9 +212,10 @@ function listenProblem(
     [listen.address, listen.readOnlyPort],
   ] as const) {
     if (port === 0) continue
-    if (taken.includes(port)) return `listen tcp ${address}:${port}: bind: address already in use`
-    const problem = bindProblem(stack, { address, port })
-    if (problem) return problem
+    const problem = taken.includes(port)
+      ? `listen tcp ${address}:${port}: bind: address already in use`
+      : bindProblem(stack, { address, port })
+    if (problem) return { listen: problem, cause: { reason: 'cannot-listen', address, port } }
     taken.push(port)
   }
   return undefined
@@ -228,12 +240,13 @@ function servingCertificate(
 const refusalMs = 120
 
 /** A kubelet that logs why it cannot start, and exits. */
-function refuseToStart(process: Process, { command, containerManager, listen }: KubeletStartFailure): Component {
+function refuseToStart(process: Process, { command, containerManager, listen, cause }: KubeletStartFailure): Component {
   process.clock.after(refusalMs, () => {
     if (containerManager !== undefined)
       process.journal.error('Failed to start ContainerManager', { err: containerManager })
     else if (listen !== undefined) process.journal.error('Failed to listen and serve', { err: listen })
     else process.journal.error('command failed', { err: command })
+    recordLastFailure(process, cause)
     exitUnit(process, 1)
   })
   return {}

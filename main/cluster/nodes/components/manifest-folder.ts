@@ -55,10 +55,18 @@ export class ManifestFolder implements ManifestSource {
 
   /** The error message for a missing or invalid manifest. */
   problemOf(name: string): string | undefined {
+    const error = this.errorOf(name)
+    if (error) return `${folder}/${name} is invalid: ${error.message}`
+    return this.#entries.pod(name) ? undefined : `${folder}/${name} is missing`
+  }
+
+  /** Undefined if the manifest is valid or missing. */
+  errorOf(name: string): Error | undefined {
     try {
-      return this.#entries.pod(name) ? undefined : `${folder}/${name} is missing`
+      this.#entries.pod(name)
+      return undefined
     } catch (error) {
-      return `${folder}/${name} is invalid: ${(error as Error).message}`
+      return error as Error
     }
   }
 

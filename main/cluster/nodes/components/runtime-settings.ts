@@ -1,4 +1,4 @@
-import { parse as parseToml } from 'smol-toml'
+import { parse as parseToml, TomlError } from 'smol-toml'
 import { parseFlags } from '../../../api/machinery/flags/parse.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import type { Invocation } from './invocation.ts'
@@ -9,6 +9,7 @@ import { containerdConfigPath } from '../../../node/runtime/containerd-config.ts
 import { ifReadable, readConfigFile } from '../../../node/runtime/files/config-file.ts'
 import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import { readContainerdSettings, type RuntimeSettings } from './containerd-settings.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 type Command = Pick<Invocation, 'argv' | 'cwd' | 'files'>
 
@@ -39,7 +40,8 @@ function readContainerdCommand({ argv, cwd, files }: Command): RuntimeSettings {
   const flag = (name: string): string | undefined => flags.findLast((each) => each.name === name)?.value
   const path = absolutePath(cwd, flag('--config') ?? containerdConfigPath)
   const exists = files.exists(path)
-  if (!exists && flag('--config')) throw new Error(`open ${path}: no such file or directory`)
+  if (!exists && flag('--config'))
+    throw because(new Error(`open ${path}: no such file or directory`), { reason: 'missing-file', path })
   const settings = loading('TOML', path, () => readContainerdSettings(files, exists ? path : undefined))
   const socket = flag('--address') || settings.socketPath
   return {
@@ -87,6 +89,7 @@ function loading<T>(format: string, path: string, read: () => T): T {
   try {
     return read()
   } catch (cause) {
-    throw new Error(`failed to load ${format}: ${path}`, { cause })
+    const line = cause instanceof TomlError ? cause.line : undefined
+    throw because(new Error(`failed to load ${format}: ${path}`, { cause }), { reason: 'invalid-file', path, line })
   }
 }

@@ -10,6 +10,7 @@ import { tokenPath } from '../../../node/network/in-cluster.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { apiConnection, connectionOf } from './api-connection.ts'
 import { ComponentFiles } from './component-files.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export function addressFlag(files: ComponentFiles, flag: string): string | undefined {
   const address = files.flag(flag)
@@ -23,7 +24,10 @@ export function bindAddress({ stack }: Process, files: ComponentFiles, defaultPo
   const port = Number(files.flag('--secure-port') ?? defaultPort)
   const problem = port === 0 ? undefined : bindProblem(stack, { address, port })
   if (problem)
-    throw new Error(`failed to create listener: failed to listen on ${hostPort({ address, port })}: ${problem}`)
+    throw because(
+      new Error(`failed to create listener: failed to listen on ${hostPort({ address, port })}: ${problem}`),
+      { reason: 'cannot-listen', address, port },
+    )
   return address
 }
 

@@ -2,6 +2,7 @@ import { CommandLine, flagGroup, flagTable, type FlagTable } from '../../../api/
 import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { compareVersions, existsIn, type Release } from '../../../api/machinery/releases.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 const current = flagTable({
   bool: `auto-tls client-cert-auth discovery-insecure-skip-tls-verify discovery-insecure-transport
@@ -94,7 +95,8 @@ export function readEtcdCommandLine(
   const declared = [...etcdFlags.values()].filter((flag) => existsIn(flag, release))
   const allowUnknown = compareVersions(version, '3.6') < 0
   const { values, args } = parseFlags(declared, argv.slice(1), { syntax: 'go', allowUnknown })
-  if (args[0] !== undefined) throw new Error(`${quote(args[0])} is not a valid flag`)
+  if (args[0] !== undefined)
+    throw because(new Error(`${quote(args[0])} is not a valid flag`), { reason: 'stray-argument', value: args[0] })
   for (const flag of declared) {
     const text = env.get(variableOf(flag.name))
     if (!text || values.changed(flag.name) || flag.name === 'version') continue

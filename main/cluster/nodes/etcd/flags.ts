@@ -6,6 +6,7 @@ import type { CommandLine } from '../../../api/machinery/command-line.ts'
 import { isWildcard } from '../../../kernel/network/bind.ts'
 import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export type EtcdFlags = EtcdServerOptions & Required<Pick<EtcdServerOptions, 'dataDir' | 'peerUrls'>>
 
@@ -13,7 +14,10 @@ export type EtcdFlags = EtcdServerOptions & Required<Pick<EtcdServerOptions, 'da
 export function readEtcdFlags(context: ProcessContext, line: CommandLine): EtcdFlags {
   const text = (name: string): string | undefined => line.text(name)
   const invalid = (name: string, expected: string): never => {
-    throw new Error(`invalid value ${JSON.stringify(text(name))} for flag --${name}: expected ${expected}`)
+    throw because(new Error(`invalid value ${JSON.stringify(text(name))} for flag --${name}: expected ${expected}`), {
+      reason: 'invalid-setting',
+      setting: `--${name}`,
+    })
   }
   const integer = (name: string): number | undefined => {
     const value = text(name)
@@ -27,7 +31,11 @@ export function readEtcdFlags(context: ProcessContext, line: CommandLine): EtcdF
   const listeners = (name: string, fallback?: string): Endpoint[] =>
     urls(name, fallback).map((url) => {
       const { address, port } = parseUrl(url)!
-      if (isHostName(address)) throw new Error(`expected IP in URL for binding (${url})`)
+      if (isHostName(address))
+        throw because(new Error(`expected IP in URL for binding (${url})`), {
+          reason: 'invalid-setting',
+          setting: `--${name}`,
+        })
       return { address: isWildcard(address) ? '*' : address, port }
     })
 
@@ -43,7 +51,10 @@ export function readEtcdFlags(context: ProcessContext, line: CommandLine): EtcdF
     )
   const progressMs = line.durationMs('watch-progress-notify-interval', 0)
   if (line.has('listen-client-urls') && !line.has('advertise-client-urls'))
-    throw new Error('--advertise-client-urls is required when --listen-client-urls is set explicitly')
+    throw because(new Error('--advertise-client-urls is required when --listen-client-urls is set explicitly'), {
+      reason: 'missing-setting',
+      setting: '--advertise-client-urls',
+    })
   const client = listeners('listen-client-urls', 'http://localhost:2379')
   return {
     name,

@@ -14,6 +14,7 @@ import { encodeBody } from '../negotiation/encode.ts'
 import type { OutputForm } from '../negotiation/output.ts'
 import { tableFor } from '../negotiation/table.ts'
 import type { ApiRequest } from './request.ts'
+import { because, causeOf } from '../../../kernel/failure-cause.ts'
 
 /** Responds with an object or list, transformed as negotiated. */
 export function respondWithObject(
@@ -101,7 +102,7 @@ export function respondError(
   const headers: Record<string, string> = { ...baseHeaders(request), ...more, 'content-type': contentType }
   const retryAfter = status.details?.retryAfterSeconds
   if (retryAfter !== undefined && retryAfter > 0) headers['retry-after'] = String(retryAfter)
-  request.respond({ status: code, headers, body })
+  request.respond({ status: code, headers, body: because(body, causeOf(error)) })
 }
 
 /** The headers that every response has. */

@@ -4,7 +4,8 @@ import { nodeProtectionDecodeProblem } from './eviction.ts'
 import { folderOf, resolved, textOf, type ConfigFiles } from './files.ts'
 import { rateLimitFields } from './rate-limits.ts'
 import { accessDecodeProblem, legacyAccessFields } from './server-access.ts'
-import { readOwnFields, readOwnYaml } from './yaml-cache.ts'
+import { invalidYaml, readOwnFields, readOwnYaml } from './yaml-cache.ts'
+import { because, type FailureCause } from '../../../kernel/failure-cause.ts'
 
 type FieldType = 'bool' | 'int32' | 'int64' | 'string' | '[]string' | 'object'
 
@@ -57,15 +58,20 @@ export function readConfigFiles(
   files: ConfigFiles,
   path: string,
   dropIns: string,
-): { config: Record<string, unknown>; given: Setting[] } | string {
+): { config: Record<string, unknown>; given: Setting[] } | Error {
   if (dropIns && files.find(dropIns)?.kind !== 'directory')
-    return `failed to merge kubelet configs: failed to walk through kubelet dropin directory "${dropIns}": lstat ${dropIns}: no such file or directory`
+    return because(
+      new Error(
+        `failed to merge kubelet configs: failed to walk through kubelet dropin directory "${dropIns}": lstat ${dropIns}: no such file or directory`,
+      ),
+      { reason: 'missing-file', path: dropIns },
+    )
   const names = dropIns ? files.list(dropIns).filter((name) => name.endsWith('.conf')) : []
   let config: Record<string, unknown> = { ...legacyAccessFields }
   const given: Setting[] = []
   for (const each of [...(path ? [path] : []), ...names.sort().map((name) => `${dropIns}/${name}`)]) {
     const read = readConfiguration(files, each)
-    if (typeof read === 'string') return read
+    if (read instanceof Error) return read
     for (const field of pathFields) if (read[field]) read[field] = resolved(folderOf(each), read[field] as string)
     config = each === path ? read : (applyMergePatch(config, read) as typeof config)
     given.push(...readOwnFields(files.readText(each)))
@@ -73,13 +79,20 @@ export function readConfigFiles(
   return { config, given }
 }
 
-function readConfiguration(files: ConfigFiles, path: string): Record<string, unknown> | string {
-  const failed = (error: string): string =>
-    `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${error}`
+function readConfiguration(files: ConfigFiles, path: string): Record<string, unknown> | Error {
+  const failed = (error: string, cause: FailureCause = { reason: 'invalid-file', path }): Error =>
+    because(
+      new Error(
+        `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${error}`,
+      ),
+      cause,
+    )
+  const at = (field: string, ...known: string[]): FailureCause => ({ reason: 'invalid-file', path, field, known })
   const text = textOf(files, path)
   if (text === undefined)
     return failed(
       `failed to read kubelet config file ${JSON.stringify(path)}, error: open ${path}: no such file or directory`,
+      { reason: 'missing-file', path },
     )
   if (text.trim() === '') return failed(`kubelet config file ${JSON.stringify(path)} was empty`)
   let value: unknown
@@ -89,6 +102,7 @@ function readConfiguration(files: ConfigFiles, path: string): Record<string, unk
     const message = (error as Error).message
     return failed(
       `failed to decode: ${message.startsWith('error converting') ? message : `error converting YAML to JSON: ${message}`}`,
+      invalidYaml(path, text, error),
     )
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
@@ -97,10 +111,16 @@ function readConfiguration(files: ConfigFiles, path: string): Record<string, unk
     )
   const config = { ...(value as Record<string, unknown>) }
   if (typeof config.kind !== 'string' || config.kind === '')
-    return failed(`failed to decode: Object 'Kind' is missing in '${JSON.stringify(config).slice(0, 400)}'`)
+    return failed(
+      `failed to decode: Object 'Kind' is missing in '${JSON.stringify(config).slice(0, 400)}'`,
+      at('kind', 'KubeletConfiguration'),
+    )
   if (config.kind !== 'KubeletConfiguration' || config.apiVersion !== 'kubelet.config.k8s.io/v1beta1')
     return failed(
       `failed to decode: no kind ${JSON.stringify(config.kind)} is registered for version ${JSON.stringify(config.apiVersion ?? '')} in scheme "k8s.io/kubernetes/pkg/kubelet/apis/config/scheme/scheme.go:33"`,
+      config.kind === 'KubeletConfiguration'
+        ? at('apiVersion', 'kubelet.config.k8s.io/v1beta1')
+        : at('kind', 'KubeletConfiguration'),
     )
   for (const [name, type] of Object.entries(fields)) {
     const field = config[name]
@@ -108,6 +128,7 @@ function readConfiguration(files: ConfigFiles, path: string): Record<string, unk
     const given = Array.isArray(field) ? 'array' : typeof field === 'boolean' ? 'bool' : typeof field
     return failed(
       `failed to decode: json: cannot unmarshal ${given} into Go struct field KubeletConfiguration.${name} of type ${type}`,
+      at(name),
     )
   }
   const problem = nodeProtectionDecodeProblem(config) ?? accessDecodeProblem(config)

@@ -3,9 +3,10 @@ import { readPair } from '../certificates/certificate-store.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { FileError } from '../../file-error.ts'
 import { folderOf, resolved, type ConfigFiles } from './files.ts'
-import { readOwnYaml, writeOwnYaml } from './yaml-cache.ts'
+import { invalidYaml, readOwnYaml, writeOwnYaml } from './yaml-cache.ts'
 import { insecureClient, verifyingClient } from '../../../api/machinery/x509/components.ts'
 import type { TlsClient } from '../../../kernel/tls.ts'
+import { because, causeOf, type FailureCause } from '../../../kernel/failure-cause.ts'
 
 /** The API server address and credentials from the kubelet's kubeconfigs. */
 export interface KubeletAccess {
@@ -37,63 +38,81 @@ export interface Kubeconfig {
 }
 
 /** An invalid kubeconfig, with client-go's error message. */
-class KubeconfigError extends Error {}
+class KubeconfigError extends Error {
+  constructor(message: string, cause?: FailureCause) {
+    super(message)
+    because(this, cause)
+  }
+}
 
 /**
  * Loads the kubelet's API server address and credentials. A missing kubeconfig, or one with an expired certificate, is
- * regenerated from the bootstrap kubeconfig. Returns an error message if the kubelet cannot start. Follows upstream's
+ * regenerated from the bootstrap kubeconfig. Returns an error if the kubelet cannot start. Follows upstream's
  * LoadClientConfig.
  */
 export function readKubeletAccess(
   files: ConfigFiles,
   paths: { readonly kubeconfig: string; readonly bootstrap: string; readonly certificates: string },
   now: number,
-): KubeletAccess | string {
+): KubeletAccess | Error {
   const warnings: string[] = []
   const problem = paths.bootstrap === '' ? undefined : whyInvalid(files, paths.kubeconfig, now)
-  if (problem !== undefined && problem !== '') warnings.push(problem)
+  if (problem?.message) warnings.push(problem.message)
   try {
     if (problem === undefined) {
       const kubeconfig = loadKubeconfig(files, paths.kubeconfig)
-      return { kubeconfig, server: endpointOf(kubeconfig.server), warnings, bootstraps: false }
+      return { kubeconfig, server: serverOf(kubeconfig), warnings, bootstraps: false }
     }
   } catch (error) {
-    return `${paths.bootstrap === '' ? 'invalid' : 'unable to load'} kubeconfig: ${(error as Error).message}`
+    const what = paths.bootstrap === '' ? 'invalid' : 'unable to load'
+    return new Error(`${what} kubeconfig: ${(error as Error).message}`, { cause: error })
   }
   try {
     const bootstrap = loadKubeconfig(files, paths.bootstrap)
     writeKubeconfig(files, paths.kubeconfig, bootstrap, `${paths.certificates}/kubelet-client-current.pem`)
     return {
       kubeconfig: bootstrap,
-      server: endpointOf(bootstrap.server),
+      server: serverOf(bootstrap),
       warnings,
       bootstraps: true,
     }
   } catch (error) {
-    return `unable to load bootstrap kubeconfig: ${(error as Error).message}`
+    // Without a bootstrap kubeconfig, the file to repair is the node's own.
+    const cause = files.exists(paths.bootstrap) ? error : problem
+    return new Error(`unable to load bootstrap kubeconfig: ${(error as Error).message}`, { cause })
   }
 }
 
-/** Why a kubeconfig is unusable. Returns '' if the file does not exist, and undefined if it is valid. */
-function whyInvalid(files: ConfigFiles, path: string, now: number): string | undefined {
-  if (!files.exists(path)) return ''
+/** Why a kubeconfig is unusable. The message is empty if the file does not exist. */
+function whyInvalid(files: ConfigFiles, path: string, now: number): Error | undefined {
+  if (!files.exists(path)) return new KubeconfigError('', { reason: 'missing-file', path })
+  const unusable = (message: string, error?: unknown): Error =>
+    new KubeconfigError(message, causeOf(error) ?? { reason: 'invalid-file', path, field: 'client-certificate' })
   try {
     const config = loadKubeconfig(files, path)
     const certificateText = kubeconfigPem(files, config, 'client-certificate') ?? ''
     const keyText = kubeconfigPem(files, config, 'client-key') ?? ''
     if (certificateText === '')
-      return `unable to load TLS certificates from existing bootstrap client config read from ${path}: data does not contain any valid RSA or ECDSA certificates`
+      return unusable(
+        `unable to load TLS certificates from existing bootstrap client config read from ${path}: data does not contain any valid RSA or ECDSA certificates`,
+      )
     const { certificate } = readPair(certificateText, keyText)
     if (now <= certificate.notAfter) return undefined
-    return `part of the existing bootstrap client certificate in ${path} is expired: ${new Date(certificate.notAfter).toISOString().replace('T', ' ').replace('.000Z', ' +0000 UTC')}`
+    return unusable(
+      `part of the existing bootstrap client certificate in ${path} is expired: ${new Date(certificate.notAfter).toISOString().replace('T', ' ').replace('.000Z', ' +0000 UTC')}`,
+    )
   } catch (error) {
-    return `unable to load TLS configuration from existing bootstrap client config read from ${path}: ${(error as Error).message}`
+    return unusable(
+      `unable to load TLS configuration from existing bootstrap client config read from ${path}: ${(error as Error).message}`,
+      error,
+    )
   }
 }
 
 /** Throws with client-go's error messages. */
 export function loadKubeconfig(files: Pick<ConfigFiles, 'exists' | 'readText'>, path: string): Kubeconfig {
-  if (!files.exists(path)) throw new KubeconfigError(`stat ${path}: no such file or directory`)
+  if (!files.exists(path))
+    throw new KubeconfigError(`stat ${path}: no such file or directory`, { reason: 'missing-file', path })
   const text = files.readText(path)
   let value: {
     clusters?: { name?: string; cluster?: Record<string, unknown> }[]
@@ -104,12 +123,22 @@ export function loadKubeconfig(files: Pick<ConfigFiles, 'exists' | 'readText'>, 
   try {
     value = readOwnYaml(text) as typeof value
   } catch (error) {
-    throw new KubeconfigError(`error loading config file "${path}": ${(error as Error).message}`)
+    throw new KubeconfigError(
+      `error loading config file "${path}": ${(error as Error).message}`,
+      invalidYaml(path, text, error),
+    )
   }
   const context = value?.contexts?.find(({ name }) => name === value['current-context'])?.context
+  const invalid = (field: string, named: readonly { name?: string }[] = []): FailureCause => ({
+    reason: 'invalid-file',
+    path,
+    field,
+    known: named.flatMap(({ name }) => name ?? []),
+  })
   if (!context && value?.['current-context'])
     throw new KubeconfigError(
       `invalid configuration: [context was not found for specified context: ${value['current-context']}, cluster has no server defined]`,
+      invalid('current-context', value.contexts),
     )
   const cluster = value?.clusters?.find(({ name }) => name === context?.cluster)?.cluster
   if (typeof cluster?.server !== 'string' || cluster.server === '')
@@ -117,6 +146,9 @@ export function loadKubeconfig(files: Pick<ConfigFiles, 'exists' | 'readText'>, 
       context
         ? `invalid configuration: no server found for cluster ${JSON.stringify(context.cluster ?? '')}`
         : 'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
+      context
+        ? invalid(cluster ? 'cluster.server' : 'context.cluster', cluster ? [] : value?.clusters)
+        : invalid('current-context'),
     )
   return {
     path,
@@ -138,7 +170,11 @@ export function kubeconfigPem(
   if (typeof data === 'string' && data !== '') {
     const text = textOfData(data)
     if (text === undefined)
-      throw new KubeconfigError(`error loading config file "${config.path}": illegal base64 data in ${field}-data`)
+      throw new KubeconfigError(`error loading config file "${config.path}": illegal base64 data in ${field}-data`, {
+        reason: 'invalid-file',
+        path: config.path,
+        field: `${field}-data`,
+      })
     return text
   }
   if (typeof path !== 'string' || path === '') return undefined
@@ -151,6 +187,7 @@ export function kubeconfigPem(
     const subject = `${field === 'client-certificate' ? 'client-cert' : field} ${file} for ${owner}`
     throw new KubeconfigError(
       `invalid configuration: unable to read ${subject} due to open ${file}: ${error.message.toLowerCase()}`,
+      { reason: error.code === 'ENOENT' ? 'missing-file' : 'invalid-file', path: file },
     )
   }
 }
@@ -162,6 +199,14 @@ export function serverTrust(files: ConfigFiles, config: Kubeconfig, now: () => n
   const serverName = typeof override === 'string' && override !== '' ? override : endpointOf(config.server).address
   if (config.cluster['insecure-skip-tls-verify'] === true) return insecureClient(serverName)
   return verifyingClient({ serverName, authorities: kubeconfigPem(files, config, 'certificate-authority') ?? '', now })
+}
+
+export function serverOf({ server, path }: Kubeconfig): Endpoint {
+  try {
+    return endpointOf(server)
+  } catch (error) {
+    throw because(error as Error, { reason: 'invalid-file', path, field: 'cluster.server' })
+  }
 }
 
 export function endpointOf(server: string): Endpoint {

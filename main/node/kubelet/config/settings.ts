@@ -23,6 +23,7 @@ import { certificatesFolder } from './paths.ts'
 import { flagSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
 import type { ServerCertificate } from '../../../kernel/tls.ts'
 import { readPair } from '../certificates/certificate-store.ts'
+import { causeOf, type FailureCause } from '../../../kernel/failure-cause.ts'
 
 /** The kubelet's settings, read from its node's files. */
 export interface KubeletSettings extends Registration {
@@ -61,7 +62,13 @@ export interface KubeletStartFailure {
   readonly containerManager?: string
   /** The error of a port that cannot be opened. */
   readonly listen?: string
+  readonly cause?: FailureCause | undefined
 }
+
+export const startFailure = (error: Error, prefix = ''): KubeletStartFailure => ({
+  command: prefix + error.message,
+  cause: causeOf(error),
+})
 
 export interface KubeletCommand {
   readonly argv: readonly string[]
@@ -81,10 +88,10 @@ export function readKubeletSettings(
 ): KubeletSettings | KubeletStartFailure {
   const flags = argv.slice(1)
   const values = readKubeletFlags(flags, release)
-  if (typeof values === 'string') return { command: values }
+  if (values instanceof Error) return startFailure(values)
   const pathOf = (flag: string): string => resolved(cwd, values.get(flag))
   const read = readConfigFiles(files, pathOf('config'), pathOf('config-dir'))
-  if (typeof read === 'string') return { command: read }
+  if (read instanceof Error) return startFailure(read)
   const { config } = read
   const given = [...flagSettings(flags), ...read.given]
   const flagProblem = overlayFlags(config, values, cwd)
@@ -117,18 +124,24 @@ export function readKubeletSettings(
     if (text === undefined)
       return {
         command: `failed to construct kubelet dependencies: unable to load client CA file ${clientCa}: open ${clientCa}: no such file or directory`,
+        cause: { reason: 'missing-file', path: clientCa },
       }
     if (!text.includes('-----BEGIN CERTIFICATE-----'))
       return {
         command: `failed to construct kubelet dependencies: unable to load client CA file ${clientCa}: data does not contain any valid RSA or ECDSA certificates`,
+        cause: { reason: 'invalid-file', path: clientCa },
       }
   }
   const serving = readServingPair(files, config)
-  if (typeof serving === 'string') return { command: `failed to load the serving certificate: ${serving}` }
+  if (typeof serving === 'string')
+    return {
+      command: `failed to load the serving certificate: ${serving}`,
+      cause: { reason: 'invalid-pair', settings: ['tlsCertFile', 'tlsPrivateKeyFile'] },
+    }
   const certificates = pathOf('cert-dir') || certificatesFolder
   const [kubeconfig, bootstrap] = [pathOf('kubeconfig'), pathOf('bootstrap-kubeconfig')]
   const access = kubeconfig ? readKubeletAccess(files, { kubeconfig, bootstrap, certificates }, now) : undefined
-  if (typeof access === 'string') return { command: `failed to run Kubelet: ${access}` }
+  if (access instanceof Error) return startFailure(access, 'failed to run Kubelet: ')
   const serverAccess = readServerAccess(config, values, access !== undefined)
   if (typeof serverAccess === 'string') return { command: `failed to run Kubelet: ${serverAccess}` }
   const nodeProtection = readNodeProtection(config)

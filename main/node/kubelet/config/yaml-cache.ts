@@ -2,6 +2,8 @@ import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { memoize } from '../../../api/machinery/memoize.ts'
 import { fieldSettings, type Setting } from '../../../api/machinery/settings/settings.ts'
+import type { FailureCause } from '../../../kernel/failure-cause.ts'
+import { YamlSyntaxError } from '../../../api/machinery/codec/yaml-cursor.ts'
 
 /**
  * Parsed YAML by source text. Parsing is slow, most nodes have the same files, and a starting kubelet reads back what
@@ -33,3 +35,9 @@ export const readOwnFields: (text: string) => readonly Setting[] = memoize(
   (text) => fieldSettings(readOwnYaml(text)),
   knownMax,
 )
+
+/** The cause of an error of `readOwnYaml`. */
+export function invalidYaml(path: string, text: string, error: unknown): FailureCause {
+  const line = error instanceof YamlSyntaxError ? text.slice(0, error.offset).split('\n').length : undefined
+  return { reason: 'invalid-file', path, line }
+}

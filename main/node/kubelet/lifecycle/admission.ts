@@ -5,6 +5,8 @@ import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
 import { podRequests as requestsByName } from '../../../api/machinery/pod-resources.ts'
 
 export interface Rejection {
+  /** Set if the node lacks a resource. */
+  readonly resource?: string
   /** OutOfcpu, OutOfpods, NodeAffinity, NodePorts … */
   readonly reason: string
   readonly message: string
@@ -110,6 +112,7 @@ function overlap(a: string, b: string): boolean {
 function outOf(resource: string, requested: number, used: number, capacity: number): Rejection {
   return {
     reason: `OutOf${resource}`,
+    resource,
     message: `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
   }
 }

@@ -208,12 +208,15 @@ export class PodWorker {
   }
 
   view(): WorkerView {
+    const { rejection, volumeProblem, volumesMounted } = this.progress.facts
     return {
       pod: `${this.#pod.metadata.namespace}/${this.#pod.metadata.name}`,
       uid: this.uid,
       state: this.#state,
       phase: this.#dependencies.status.get(this.uid)?.phase ?? '',
       lastError: this.#lastError,
+      obstacle: rejection?.message ?? (volumesMounted ? undefined : volumeProblem),
+      lackingResource: rejection?.resource,
       syncs: this.#syncs,
       nextSyncAt: this.#nextSyncAt,
     }

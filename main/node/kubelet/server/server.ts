@@ -11,6 +11,7 @@ import type { KubeletRequest, KubeletServerParts } from './request.ts'
 import { serveNodeLogs } from './node-logs.ts'
 import { servePortForward } from './port-forward.ts'
 import { serveAttach, serveExec, serveRun } from './sessions.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 interface Route {
   readonly methods: readonly string[]
@@ -115,13 +116,12 @@ async function authorizeAndRoute(exchange: ServerExchange, parts: KubeletServerP
   if (!client) return exchange.respond(textResponse(401, 'Unauthorized'))
   const verb = verbs[request.method] ?? ''
   const subresources = subresourcesOf(target.name)
-  if (!(await isAllowed(parts, client, verb, subresources)))
-    return exchange.respond(
-      textResponse(
-        403,
-        `Forbidden (user=${client.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresources.join(' ')}])\n`,
-      ),
-    )
+  if (!(await isAllowed(parts, client, verb, subresources))) {
+    const text = `Forbidden (user=${client.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresources.join(' ')}])\n`
+    const response = textResponse(403, text)
+    because(response.body, { reason: 'forbidden', user: client.name, verb, resource: `nodes/${subresources[0]}` })
+    return exchange.respond(response)
+  }
   callRoute(exchange, target, parts)
 }
 

@@ -20,6 +20,7 @@ import { defaultUmask } from './umask.ts'
 import { inodeBytes, type FileQuota } from '../processes/budget/file-budget.ts'
 import { allCapabilities, type Capabilities } from '../security/capabilities.ts'
 import { Tmpfs, type TmpfsCharge } from './tmpfs.ts'
+import type { EditLog } from './edit-log.ts'
 
 /** Mount points by path. Unlike a Map, it may create them lazily. */
 export interface MountTable extends Iterable<readonly [string, MountPoint]> {
@@ -109,6 +110,8 @@ export class FileSystem {
   readonly #charge: TmpfsCharge | undefined
   /** Called when a file is created, changed, removed, or closed after writing. */
   onChange: (() => void) | undefined
+  /** Set for a node's logins. */
+  declare edits?: EditLog | undefined
   /** Applies to new files and directories without an explicit mode. `withUmask` sets it. */
   umask: number = defaultUmask
   #root: DirectoryInode
@@ -255,6 +258,7 @@ export class FileSystem {
       if (found.inode.kind !== 'file') throw new FileError('EINVAL', path)
       if (found.readOnly || found.inode.generated) throw new FileError(found.readOnly ? 'EROFS' : 'EACCES', path)
       this.require(found.inode, 2, path)
+      this.edits?.changing(found.path, this.uid, () => found.inode)
       const own = found.inode.shared ? (this.#own(found.path) as FileInode) : found.inode
       own.medium = this.#mediumOf(own, found.medium)
       if (own.quota !== this.quota) this.quota?.adopt(own.storedBytes)
@@ -370,6 +374,7 @@ export class FileSystem {
     place.directory.set(place.name, moved)
     if (place.directory !== source.directory || place.name !== source.name) source.directory.delete(source.name)
     source.directory.mtime = place.directory.mtime = this.now()
+    this.edits?.moved(source.path, place.path)
   }
 
   /** With `replace`, the link replaces an existing file, which is kept if that fails. */
@@ -522,6 +527,7 @@ export class FileSystem {
       ...(this.#medium ? { medium: this.#medium } : {}),
     })
     view.onChange = this.onChange
+    view.edits = this.edits
     return view
   }
 
@@ -684,7 +690,9 @@ export class FileSystem {
     const directory = this.#own(parent.path)
     if (directory.kind !== 'directory' || directory instanceof DynamicDirectory) throw new FileError('EACCES', path)
     this.onChange?.()
-    return { directory, name, path: joinPath(parent.path, name), medium: parent.medium }
+    const place = { directory, name, path: joinPath(parent.path, name), medium: parent.medium }
+    this.edits?.changing(place.path, this.uid, () => directory.get(name))
+    return place
   }
 
   #groupIn(directory: DirectoryInode): number {

@@ -1,10 +1,12 @@
 import type { Pod } from '../../../api/generated/types.ts'
-import type { Machine } from '../../../kernel/machine.ts'
+import type { Machine, RunningProcess } from '../../../kernel/machine.ts'
 import type { Network } from '../../../kernel/network/network.ts'
 import type { Systemd } from '../../../node/systemd/systemd.ts'
 import type { LogLine } from '../../../kernel/journal.ts'
 import type { Contacts } from '../../contacts.ts'
 import type { ObjectCache } from '../../evidence/object-cache.ts'
+import type { LabEvidence, ObjectWrite } from '../../../../preload/contract/evidence.ts'
+import type { ComponentRun } from '../../component-runs.ts'
 
 export interface ObservedNode {
   readonly machine: Machine
@@ -24,7 +26,8 @@ export interface ObservedNode {
     readonly changedAt: number
     podOf(name: string): Pod | undefined
     textOf(name: string): string | undefined
-    problemOf(name: string): string | undefined
+    /** Undefined if the manifest is valid or missing. */
+    errorOf(name: string): Error | undefined
   }
 }
 
@@ -46,6 +49,15 @@ export interface ObservedCluster {
   lastFaultAt(): number
   /** When an object in kube-system last changed, if the timeline still has that. */
   lastChangeAt(kind: string, name: string): number | undefined
+  /** The URL of the control plane that kubeadm gives to nodes. */
+  readonly apiUrl: string
+  /** False if the lab ran before its records began. */
+  readonly isNew: boolean
+  readonly recordsSince: number
+  evidence(): LabEvidence
+  writes(): readonly ObjectWrite[]
+  /** The runs of a process that got to work, oldest first. */
+  goodRuns(processId: string, running: RunningProcess | undefined): ComponentRun[]
   /** The end of the process's last run that got to work. */
   lastExit(processId: string): { readonly time: number; readonly log: readonly LogLine[] } | undefined
 }

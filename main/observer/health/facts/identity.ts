@@ -3,7 +3,7 @@ import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import type { ComponentName } from '../../../../preload/contract/components.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
 import { partOf } from '../../../api/machinery/x509/name.ts'
-import { goTrustError, trustProblems } from '../../../api/machinery/x509/trust.ts'
+import { firstGoProblem, goTrustError, trustProblems } from '../../../api/machinery/x509/trust.ts'
 import { loadKubeconfig, textOfData, type Kubeconfig } from '../../../node/kubelet/config/credentials.ts'
 import { certificatesFolder } from '../../../node/kubelet/config/paths.ts'
 import { tokenPath } from '../../../node/network/in-cluster.ts'
@@ -11,7 +11,7 @@ import { systemNamespace, type ObservedCluster } from './cluster.ts'
 import { onNode } from './commands.ts'
 import { readFile } from './files.ts'
 import { findInstances, type Instance, type PlacedInstance } from './instances.ts'
-import { mountedFile, settingsOf, valueOf } from './settings.ts'
+import { kubeconfigPathOf, mountedFile, settingsOf, valueOf } from './settings.ts'
 
 /** How a certificate is used, and the CA file with which kubeadm's other side verifies it. */
 type Check = readonly [use: 'client' | 'server', authority: string]
@@ -56,12 +56,13 @@ const certificateSettings: Partial<
 export interface FoundCertificate extends CertificateView {
   /** The flag or field that names it. */
   readonly setting: string
+  /** Set with `problem`. */
+  readonly flaw?: 'missing' | 'not-pem' | 'expired' | 'unknown-authority' | 'rejected'
 }
 
 /** Undefined if it has none, or if the file is invalid, which the component reports. */
 export function kubeconfigOf(cluster: ObservedCluster, instance: Instance): Kubeconfig | undefined {
-  const settings = settingsOf(cluster, instance)
-  const path = valueOf(settings, 'clientConnection.kubeconfig') ?? valueOf(settings, '--kubeconfig')
+  const path = kubeconfigPathOf(cluster, instance)
   const text = path && mountedFile(cluster, instance, path).text
   if (!path || !text) return undefined
   try {
@@ -176,10 +177,10 @@ function examine(
   { node }: PlacedInstance,
   pem: string | undefined,
   verifier: Verifier | undefined,
-): Pick<CertificateView, 'problem' | 'details'> {
-  if (pem === undefined) return { problem: 'is missing' }
+): Pick<FoundCertificate, 'flaw' | 'problem' | 'details'> {
+  if (pem === undefined) return { flaw: 'missing', problem: 'is missing' }
   const chain = certificatesOf(pem)
-  if (!chain[0]) return { problem: 'is not valid PEM' }
+  if (!chain[0]) return { flaw: 'not-pem', problem: 'is not valid PEM' }
   const { subject, issuer, notAfter, alternativeNames } = chain[0]
   const details = {
     commonName: partOf(subject, 'CN'),
@@ -189,15 +190,14 @@ function examine(
     alternativeNames: [...alternativeNames.dnsNames, ...alternativeNames.ipAddresses],
   }
   const now = node.machine.kernel.now()
-  if (now > notAfter) return { details, problem: 'has expired' }
+  if (now > notAfter) return { details, flaw: 'expired', problem: 'has expired' }
   const authorities = certificatesOf(verifier?.authorities ?? '')
-  const error =
-    verifier && authorities.length > 0 && goTrustError(trustProblems({ chain, authorities, now, use: verifier.use }))
-  if (!error) return { details }
-  return {
-    details,
-    problem: error.includes('unknown authority') ? `is not signed by ${verifier.signer}` : `is rejected (${error})`,
-  }
+  const found =
+    verifier && authorities.length > 0 && firstGoProblem(trustProblems({ chain, authorities, now, use: verifier.use }))
+  if (!found) return { details }
+  return found.kind === 'unknown-authority'
+    ? { details, flaw: found.kind, problem: `is not signed by ${verifier.signer}` }
+    : { details, flaw: 'rejected', problem: `is rejected (${goTrustError([found])})` }
 }
 
 /** The user that the API server takes the instance for. */

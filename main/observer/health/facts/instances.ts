@@ -13,6 +13,7 @@ import { runtimeState } from '../../../node/runtime/state.ts'
 import { processOf } from '../../../node/systemd/systemd.ts'
 import { systemNamespace, timeOf, type ObservedCluster, type ObservedNode } from './cluster.ts'
 import { findFile } from './files.ts'
+import type { UnitStatus } from '../../../node/systemd/status.ts'
 
 /** A place where a component should run, whether or not it does. */
 export interface Instance extends InstanceKey {
@@ -26,6 +27,8 @@ export interface Instance extends InstanceKey {
   readonly manifest?: string
   readonly pod?: Pod | undefined
   readonly podName?: string | undefined
+  /** If set, its files are read as they were then, which is how its process knows them. */
+  readonly asOf?: number | undefined
 }
 
 export type PlacedInstance = Instance & { readonly node: ObservedNode }
@@ -34,6 +37,9 @@ export const isPlaced = (instance: Instance): instance is PlacedInstance => inst
 export const processIdOf = ({ process, node }: Instance): string => `${process}@${node?.spec.name ?? ''}`
 export const runningProcess = ({ process, node }: Instance): RunningProcess | undefined =>
   node?.machine.process(process)
+
+export const podKey = ({ pod, podName }: Instance): string =>
+  `${pod?.metadata.namespace ?? (pod ? 'default' : systemNamespace)}/${podName}`
 
 export const supervisorOf = ({ unit, launch }: Instance): Supervisor => (unit ? 'unit' : launch ? 'shell' : 'pod')
 export const isOnHost = (instance: Instance): boolean => supervisorOf(instance) !== 'pod'
@@ -99,10 +105,18 @@ function hostInstance(component: ComponentName, node: ObservedNode): PlacedInsta
   const unit = launch && !isFromShell && systemd.unitOf(launch.context)
   const status = unit ? systemd.find(unit) : systemd.running(process)
   const isTried = status && (status.state !== 'inactive' || status.ended || (launch && !isFromShell))
+  if (launch && !isRunning && isUninstalled(launch, status)) return undefined
   if (isFromShell && (isRunning || !isTried || status.since <= launch.time)) return { ...instance, launch }
   // A unit's script may have started it.
   if (launch && !status) return { ...instance, launch }
   return isTried ? { ...instance, unit: status.declaration.name, launch: isFromShell ? undefined : launch } : undefined
+}
+
+/** Whether the user has removed the program, or its unit, and nothing tries to start it. */
+function isUninstalled({ context }: Launch, status: UnitStatus | undefined): boolean {
+  if (!context.ended || (status && status.state !== 'inactive')) return false
+  if (!status && context.env.has('INVOCATION_ID')) return true
+  return context.which(context.argv[0] ?? '') === undefined
 }
 
 /** The Node that a machine's kubelet has registered, which need not have the machine's name. */
@@ -159,7 +173,8 @@ function staticPodInstance(
     ? usual
     : (names.find((name) => manifests.podOf(name)?.metadata.name === process || runs(manifests.podOf(name), process)) ??
       usual)
-  if (cluster.isBare && !names.includes(manifest) && !(cluster.isByHand && launchOf(machine, process))) {
+  const ranInPod = cluster.isByHand && launchOf(machine, process)?.context.image
+  if (cluster.isBare && !names.includes(manifest) && !ranInPod) {
     const installed = installedFiles[component] && findFile(node, installedFiles[component])
     if (!installed || cluster.isByHand) return undefined
     const hasRun = (cluster.lastExit(`${process}@${spec.name}`)?.time ?? 0) > installed.mtime

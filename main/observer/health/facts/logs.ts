@@ -48,3 +48,9 @@ export function errorText({ text }: LogLine): string {
   if (!error) return message || text
   return /^(|command failed|Unhandled Error)$/.test(message) ? error : `${message}: ${error}`
 }
+
+/** The last warning or error, to quote. */
+export function lastError(lines: readonly LogLine[]): string | undefined {
+  const line = lines.findLast(({ level }) => level !== 'info')
+  return line && errorText(line)
+}

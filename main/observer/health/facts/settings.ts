@@ -5,12 +5,14 @@ import { readOwnFields } from '../../../node/kubelet/config/yaml-cache.ts'
 import { systemNamespace, type ObservedCluster } from './cluster.ts'
 import { readFile } from './files.ts'
 import { containersOf, type Instance } from './instances.ts'
+import type { ObjectWrite } from '../../../../preload/contract/evidence.ts'
 
 /** A file as a component sees it through its mounts. With neither `hostPath` nor `configMap`, no volume has it. */
 export interface MountedFile {
   readonly text?: string | undefined
   readonly hostPath?: string
   readonly configMap?: string
+  readonly key?: string
 }
 
 /** A static pod's manifest is not validated, so a list can be anything. */
@@ -46,9 +48,25 @@ export function staticPodPathOf(cluster: ObservedCluster, kubelet: Instance): st
   return path ? (kubelet.launch?.context.path(path) ?? path).replace(/\/$/, '') : ''
 }
 
+export function kubeconfigPathOf(cluster: ObservedCluster, instance: Instance): string | undefined {
+  const settings = settingsOf(cluster, instance)
+  return valueOf(settings, 'clientConnection.kubeconfig') ?? valueOf(settings, '--kubeconfig')
+}
+
+/** A ConfigMap in kube-system, as it was at `asOf` if a user has changed it since. */
+export function configMapAt(cluster: ObservedCluster, name: string, asOf?: number): ConfigMap | undefined {
+  const isLater = ({ object, time }: ObjectWrite): boolean =>
+    time > (asOf ?? 0) &&
+    object.name === name &&
+    object.kind === configMapKind.kind &&
+    object.namespace === systemNamespace
+  const before = asOf === undefined ? undefined : cluster.writes().find(isLater)?.before
+  return (before as ConfigMap | undefined) ?? cluster.objects.get<ConfigMap>(configMapKind, systemNamespace, name)
+}
+
 export function mountedFile(cluster: ObservedCluster, instance: Instance, path: string): MountedFile {
-  const { node, unit, pod, launch } = instance
-  const onHost = (hostPath: string): MountedFile => ({ hostPath, text: node && readFile(node, hostPath) })
+  const { node, unit, pod, launch, asOf } = instance
+  const onHost = (hostPath: string): MountedFile => ({ hostPath, text: node && readFile(node, hostPath, asOf) })
   if (unit ?? launch) return onHost(launch?.context.path(path) ?? path)
   const [mount] = itemsOf(pod?.spec?.containers[0]?.volumeMounts)
     .map(({ name, mountPath, subPath }) => ({ name, subPath, folder: String(mountPath).replace(/\/$/, '') }))
@@ -61,7 +79,7 @@ export function mountedFile(cluster: ObservedCluster, instance: Instance, path: 
   if (volume?.configMap?.name) {
     const { name, items } = volume.configMap
     const key = itemsOf(items).find((item) => item.path === rest.slice(1))?.key ?? rest.slice(1)
-    return { configMap: name, text: cluster.objects.get<ConfigMap>(configMapKind, systemNamespace, name)?.data?.[key] }
+    return { configMap: name, key, text: configMapAt(cluster, name, asOf)?.data?.[key] }
   }
   const folder = containersOf(instance)[0]?.config.mounts.find(({ containerPath }) => containerPath === mount.folder)
   return folder ? onHost(folder.hostPath + path.slice(mount.folder.length)) : {}

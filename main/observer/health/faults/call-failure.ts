@@ -8,6 +8,7 @@ import { certificatesOfInstance, type FoundCertificate } from '../facts/identity
 import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { mountedFile, settingsOf } from '../facts/settings.ts'
 import { checkFlags, code, step, subjectOf, type Context } from './fault.ts'
+import type { FailureCause } from '../../../kernel/failure-cause.ts'
 
 /** For each kind of server, the settings that name its port and the certificates on both sides. */
 const serverKinds = {
@@ -95,13 +96,13 @@ function certificateOf(
   return instance && certificatesOfInstance(cluster, instance).find(({ setting }) => settings.includes(setting))
 }
 
+export const isAnonymous = ({ cause }: Pick<CallFailure, 'cause'>): boolean =>
+  cause?.reason === 'forbidden' && cause.user === 'system:anonymous'
+
 function rightsFinding(call: FailedCall): Finding | undefined {
-  const [, user, verb, resource, subresource] =
-    /User "(.*?)" cannot (\w+) (?:resource|path) "(.*?)"/.exec(call.message) ??
-    /user=(.*?), verb=(\w+), resource=(\w+), subresource\S*?=\[?(\w*)/.exec(call.message) ??
-    []
-  if (!user || user === 'system:anonymous') return undefined
-  const target = code(subresource ? `${resource}/${subresource}` : resource!)
+  if (call.cause?.reason !== 'forbidden' || isAnonymous(call)) return undefined
+  const { user, verb, resource } = call.cause
+  const target = code(resource)
   const command: ShellCommand = call.client
     ? { words: ['kubectl', 'auth', 'can-i', '--list', `--as=${user}`] }
     : onNode(call.from, 'kubectl', 'auth', 'whoami')
@@ -133,21 +134,28 @@ function portFinding({ cluster }: Context, call: FailedCall, server: PlacedInsta
   if (!open[0]) return undefined
   const calls = `${clientName(call)} calls ${code(hostPort(call.to))}, but ${title} listens`
   if (!ports.includes(call.to.port)) return ['Wrong port', `${calls} on port ${open[0].port}.`, listPorts(server.node)]
-  if (!call.message.includes('refused') || server.node.machine.stack.listenerOn(call.to, 'tcp')) return undefined
+  if (call.cause?.reason !== 'refused' || server.node.machine.stack.listenerOn(call.to, 'tcp')) return undefined
   return ['Wrong address', `${calls} only on ${code(open[0].address)}.`, listPorts(server.node)]
+}
+
+/** Without the current time, which would change the sentence at every attempt. */
+export function trustText({ problem, text }: Extract<FailureCause, { reason: 'untrusted' }>): string {
+  return problem === 'expired' || problem === 'not-yet-valid'
+    ? 'x509: certificate has expired or is not yet valid'
+    : text
 }
 
 /** The client rejects the server. */
 function servingFinding(context: Context, call: FailedCall, server: PlacedInstance): Finding | undefined {
-  const { message, client } = call
+  const { cause, client } = call
   const { title, serving, trusted } = serverKinds[call.kind]
   const who = clientName(call)
   const flags = checkFlags(server, 'cert')
-  if (/HTTP request to an HTTPS|server preface: EOF/.test(message))
+  if (cause?.reason === 'tls-required')
     return ['TLS required', `${who} uses ${code('http')}, but ${title} expects TLS.`, flags]
-  if (/HTTP response to HTTPS|not look like a TLS|^EOF$/.test(message))
+  if (cause?.reason === 'no-tls')
     return ['No TLS', `${who} uses ${code('https')}, but ${title} does not answer with TLS.`, flags]
-  if (!message.includes('x509: ')) return undefined
+  if (cause?.reason !== 'untrusted') return undefined
 
   const certificate = certificateOf(context, server, serving)
   const path = certificate && mountedFile(context.cluster, server, certificate.path).hostPath
@@ -157,7 +165,7 @@ function servingFinding(context: Context, call: FailedCall, server: PlacedInstan
         onNode(server.node, 'openssl', 'x509', '-noout', '-issuer', '-enddate', '-ext', 'subjectAltName', '-in', path),
       )
     : flags
-  if (message.includes('unknown authority')) {
+  if (cause.problem === 'unknown-authority') {
     const issuer = certificate?.details?.issuer
     const own = certificateOf(context, client, trusted)?.details?.commonName
     const instead = !own ? '' : own === issuer ? ' It trusts another CA of the same name.' : ` It trusts ${code(own)}.`
@@ -167,46 +175,33 @@ function servingFinding(context: Context, call: FailedCall, server: PlacedInstan
       next,
     ]
   }
-  const wanted = /(?:, not|certificate for|wanted to match) ([^\s"]+)/.exec(message)?.[1]
-  if (wanted ?? message.includes('legacy Common Name')) {
-    const names = /is valid for (.*), not /.exec(message)?.[1] ?? certificate?.details?.alternativeNames.join(', ')
+  if (cause.problem === 'name') {
+    const names = certificate?.details?.alternativeNames.join(', ')
     const has = names ? `is valid only for ${code(names)}` : 'has no such subject alternative name'
-    return [
-      'Missing name',
-      `${who} calls ${wanted ? code(wanted) : 'a host name'}, but ${title}’s certificate ${has}.`,
-      next,
-    ]
+    return ['Missing name', `${who} calls ${code(cause.name)}, but ${title}’s certificate ${has}.`, next]
   }
-  if (message.includes(' is after '))
-    return ['Expired', `${who} rejects ${title}’s certificate, which has expired.`, next]
-  return [
-    'Bad certificate',
-    `${who} rejects ${title}’s certificate: ${code(message.replace(/^.*x509: |: current time.*/g, ''))}`,
-    next,
-  ]
+  if (cause.problem === 'expired') return ['Expired', `${who} rejects ${title}’s certificate, which has expired.`, next]
+  return ['Bad certificate', `${who} rejects ${title}’s certificate: ${code(trustText(cause))}`, next]
 }
 
 /** The server rejects the client. */
 function credentialFinding(context: Context, call: FailedCall, server: PlacedInstance): Finding | undefined {
-  if (call.status !== 401 && !/remote error: tls|system:anonymous/.test(call.message)) return undefined
+  const presentsNone = isAnonymous(call) || call.cause?.reason === 'certificate-required'
+  if (call.status !== 401 && !presentsNone && call.cause?.reason !== 'certificate-refused') return undefined
   const { title, presented, clientCas } = serverKinds[call.kind]
   const who = clientName(call)
   const certificate = certificateOf(context, call.client, presented)
   const flags = checkFlags(server, 'ca-file')
   if (certificate?.problem) {
-    const { problem, details, command } = certificate
+    const { flaw, problem, details, command } = certificate
     const next = step('Read the client’s certificate', command)
-    return problem.startsWith('is not signed')
+    return flaw === 'unknown-authority'
       ? [
           'Unknown CA',
           `${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`,
           next,
         ]
-      : [
-          problem === 'has expired' ? 'Expired' : 'Bad certificate',
-          `The client certificate of ${who} ${problem}.`,
-          next,
-        ]
+      : [flaw === 'expired' ? 'Expired' : 'Bad certificate', `The client certificate of ${who} ${problem}.`, next]
   }
   if (certificate && !certificateOf(context, server, ...clientCas))
     return [
@@ -214,9 +209,7 @@ function credentialFinding(context: Context, call: FailedCall, server: PlacedIns
       `${who} presents a certificate, but ${title} has no ${code(clientCas[0])} to verify it with.`,
       flags,
     ]
-  const isAnonymous =
-    /anonymous|certificate required/.test(call.message) || (!certificate && call.kind !== 'api-server')
-  return isAnonymous
+  return presentsNone || (!certificate && call.kind !== 'api-server')
     ? ['No identity', `${who} presents no credentials that ${title} can use.`, flags]
     : ['Unknown user', `${who} presents credentials that ${title} does not accept.`, flags]
 }
@@ -226,16 +219,15 @@ function dialFinding(
   call: FailedCall,
   server: PlacedInstance | undefined,
 ): Finding | undefined {
-  const { message, from, to, kind } = call
+  const { cause, from, to, kind } = call
   const { title } = serverKinds[kind]
-  const host = /lookup ([^\s:]+)/.exec(message)?.[1]
-  if (host)
+  if (cause?.reason === 'unknown-host')
     return [
       'Unknown host',
-      `${clientName(call)} cannot resolve the name ${code(host)}.`,
+      `${clientName(call)} cannot resolve the name ${code(cause.host)}.`,
       step('Read the hosts file', onNode(from, 'cat', '/etc/hosts')),
     ]
-  if (!message.includes('dial tcp')) return undefined
+  if (!cause || !['refused', 'timeout', 'unreachable'].includes(cause.reason)) return undefined
   const calls = `${clientName(call)} calls ${code(hostPort(to))}`
   const elsewhere = server ? undefined : instances[kind].find(runningProcess)?.node
   if (elsewhere)
@@ -244,7 +236,7 @@ function dialFinding(
       `${calls}, but ${title} runs on ${elsewhere.spec.name}, at ${code(elsewhere.spec.address)}.`,
       listPorts(elsewhere),
     ]
-  if (!message.includes('refused'))
+  if (cause.reason !== 'refused')
     return [
       unreachable,
       `${calls}, which does not answer.`,

@@ -1,11 +1,14 @@
-import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import { failingCalls, type FailingCall } from '../../../api/client/failing-calls.ts'
-import type { Machine } from '../../../kernel/machine.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { bootedAt } from '../facts/cluster.ts'
-import { certificatesOfInstance, kubeconfigOf, type FoundCertificate } from '../facts/identity.ts'
-import { errorText } from '../facts/logs.ts'
-import { containersOf, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { apiIdentityOf, certificatesOfInstance, kubeconfigOf, type FoundCertificate } from '../facts/identity.ts'
+import { containersOf, type Instance, type PlacedInstance } from '../facts/instances.ts'
+import { isField } from '../facts/file-fields.ts'
+import { sourceAt } from '../facts/sources.ts'
+import { isAnonymous } from './call-failure.ts'
+import { blameAuthorizer, blameConnection, blameCredentials } from './client-causes.ts'
+import { partitionFault } from './partition.ts'
+import { blamed, findSetting, placesIn, suspectsOf, wholeFile } from './places.ts'
 import {
   causedBy,
   code,
@@ -18,27 +21,13 @@ import {
   subjectOf,
   type Context,
   type Verdict,
+  type Fault,
 } from './fault.ts'
 
 const unreachable = 'cannot reach the API server'
 /** Shorter failures are part of a normal start. */
 const persistentMs = 4_000
 const bindingRetryMs = 15_000
-
-export function partitionFault(
-  { cluster }: Context,
-  a: Machine,
-  b: Machine,
-  summary: string,
-): ComponentFault | undefined {
-  if (!cluster.network.isPartitioned(a.name, b.name)) return undefined
-  // The terminal is on the first node, and cannot log in to a machine that is cut off from it.
-  const first = cluster.nodes.keys().next().value!
-  const [from, to] = b.name === first || cluster.network.isPartitioned(first, a.name) ? [b, a] : [a, b]
-  const cause = `A network partition separates ${[a.name, b.name].sort().map(code).join(' from ')}.`
-  const next = step('Test the connection', { node: from.name, words: ['ping', '-c', '1', '-W', '2', to.stack.address] })
-  return degraded(cluster.lastFaultAt(), cause, next, summary)
-}
 
 /** Whether one of the API servers that the instance uses can serve it. */
 export function apiServerOutage(context: Context, instance: Instance): Verdict {
@@ -66,23 +55,33 @@ export function failingCallsOf(instance: PlacedInstance): FailingCall[] {
 }
 
 export function certificateFault(
-  instance: Instance,
-  { path, problem, command }: FoundCertificate,
+  context: Context,
+  instance: PlacedInstance,
+  certificate: FoundCertificate,
   since: number,
-): ComponentFault {
-  return degraded(
-    since,
-    `The certificate in ${code(path)} of ${subjectOf(instance)} ${problem}.`,
-    step('Read the certificate', command),
-  )
+): Fault {
+  const { path, problem, command, setting, flaw } = certificate
+  const source = sourceAt(context.cluster, instance, path)
+  const embedded = source && placesIn(source, (field) => isField(field, `${setting}-data`))[0]
+  const file = embedded?.suspect ?? (source && wholeFile(source))
+  const referrer = suspectsOf(embedded ? undefined : findSetting(context, instance, setting))
+  const contents = file ? [file] : []
+  const cause = `The certificate in ${code(path)} of ${subjectOf(instance)} ${problem}.`
+  // A good certificate of another CA or use is more likely the wrong file than a damaged one.
+  const isOtherFile = flaw === 'unknown-authority' || flaw === 'rejected' || flaw === 'missing'
+  return {
+    ...degraded(since, cause, step('Read the certificate', command)),
+    suspects: isOtherFile ? [...referrer, ...contents] : [...contents, ...referrer],
+  }
 }
 
 /** The oldest of the instance's API calls that have failed for longer than a normal start explains. */
 export function persistentFailure({ disturbedAt, now }: Context, instance: PlacedInstance): FailingCall | undefined {
-  const calls = failingCallsOf(instance).filter(({ code: status, message, since, previousAt, lastAt }) => {
+  const calls = failingCallsOf(instance).filter((call) => {
+    const { code: status, since, previousAt, lastAt } = call
     if (lastAt - since < persistentMs) return false
     // A new kubelet is anonymous until its certificate is signed.
-    if (message.includes('system:anonymous') && now - since < 30_000) return false
+    if (isAnonymous(call) && now - since < 30_000) return false
     if (status === 401 || status === 403) return lastAt > disturbedAt + persistentMs
     if (status !== undefined && status !== 400) return false
     return previousAt > Math.max(disturbedAt, bootedAt(instance.node)) + persistentMs
@@ -91,61 +90,81 @@ export function persistentFailure({ disturbedAt, now }: Context, instance: Place
 }
 
 /** Why a running instance's calls to a working API server keep failing. */
-export function clientFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+export function clientFault(context: Context, instance: PlacedInstance): Fault | undefined {
   const { cluster } = context
   const call = persistentFailure(context, instance)
   if (!call) return undefined
   const { code: status, message, since } = call
   const subject = subjectOf(instance)
-  const fault = (cause: string, summary?: string): ComponentFault => ({
+  const fault = (cause: string, summary?: string): Fault => ({
     ...degraded(since, cause, readLog(context, instance), summary),
     ...(instance.component !== 'dns' && { extent: 'stale' }),
   })
-  if (status === 401 || message.includes('system:anonymous'))
+  if (status === 401 || isAnonymous(call))
     return (
       credentialFault(context, instance, since) ??
-      fault(`The API server rejects the credentials of ${subject}: ${code(message)}`)
+      blamed(
+        fault(`The API server rejects the credentials of ${subject}: ${code(message)}`),
+        blameCredentials(context, instance),
+        ['the API server answers', 'no client certificate of it has expired or is from another CA'],
+      )
     )
-  if (status === 403) {
-    const cause = forbiddenText(instance, message)
-    const isOneController = instance.component === 'controllers' && message.includes('User "system:serviceaccount:')
-    return isOneController ? partial(since, cause, readLog(context, instance)) : fault(cause)
+  if (call.cause?.reason === 'forbidden') {
+    const cause = forbiddenText(instance, call.cause)
+    const { user } = call.cause
+    const isOneController = instance.component === 'controllers' && user.startsWith('system:serviceaccount:')
+    const refused = isOneController
+      ? { ...partial(since, cause, readLog(context, instance)), isError: true }
+      : fault(cause)
+    const blame = blameAuthorizer(context, instance, user)
+    return blame ? blamed(refused, blame) : { ...refused, forbiddenUser: user }
   }
+  // Admission refused an object, which its own finding explains.
+  if (status === 403) return undefined
   if (instance.component === 'dns') {
     const proxy = context.instances['kube-proxy'].find(({ node }) => node === instance.node)
-    const root = proxy && faultOf(context.verdictOf(proxy))
-    if (root) return causedBy(proxy, root, 'degraded', unreachable)
+    for (const needed of [...(proxy ? [proxy] : []), ...context.instances['api-server']]) {
+      const root = faultOf(context.verdictOf(needed))
+      if (root && (needed === proxy || root.isError)) return causedBy(needed, root, 'degraded', unreachable)
+    }
   }
   const config = kubeconfigOf(cluster, instance)
   const error = code(message.replace(/^(GET|PUT|POST) \S+ /, ''))
-  return fault(`${subject} cannot connect${config ? ` with ${code(config.path)}` : ''}: ${error}`, unreachable)
+  const symptom = fault(`${subject} cannot connect${config ? ` with ${code(config.path)}` : ''}: ${error}`, unreachable)
+  return blamed(symptom, blameConnection(context, instance, call), [
+    'an API server runs',
+    'no partition separates them',
+  ])
 }
 
-function forbiddenText(instance: Instance, message: string): string {
-  const [, user, verb, resource] = /User "(.*?)" cannot (\w+) resource "(.*?)"/.exec(message) ?? []
-  return user
-    ? `${subjectOf(instance)} lacks an RBAC permission: ${code(user)} is forbidden to ${verb} ${code(resource!)}.`
-    : `${subjectOf(instance)} is refused: ${code(message)}`
+function forbiddenText(
+  instance: Instance,
+  { user, verb, resource }: { user: string; verb: string; resource: string },
+): string {
+  return `${subjectOf(instance)} lacks an RBAC permission: ${code(user)} is forbidden to ${verb} ${code(resource)}.`
 }
 
 /** Open watches outlast a lost permission, so a scheduler first notices it when it binds. It retries within 10 s. */
-export function bindingFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
-  const lines = runningProcess(instance)?.journal.lines() ?? []
-  if (context.now - (lines.at(-1)?.time ?? 0) > bindingRetryMs) return undefined
-  const refusals = lines.filter(({ text }) => text.includes('pods/binding') && text.includes('forbidden: User'))
-  const last = refusals.at(-1)
-  if (!last || context.now - last.time > bindingRetryMs) return undefined
-  const first = refusals.findLast(({ time }, index) => time - (refusals[index - 1]?.time ?? 0) > bindingRetryMs)!
-  return degraded(first.time, forbiddenText(instance, errorText(last)), readLog(context, instance))
+export function bindingFault(context: Context, instance: PlacedInstance): Fault | undefined {
+  const { cluster, now } = context
+  for (const { caller, failure, since, lastAt } of cluster.evidence().calls) {
+    if (caller.type !== 'client' || failure.type !== 'api' || failure.request.subresource !== 'binding') continue
+    const { user } = caller
+    if (now - lastAt > bindingRetryMs) continue
+    if (user !== apiIdentityOf(cluster, instance, certificatesOfInstance(cluster, instance))?.user) continue
+    const cause = forbiddenText(instance, { user, verb: failure.request.verb, resource: 'pods/binding' })
+    return { ...degraded(since, cause, readLog(context, instance)), forbiddenUser: user }
+  }
+  return undefined
 }
 
 export function credentialFault(
   context: Context,
   instance: PlacedInstance,
   since = stoppedAt(context, instance),
-): ComponentFault | undefined {
+): Fault | undefined {
   const bad = certificatesOfInstance(context.cluster, instance).find(
     ({ setting, problem }) => setting === 'client-certificate' && problem,
   )
-  return bad && certificateFault(instance, bad, since)
+  return bad && certificateFault(context, instance, bad, since)
 }

@@ -1,12 +1,20 @@
-import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import { flagSettings } from '../../../api/machinery/settings/settings.ts'
 import { onNode } from '../facts/commands.ts'
-import { findFile, readFile } from '../facts/files.ts'
+import { editsOf, findFile } from '../facts/files.ts'
 import { certificatesOfInstance } from '../facts/identity.ts'
 import { containersOf, isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
-import { errorText } from '../facts/logs.ts'
-import { flagsOf, mountedFile, valueOf } from '../facts/settings.ts'
-import { certificateFault, failingCallsOf, partitionFault } from './connection.ts'
+import { lastError } from '../facts/logs.ts'
+import { flagsOf, valueOf } from '../facts/settings.ts'
+import { certificateFault, failingCallsOf } from './connection.ts'
+import type { EtcdView } from '../../../../preload/contract/topics/etcd.ts'
+import type { FailureCause } from '../../../kernel/failure-cause.ts'
+import { hostPort } from '../../../kernel/network/connection.ts'
+import { sourceAt } from '../facts/sources.ts'
+import { trustText } from './call-failure.ts'
+import { blameOtherFile } from './client-causes.ts'
+import { blameOn } from './exit-causes.ts'
+import { partitionFault } from './partition.ts'
+import { blamed, findSetting, flagPlace, suspectsOf, wholeFile, type Blame } from './places.ts'
 import {
   causedBy,
   checkFlags,
@@ -19,7 +27,9 @@ import {
   subjectOf,
   type Context,
   type Verdict,
+  type Fault,
 } from './fault.ts'
+import type { FailingCall } from '../../../api/client/failing-calls.ts'
 
 const electionMs = 10_000
 const noEtcd = 'cannot reach etcd'
@@ -29,15 +39,17 @@ function loadedCertificateFault(
   context: Context,
   instance: PlacedInstance,
   flags: readonly string[],
-): ComponentFault | undefined {
+): Fault | undefined {
   const startedAt = runningProcess(instance)?.startedAt ?? context.now
-  const bad = certificatesOfInstance(context.cluster, instance).find(
-    ({ setting, problem, details, path }) =>
-      flags.includes(setting) && problem && details && (findFile(instance.node, path)?.mtime ?? 0) <= startedAt,
+  const isLoaded = (path: string): boolean =>
+    (findFile(instance.node, path)?.mtime ?? 0) <= startedAt ||
+    editsOf(instance.node).some((edit) => edit.path === path && edit.time > startedAt)
+  const bad = certificatesOfInstance(context.cluster, { ...instance, asOf: startedAt }).find(
+    ({ setting, problem, details, path }) => flags.includes(setting) && problem && details && isLoaded(path),
   )
   if (!bad) return undefined
   const { notAfter } = bad.details!
-  return certificateFault(instance, bad, notAfter < context.now ? Math.max(notAfter, startedAt) : startedAt)
+  return certificateFault(context, instance, bad, notAfter < context.now ? Math.max(notAfter, startedAt) : startedAt)
 }
 
 export function etcdFault(context: Context, instance: PlacedInstance): Verdict {
@@ -55,32 +67,62 @@ export function etcdFault(context: Context, instance: PlacedInstance): Verdict {
   )
   if (certificate) return certificate
   const lines = process.journal.lines()
-  if (view?.alarms.length) {
-    const since = lines.findLast(({ text }) => /alarm/i.test(text))?.time ?? context.now
-    const why = view.alarms.join().includes('NOSPACE') ? ': its database reached the quota' : ''
-    const cause = `etcd has raised the alarm ${code([...new Set(view.alarms)].join(', '))}${why}. It refuses writes until the alarm is disarmed.`
-    return { ...degraded(since, cause, health, 'read-only'), extent: 'read-only' }
-  }
+  if (view?.alarms.length) return alarmFault(context, instance, view, health)
   if (view && !/^0*$/.test(view.leader)) return undefined
-  const since = lines.findLast(({ text }) => text.includes('lost leader'))?.time ?? process.startedAt
+  const since = view?.leaderLostAt ?? process.startedAt
   if (context.now - since < electionMs) return since === process.startedAt ? 'starting' : undefined
   const voters = view?.raft.members.filter(({ isLearner }) => !isLearner) ?? []
   const lost = voters.flatMap(({ name, peerUrl }) => {
     const peer = context.instances.etcd.find(({ node }) => peerUrl.includes(`//${node!.spec.address}:`))
-    if (!peer || !runningProcess(peer)) return `${code(name || peerUrl)} is down`
-    return context.cluster.network.isPartitioned(instance.name, peer.name) ? `a partition cuts off ${code(name)}` : []
+    if (!peer?.node || !runningProcess(peer)) return { name: name || peerUrl, cut: undefined }
+    const cut = partitionFault(context, instance.node.machine, peer.node.machine, 'without a leader')
+    return cut ? { name, cut } : []
   })
   if (lost.length > 0 && lost.length * 2 >= voters.length) {
-    const cause = `${subject} has lost quorum: it needs ${Math.floor(voters.length / 2) + 1} of ${voters.length} members, but ${lost.join(' and ')}.`
-    return degraded(since, cause, health, 'without a leader')
+    const needs = `it needs ${Math.floor(voters.length / 2) + 1} of ${voters.length} members`
+    const cut = lost.find((each) => each.cut)?.cut
+    if (cut) return { ...cut, next: health }
+    const cause = `${subject} has lost quorum: ${needs}, but ${lost.map(({ name }) => `${code(name)} is down`).join(' and ')}.`
+    return { ...degraded(since, cause, health, 'without a leader'), id: 'etcd/quorum' }
   }
-  const error = lines.findLast(({ text }) => text.includes(' error='))
-  return degraded(
-    since,
-    `${subject} finds no leader${error ? `: ${code(errorText(error))}` : '.'}`,
-    readLog(context, instance),
-    'without a leader',
+  const error = lastError(lines)
+  const cause = `${subject} finds no leader${error ? `: ${code(error)}` : '.'}`
+  const checked = ['a majority of the members runs', 'no partition separates them']
+  return { ...degraded(since, cause, readLog(context, instance), 'without a leader'), checked }
+}
+
+const mebibytes = (bytes: number): string => `${Number((bytes / 1_048_576).toPrecision(3))} MiB`
+
+/** An alarm is replicated, so all members share the fault. */
+function alarmFault(context: Context, instance: PlacedInstance, view: EtcdView, next: Fault['next']): Fault {
+  const alarms = code([...new Set(view.alarms)].join(', '))
+  const fault = (cause: string): Fault => ({
+    ...degraded(context.now, cause, next, 'read-only'),
+    extent: 'read-only',
+    id: 'etcd/alarm',
+  })
+  if (!view.alarms.includes('NOSPACE'))
+    return fault(`etcd has raised the alarm ${alarms}. It refuses writes until the alarm is disarmed.`)
+  const members = context.instances.etcd.filter(isPlaced).flatMap((member) => {
+    const own = runningProcess(member)?.view('etcd')
+    return own ? { member, ...own } : []
+  })
+  const [fullest = { member: instance, ...view }] = members.sort(
+    (a, b) => b.dbSizeBytes / b.quotaBytes - a.dbSizeBytes / a.quotaBytes,
   )
+  const { member, dbSizeBytes, dbSizeInUseBytes, quotaBytes } = fullest
+  const sizes = `Its database has ${mebibytes(dbSizeBytes)}, of which ${mebibytes(dbSizeInUseBytes)} is in use, and its quota is ${mebibytes(quotaBytes)}.`
+  // The write that raised the alarm was refused, so a full database can be just below its quota.
+  const hasRoom = dbSizeBytes < quotaBytes * 0.8
+  const advice = hasRoom
+    ? 'It has room again, so disarm the alarm.'
+    : 'Raise the quota, or compact and defragment it, then disarm the alarm.'
+  const suspects = hasRoom ? undefined : suspectsOf(findSetting(context, member, '--quota-backend-bytes'))
+  return {
+    ...fault(`etcd has raised the alarm ${alarms}, and refuses writes. ${sizes} ${advice}`),
+    suspects,
+    needsMore: true,
+  }
 }
 
 export function membersUsedBy({ instances }: Context, server: PlacedInstance): Instance[] {
@@ -112,17 +154,32 @@ export function storageFault(context: Context, instance: PlacedInstance): Verdic
   const subject = subjectOf(instance)
   const flags = flagsOf(instance)
   const urls = valueOf(flags, '--etcd-servers') ?? ''
-  const fault = (cause: string, next = checkFlags(instance, 'etcd')): ComponentFault =>
-    degraded(since, cause, next, noEtcd)
+  const fault = (cause: string, next = checkFlags(instance, 'etcd')): Fault => degraded(since, cause, next, noEtcd)
   const listening = (members.length > 0 ? members : context.instances.etcd).flatMap(
     (member) => valueOf(flagsOf(member), '--listen-client-urls')?.split(',') ?? [],
   )
-  const withoutHost = (url: string): string => url.replace(/\/\/.*:/, '')
+  const reaches = (url: string, listener: string): boolean => {
+    const [dialed, bound] = [url, listener].map((each) =>
+      each.replace('//localhost:', '//127.0.0.1:').replace(`//${instance.name}:`, `//${instance.node.spec.address}:`),
+    )
+    const withoutHost = (each = ''): string => each.replace(/\/\/.*:/, '')
+    return (
+      dialed === bound ||
+      (withoutHost(dialed) === withoutHost(bound) &&
+        (listener.includes('//0.0.0.0:') || !/\/\/[\d.]+:/.test(dialed ?? '')))
+    )
+  }
   if (
     listening[0] &&
-    (members.length === 0 || !urls.split(',').some((url) => listening.map(withoutHost).includes(withoutHost(url))))
-  )
-    return fault(`${subject} has ${code(`--etcd-servers=${urls}`)}, but etcd listens on ${code(listening[0])}.`)
+    (members.length === 0 || !urls.split(',').some((url) => listening.some((listener) => reaches(url, listener))))
+  ) {
+    const client = suspectsOf(flagPlace(context, instance, '--etcd-servers'))
+    const [member = context.instances.etcd[0]] = members
+    const server = suspectsOf(member && findSetting(context, member, '--listen-client-urls'))
+    const hasMoved = members.length > 0 && urls.startsWith('https:') && urls.includes(':2379')
+    const cause = `${subject} has ${code(`--etcd-servers=${urls}`)}, but etcd listens on ${code(listening.join(','))}.`
+    return { ...fault(cause), suspects: hasMoved ? [...server, ...client] : [...client, ...server] }
+  }
   const own = authorityFault(context, instance, '--etcd-cafile', 'etcd/ca.crt')
   const [theirs] = members
     .filter(isPlaced)
@@ -133,28 +190,29 @@ export function storageFault(context: Context, instance: PlacedInstance): Verdic
   if (verdicts.includes('starting') || context.now - context.disturbedAt < 15_000) return 'starting'
   const wrongCa = own ?? theirs
   if (wrongCa) return { ...wrongCa, summary: noEtcd }
-  const error = process.journal.lines().findLast(({ text }) => / err(or)?=/.test(text))
+  const error = context.cluster.contacts.get('etcd', instance.name)?.failure
   const cause = `${subject} gets no answer from ${code(urls)}`
-  return error ? fault(`${cause}: ${code(errorText(error))}`, readLog(context, instance)) : fault(`${cause}.`)
+  const symptom = error ? fault(`${cause}: ${code(error.message)}`, readLog(context, instance)) : fault(`${cause}.`)
+  const [member] = members.filter(isPlaced)
+  const blame =
+    error?.cause?.reason === 'untrusted'
+      ? blameOtherFile(context, member, '--cert-file', 'etcd/server.crt')
+      : blameOtherFile(context, instance, '--etcd-certfile', 'apiserver-etcd-client.crt')
+  return blamed(symptom, error?.cause && blame, ['etcd runs and listens there', 'both trust etcd’s CA'])
 }
 
 /** Explains rejected certificates by a flag that names another CA than kubeadm's. */
-function authorityFault(
-  context: Context,
-  instance: PlacedInstance,
-  flag: string,
-  file: string,
-): ComponentFault | undefined {
-  const path = valueOf(flagsOf(instance), flag) ?? ''
-  const wanted = `/etc/kubernetes/pki/${file}`
-  if ((mountedFile(context.cluster, instance, path).text ?? '').includes(readFile(instance.node, wanted)?.trim() ?? ''))
-    return undefined
-  const cause = `${subjectOf(instance)} trusts the wrong CA: it has ${path ? code(`${flag}=${path}`) : `no ${code(flag)}`}, and needs ${code(wanted)}.`
-  return degraded(runningProcess(instance)?.startedAt ?? context.now, cause, checkFlags(instance, flag.slice(2)))
+function authorityFault(context: Context, instance: PlacedInstance, flag: string, file: string): Fault | undefined {
+  const blame = blameOtherFile(context, instance, flag, file)
+  const since = runningProcess(instance)?.startedAt ?? context.now
+  return (
+    blame &&
+    blamed(degraded(since, `${subjectOf(instance)} trusts the wrong CA.`, checkFlags(instance, flag.slice(2))), blame)
+  )
 }
 
 /** Whether an API server and its clients accept each other's certificates. */
-export function apiTlsFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+export function apiTlsFault(context: Context, instance: PlacedInstance): Fault | undefined {
   // Without kubeadm's CA to compare with, neither side is the wrong one. Each client's path says what it met.
   if (context.cluster.isByHand) return undefined
   const { scheduler, controllers, kubelet } = context.instances
@@ -165,22 +223,43 @@ export function apiTlsFault(context: Context, instance: PlacedInstance): Compone
   const serving = loadedCertificateFault(context, instance, ['--tls-cert-file'])
   if (serving) return serving
   const { startedAt } = runningProcess(instance)!
-  const rejections = calls.flatMap(
-    (each) => each.find(({ message, lastAt }) => message.includes('x509') && lastAt > startedAt) ?? [],
-  )
-  if (rejections.length > 1) {
-    const cause = `Clients reject the certificate that ${subjectOf(instance)} loaded: ${code(rejections[0]!.message.replace(/^.*x509: |: current time.*/g, ''))}`
-    return degraded(startedAt, cause, step('Connect as a client', { words: ['kubectl', 'get', '--raw', '/readyz'] }))
+  // One client that fails is more likely wrong than the server.
+  const shared = (reason: FailureCause['reason']): FailureCause | undefined => {
+    const isRecent = ({ cause, lastAt }: FailingCall): boolean => cause?.reason === reason && lastAt > startedAt + 1_000
+    const causes = calls.flatMap((each) => each.find(isRecent)?.cause ?? [])
+    return causes.length > 1 ? causes[0] : undefined
   }
+  const connect = step('Connect as a client', { words: ['kubectl', 'get', '--raw', '/readyz'] })
+  const rejection = shared('untrusted')
+  if (rejection?.reason === 'untrusted') {
+    const cause = `Clients reject the certificate that ${subjectOf(instance)} loaded: ${code(trustText(rejection))}`
+    const file = sourceAt(context.cluster, instance, valueOf(flagsOf(instance), '--tls-cert-file') ?? '')
+    const fault = { ...degraded(startedAt, cause, connect), suspects: file && [wholeFile(file)] }
+    return blamed(fault, blameOtherFile(context, instance, '--tls-cert-file', 'apiserver.crt'))
+  }
+  const moved = shared('refused') && movedListener(context, instance)
+  if (moved)
+    return blamed(degraded(startedAt, 'Their connections are refused.', checkFlags(instance, moved.flag)), moved.blame)
   const wrongCa =
     calls.flat().some((call) => call.code === 401 || call.code === 403) &&
     authorityFault(context, instance, '--client-ca-file', 'ca.crt')
   if (wrongCa) return wrongCa
   const client = loadedCertificateFault(context, instance, ['--kubelet-client-certificate', '--proxy-client-cert-file'])
-  return client && partial(client.since, client.cause, client.next)
+  return client && { ...partial(client.since, client.cause, client.next), suspects: client.suspects }
 }
 
-export function disabledControllersFault(instance: PlacedInstance): ComponentFault | undefined {
+function movedListener(context: Context, instance: PlacedInstance): { flag: string; blame: Blame } | undefined {
+  const { stack } = instance.node.machine
+  const to = context.cluster.contacts.get('kubelet', instance.name)?.to
+  if (!to || stack.listenerOn(to, 'tcp')) return undefined
+  const port = Number(valueOf(flagsOf(instance), '--secure-port') ?? 6443)
+  if (!stack.listening().some((socket) => socket.port === port)) return undefined
+  const flag = port === to.port ? 'bind-address' : 'secure-port'
+  const blame = blameOn(findSetting(context, instance, `--${flag}`), `, but clients call ${code(hostPort(to))}.`)
+  return blame && { flag, blame }
+}
+
+export function disabledControllersFault(context: Context, instance: PlacedInstance): Fault | undefined {
   const value =
     valueOf(flagSettings(instance.launch?.context.argv ?? containersOf(instance)[0]?.command ?? []), '--controllers') ??
     '*'
@@ -188,14 +267,15 @@ export function disabledControllersFault(instance: PlacedInstance): ComponentFau
   const off = names.filter((name) => name.startsWith('-')).map((name) => code(name.slice(1)))
   if (names.includes('*') && off.length === 0) return undefined
   const which = names.includes('*') ? off.join(', ') : `every controller but ${code(value)}`
-  return partial(
+  const fault = partial(
     runningProcess(instance)!.startedAt,
     `The flag ${code('--controllers')} of ${subjectOf(instance)} turns off ${which}.`,
     checkFlags(instance, 'controllers='),
   )
+  return { ...fault, suspects: suspectsOf(findSetting(context, instance, '--controllers')) }
 }
 
-export function providerFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
+export function providerFault(context: Context, instance: PlacedInstance): Fault | undefined {
   const { cluster } = context
   const summary = 'cannot reach the cloud'
   const cutOff = partitionFault(context, instance.node.machine, cluster.cloud!, summary)
@@ -207,7 +287,9 @@ export function providerFault(context: Context, instance: PlacedInstance): Compo
   if (!errorRate) return undefined
   const cause = `The cloud provider’s API fails ${Math.round(errorRate * 100)} % of calls, because of an injected fault.`
   const next = readLog(context, instance)
-  return errorRate < 1
-    ? partial(cluster.lastFaultAt(), cause, next)
-    : degraded(cluster.lastFaultAt(), cause, next, summary)
+  const since = cluster.lastFaultAt()
+  return {
+    ...(errorRate < 1 ? partial(since, cause, next) : degraded(since, cause, next, summary)),
+    id: 'cloud/provider',
+  }
 }

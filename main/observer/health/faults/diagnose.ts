@@ -1,9 +1,8 @@
 import { isOnHost, isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
-import { flagsOf, valueOf } from '../facts/settings.ts'
 import { dnsFault, workloadFault } from './addons.ts'
-import { apiServerOutage, bindingFault, clientFault, credentialFault } from './connection.ts'
+import { apiServerOutage, bindingFault, clientFault } from './connection.ts'
 import { apiTlsFault, disabledControllersFault, etcdFault, providerFault, storageFault } from './control-plane.ts'
-import { code, faultOf, type Context, type Verdict } from './fault.ts'
+import { faultOf, type Context, type Verdict } from './fault.ts'
 import { linkFault } from './links.ts'
 import {
   criFault,
@@ -15,14 +14,20 @@ import {
   sandboxFault,
   unitFault,
 } from './node.ts'
-import { containerFault, probeFault } from './pod.ts'
-import { kubeconfigOf } from '../facts/identity.ts'
+import { containerFault } from './pod.ts'
 import { frozenFault } from './stopped.ts'
+import { failureSince } from './exit-causes.ts'
+import { advertisedAddressFault, pluginFolderFault, podDnsFault } from './mismatches.ts'
+import { probeFault } from './probes.ts'
+import { withRestart } from './reread.ts'
 
 /** Checks in an administrator's order: the machine, the process, what it depends on, then its own work. */
 export function diagnose(context: Context, instance: Instance): Verdict {
   if (!isPlaced(instance)) return workloadFault(context, instance)
-  return powerFault(instance.node) ?? frozenFault(instance) ?? diagnoseOnNode(context, instance)
+  // CoreDNS reloads its file. Every other process keeps what it read when it started.
+  const asOf = instance.component === 'dns' ? undefined : runningProcess(instance)?.startedAt
+  const verdict = powerFault(instance.node) ?? frozenFault(instance) ?? diagnoseOnNode(context, { ...instance, asOf })
+  return typeof verdict === 'object' ? withRestart(context, instance, verdict) : verdict
 }
 
 function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
@@ -41,22 +46,25 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
   const probes = (): Verdict => probeFault(context, instance)
   switch (instance.component) {
     case 'runtime':
-      return criFault(context, instance.node) ?? podNetworkFault(context, instance)
+      return (
+        criFault(context, instance.node) ?? podNetworkFault(context, instance) ?? pluginFolderFault(context, instance)
+      )
     case 'kubelet':
       return (
-        explainBootstrap(context, instance, kubeletFault(context, instance)) ??
+        kubeletFault(context, instance) ??
         asClient() ??
         registrationFault(context, instance) ??
-        sandboxFault(context, instance)
+        sandboxFault(context, instance) ??
+        podDnsFault(context, instance)
       )
     case 'etcd':
       return runs(() => undefined) ?? etcdFault(context, instance) ?? probes()
     case 'api-server':
-      return runs(storage) ?? apiTlsFault(context, instance) ?? probes()
+      return runs(storage) ?? apiTlsFault(context, instance) ?? probes() ?? advertisedAddressFault(context, instance)
     case 'scheduler':
       return runs(asClient) ?? bindingFault(context, instance) ?? probes()
     case 'controllers':
-      return runs(asClient) ?? probes() ?? disabledControllersFault(instance)
+      return runs(asClient) ?? probes() ?? disabledControllersFault(context, instance)
     case 'cloud':
       return runs(asClient) ?? providerFault(context, instance) ?? probes()
     case 'kube-proxy':
@@ -68,26 +76,10 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
   }
 }
 
-/** A program that gives up on its server exits with a timeout, which the failing path explains better. */
+/** A program that gives up on its server exits, which the failing path explains better. */
 function hostFault(context: Context, instance: PlacedInstance, dependencyFault: () => Verdict): Verdict {
   const own = unitFault(context, instance)
-  const cause =
-    /exits: .*(deadline|timed out|leaderelection)/i.test(faultOf(own)?.cause ?? '') && faultOf(dependencyFault())
+  const reason = faultOf(own) && failureSince(instance, instance.launch?.time ?? 0)?.cause?.reason
+  const cause = (reason === 'no-storage' || reason === 'lost-lease') && faultOf(dependencyFault())
   return cause ? { ...cause, state: 'down', extent: undefined } : own
-}
-
-/** A kubelet without usable credentials exits on the bootstrap kubeconfig, which is not the file to repair. */
-function explainBootstrap(context: Context, instance: PlacedInstance, verdict: Verdict): Verdict {
-  const fault = faultOf(verdict)
-  if (!fault?.cause.includes('unable to load bootstrap kubeconfig')) return verdict
-  const certificate = credentialFault(context, instance)
-  if (certificate) return { ...fault, cause: certificate.cause, next: certificate.next }
-  const path = code(valueOf(flagsOf(instance), '--kubeconfig') ?? '')
-  const problem = kubeconfigOf(context.cluster, instance)
-    ? 'has no usable certificate and key'
-    : 'is missing or invalid'
-  return {
-    ...fault,
-    cause: `The kubeconfig ${path} on ${instance.name} ${problem}, and the kubelet cannot bootstrap a new one.`,
-  }
 }

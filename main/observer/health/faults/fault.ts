@@ -2,13 +2,26 @@ import type { ComponentFault } from '../../../../preload/contract/component-heal
 import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
 import { bootedAt, type ObservedCluster } from '../facts/cluster.ts'
-import { flagsCommand } from '../facts/commands.ts'
+import { flagsCommand, kubectl, kubeletLogAbout } from '../facts/commands.ts'
 import { isPlaced, processIdOf, supervisorOf, type Instance, type PlacedInstance } from '../facts/instances.ts'
 
-/** Undefined for an instance that works. */
-export type Verdict = ComponentFault | 'starting' | undefined
+/** A rule's result. The survey gives it an ID unless the rule has, and a history. */
+export interface Fault extends Omit<ComponentFault, 'id'> {
+  readonly id?: string | undefined
+  /** The value that the first suspect needs, if that is known. */
+  readonly wanted?: string | undefined
+  /** Set for a partial fault that cannot be intended. */
+  readonly isError?: boolean | undefined
+  /** Set if taking an edit back does not end it. */
+  readonly needsMore?: boolean | undefined
+  /** For a kubelet: whether the runtime is what it lacks. */
+  readonly lacksRuntime?: boolean | undefined
+}
 
-export const faultOf = (verdict: Verdict): ComponentFault | undefined => (verdict === 'starting' ? undefined : verdict)
+/** Undefined for an instance that works. */
+export type Verdict = Fault | 'starting' | undefined
+
+export const faultOf = (verdict: Verdict): Fault | undefined => (verdict === 'starting' ? undefined : verdict)
 
 /** One reading of the cluster, which the rules share. */
 export interface Context {
@@ -37,11 +50,14 @@ export function subjectOf({ component, process, node, manifest, unit, launch }: 
   return component === 'dns' ? 'CoreDNS' : componentDeclarations[component].process
 }
 
-type Next = ComponentFault['next']
+type Next = Fault['next']
 
 export const step = (purpose: string, command: ShellCommand): Next => ({ purpose, command })
 
-export const down = (since: number, cause: string, next: Next, summary = 'not running'): ComponentFault => ({
+/** The summary of an instance that makes no calls at all. */
+export const notRunning = 'not running'
+
+export const down = (since: number, cause: string, next: Next, summary = notRunning): Fault => ({
   state: 'down',
   summary,
   since,
@@ -49,7 +65,7 @@ export const down = (since: number, cause: string, next: Next, summary = 'not ru
   next,
 })
 
-export const degraded = (since: number, cause: string, next: Next, summary = 'not working'): ComponentFault => ({
+export const degraded = (since: number, cause: string, next: Next, summary = 'not working'): Fault => ({
   state: 'degraded',
   summary,
   since,
@@ -57,20 +73,38 @@ export const degraded = (since: number, cause: string, next: Next, summary = 'no
   next,
 })
 
-export const partial = (since: number, cause: string, next: Next): ComponentFault => ({
+export const partial = (since: number, cause: string, next: Next): Fault => ({
   ...degraded(since, cause, next, 'partly working'),
   extent: 'partial',
 })
 
+/** What to edit identifies a fault. Without that, replicas share theirs, and any other instance has its own. */
+export function idOf(instance: Instance, { id, suspects, forbiddenUser, state }: Fault): string {
+  if (id !== undefined) return id
+  if (forbiddenUser !== undefined) return `forbidden/${forbiddenUser}`
+  const [culprit] = suspects ?? []
+  if (culprit) return [...Object.values(culprit.target), culprit.field ?? ''].join('/')
+  const { component, name, manifest } = instance
+  return manifest || supervisorOf(instance) !== 'pod' ? `${component}/${name}` : `${component}/${state}`
+}
+
 /** Passes a root cause on to an instance that needs the broken one. */
-export function causedBy(
-  { component, name }: Instance,
-  root: ComponentFault,
-  state: 'down' | 'degraded',
-  summary: string,
-): ComponentFault {
-  const { since, cause, next, dependency = { component, name } } = root
-  return { state, summary, since, cause, next, dependency }
+export function causedBy(instance: Instance, root: Fault, state: 'down' | 'degraded', summary: string): Fault {
+  const { component, name } = instance
+  const { since, cause, next, suspects, checked, wanted, forbiddenUser, dependency = { component, name } } = root
+  return {
+    id: idOf(instance, root),
+    state,
+    summary,
+    since,
+    cause,
+    next,
+    suspects,
+    checked,
+    wanted,
+    forbiddenUser,
+    dependency,
+  }
 }
 
 export const checkFlags = (instance: PlacedInstance, word: string): Next =>
@@ -84,6 +118,12 @@ export function readLog(context: Context, instance: Instance): Next {
   )
 }
 
+export function askKubelet({ node, manifest, process, podName }: PlacedInstance): Next {
+  return manifest
+    ? step('Read the kubelet’s log', kubeletLogAbout(node, process))
+    : step('Read the pod’s events', kubectl('describe', 'pod', podName!))
+}
+
 /** When the instance last worked, or its machine booted. */
 export function stoppedAt({ cluster }: Context, instance: Instance): number {
   const node = instance.node ?? cluster.nodes.values().next().value!
@@ -91,6 +131,6 @@ export function stoppedAt({ cluster }: Context, instance: Instance): number {
 }
 
 /** For a state that is also part of a normal start: it is a fault only once it has lasted. */
-export function unlessStarting({ now, disturbedAt }: Context, graceMs: number, fault: ComponentFault): Verdict {
+export function unlessStarting({ now, disturbedAt }: Context, graceMs: number, fault: Fault): Verdict {
   return now - Math.max(fault.since, disturbedAt) < graceMs ? 'starting' : fault
 }

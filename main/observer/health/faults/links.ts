@@ -1,12 +1,12 @@
-import type { ComponentFault, Link, LinkFailure, LinkPath } from '../../../../preload/contract/component-health.ts'
+import type { Link, LinkFailure, LinkPath } from '../../../../preload/contract/component-health.ts'
 import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { Contact } from '../../contacts.ts'
 import { onNode } from '../facts/commands.ts'
 import { isPlaced, runningProcess, type PlacedInstance } from '../facts/instances.ts'
-import { explainFailure, noServer, serverAt, unreachable, type ServerKind } from './call-failure.ts'
+import { explainFailure, isAnonymous, noServer, serverAt, unreachable, type ServerKind } from './call-failure.ts'
 import { persistentFailure } from './connection.ts'
 import { membersUsedBy } from './control-plane.ts'
-import { degraded, faultOf, step, type Context } from './fault.ts'
+import { degraded, faultOf, notRunning, step, type Context, type Fault } from './fault.ts'
 
 const failuresMax = 20
 
@@ -44,12 +44,14 @@ function clientFailure(context: Context, client: PlacedInstance): LinkFailure | 
 }
 
 /** An instance's failing path, as its own fault. */
-export function linkFault(context: Context, client: PlacedInstance): ComponentFault | undefined {
+export function linkFault(context: Context, client: PlacedInstance): Fault | undefined {
   const failure = clientFailure(context, client)
   if (!failure) return undefined
   const { since, cause, next } = failure
   if (client.component === 'api-server') return degraded(since, cause, next, 'cannot reach etcd')
-  return { ...degraded(since, cause, next, 'cannot use the API server'), extent: 'stale' }
+  const refusal = persistentFailure(context, client)?.cause
+  const forbiddenUser = refusal?.reason === 'forbidden' && !isAnonymous({ cause: refusal }) ? refusal.user : undefined
+  return { ...degraded(since, cause, next, 'cannot use the API server'), extent: 'stale', forbiddenUser }
 }
 
 function clientLinks(context: Context, client: PlacedInstance): Link[] {
@@ -59,7 +61,7 @@ function clientLinks(context: Context, client: PlacedInstance): Link[] {
   const path = pathOf[client.component]!
   const contact = contacts.get(path, client.name)
   const found =
-    fault && !(fault.state === 'down' && fault.summary === 'not running') ? clientFailure(context, client) : undefined
+    fault && !(fault.state === 'down' && fault.summary === notRunning) ? clientFailure(context, client) : undefined
   // The map already shows a server that is down and a partition.
   const isShown =
     !found || [noServer, unreachable, 'Wrong address'].includes(found.reason) ? isByHand && !fault?.dependency : true
@@ -84,7 +86,7 @@ function nodeLinks(context: Context, kubelet: PlacedInstance): Link[] {
   if (!isBare) return links
 
   const fault = faultOf(context.verdictOf(kubelet))
-  if (fault && (fault.summary === 'cannot reach the runtime' || fault.cause.includes('CRI')))
+  if (fault?.lacksRuntime)
     links.push({
       path: 'cri',
       machine,

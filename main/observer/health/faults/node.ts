@@ -1,10 +1,9 @@
-import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { processOf } from '../../../node/systemd/systemd.ts'
 import { bootedAt, timeOf, type ObservedNode } from '../facts/cluster.ts'
 import { journalctl, onNode } from '../facts/commands.ts'
 import { isOnHost, nodeObjectOf, runningProcess, runtimeInstance, type PlacedInstance } from '../facts/instances.ts'
-import { errorText, logOf } from '../facts/logs.ts'
+import { errorText, lastError, logOf } from '../facts/logs.ts'
 import { flagsOf, valueOf } from '../facts/settings.ts'
 import {
   causedBy,
@@ -19,17 +18,23 @@ import {
   unlessStarting,
   type Context,
   type Verdict,
+  type Fault,
 } from './fault.ts'
 import { frozenFault } from './stopped.ts'
+import { defaultCniPaths } from '../../../node/runtime/cni-configuration.ts'
+import { socketAddress } from '../../../node/runtime/socket.ts'
+import { findFile, namesIn } from '../facts/files.ts'
+import { nodeFile, sourcesOf } from '../facts/sources.ts'
+import { credentialFault } from './connection.ts'
+import { blameExit, blameOn, checkedAtExit, failureSince } from './exit-causes.ts'
+import { blamed, findSetting, lineOf, nearestPath, suggestion, suspectsOf, titleOf, type Blame } from './places.ts'
 
-export function powerFault(node: ObservedNode): ComponentFault | undefined {
+export function powerFault(node: ObservedNode): Fault | undefined {
   if (node.machine.poweredOn) return undefined
   const since = Math.max(...node.systemd.names().map((name) => node.systemd.status(name).since))
-  return down(
-    since,
-    `Node ${code(node.spec.name)} is powered off.`,
-    step('Try to reach the node', onNode(node, 'uptime')),
-  )
+  const { name } = node.spec
+  const next = step('Try to reach the node', onNode(node, 'uptime'))
+  return { ...down(since, `Node ${code(name)} is powered off.`, next), id: `power/${name}` }
 }
 
 /** The error on which a program outside a pod last exited. */
@@ -39,7 +44,53 @@ function exitError({ cluster }: Context, instance: PlacedInstance): string | und
   return line && !(launch?.error && line.time - launch.time < 1_000) ? errorText(line) : launch?.error
 }
 
-function shellFault(context: Context, instance: PlacedInstance): ComponentFault {
+/** Adds what the program's last start says to edit. */
+function explained(context: Context, instance: PlacedInstance, fault: Fault): Fault {
+  const { node, unit, launch, component } = instance
+  const failure = failureSince(instance, unit ? node.systemd.status(unit).failedStartAt : (launch?.time ?? 0))
+  const cause = failure?.cause
+  if (cause?.reason === 'no-runtime')
+    return { ...blamed(fault, blameEndpoint(context, instance, cause.endpoint)), lacksRuntime: true }
+  const isCredentials =
+    component === 'kubelet' && cause?.reason === 'invalid-file' && cause.field === 'client-certificate'
+  const certificate = isCredentials && credentialFault(context, { ...instance, asOf: failure?.time })
+  if (certificate) return { ...fault, cause: certificate.cause, next: certificate.next, suspects: certificate.suspects }
+  return blamed(fault, blameExit(context, instance, failure), checkedAtExit)
+}
+
+/** The kubelet and its runtime name different sockets. The one that has left the default comes first. */
+function blameEndpoint(context: Context, kubelet: PlacedInstance, endpoint: string): Blame | undefined {
+  const usual = runtimeState(kubelet.node.machine).identity.socketPath
+  const client = findSetting(context, kubelet, '--container-runtime-endpoint', 'containerRuntimeEndpoint')
+  const server = findSetting(context, runtimeInstance(kubelet.node), '--address', 'grpc.address')
+  const served = server?.value || usual
+  if (socketAddress(served) === socketAddress(endpoint)) return undefined
+  if (server && socketAddress(endpoint) === socketAddress(usual))
+    return {
+      headline: `${server.says}, but the kubelet calls ${code(endpoint)}.`,
+      suspects: suspectsOf(server, client),
+    }
+  return (
+    client && {
+      headline: `${client.says}, but the runtime listens on ${code(served)}.`,
+      suspects: suspectsOf(client, server),
+    }
+  )
+}
+
+function blameCommand(context: Context, instance: PlacedInstance, executable = ''): Blame | undefined {
+  const source = sourcesOf(context.cluster, instance).findLast(({ text }) => text?.includes(`ExecStart=${executable}`))
+  const line = source?.text?.split('\n').findLastIndex((each) => each.startsWith(`ExecStart=${executable}`)) ?? -1
+  if (!source || line < 0) return undefined
+  const place = lineOf(source, line + 1)
+  const advice = suggestion(findFile(instance.node, executable) ? undefined : nearestPath(instance.node, executable))
+  return {
+    headline: `${titleOf(source)} starts ${code(executable)}, which cannot be executed.${advice}`,
+    suspects: [place.suspect, { target: nodeFile(instance.node, executable) }],
+  }
+}
+
+function shellFault(context: Context, instance: PlacedInstance): Fault {
   const { launch, node, process } = instance
   const since = Math.max(stoppedAt(context, instance), launch?.time ?? 0)
   const look = step('Look for its process', onNode(node, 'ps', '-ef'))
@@ -49,7 +100,7 @@ function shellFault(context: Context, instance: PlacedInstance): ComponentFault 
   if (!launch.error && (!ended || exitCode === 0 || exitCode > 128 || launch.time < bootedAt(node)))
     return down(since, `${subject} was stopped. It ran from a shell, so nothing restarts it.`, look)
   const error = exitError(context, instance) ?? `exit code ${exitCode}`
-  return down(since, `${subject} exits: ${code(error)}`, checkFlags(instance, ''))
+  return explained(context, instance, down(since, `${subject} exits: ${code(error)}`, checkFlags(instance, '')))
 }
 
 /** Whether a program outside a pod runs. */
@@ -59,7 +110,7 @@ export function unitFault(context: Context, instance: PlacedInstance): Verdict {
   // One without topics only logs why it cannot start.
   if (process && (process.topics().length > 0 || context.now - process.startedAt > 1_000)) return frozenFault(instance)
   if (!unit) return process ? 'starting' : shellFault(context, instance)
-  const { state, since, ended, enabled, restarts } = node.systemd.status(unit)
+  const { state, since, ended, enabled, restarts, wasKilled, execFailed, argv } = node.systemd.status(unit)
   const subject = subjectOf(instance)
   const status = step('Check the service', onNode(node, 'systemctl', 'status', unit))
   if (state === 'inactive') {
@@ -70,19 +121,20 @@ export function unitFault(context: Context, instance: PlacedInstance): Verdict {
     return down(since, `The service ${subject} ${cause}.`, status)
   }
   if (!ended) return 'starting'
-  if (ended.includes('killed'))
+  if (wasKilled)
     return down(
       since,
       `${subject} was killed. ${state === 'failed' ? 'Its unit does not restart it' : 'systemd restarts it in a few seconds'}.`,
       status,
     )
   const cause = `${subject} exits: ${code(exitError(context, instance) ?? ended)}`
-  return down(
+  const fault = down(
     stoppedAt(context, instance),
     cause,
     step('Read its log', journalctl(node, unit)),
     restarts > 0 ? 'crash-looping' : 'not running',
   )
+  return execFailed ? blamed(fault, blameCommand(context, instance, argv[0])) : explained(context, instance, fault)
 }
 
 /** Whether the runtime serves the CRI. */
@@ -95,35 +147,50 @@ export function criFault(context: Context, node: ObservedNode): Verdict {
     return unitFault(context, { ...runtime, unit, process: processOf(node.systemd.status(unit).declaration) })
   }
   if (!runtimeState(node.machine).criDisabled) return undefined
-  return degraded(
-    runningProcess(runtime)!.startedAt,
+  const { startedAt } = runningProcess(runtime)!
+  const disabled = degraded(
+    startedAt,
     `${subjectOf(runtime)} does not serve the kubelet, because ${code('disabled_plugins')} turns its CRI plugin off.`,
     step('Check its configuration', onNode(node, 'grep', 'disabled_plugins', '/etc/containerd/config.toml')),
   )
+  return {
+    ...disabled,
+    suspects: suspectsOf(findSetting(context, { ...runtime, asOf: startedAt }, 'disabled_plugins')),
+  }
 }
 
 export function podNetworkFault(context: Context, instance: PlacedInstance): Verdict {
   const { node } = instance
   const object = nodeObjectOf(context.cluster, node)
   const ready = object?.status?.conditions?.find(({ type }) => type === 'Ready')
-  if (ready?.status !== 'False' || !ready.message?.includes('NetworkPluginNotReady')) return undefined
-  const error = logOf(context.cluster, instance).findLast(({ text }) => text.includes('cni config load failed'))
+  const problem = ready?.status === 'False' && runningProcess(instance)?.view('cri')?.networkProblem
+  if (!problem) return undefined
+  const error = lastError(logOf(context.cluster, instance).filter(({ level }) => level === 'error')) ?? problem
   const since = Math.max(timeOf(ready.lastTransitionTime), bootedAt(node))
-  const cause = `${subjectOf(instance)} has no working CNI plugin${error ? `: ${code(errorText(error))}` : '.'}`
+  const cause = `${subjectOf(instance)} has no working CNI plugin: ${code(error)}`
   const next = step('Check the CNI configuration', onNode(node, 'ls', '-l', '/etc/cni/net.d'))
   const isNew =
     context.now - Math.max(timeOf(object!.metadata.creationTimestamp), bootedAt(node)) <
     (context.cluster.isByHand ? 15_000 : 60_000)
-  return isNew ? undefined : degraded(since, cause, next, 'cannot start pods')
+  if (isNew) return undefined
+  const fault = degraded(since, cause, next, 'cannot start pods')
+  const folder = findSetting(context, instance, 'cni.conf_dir', 'network_dir')
+  const { confDir } = defaultCniPaths
+  if (folder?.value && folder.value !== confDir && namesIn(node, folder.value).length === 0)
+    return blamed(fault, blameOn(folder, `, which has no files.${suggestion(nearestPath(node, folder.value))}`))
+  return { ...fault, suspects: [{ target: nodeFile(node, folder?.value || confDir) }] }
 }
 
 /** The kubelet's own service, and the runtime that it needs. */
 export function kubeletFault(context: Context, instance: PlacedInstance): Verdict {
   const own = unitFault(context, instance)
   const runtime = faultOf(criFault(context, instance.node))
-  if (!runtime || (own && !faultOf(own)?.cause.includes('CRI'))) return own
-  if (!isOnHost(runtimeInstance(instance.node))) return { ...runtime, summary: 'cannot reach the runtime' }
-  return causedBy(runtimeInstance(instance.node), runtime, own ? 'down' : 'degraded', 'cannot reach the runtime')
+  if (!runtime || (own && !faultOf(own)?.lacksRuntime)) return own
+  const [summary, server] = ['cannot reach the runtime', runtimeInstance(instance.node)]
+  const fault = isOnHost(server)
+    ? causedBy(server, runtime, own ? 'down' : 'degraded', summary)
+    : { ...runtime, summary }
+  return { ...fault, lacksRuntime: true }
 }
 
 export function sandboxFault(context: Context, { node }: PlacedInstance): Verdict {

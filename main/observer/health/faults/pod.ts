@@ -1,15 +1,14 @@
-import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import type { Container } from '../../../node/runtime/container.ts'
-import { bootedAt, folderOf, systemNamespace, timeOf } from '../facts/cluster.ts'
+import { bootedAt, folderOf, timeOf } from '../facts/cluster.ts'
 import { kubectl, kubeletLogAbout, onNode } from '../facts/commands.ts'
 import { findFile } from '../facts/files.ts'
 import { containersOf, kubeletInstance, runningProcess, type PlacedInstance } from '../facts/instances.ts'
-import { containerLines, errorText, logOf } from '../facts/logs.ts'
-import { flagsOf, settingsOf, staticPodPathOf, valueOf } from '../facts/settings.ts'
+import { containerLines, errorText } from '../facts/logs.ts'
+import { settingsOf, staticPodPathOf, valueOf } from '../facts/settings.ts'
 import {
+  askKubelet,
   causedBy,
   code,
-  degraded,
   down,
   faultOf,
   readLog,
@@ -19,15 +18,31 @@ import {
   unlessStarting,
   type Context,
   type Verdict,
+  type Fault,
 } from './fault.ts'
 import { kubeletFault } from './node.ts'
 import { heldKubeletFault } from './stopped.ts'
+import { componentDeclarations } from '../../../../preload/contract/components.ts'
+import { isField } from '../facts/file-fields.ts'
+import { nodeFile, systemObject } from '../facts/sources.ts'
+import { blameExit, blameOn, checkedAtExit, failureSince } from './exit-causes.ts'
+import {
+  blamed,
+  findPlaces,
+  findSetting,
+  nearest,
+  nearestPath,
+  suggestion,
+  suspectsOf,
+  titleOf,
+  type Blame,
+} from './places.ts'
+import { probeFault } from './probes.ts'
+import { withRestart } from './reread.ts'
+import { podFailure, workerOf } from '../facts/pod-workers.ts'
 
 /** A container that exits sooner has failed to start. */
 const startMs = 2_000
-
-const podKey = ({ pod, podName }: PlacedInstance): string =>
-  `${pod?.metadata.namespace ?? (pod ? 'default' : systemNamespace)}/${podName}`
 
 /**
  * Whether the instance's container runs. `dependencyFault` explains a container that ran for a while, since a
@@ -49,7 +64,7 @@ export function containerFault(context: Context, instance: PlacedInstance, depen
   const kubelet = kubeletInstance(node)
   const supervisor = kubeletFault(context, kubelet)
   if (supervisor) return supervisor === 'starting' ? supervisor : causedBy(kubelet, supervisor, 'down', 'not running')
-  const waiting = heldKubeletFault(instance, since) ?? waitingFault(instance, since)
+  const waiting = heldKubeletFault(instance, since) ?? pullFault(context, instance, since)
   if (waiting) return waiting
   if (failedToStart) return exitFault(context, instance, exited, since)
   if (exited && exited === newest && isCurrent(instance, exited)) {
@@ -67,47 +82,50 @@ function isCurrent({ node }: PlacedInstance, { log }: Container): boolean {
   return workers.some(({ uid, state }) => state === 'sync' && log.path.includes(uid))
 }
 
-function manifestFault(instance: PlacedInstance, manifest: string, since: number): ComponentFault {
+function manifestFault(instance: PlacedInstance, manifest: string, since: number): Fault {
   const { node } = instance
-  const path = code(`${folderOf(node)}/${manifest}`)
-  const [, error] = node.manifests.problemOf(manifest)!.split(' is invalid: ')
-  return error
-    ? down(
-        since,
-        `The manifest ${path} on ${node.spec.name} is invalid: ${code(error)}`,
+  const target = nodeFile(node, `${folderOf(node)}/${manifest}`)
+  const error = node.manifests.errorOf(manifest)
+  const [cause, next] = error
+    ? [
+        `The manifest ${titleOf({ target })} is invalid: ${code(error.message)}`,
         step('Read the kubelet’s log', kubeletLogAbout(node, 'manifest')),
-      )
-    : down(
-        since,
-        `The manifest ${path} is missing on ${node.spec.name}, so the kubelet does not run it.`,
+      ]
+    : [
+        `The manifest ${code(target.path)} is missing on ${node.spec.name}, so the kubelet does not run it.`,
         step('List the static pods', onNode(node, 'ls', folderOf(node))),
-      )
+      ]
+  return { ...down(since, cause, next), suspects: [{ target }] }
 }
 
-function askKubelet({ node, manifest, process, podName }: PlacedInstance): ComponentFault['next'] {
-  return manifest
-    ? step('Read the kubelet’s log', kubeletLogAbout(node, process))
-    : step('Read the pod’s events', kubectl('describe', 'pod', podName!))
-}
-
-function workerError(instance: PlacedInstance): string | undefined {
-  const workers = instance.node.machine.process('kubelet')?.view('workers')
-  return workers?.find(({ pod, state }) => pod === podKey(instance) && state === 'sync')?.lastError
-}
-
-function waitingFault(instance: PlacedInstance, since: number): ComponentFault | undefined {
-  if (!/ErrImage|ImagePull|InvalidImageName|pull|image name|reference format/i.test(workerError(instance) ?? ''))
-    return undefined
+function pullFault(context: Context, instance: PlacedInstance, since: number): Fault | undefined {
+  const failure = containersOf(instance).length === 0 && podFailure(context, instance, 'pull')
+  if (!failure) return undefined
   const image = code(instance.pod?.spec?.containers[0]?.image ?? '')
-  return down(since, `The image ${image} of ${subjectOf(instance)} cannot be pulled.`, askKubelet(instance))
+  const cause = `The image ${image} of ${subjectOf(instance)} cannot be pulled.${suggestion(failure.similar?.[0])}`
+  const suspects = suspectsOf(findSetting(context, instance, 'spec.containers[0].image'))
+  return { ...down(since, cause, askKubelet(instance)), suspects }
 }
 
-function exitFault(context: Context, instance: PlacedInstance, container: Container, since: number): ComponentFault {
+/** A container that does not run the component's binary. */
+function blameCommand(context: Context, instance: PlacedInstance): Blame | undefined {
+  const place = findSetting(context, instance, 'spec.containers[0].command[0]')
+  const { process } = componentDeclarations[instance.component]
+  const name = place?.value.split('/').at(-1)
+  if (name !== process) return blameOn(place, `, not ${code(process)}.`)
+  const image = findSetting(context, instance, 'spec.containers[0].image')
+  return image?.value.includes(process) ? undefined : blameOn(image, `, which is not an image of ${process}.`)
+}
+
+const blameMemory = (context: Context, instance: PlacedInstance): Blame | undefined =>
+  blameOn(findSetting(context, instance, 'spec.containers[0].resources.limits.memory'), '.')
+
+function exitFault(context: Context, instance: PlacedInstance, container: Container, since: number): Fault {
   const { reason, message, exitCode, config, log, startedAt, finishedAt, stopping } = container
   const subject = subjectOf(instance)
   const isShort = !startedAt || finishedAt - startedAt < startMs
   const summary = config.attempt > 0 && isShort ? 'crash-looping' : 'not running'
-  const fault = (cause: string, next: ComponentFault['next']): ComponentFault => down(since, cause, next, summary)
+  const fault = (cause: string, next: Fault['next']): Fault => down(since, cause, next, summary)
   const inspect = step(
     'Inspect the container',
     instance.manifest
@@ -117,10 +135,19 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
         }
       : kubectl('describe', 'pod', instance.podName!),
   )
-  if (reason === 'OOMKilled') return fault(`${subject} ran out of memory and was killed (${code(reason)}).`, inspect)
+  if (reason === 'OOMKilled')
+    return blamed(
+      fault(`${subject} ran out of memory and was killed (${code(reason)}).`, inspect),
+      blameMemory(context, instance),
+    )
   const lines = containerLines(log).filter(({ time }) => finishedAt - time < startMs)
   if (lines.length === 0 && message)
-    return fault(`${subject} cannot start: ${code(message.replace(/^.*(?=exec: )/, ''))}`, inspect)
+    return blamed(
+      fault(`${subject} cannot start: ${code(message.replace(/^.*(?=exec: )/, ''))}`, inspect),
+      blameCommand(context, instance),
+      ['its image is on the node', 'its volumes are mounted'],
+    )
+  const failure = failureSince(instance, startedAt)
   const line = lines.findLast(({ level }) => level === 'error') ?? (isShort ? lines.at(-1) : undefined)
   if (!line || stopping)
     return fault(
@@ -128,19 +155,17 @@ function exitFault(context: Context, instance: PlacedInstance, container: Contai
       inspect,
     )
   const error = errorText(line).replace(/^Error: /, '')
-  if (/^leaderelection lost/i.test(error))
+  if (failure?.cause?.reason === 'lost-lease')
     return fault(
       `${subject} could not renew its leader Lease, so it exited. The kubelet restarts it after a back-off.`,
       readLog(context, instance),
     )
-  if (error.includes('KubeProxyConfiguration.Mode')) {
-    const mode = code(`mode: ${valueOf(settingsOf(context.cluster, instance), 'mode') ?? '""'}`)
-    const cause = `${subject} exits on an unknown proxy mode. The ConfigMap ${code('kube-proxy')} has ${mode}.`
-    return fault(cause, readLog(context, instance))
-  }
-  const path = /(?:open|stat) (\/\S+): no such file/.exec(error)?.[1]
-  const hint = path && findFile(instance.node, path) ? ' The node has that file; check the pod’s volumes.' : ''
-  return fault(`${subject} exits: ${code(error)}${hint}`, readLog(context, instance))
+  const symptom = fault(`${subject} exits: ${code(error)}`, readLog(context, instance))
+  return blamed(
+    symptom,
+    blameExit(context, instance, failure) ?? (failure ? undefined : blameCommand(context, instance)),
+    checkedAtExit,
+  )
 }
 
 /** For a pod that has no container yet, or whose container runs something else. */
@@ -152,70 +177,80 @@ function stuckFault(
 ): Verdict {
   const { node, manifest } = instance
   const subject = subjectOf(instance)
-  const kubelet = kubeletInstance(node)
+  const found = kubeletInstance(node)
+  const kubelet = { ...found, asOf: runningProcess(found)?.startedAt }
   if (manifest) {
     const settings = settingsOf(context.cluster, kubelet)
     const folder = staticPodPathOf(context.cluster, kubelet)
-    if (folder !== folderOf(node))
-      return down(
-        since,
-        `The kubelet on ${node.spec.name} does not read ${code(folderOf(node))}: its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`,
-        step(
-          'Check the kubelet’s configuration',
-          onNode(node, 'grep', 'staticPodPath', valueOf(settings, '--config') ?? '/var/lib/kubelet/config.yaml'),
-        ),
-      )
+    if (folder !== folderOf(node)) {
+      const cause = `The kubelet on ${node.spec.name} does not read ${code(folderOf(node))}: its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`
+      const config = valueOf(settings, '--config') ?? '/var/lib/kubelet/config.yaml'
+      const next = step('Check the kubelet’s configuration', onNode(node, 'grep', 'staticPodPath', config))
+      const place = findSetting(context, kubelet, '--pod-manifest-path', 'staticPodPath')
+      const suspects = [place?.suspect ?? { target: nodeFile(node, config), field: 'staticPodPath' }]
+      return withRestart(context, kubelet, {
+        ...down(since, cause, next),
+        id: `static-pods/${node.spec.name}`,
+        suspects,
+        wanted: folderOf(node),
+      })
+    }
   } else {
     const cutOff = faultOf(context.verdictOf(kubelet))
     if (cutOff) return causedBy(kubelet, cutOff, 'down', 'not running')
   }
   if (container?.state === 'running') {
     const cause = `The container of ${subject} runs ${code(container.command[0] ?? '')} from ${code(container.config.image)}, but the component has not started.`
-    return context.now - container.startedAt < 30_000 ? 'starting' : down(since, cause, readLog(context, instance))
+    return context.now - container.startedAt < 30_000
+      ? 'starting'
+      : blamed(down(since, cause, readLog(context, instance)), blameCommand(context, instance), ['its container runs'])
   }
-  const error = loggedError(context, instance, since) ?? workerError(instance)
+  const worker = workerOf(instance)
+  const error = worker?.obstacle ?? worker?.lastError
   // After a repair, the time without a container counts from the manifest's change.
   if (manifest && context.now - node.manifests.changedAt < 10_000) return 'starting'
   const cause = `The kubelet has not started ${subject}${error ? `: ${code(error)}` : '.'}`
-  return unlessStarting(context, error ? 20_000 : 60_000, down(since, cause, askKubelet(instance)))
+  const blame = blameSetup(context, instance) ?? blameRequests(context, instance)
+  const fault = blamed(down(since, cause, askKubelet(instance)), blame, [
+    'the kubelet and the runtime run',
+    'no image pull has failed',
+  ])
+  return unlessStarting(context, error ? 20_000 : 60_000, fault)
 }
 
-/** What the kubelet last logged about the pod. Unlike an Event, this needs no API. */
-function loggedError({ cluster }: Context, instance: PlacedInstance, since: number): string | undefined {
-  const about = `pod="${podKey(instance)}"`
-  const lines = logOf(cluster, kubeletInstance(instance.node))
-  const line = lines.findLast(
-    ({ time, text }) => time >= since && text.includes(about) && /^"(Volume|Pod admission)/.test(text),
+function blameSetup(context: Context, instance: PlacedInstance): Blame | undefined {
+  const failure = podFailure(context, instance, 'setup')
+  if (failure?.reason === 'missing-object' && failure.kind === 'ConfigMap')
+    return {
+      headline: `The ConfigMap ${code(failure.name)} does not exist.`,
+      suspects: [{ target: systemObject('ConfigMap', failure.name) }],
+    }
+  const volumes = instance.pod?.spec?.volumes
+  if (!Array.isArray(volumes)) return undefined
+  const names = volumes.map((volume) => volume?.name)
+  const [mount] = findPlaces(
+    context,
+    instance,
+    (field) => isField(field, 'volumeMounts.name') && !names.includes(field.value),
   )
-  return line && errorText(line).replace('Volume operation failed: ', '')
+  if (mount) return blameOn(mount, `, but no such volume.${suggestion(nearest(mount.value, names))}`)
+  if (failure?.reason !== 'host-path') return undefined
+  const at = `spec.volumes[${names.indexOf(failure.volume ?? '')}].hostPath`
+  const [path, type] = [findSetting(context, instance, `${at}.path`), findSetting(context, instance, `${at}.type`)]
+  if (!path) return undefined
+  if (type && findFile(instance.node, path.value))
+    return { headline: `${type.says}, which ${code(path.value)} is not.`, suspects: suspectsOf(type, path) }
+  const advice = suggestion(nearestPath(instance.node, path.value))
+  return {
+    headline: `${path.says}, which does not exist.${advice}`,
+    suspects: [path.suspect, { target: nodeFile(instance.node, path.value) }],
+  }
 }
 
-export function probeFault(context: Context, instance: PlacedInstance): ComponentFault | undefined {
-  const probe = instance.node.machine
-    .process('kubelet')
-    ?.view('probes')
-    ?.find(
-      ({ pod, result, run, lastOutput }) =>
-        pod === podKey(instance) && result.toLowerCase() !== 'success' && lastOutput && run >= 3,
-    )
-  const startedAt = containersOf(instance)[0]?.startedAt ?? context.now
-  if (!probe || (probe.lastAt ?? 0) - Math.max(startedAt, context.disturbedAt) < 20_000) return undefined
-  const cause = `${subjectOf(instance)} fails its ${probe.type} probe: ${code(probe.lastOutput.replace(/^Get ".*?": /, ''))}`
-  const next = instance.manifest
-    ? step(
-        'Compare its ports and probes',
-        onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${folderOf(instance.node)}/${instance.manifest}`),
-      )
-    : askKubelet(instance)
-  const port = valueOf(flagsOf(instance), '--secure-port')
-  const hasMoved = port !== undefined && probe.lastOutput.includes('refused') && !probe.lastOutput.includes(`:${port}`)
-  const fault = degraded(
-    startedAt,
-    hasMoved ? `${cause} It has ${code(`--secure-port=${port}`)}.` : cause,
-    next,
-    'not ready',
-  )
-  // A static pod's clients connect to it whether or not it is ready.
-  const isReached = instance.manifest && !(instance.component === 'api-server' && hasMoved && port !== '6443')
-  return isReached ? { ...fault, extent: 'probe' } : fault
+function blameRequests(context: Context, instance: PlacedInstance): Blame | undefined {
+  const resource = workerOf(instance)?.lackingResource
+  const place = resource
+    ? findSetting(context, instance, `spec.containers[0].resources.requests.${resource}`)
+    : undefined
+  return blameOn(place, ', which is more than the node has left.')
 }

@@ -11,6 +11,7 @@ import {
   type RuleResult,
 } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
+import { nodeLackIn } from './failure-messages.ts'
 
 const pressures = { MemoryPressure: 'memory', DiskPressure: 'disk space', PIDPressure: 'process IDs' }
 
@@ -30,9 +31,10 @@ export function diagnoseNode(node: Stored<'Node'>): RuleResult {
         'Check the node and its kubelet',
         'systemctl status kubelet',
       )
-    if (/network|cni/i.test(notReady.message ?? ''))
+    const lack = nodeLackIn(notReady.message)
+    if (lack === 'network')
       return finding('has no working CNI plugin', 'Check the CNI configuration', 'ls /etc/cni/net.d')
-    if (/runtime|PLEG/.test(notReady.message ?? '')) {
+    if (lack === 'runtime') {
       const unit = node.status?.nodeInfo?.containerRuntimeVersion.startsWith('cri-o') ? 'crio' : 'containerd'
       return finding('cannot reach the container runtime', 'Check the runtime', `systemctl status ${unit}`)
     }

@@ -314,3 +314,19 @@ export function failureInMessages<S extends Typed.Stage>(
 export function failureEvidence(subject: FailureSubject, stage: Typed.Stage): Evidence[] {
   return readers[stage].find(subject)?.evidence ?? []
 }
+
+/** What a kubelet lacks, from the message of its Ready condition. */
+export const nodeLackIn = (message = ''): 'network' | 'runtime' | undefined =>
+  firstMatch<'network' | 'runtime'>(
+    [
+      [/network|cni/i, 'network'],
+      [/runtime|PLEG/, 'runtime'],
+    ],
+    message,
+  )
+
+/** The lines of a `/readyz` response that report a failed check, and those checks' names. */
+export function failedChecksIn(body: string): { readonly text: string; readonly names: readonly string[] } {
+  const lines = [...body.matchAll(/^\[-\](\S+).*/gm)]
+  return { text: lines.map(([line]) => line).join('\n'), names: lines.map(([, name = '']) => name) }
+}

@@ -1,0 +1,81 @@
+import type { ShellCommand, Suspect } from '../../../../preload/contract/finding.ts'
+import { configMapAt } from '../facts/settings.ts'
+import { kubectl, onNode } from '../facts/commands.ts'
+import { fileFields } from '../facts/file-fields.ts'
+import { readFile } from '../facts/files.ts'
+import { runningProcess, type PlacedInstance } from '../facts/instances.ts'
+import { isNodeFile, sourcesOf } from '../facts/sources.ts'
+import { failureSince } from './exit-causes.ts'
+import { code, step, subjectOf, type Context, type Fault } from './fault.ts'
+import { titleOf, workloadOf } from './places.ts'
+
+/** Makes an instance read a changed file. Undefined if no command does, as for a program that a shell started. */
+export function rereadCommands(
+  { cluster }: Context,
+  instance: PlacedInstance,
+  path?: string,
+): ShellCommand[] | undefined {
+  const { node, unit, manifest, process } = instance
+  const role = sourcesOf(cluster, instance).find(({ target }) => isNodeFile(target) && target.path === path)?.role
+  if (role === 'manifest') return []
+  if (unit) {
+    const isUnitFile = role === 'unit' || role === 'drop-in' || path?.includes('/systemd/')
+    return [
+      ...(isUnitFile ? [onNode(node, 'systemctl', 'daemon-reload')] : []),
+      ...(node.systemd.status(unit).state === 'failed' ? [onNode(node, 'systemctl', 'reset-failed', unit)] : []),
+      onNode(node, 'systemctl', 'restart', unit),
+    ]
+  }
+  // A new kubelet has forgotten the back-off.
+  if (manifest && !runningProcess(instance)) return [onNode(node, 'systemctl', 'restart', 'kubelet')]
+  if (manifest) return [{ node: node.spec.name, script: `crictl stop $(crictl ps -q --name ${process})` }]
+  const workload = workloadOf(instance)
+  return workload && [kubectl('rollout', 'restart', workload.kind.toLowerCase(), workload.name)]
+}
+
+/** Whether the suspect has been edited since the instance read it. */
+function hasChanged({ cluster }: Context, { node }: PlacedInstance, suspect: Suspect, readAt: number): boolean {
+  const { target, field, value } = suspect
+  if (!isNodeFile(target)) {
+    if (target.kind !== 'ConfigMap' || value === undefined) return false
+    const lines = Object.values(configMapAt(cluster, target.name)?.data ?? {}).flatMap((text) => text.split('\n'))
+    return !lines.some((line) => line.trim() === value)
+  }
+  if (target.machine !== node.spec.name) return false
+  const [then, now] = [readFile(node, target.path, readAt), readFile(node, target.path)]
+  if (then === now || field === undefined) return then !== now
+  if (field.startsWith('line ')) return !now?.split('\n').some((line) => line.trim() === value)
+  const valueIn = (text = ''): string | undefined => fileFields(text).findLast(({ name }) => name === field)?.value
+  return valueIn(then) !== valueIn(now)
+}
+
+function needsReload({ node: { systemd } }: PlacedInstance, unit: string): boolean {
+  const service = systemd.services().find(({ name }) => name === unit)
+  return service !== undefined && systemd.needsReload(service)
+}
+
+/** For a fault whose file has been edited since: the next step is a restart, not another edit. */
+export function withRestart(context: Context, instance: PlacedInstance, fault: Fault): Fault {
+  if (fault.dependency) return fault
+  const { node, unit } = instance
+  const subject = subjectOf(instance)
+  if (unit && !fault.suspects?.length && fault.checked && needsReload(instance, unit))
+    return {
+      ...fault,
+      cause: `The unit files of ${subject} have changed, but systemd uses the old ones until ${code('systemctl daemon-reload')}. ${fault.cause}`,
+      next: step('Reload the unit files', onNode(node, 'systemctl', 'daemon-reload')),
+      checked: undefined,
+    }
+  const readAt = runningProcess(instance)?.startedAt ?? failureSince(instance, 0)?.time
+  const suspect = readAt && fault.suspects?.find((each) => hasChanged(context, instance, each, readAt))
+  if (!suspect) return fault
+  const { target } = suspect
+  const command = rereadCommands(context, instance, isNodeFile(target) ? target.path : undefined)?.[0]
+  if (!command && !instance.launch) return fault
+  return {
+    ...fault,
+    cause: `${titleOf({ target })} has changed, but ${subject} reads it only when it starts. Restart it.`,
+    next: command ? step('Restart it', command) : fault.next,
+    suspects: undefined,
+  }
+}

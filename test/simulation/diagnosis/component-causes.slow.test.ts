@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest'
+import { emptySpec, haSpec, standardSpec } from '../../../main/cluster/spec/spec.ts'
+import type { ComponentFault } from '../../../preload/contract/component-health.ts'
+import { commandText } from '../../../renderer/shared/commands/shell-command.ts'
+import { healthLab } from './component-health-lab.ts'
+
+type Lab = ReturnType<typeof healthLab>
+
+const faultsOf = (lab: Lab): ComponentFault[] =>
+  lab
+    .survey()
+    .view()
+    .problems.map(({ fault }) => fault)
+const changeOf = ({ history }: ComponentFault) => (history?.worked ? history.change : undefined)
+
+async function started(spec = standardSpec('test', 1, 1)): Promise<Lab> {
+  const lab = healthLab(spec)
+  await lab.healthy()
+  await lab.run('sleep 20')
+  return lab
+}
+
+async function onlyFault(lab: Lab, script: string): Promise<ComponentFault> {
+  await lab.perform([script])
+  const faults = faultsOf(lab)
+  expect(faults.map(({ cause }) => cause)).toHaveLength(1)
+  return faults[0]!
+}
+
+async function undo(lab: Lab, fault: ComponentFault): Promise<void> {
+  await lab.perform(changeOf(fault)!.undo!.map(commandText))
+  await lab.healthy()
+}
+
+test('a slip is named, and its undo keeps a harmless later edit', async () => {
+  const lab = await started()
+  const path = '/etc/kubernetes/manifests/kube-scheduler.yaml'
+  const fault = await onlyFault(
+    lab,
+    `sed -i s/leader-elect=/leader-elekt=/ ${path}; sleep 20; sed -i 's/tier: .*/tier: main/' ${path}; sleep 20`,
+  )
+  expect(fault.cause).toContain('Did you mean `--leader-elect`?')
+  expect(fault.suspects).toEqual([
+    { target: { machine: 'controlplane', path }, field: '--leader-elekt', value: 'true' },
+  ])
+  expect(changeOf(fault)).toMatchObject({
+    author: 'root (sed)',
+    fields: [{ path: '--leader-elect' }, { path: '--leader-elekt' }],
+  })
+  await undo(lab, fault)
+  expect((await lab.run(`cat ${path}`)).output).toContain('tier: main')
+
+  await undo(lab, await onlyFault(lab, `sleep 10; mv ${path} /root; sleep 20`))
+  await undo(lab, await onlyFault(lab, `sleep 10; rm ${path}; sleep 20`))
+})
+
+test('a corrected file says what to restart', async () => {
+  const lab = await started()
+  const edit = (sed: string): string => `ssh worker-1 sed -i ${sed} /etc/kubernetes/kubelet.conf`
+  const broken = await onlyFault(lab, `${edit('s/:6443/:6553/')}; ssh worker-1 systemctl restart kubelet; sleep 30`)
+  expect(broken.suspects).toMatchObject([{ field: 'clusters[0].cluster.server' }])
+  const { cause, next } = await onlyFault(lab, `${edit('s/:6553/:6443/')}; sleep 5`)
+  expect(cause).toMatch(/kubelet\.conf.* has changed.*Restart it/)
+  await lab.perform([commandText(next.command)])
+  await lab.healthy()
+})
+
+test('a stopped runtime and the kubelet that exits for lack of it are one problem', async () => {
+  const script = `ssh worker-1 'systemctl stop containerd; systemctl restart kubelet'; sleep 80`
+  expect((await onlyFault(await started(), script)).cause).toContain('containerd on worker-1 was stopped')
+})
+
+test('a forwarding loop names its line of the Corefile', async () => {
+  const kubectl = 'kubectl -n kube-system'
+  const script = `${kubectl} get configmap coredns -o yaml | sed 's|/etc/resolv.conf|127.0.0.1|' | ${kubectl} replace -f -
+    ${kubectl} delete pods -l k8s-app=kube-dns; sleep 40`
+  const { cause, suspects } = await onlyFault(await started(), script)
+  expect(cause).toMatch(/^Line 13 of `Corefile` in the ConfigMap `coredns`/)
+  expect(suspects).toMatchObject([
+    { target: { name: 'coredns' }, field: 'data.Corefile', value: 'forward . 127.0.0.1 {' },
+  ])
+})
+
+test('a partition is one problem, which names the machine that is cut off', async () => {
+  const lab = await started(haSpec('test', 1, 1))
+  const others = [...lab.cluster.nodes.keys()].filter((name) => name !== 'controlplane')
+  await lab.perform(others.map((b) => ({ type: 'partition', a: 'controlplane', b })))
+  expect((await onlyFault(lab, 'sleep 70')).cause).toMatch(/^A network partition separates `controlplane` from/)
+})
+
+test('a program that was tried and deleted is no problem', async () => {
+  const lab = healthLab(emptySpec('test', 1))
+  const download = 'curl -sL https://github.com/etcd-io/etcd/releases/download/v3.6.8/etcd-v3.6.8-linux-amd64.tar.gz'
+  await onlyFault(lab, `${download} | tar -xz --strip-components 1 -C /usr/local/bin; timeout 5 etcd || true`)
+  await lab.perform(['rm /usr/local/bin/etcd'])
+  expect(faultsOf(lab)).toEqual([])
+})
