@@ -28,10 +28,12 @@ export class TrialLab {
   cluster: Cluster
   #run: RunCommand
   readonly #seed: number
+  readonly #workers: number
   readonly #folder: string | undefined
 
   /** Only a stored lab can restart. */
-  constructor(seed: number, isStored: boolean) {
+  constructor(seed: number, isStored: boolean, workers = 2) {
+    this.#workers = workers
     this.#seed = seed
     this.#folder = isStored ? mkdtempSync(join(tmpdir(), 'orrery-mutants-')) : undefined
     this.cluster = this.#create(epoch)
@@ -39,7 +41,7 @@ export class TrialLab {
   }
 
   #create(startTime: number): Cluster {
-    const spec = standardSpec('mutants', this.#seed, 2)
+    const spec = standardSpec('mutants', this.#seed, this.#workers)
     const folder = this.#folder
     return new Cluster({
       spec: { ...spec, machines: spec.machines.map((machine) => ({ ...machine, ...roomy })) },
@@ -61,11 +63,17 @@ export class TrialLab {
   }
 
   async restart(): Promise<void> {
+    await this.reopen()
+    await this.cluster.kernel.settle(this.cluster.ready)
+  }
+
+  /** Does not wait for the cluster, which may never become ready. */
+  async reopen(): Promise<void> {
     const startTime = this.now() + 1_000
     await this.cluster.stop()
     this.cluster = this.#create(startTime)
     this.#run = commandRunner(this.cluster, new ConsoleSessions(this.cluster))
-    await this.boot()
+    this.cluster.boot()
   }
 
   async close(): Promise<void> {
