@@ -28,12 +28,16 @@ const fieldsOf = ({ hunks, before = '', after = '' }: Step): Change['fields'] =>
 function stepsAt({ node }: PlacedInstance, path: string): Step[] {
   const edits = editsOf(node).filter((edit) => edit.path === path || edit.path.startsWith(`${path}/`))
   return edits.flatMap((edit, index) => {
-    const next = edits.slice(index + 1).find((each) => each.path === edit.path)
-    const [before, after] = [edit.before, next ? next.before : readFile(node, edit.path)]
+    const isSameFile = (each: FileEdit): boolean => each.path === edit.path
+    const next = edits.slice(index + 1).find(isSameFile)
+    // Moving a file away and back, as one does to restart a static pod, is one edit.
+    if (next && next.before === undefined) return []
+    const before = edit.before ?? edits.slice(0, index).findLast(isSameFile)?.before
+    const after = next ? next.before : readFile(node, edit.path)
     const hunks = hunksOf(before ?? '', after ?? '').filter(
       (hunk) => changesOf(hunk, before ?? '', after ?? '').length > 0,
     )
-    return hunks.length > 0 ? { ...edit, after, hunks } : []
+    return hunks.length > 0 ? { ...edit, before, after, hunks } : []
   })
 }
 
