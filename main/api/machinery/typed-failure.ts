@@ -1,10 +1,14 @@
 /** Carries the cause of a failure, as data, from the code that throws to the observer. Clients never see it. */
 import type { Failures, ObjectFailure, Stage } from '../../../preload/contract/object-failure.ts'
 import type { Trace } from '../../kernel/trace.ts'
-import type { KubeObject } from './object.ts'
 
 export interface FailureReport extends ObjectFailure {
   readonly name: 'object-failure'
+}
+
+interface SubjectMetadata {
+  readonly uid?: string | undefined
+  readonly annotations?: Readonly<Record<string, string>> | undefined
 }
 
 const causes = new WeakMap<object, Pick<ObjectFailure, 'stage' | 'failure'>>()
@@ -27,7 +31,7 @@ export function failureIn<S extends Stage>(error: unknown, stage: S): Failures[S
 }
 
 /** A kubelet knows a static pod by a UID of its own, which the mirror pod has in an annotation. */
-export function failureSubject({ uid = '', annotations }: Partial<KubeObject['metadata']>): string {
+export function failureSubject({ uid = '', annotations }: SubjectMetadata): string {
   return annotations?.['kubernetes.io/config.mirror'] ?? uid
 }
 

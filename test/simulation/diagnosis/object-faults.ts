@@ -120,10 +120,14 @@ const crashing: Fault[] = [
   },
   {
     name: 'mount-path',
-    container: { ...busybox('httpd', '-f', '-h', '/pages'), ...mount('/pagez') },
+    container: {
+      ...busybox('httpd', '-f', '-h', '$(ROOT)'),
+      env: [{ name: 'ROOT', value: '/pages' }],
+      ...mount('/pagez'),
+    },
     pod: { volumes: [{ name: 'conf', emptyDir: {} }] },
     cause: 'mounted at `/pagez`',
-    suspects: ['Deployment ~0.volumeMounts[0].mountPath=/pagez', 'Deployment ~0.command[3]=/pages'],
+    suspects: ['Deployment ~0.volumeMounts[0].mountPath=/pagez', 'Deployment ~0.env[0].value=/pages'],
     ...crash,
   },
   {
@@ -152,6 +156,21 @@ const crashing: Fault[] = [
     container: { image: 'postgres:17', env: [{ name: 'POSTGRES_PASWORD', value: 'x' }] },
     cause: 'POSTGRES_PASSWORD',
     suspects: ['Deployment ~0.env[0].name=POSTGRES_PASWORD'],
+    ...crash,
+  },
+  {
+    name: 'read-only',
+    container: { ...busybox('touch', '/etc/lock'), securityContext: { readOnlyRootFilesystem: true } },
+    cause: 'cannot write `/etc/lock`',
+    suspects: ['Deployment ~0.securityContext.readOnlyRootFilesystem=true'],
+    ...crash,
+  },
+  {
+    name: 'user',
+    container: busybox('touch', '/etc/lock'),
+    pod: { securityContext: { runAsUser: 1000 } },
+    cause: 'no permission for `/etc/lock`',
+    suspects: ['Deployment ~.securityContext.runAsUser=1000'],
     ...crash,
   },
   {
@@ -352,6 +371,25 @@ const refused: Fault[] = [
     ],
     cause: 'by ValidatingAdmissionPolicy `no-pods`',
     suspects: ['Deployment ~', 'ValidatingAdmissionPolicy'],
+  },
+  {
+    name: 'webhook',
+    others: [
+      object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'guard', {
+        webhooks: [
+          {
+            name: 'guard.example.com',
+            admissionReviewVersions: ['v1'],
+            sideEffects: 'None',
+            namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'webhook' } },
+            rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
+            clientConfig: { service: { namespace: 'webhook', name: 'gone' } },
+          },
+        ],
+      }),
+    ],
+    cause: '`guard.example.com`',
+    suspects: ['ValidatingWebhookConfiguration webhooks[0].clientConfig.service.name=gone'],
   },
   {
     name: 'default-limit',

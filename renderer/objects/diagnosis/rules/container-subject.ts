@@ -33,3 +33,11 @@ export function containerField(
 ): Suspect {
   return podField(object, [...path, ...field], snapshot, shown)
 }
+
+/** A security setting of the container, or else of its pod. */
+export function securityField(subject: ContainerSubject, name: 'runAsUser' | 'runAsNonRoot'): Suspect {
+  const { object: pod, spec, snapshot } = subject
+  return spec.securityContext?.[name] === undefined && pod.spec?.securityContext?.[name] !== undefined
+    ? podField(pod, ['spec', 'securityContext', name], snapshot)
+    : containerField(subject, ['securityContext', name])
+}

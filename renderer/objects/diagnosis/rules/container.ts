@@ -6,7 +6,7 @@ import type { Snapshot, Stored } from '../snapshot.ts'
 import { podField } from '../suspects.ts'
 import { fixStep, withoutValue } from './advice.ts'
 import { mountedFiles } from './container-inputs.ts'
-import { containerField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { containerField, securityField, type ContainerSubject, type Lead } from './container-subject.ts'
 import { failureEvidence } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { imageFailure } from './image.ts'
@@ -45,14 +45,6 @@ export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Find
     }
   }
   return symptom
-}
-
-/** A security setting of the container, or else of its pod. */
-function securityField(subject: ContainerSubject, name: 'runAsUser' | 'runAsNonRoot'): Lead['suspects'][0] {
-  const { object: pod, spec, snapshot } = subject
-  return spec.securityContext?.[name] === undefined && pod.spec?.securityContext?.[name] !== undefined
-    ? podField(pod, ['spec', 'securityContext', name], snapshot)
-    : containerField(subject, ['securityContext', name])
 }
 
 function commandLead(subject: ContainerSubject, command: string, why: string): Lead {

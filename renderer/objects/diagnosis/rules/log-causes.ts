@@ -14,13 +14,14 @@ import {
   variablesOf,
   type Occurrence,
 } from './container-inputs.ts'
-import { containerField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { containerField, securityField, type ContainerSubject, type Lead } from './container-subject.ts'
 
 const errorWords =
   /error|emerg|fatal|panic|fail|invalid|illegal|unknown|unrecogni|unexpected|cannot|can't|can not|could not|couldn't|unable|not found|no such|not exist|denied|read-only|\bbad\b|missing|required|must |not set|unbound|^>>> /i
 const harmless = /\b(info|notice|debug|warn|warning)\b[\]:]/i
-/** The address may be right and the server down, so a failing call explains these better. */
-const networkError = /connect|timed? ?out|refused|unreachable|resolve|bad address/i
+/** What these quote may be right, with the fault at the other end. A failing call explains them better. */
+const callError =
+  /connect|timed? ?out|refused|unreachable|resolve|bad address|authenticat|access denied|forbidden|unauthori/i
 const absence = /no such file|not found|not exist|nonexistent|can't cd/i
 const unsetWords =
   /not (set|defined|specified|provided)|unset|unbound|undefined|required|missing|must|specify|KeyError/i
@@ -62,7 +63,7 @@ function inMountedFile(error: string, subject: ContainerSubject): Lead | undefin
   const line = file.text.split('\n')[number - 1]?.trim()
   if (line === undefined && /denied|read-only/i.test(error)) return undefined
   // A script in the file may only be reporting that something else failed.
-  if (line === undefined && networkError.test(error)) return undefined
+  if (line === undefined && callError.test(error)) return undefined
   const place = line === undefined ? file.place : `line ${number} of ${file.place}`
   return {
     why: `Its error points to ${place}${file.isSecret ? '' : `: ${quoted(error)}`}.`,
@@ -102,6 +103,37 @@ function besideMount(error: string, subject: ContainerSubject): Lead | undefined
   return undefined
 }
 
+/** The error names a path that the pod's own settings keep the container from writing. */
+function notWritable(error: string, subject: ContainerSubject): Lead | undefined {
+  const { object: pod, spec } = subject
+  const path = pathsIn(error).at(-1)
+  if (!path) return undefined
+  const mounts = spec.volumeMounts ?? []
+  const index = mounts.findLastIndex(({ mountPath }) => `${path}/`.startsWith(mountPath.replace(/\/?$/, '/')))
+  const isReadOnly = /read-only file system/i.test(error)
+  const opening = `It cannot write ${code(path)}`
+  if (isReadOnly && mounts[index]?.readOnly)
+    return {
+      why: `${opening}, which is in a read-only mount.`,
+      suspects: [containerField(subject, ['volumeMounts', index, 'readOnly'])],
+      fix: 'Mount a writable volume there',
+    }
+  if (index >= 0) return undefined
+  if (isReadOnly && spec.securityContext?.readOnlyRootFilesystem)
+    return {
+      why: `${opening}, because readOnlyRootFilesystem is set and no volume is mounted there.`,
+      suspects: [containerField(subject, ['securityContext', 'readOnlyRootFilesystem'])],
+      fix: 'Mount an emptyDir volume where it writes',
+    }
+  const user = spec.securityContext?.runAsUser ?? pod.spec?.securityContext?.runAsUser
+  if (!user || !/permission denied/i.test(error)) return undefined
+  return {
+    why: `It runs as user ${code(user)}, which has no permission for ${code(path)} in its image.`,
+    suspects: [securityField(subject, 'runAsUser')],
+    fix: 'Use a user that the image supports, or mount a volume there',
+  }
+}
+
 /** The words that an error singles out, the most specific first. */
 function wordsNamedIn(error: string): string[] {
   const phrases = [...error.matchAll(/(?<!\w)(?:'([^']+)'|"([^"]+)"|‘([^’]+)’)(?!\w)/g)].map(
@@ -117,7 +149,7 @@ function wordsNamedIn(error: string): string[] {
 
 /** The error quotes a word that the container was given. */
 function inInput(error: string, subject: ContainerSubject): Lead | undefined {
-  if (networkError.test(error)) return undefined
+  if (callError.test(error)) return undefined
   const inputs = inputsOf(subject)
   const program = subject.spec.command?.[0]
   const named = wordsNamedIn(error).flatMap((word) => {
@@ -175,5 +207,11 @@ export function leadInLog(lines: readonly string[], subject: ContainerSubject): 
   const errors = errorsIn(lines)
   const firstLead = (read: (error: string, subject: ContainerSubject) => Lead | undefined): Lead | undefined =>
     errors.map((error) => read(error, subject)).find(Boolean)
-  return unsetVariable(lines, subject) ?? firstLead(besideMount) ?? firstLead(inMountedFile) ?? firstLead(inInput)
+  return (
+    unsetVariable(lines, subject) ??
+    firstLead(besideMount) ??
+    firstLead(notWritable) ??
+    firstLead(inMountedFile) ??
+    firstLead(inInput)
+  )
 }

@@ -1,4 +1,4 @@
-import { findingOf } from '../component-problems.ts'
+import { causedByComponent } from '../component-cause.ts'
 import {
   causedBy,
   code,
@@ -38,11 +38,11 @@ export function diagnoseScheduling(pod: Pod, context: Context): RuleResult {
       next,
     }
   }
-  const problem = snapshot.sources
-    .componentProblems()
-    .find(({ component, fault }) => component === 'scheduler' && fault.extent !== 'partial')
-  if (problem && schedulerName === defaultScheduler) return { ...findingOf(problem), origin: pod, effect }
   const unscheduled = condition(pod, 'PodScheduled', 'False')
+  const broken = schedulerName === defaultScheduler ? causedByComponent(snapshot, 'scheduler', pod) : undefined
+  // A scheduler with a partial fault may still place the pod, or may have said why it does not fit.
+  const isStuck = unscheduled?.reason !== 'Unschedulable' && snapshot.secondsSince(pod.metadata.creationTimestamp) >= 15
+  if (broken && (!broken.warning || isStuck)) return { ...broken, effect }
   if (!unscheduled) return unanswered(pod, schedulerName, context)
   if (unscheduled.reason !== 'SchedulerError') return unschedulable(pod, context)
   if (snapshot.secondsSince(pod.metadata.creationTimestamp) < 15) return undefined
