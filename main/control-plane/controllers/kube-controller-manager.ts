@@ -24,6 +24,7 @@ import type { SecretTokenClaims } from './service-account/tokens-controller.ts'
 import type { AutoscalerSettings } from './horizontal-pod-autoscaler/settings.ts'
 import { metricsText, type ManagerFacts } from './metrics/metrics-page.ts'
 import { isAvailable } from '../../api/machinery/feature-gates/gates.ts'
+import { because } from '../../kernel/failure-cause.ts'
 
 export interface KubeControllerManagerOptions {
   /** The API server's endpoint. A function is called for each new connection. */
@@ -221,8 +222,10 @@ function enabled(options: KubeControllerManagerOptions): readonly ControllerDefi
   const { workers = {}, controllers = ['*'] } = options
   const definitions = controllersOf(options)
   const chosen = new ControllerSwitch(controllers)
-  const problem = chosen.problem(definitions.map(({ name }) => name))
-  if (problem !== undefined) throw new Error(problem)
+  const known = definitions.map(({ name }) => name)
+  const problem = chosen.problem(known)
+  if (problem !== undefined)
+    throw because(new Error(problem), { reason: 'invalid-setting', setting: '--controllers', known })
   return definitions
     .filter(({ name }) => chosen.isOn(name))
     .map((definition) =>

@@ -65,6 +65,14 @@ test('a corrected file says what to restart', async () => {
   await lab.healthy()
 })
 
+test('an etcd on a new folder is the cause of the empty cluster', async () => {
+  const lab = await started()
+  await lab.perform(["sed -i 's|path: /var/lib/etcd|&2|' /etc/kubernetes/manifests/etcd.yaml; sleep 90"])
+  expect(faultsOf(lab)[0]?.suspects).toMatchObject([
+    { field: expect.stringContaining('hostPath.path'), value: '/var/lib/etcd2' },
+  ])
+})
+
 test('a stopped runtime and the kubelet that exits for lack of it are one problem', async () => {
   const script = `ssh worker-1 'systemctl stop containerd; systemctl restart kubelet'; sleep 80`
   expect((await onlyFault(await started(), script)).cause).toContain('containerd on worker-1 was stopped')

@@ -1,6 +1,7 @@
 /** Determines the enabled admission plugins from the flags. */
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { CommandLine } from './command-line.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 const onByDefault =
   `NamespaceLifecycle LimitRanger ServiceAccount DefaultStorageClass PersistentVolumeClaimResize DefaultTolerationSeconds MutatingAdmissionPolicy MutatingAdmissionWebhook
@@ -45,6 +46,10 @@ function enabledPlugins(line: CommandLine): ReadonlySet<string> {
   const both = enabled.filter((name) => disabled.includes(name)).sort()
   if (both.length > 0)
     problems.push(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`)
-  if (problems.length > 0) throw new Error(problems.length === 1 ? problems[0]! : `[${problems.join(', ')}]`)
+  if (problems.length > 0) {
+    const setting = enabled.every(isKnown) ? '--disable-admission-plugins' : '--enable-admission-plugins'
+    const error = new Error(problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`)
+    throw because(error, { reason: 'invalid-setting', setting, known: [...onByDefault, ...offByDefault] })
+  }
   return new Set([...onByDefault.filter((name) => !disabled.includes(name)), ...enabled])
 }

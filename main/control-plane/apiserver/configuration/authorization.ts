@@ -10,6 +10,7 @@ import type { AbacPolicy } from './abac-policies.ts'
 import { authorizerTypes, compiledConditions, lifetimesOf, readAuthorizationFile } from './authorization-file.ts'
 import type { AuthorizerConfiguration, FileKind, WebhookConfiguration } from './authorization-file.ts'
 import type { CommandLine } from './command-line.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export interface WebhookAuthorizerSettings {
   readonly server: KubeconfigServer
@@ -113,7 +114,12 @@ function fromFlags(line: CommandLine): readonly AuthorizerConfiguration[] {
     problems.push('cannot specify --authorization-webhook-config-file without mode Webhook')
   if (new Set(modes).size < modes.length)
     problems.push(`authorization-mode [${modes.map(quote).join(' ')}] has mode specified more than once`)
-  if (problems.length > 0) throw new Error(aggregateText(problems))
+  if (problems.length > 0)
+    throw because(new Error(aggregateText(problems)), {
+      reason: 'invalid-setting',
+      setting: '--authorization-mode',
+      known: authorizerTypes,
+    })
   return (modes.length === 0 ? ['AlwaysAllow'] : modes).map((type) =>
     type === 'Webhook'
       ? { type, name: 'default', webhook: webhookOfFlags(line, webhook) }

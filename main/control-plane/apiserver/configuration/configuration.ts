@@ -10,6 +10,7 @@ import type { AuthorizationSettings } from './authorization.ts'
 import type { FileKind } from './authorization-file.ts'
 import { CommandLine, readCommandLine } from './command-line.ts'
 import { encryptionSettings, type EncryptionSettings } from './encryption-file.ts'
+import { because } from '../../../kernel/failure-cause.ts'
 
 export interface Configuration {
   readonly line: CommandLine
@@ -59,11 +60,13 @@ export function configurationOf(words: readonly string[] | undefined, files: Ser
     return { ...withoutLine, isOn: pluginSwitch(undefined), plugins: withoutFile }
   const line = readCommandLine(words[0]!.startsWith('-') ? words : words.slice(1))
   const readText = (path: string): string => {
-    if (!files?.exists(path)) throw new Error(`open ${path}: no such file or directory`)
+    if (!files?.exists(path))
+      throw because(new Error(`open ${path}: no such file or directory`), { reason: 'missing-file', path })
     return files.readText(path)
   }
   for (const path of requiredFiles.flatMap((name) => line.list(name) ?? []))
-    if (files && !files.exists(path)) throw new Error(`open ${path}: no such file or directory`)
+    if (files && !files.exists(path))
+      throw because(new Error(`open ${path}: no such file or directory`), { reason: 'missing-file', path })
   const isOn = pluginSwitch(line)
   return {
     line,

@@ -143,7 +143,17 @@ export function readKubeletSettings(
   const access = kubeconfig ? readKubeletAccess(files, { kubeconfig, bootstrap, certificates }, now) : undefined
   if (access instanceof Error) return startFailure(access, 'failed to run Kubelet: ')
   const serverAccess = readServerAccess(config, values, access !== undefined)
-  if (typeof serverAccess === 'string') return { command: `failed to run Kubelet: ${serverAccess}` }
+  if (typeof serverAccess === 'string') {
+    const lacksClient = typeof readServerAccess(config, values, true) !== 'string'
+    const cause: FailureCause = lacksClient
+      ? { reason: 'missing-setting', setting: '--kubeconfig' }
+      : {
+          reason: 'invalid-setting',
+          setting: values.has('authorization-mode') ? '--authorization-mode' : 'authorization.mode',
+          known: ['Webhook', 'AlwaysAllow'],
+        }
+    return { command: `failed to run Kubelet: ${serverAccess}`, cause }
+  }
   const nodeProtection = readNodeProtection(config)
   if (typeof nodeProtection === 'string') return { command: `failed to run Kubelet: ${nodeProtection}` }
   const reservations = readReservations(config)

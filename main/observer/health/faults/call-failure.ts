@@ -50,6 +50,8 @@ export interface FailedCall extends CallFailure {
 
 type Finding = readonly [reason: string, cause: string, next: LinkFailure['next']]
 
+const firstCallMs = 100
+
 export const noServer = 'No server'
 export const unreachable = 'No answer'
 
@@ -70,9 +72,11 @@ export function serverAt(
 export function explainFailure(context: Context, call: FailedCall): LinkFailure | undefined {
   const { message, since, lastAt, kind, from, to } = call
   const server = serverAt(context, kind, from, to)
-  const hasRestarted = (instance: Instance | undefined): boolean =>
-    !!instance && (runningProcess(instance)?.startedAt ?? instance.launch?.time ?? 0) > lastAt
-  if (hasRestarted(server) || hasRestarted(call.client)) return undefined
+  const startOf = (instance: Instance | undefined): number =>
+    (instance && (runningProcess(instance)?.startedAt ?? instance.launch?.time)) ?? 0
+  // A client in a crash loop needs a moment to fail again.
+  const isRetrying = context.now - startOf(call.client) < firstCallMs
+  if (startOf(server) > lastAt || (startOf(call.client) > lastAt && !isRetrying)) return undefined
   // Behind a load balancer, the address is that of no server.
   const likely = server ?? context.instances[kind].find(isPlaced)
   const finding =

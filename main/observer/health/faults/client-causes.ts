@@ -4,7 +4,7 @@ import { readFile } from '../facts/files.ts'
 import { isField } from '../facts/file-fields.ts'
 import { apiIdentityOf, kubeconfigOf } from '../facts/identity.ts'
 import { isPlaced, type PlacedInstance } from '../facts/instances.ts'
-import { flagsOf, mountedFile, valueOf } from '../facts/settings.ts'
+import { flagsOf, kubeconfigPathOf, mountedFile, valueOf } from '../facts/settings.ts'
 import { sourcesOf } from '../facts/sources.ts'
 import { blameOn } from './exit-causes.ts'
 import { code, type Context } from './fault.ts'
@@ -59,6 +59,14 @@ export function blameConnection(context: Context, instance: PlacedInstance, { ca
         'certificate-authority-data',
       )
     )
+  const config = sourcesOf(context.cluster, instance).find(({ role }) => role === 'config')
+  if (instance.component === 'kube-proxy' && config && !kubeconfigPathOf(context.cluster, instance)) {
+    const lacks = `${titleOf(config)} has no ${code('clientConnection.kubeconfig')}`
+    return {
+      headline: `${lacks}, so kube-proxy calls a Service that only it can route.`,
+      suspects: [wholeFile(config)],
+    }
+  }
   const port = valueOf(flagsOf(server), '--secure-port') ?? '6443'
   const address = `https://${server.node.spec.address}:${port}`
   const dialed = kubeconfigOf(context.cluster, instance)?.server

@@ -138,7 +138,7 @@ export function membersUsedBy({ instances }: Context, server: PlacedInstance): I
 export function storageFault(context: Context, instance: PlacedInstance): Verdict {
   const members = membersUsedBy(context, instance)
   const verdicts = members.map((member) => context.verdictOf(member))
-  const root = verdicts.every((each) => faultOf(each) && faultOf(each)!.extent !== 'probe')
+  const root = verdicts.every((each) => faultOf(each) && !['probe', 'partial'].includes(faultOf(each)?.extent ?? ''))
     ? faultOf(verdicts[0])
     : undefined
   if (root?.extent === 'read-only')

@@ -17,7 +17,7 @@ import {
 import { containerFault } from './pod.ts'
 import { frozenFault } from './stopped.ts'
 import { failureSince } from './exit-causes.ts'
-import { advertisedAddressFault, pluginFolderFault, podDnsFault } from './mismatches.ts'
+import { advertisedAddressFault, dataFolderFault, pluginFolderFault, podDnsFault } from './mismatches.ts'
 import { probeFault } from './probes.ts'
 import { withRestart } from './reread.ts'
 
@@ -58,7 +58,7 @@ function diagnoseOnNode(context: Context, instance: PlacedInstance): Verdict {
         podDnsFault(context, instance)
       )
     case 'etcd':
-      return runs(() => undefined) ?? etcdFault(context, instance) ?? probes()
+      return runs(() => undefined) ?? etcdFault(context, instance) ?? dataFolderFault(context, instance) ?? probes()
     case 'api-server':
       return runs(storage) ?? apiTlsFault(context, instance) ?? probes() ?? advertisedAddressFault(context, instance)
     case 'scheduler':

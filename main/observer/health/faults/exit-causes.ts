@@ -55,7 +55,7 @@ export function blameExit(
       return blameOn(place, `, which is not valid.${place ? choices(place.value, cause.known) : ''}`)
     }
     case 'missing-setting':
-      return blameOn(flagPlace(context, instance, cause.setting), ', which the program needs.')
+      return blameLostFlag(context, instance, cause.setting)
     case 'stray-argument':
       return blameOn(findPlaces(context, instance, ({ value }) => value === cause.value)[0], ', which is not a flag.')
     case 'missing-file':
@@ -75,6 +75,12 @@ export function blameExit(
     default:
       return undefined
   }
+}
+
+/** For a flag that the program did not get. A unit can have it in a variable that its command does not use. */
+export function blameLostFlag(context: Context, instance: PlacedInstance, flag: string): Blame | undefined {
+  const place = flagPlace(context, instance, flag)
+  return blameOn(place, place?.value ? ', but that does not reach the command line.' : ', which the program needs.')
 }
 
 function choices(value: string, known: readonly string[] = []): string {

@@ -8,11 +8,14 @@ import { onNode } from '../facts/commands.ts'
 import { fileFields, isField } from '../facts/file-fields.ts'
 import { findFile } from '../facts/files.ts'
 import { runningProcess, type PlacedInstance } from '../facts/instances.ts'
-import { corefilePlugins, flagsOf, settingsOf, valueOf } from '../facts/settings.ts'
+import { corefilePlugins, flagsOf, mountedFile, settingsOf, valueOf } from '../facts/settings.ts'
 import { isNodeFile, sourcesOf } from '../facts/sources.ts'
-import { blameOn } from './exit-causes.ts'
+import { blameLostFlag, blameOn } from './exit-causes.ts'
 import { checkFlags, code, degraded, step, type Context, type Fault } from './fault.ts'
-import { findSetting, nearestPath, suggestion, titleOf, type Blame } from './places.ts'
+import { findPlaces, findSetting, flagPlace, nearest, nearestPath, suggestion, titleOf, type Blame } from './places.ts'
+import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
+
+const etcdFolder = '/var/lib/etcd'
 
 /** A process reads its files once, and a large lab has thousands. */
 const loaded = new WeakMap<RunningProcess, readonly Setting[]>()
@@ -43,7 +46,8 @@ function blameKubeletField(
   wanted: string,
 ): Blame | undefined {
   const source = sourcesOf(context.cluster, instance).find(({ role }) => role === 'config')
-  const unset = source && {
+  if (!source) return blameLostFlag(context, instance, '--config')
+  const unset = {
     headline: `${titleOf(source)} has no ${code(names[1])}${why}`,
     suspects: [{ target: source.target, field: names[1] }],
     wanted,
@@ -96,6 +100,29 @@ export function advertisedAddressFault(context: Context, instance: PlacedInstanc
   const own = instance.node.spec.address
   const why = `, but the node is at ${code(own)}. Pods cannot reach the API server.`
   return faultOn(instance, blameOn(findSetting(context, instance, '--advertise-address'), why, own))
+}
+
+/** etcd runs on another folder than the one that has the cluster's data. */
+export function dataFolderFault(context: Context, instance: PlacedInstance): Fault | undefined {
+  const { cluster } = context
+  const path = valueOf(flagsOf(instance), '--data-dir')
+  const { hostPath } = mountedFile(cluster, instance, path ?? '')
+  if (cluster.isBare || !instance.manifest || hostPath === etcdFolder) return undefined
+  // A restored snapshot is in another folder too, but has the cluster's objects.
+  if (cluster.objects.get(configMapKind, systemNamespace, 'kubeadm-config')) return undefined
+  // Without a serving API server, no object is known at all.
+  if (!cluster.objects.get(serviceKind, 'default', 'kubernetes')) return undefined
+  const [volume] = findPlaces(context, instance, (field) => isField(field, 'hostPath.path') && field.value === hostPath)
+  const [mount] = findPlaces(
+    context,
+    instance,
+    (field) => isField(field, 'mountPath') && field.value !== path && nearest(etcdFolder, [field.value]) !== undefined,
+  )
+  const place = path === etcdFolder ? (volume ?? mount) : flagPlace(context, instance, '--data-dir')
+  const why = `, so etcd started without the cluster’s data, which is in ${code(etcdFolder)}.`
+  const fault = faultOn(instance, blameOn(place, why))
+  // Clients that have seen the empty cluster keep caches of it.
+  return fault && { ...fault, needsMore: true }
 }
 
 /** A folder of CNI plugins that does not exist. */

@@ -59,11 +59,12 @@ export function placeOf(source: Source, field: FileField): Place {
   const written = text.split('\n')[line - 1]?.trim() ?? ''
   const isShown = !isSecret(written) && value.length <= valueMax
   const shown = (what: string): string | undefined => (isShown ? what : undefined)
+  const start = `${/^[^\s:=]{0,40}/.exec(written.replace(/^- +/, ''))?.[0]} …`
   if (key !== undefined) {
-    const says = `Line ${line} of ${titleOf(source)} has ${code(shown(written) ?? name)}`
+    const says = `Line ${line} of ${titleOf(source)} has ${code(shown(written) ?? start)}`
     return { name, value, says, suspect: { target, field: dataField(key), value: shown(written) } }
   }
-  const says = `${titleOf(source)} has ${code(shown(settingText(field)) ?? name)}`
+  const says = `${titleOf(source)} has ${code(shown(settingText(field)) ?? (name.startsWith('line ') ? start : name))}`
   return { name, value, says, suspect: { target, field: name, value: shown(value) } }
 }
 

@@ -25,11 +25,12 @@ import { heldKubeletFault } from './stopped.ts'
 import { componentDeclarations } from '../../../../preload/contract/components.ts'
 import { isField } from '../facts/file-fields.ts'
 import { nodeFile, systemObject } from '../facts/sources.ts'
-import { blameExit, blameOn, checkedAtExit, failureSince } from './exit-causes.ts'
+import { blameExit, blameLostFlag, blameOn, checkedAtExit, failureSince } from './exit-causes.ts'
 import {
   blamed,
   findPlaces,
   findSetting,
+  flagPlace,
   nearest,
   nearestPath,
   suggestion,
@@ -109,6 +110,8 @@ function pullFault(context: Context, instance: PlacedInstance, since: number): F
 
 /** A container that does not run the component's binary. */
 function blameCommand(context: Context, instance: PlacedInstance): Blame | undefined {
+  if (instance.manifest && instance.pod?.spec?.hostNetwork !== true)
+    return blameOn(flagPlace(context, instance, 'spec.hostNetwork'), ', but the component needs the node’s network.')
   const place = findSetting(context, instance, 'spec.containers[0].command[0]')
   const { process } = componentDeclarations[instance.component]
   const name = place?.value.split('/').at(-1)
@@ -188,6 +191,8 @@ function stuckFault(
       const next = step('Check the kubelet’s configuration', onNode(node, 'grep', 'staticPodPath', config))
       const place = findSetting(context, kubelet, '--pod-manifest-path', 'staticPodPath')
       const suspects = [place?.suspect ?? { target: nodeFile(node, config), field: 'staticPodPath' }]
+      const lost = valueOf(settings, '--config') ? undefined : blameLostFlag(context, kubelet, '--config')
+      if (lost) return blamed(down(since, cause, next), lost)
       return withRestart(context, kubelet, {
         ...down(since, cause, next),
         id: `static-pods/${node.spec.name}`,
@@ -226,8 +231,7 @@ function blameSetup(context: Context, instance: PlacedInstance): Blame | undefin
       suspects: [{ target: systemObject('ConfigMap', failure.name) }],
     }
   const volumes = instance.pod?.spec?.volumes
-  if (!Array.isArray(volumes)) return undefined
-  const names = volumes.map((volume) => volume?.name)
+  const names = Array.isArray(volumes) ? volumes.map((volume) => volume?.name) : []
   const [mount] = findPlaces(
     context,
     instance,

@@ -49,9 +49,13 @@ function hasChanged({ cluster }: Context, { node }: PlacedInstance, suspect: Sus
   return valueIn(then) !== valueIn(now)
 }
 
+/** Whether the unit's files differ from what systemd has loaded in more than comments. */
 function needsReload({ node: { systemd } }: PlacedInstance, unit: string): boolean {
   const service = systemd.services().find(({ name }) => name === unit)
-  return service !== undefined && systemd.needsReload(service)
+  if (!service || !systemd.needsReload(service)) return false
+  const settings = (sources: readonly { readonly text: string }[]): string =>
+    sources.flatMap(({ text }) => text.split('\n').filter((line) => !/^\s*(?:[#;]|$)/.test(line))).join('\n')
+  return settings(service.loaded.sources) !== settings(systemd.sourcesOnDisk(service))
 }
 
 /** For a fault whose file has been edited since: the next step is a restart, not another edit. */

@@ -166,20 +166,21 @@ function withSuspectsChange(context: Context, instance: PlacedInstance, fault: F
   }
 }
 
-/** For a symptom: the instance worked until it restarted with an edited file, and has not worked since. */
+/** The instance worked until it restarted with an edited file, and has not worked since. */
 function withOwnChange(context: Context, instance: PlacedInstance, fault: Fault): Fault | undefined {
   const run = runsOf(context, instance).at(-1)
-  if (!run || !fault.checked || run.startedAt === runningProcess(instance)?.startedAt) return undefined
+  const culprit = fault.suspects?.[0]?.target
+  if (!run || !(fault.checked ?? culprit) || run.startedAt === runningProcess(instance)?.startedAt) return undefined
   const steps = sourcesOf(context.cluster, instance)
     .flatMap(({ target }) => (isNodeFile(target) ? stepsAt(instance, target.path) : []))
     .filter(({ time }) => time >= run.startedAt && time <= run.until)
     .sort((a, b) => a.time - b.time)
   const last = steps.at(-1)
-  if (!last) return undefined
+  if (!last || (culprit && steps.some(({ path }) => !isNodeFile(culprit) || path !== culprit.path))) return undefined
   const change = changeOf(context, instance, steps)
   const history = { worked: true, until: run.until, change } as const
   const [only] = change.fields
-  if (!only || steps.flatMap(fieldsOf).length > 1 || fault.state !== 'down') return { ...fault, history }
+  if (culprit || !only || steps.flatMap(fieldsOf).length > 1 || fault.state !== 'down') return { ...fault, history }
   return {
     ...fault,
     cause: `${titleOf(change)} changed in ${code(only.path)}, and the component has not worked since. ${fault.cause}`,
