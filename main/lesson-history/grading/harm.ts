@@ -89,5 +89,7 @@ function carrierOf(object: KubeObject, keys: readonly string[]): KubeObject | un
   if (keys.length === 0) return object
   const kind = templateKinds[keys.at(-1) ?? '']
   const { spec } = (valueAt(object, keys) ?? {}) as Pod
-  return kind ? ({ kind, metadata: { namespace: object.metadata.namespace }, spec } as KubeObject) : undefined
+  return kind
+    ? ({ apiVersion: '', kind, metadata: { name: '', namespace: object.metadata.namespace }, spec } as KubeObject)
+    : undefined
 }

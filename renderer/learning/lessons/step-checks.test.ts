@@ -34,3 +34,14 @@ test('the list scrolls to a new finding or the next failing line, and otherwise 
   expect(await after('', 'It has 2 restart', 'It broke', 'It is missing')).toEqual(['Line 2'])
   expect(await after('', '', '', 'It is missing')).toEqual(['Line 3'])
 })
+
+test('a remark is shown with its undo command, and is not a line of the checklist', () => {
+  withLab()
+  const page = pageWith('', 'It is missing')
+  const remarks = [{ text: 'It has a new label.', undo: 'kubectl label namespace shop done-' }]
+  const checks = show(StepChecks, { props: { page: { ...page, result: { ...page.result, remarks } } } })
+  expect(checks.text()).toContain('1 of 2 done')
+  expect(checks.find('[aria-label="Remarks"]').text()).toMatch(
+    /It has a new label\..*kubectl label namespace shop done-/s,
+  )
+})

@@ -9,8 +9,7 @@ check "The file's DaemonSet is valid" saying 'kubectl apply does not accept a Da
 check "The file's CronJob is valid" saying 'kubectl apply does not accept a CronJob cleanup from agents.yaml' \
   prints cronjob.batch/cleanup echo "$accepted"
 check "The file's DaemonSet may run on controlplane" saying 'agents.yaml has no DaemonSet with a toleration' tolerates
-check 'The cluster matches the file' saying 'kubectl diff -f agents.yaml fails, or shows a difference' \
-  kubectl diff -f agents.yaml
+check 'The cluster matches the file' is_applied -f agents.yaml
 check 'CronJob cleanup has its schedule, image and command' \
   saying '\(.spec | "It runs \(.jobTemplate.spec.template.spec.containers[0]
     | "\(.command + .args // [] | join(" ") | tojson) in \(.image)") at \(.schedule | tojson)"
