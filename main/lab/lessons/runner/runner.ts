@@ -13,7 +13,7 @@ import type { Asset, Lesson, Step } from '../format/lesson.ts'
 /** Virtual seconds. */
 const scriptLimit = 600
 const verifyLimit = 60
-const helperFiles = ['lesson.sh', 'findings.sh']
+const helperFiles = ['lesson.sh', 'findings.sh', 'exam.sh']
 const timedOut = [124, 137]
 const noTraffic: ScoreTraffic = () => Promise.reject(new Error('this cluster cannot score traffic'))
 

@@ -1,9 +1,10 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 wiki_runs() {
   rolled_out deployment/wiki {{param.most}} $ns && conforms deployment/wiki \
-    'want("label {{param.label}}"; .metadata.labels["{{param.label}}"]; "docs"), want(main.image; "nginx:1.27")' $ns
+    'want("label {{param.label}}"; .metadata.labels["{{param.label}}"]; "docs"), (main | runs("nginx:1.27"))' $ns
 }
 forum_runs() { rolled_out deployment/forum 1 $ns && conforms deployment/forum 'amount(main.resources.limits.memory; "192Mi")' $ns; }
 answer() { file_holds answers/$1 $2 "$(sed 's|.*/||' answers/$1 | xargs)"; }
@@ -22,8 +23,10 @@ check 'user.txt names who may change the limit' answer user.txt {{param.user.can
 node_port() { kubectl -n $1 create service nodeport trial --tcp=80 --dry-run=server 2>&1; }
 rejects_in_prod() {
   yields_match 'Creating a NodePort Service in {{param.ns}}-prod' "'service-rules'.* denied" 'service-rules to deny it' \
-    node_port {{param.ns}}-prod && succeeds 'Creating a NodePort Service in {{param.ns}}' node_port {{param.ns}} &&
-    succeeds 'Creating a NodePort Service in default' node_port default
+    node_port {{param.ns}}-prod || return
+  for namespace in {{param.ns}} default governance kube-system; do
+    succeeds "Creating a NodePort Service in $namespace" node_port $namespace || return
+  done
 }
 check 'That policy rejects requests in {{param.ns}}-prod only' rejects_in_prod
 {{/hard}}

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 # template DEPLOYMENT CONDITIONS: the spec of its pods meets them.
@@ -8,7 +9,10 @@ inside() { kubectl exec $ns "$(pods_of "$1" $ns | head -1)" -c "$2" -- "${@:3}";
 address=$(field "pod/$(pods_of quotes $ns | head -1)" .status.podIP $ns 2>/dev/null)
 gets_rates() {
   rolled_out deployment/quotes 1 $ns &&
-    succeeds 'Finding /etc/nginx/conf.d/default.conf in ambassador' inside quotes ambassador test -f /etc/nginx/conf.d/default.conf &&
+    template quotes '.containers + .initContainers | named("ambassador") |
+      must(.; "has no container ambassador; expected one"), within("the container ambassador"; runs("nginx"))' &&
+    same_text '/etc/nginx/conf.d/default.conf in ambassador' "$(field configmap/ambassador '.data.default\.conf' $ns)" \
+      "$(inside quotes ambassador cat /etc/nginx/conf.d/default.conf)" &&
     yields_match 'A request from app to port {{param.port}}' '^{{param.upstream.text}} ' 'the {{param.upstream.text}} rates' \
       inside quotes app wget -qO- -T 2 http://127.0.0.1:{{param.port}}/
 }
@@ -18,8 +22,8 @@ key_is_private() {
       ([.env, .envFrom] | tojson | contains("\"partner-key\""))).name]; ["ambassador"])'
 }
 is_local() {
-  gets_rates && saying 'The node can connect to the ambassador; expected it to listen on 127.0.0.1 only' \
-    not curl -sS -m 1 "http://$address:{{param.port}}/"
+  gets_rates && not_served "A request from the node to the pod's port {{param.port}}" '^{{param.upstream.text}} ' \
+    curl -s -m 1 "http://$address:{{param.port}}/"
 }
 check 'The ConfigMap forwards to {{param.upstream.name}}' conforms configmap/ambassador '.data["default.conf"] |
   must(.; "has no key default.conf; expected the configuration there"), accept("proxy_pass"; [scan("proxy_pass +([^;\\s]*)")[0]];
@@ -30,8 +34,8 @@ check 'The ambassador answers only inside its pod' is_local
 {{#hard}}
 has_adapter() {
   template quotes 'must(any(.. | objects | .configMap, .configMapRef, .configMapKeyRef; .name == "adapter");
-    "does not use the ConfigMap adapter; expected its script in the pod")' &&
-    succeeds 'Running a command in the container adapter' inside quotes adapter true &&
+    "does not use the ConfigMap adapter; expected its script in the pod"), (.containers + .initContainers | named("adapter") |
+    must(.; "has no container adapter; expected one"), within("the container adapter"; runs("busybox")))' &&
     yields 'A request for /metrics on port 9100' 'quotes_currencies 12' curl -fsS -m 1 "http://$address:9100/metrics"
 }
 check 'The adapter serves the counters of app' has_adapter

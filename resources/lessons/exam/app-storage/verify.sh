@@ -20,8 +20,8 @@ per_pod() {
     want("class"; .storageClassName // "standard"; "standard"), amount(.resources.requests.storage; "1Gi")'
 }
 has_info() {
-  rolled_out deployment/photos 1 $ns && conforms deployment/photos 'pod | mounted("/etc/pod/info") // mounted("/etc/pod") |
-    accept("volume for /etc/pod/info"; .; tostring | contains("{{param.info.path}}"); "one with the field {{param.info.path}}")' $ns &&
+  rolled_out deployment/photos 1 $ns && conforms deployment/photos 'must(pod | tostring | contains("{{param.info.path}}");
+    "does not use the field {{param.info.path}}; expected the file to come from it")' $ns &&
     yields_match 'Reading /etc/pod/info' '{{param.info.expect}}' "the pod's {{param.info.text}}" inside cat /etc/pod/info
 }
 check 'photos-data has the size, class and access mode, and is mounted at /data' claimed

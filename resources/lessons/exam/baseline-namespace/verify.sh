@@ -31,7 +31,9 @@ check 'The namespace enforces Baseline as of v1.35' conforms namespace/{{param.n
 {{#hard}}
 census_ran() {
   conforms job/census 'want("succeeded pods"; .status.succeeded; 1), (pod | .securityContext + .containers[0].securityContext |
-    want(.runAsNonRoot; true), want(.allowPrivilegeEscalation; false), accept(.seccompProfile; . != null; "one"))' -n {{param.ns}}-vault &&
+    want(.runAsNonRoot; true), want(.allowPrivilegeEscalation; false), accept(.seccompProfile; . != null; "one"),
+    accept("dropped capabilities"; .capabilities.drop; any(. == "ALL"); "ALL")),
+    accept("command"; main | .command + .args | join(" "); contains("echo counted"); "echo counted, as in the file")' -n {{param.ns}}-vault &&
     equals restricted namespace/{{param.ns}}-vault '.metadata.labels.pod-security\.kubernetes\.io/enforce'
 }
 check 'census completed under the Restricted standard' census_ran

@@ -5,16 +5,26 @@ address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-ngin
 request() { curl -sS -m 1 --resolve "{{param.host}}:80:$address" --resolve "{{param.host}}:443:$address" "$@"; }
 # goes PATH BACKEND [CURL FLAGS]
 goes() { yields "An HTTPS request for $1${3:+ as clerk}" "$2 $1" request -k "https://{{param.host}}$1" "${@:3}"; }
-site() { goes / web && goes /shows/12 web; }
+site() { goes / web && goes /shows/12 web && goes /statics web; }
 assets() { goes /static assets && goes /static/css/main.css assets; }
 {{#hard}}
 status() { request -k -o /dev/null -w '%{http_code}' "$@"; }
 office() {
-  goes /office/sales office -u clerk:matinee && goes / web &&
+  goes /office office -u clerk:matinee && goes /office/sales office -u clerk:matinee && goes / web && goes /officers web &&
+    yields 'A request for /office/sales without a password' 401 status https://{{param.host}}/office/sales &&
+    only_accounts clerk {{param.ns}} &&
     yields 'A request for /office without a password' 401 status https://{{param.host}}/office &&
     yields 'A request for /office/sales with a wrong password' 401 status -u clerk:guess https://{{param.host}}/office/sales
 }
 {{/hard}}
+# Annotations apply to one Ingress, so each path may have its own setting.
+redirects() {
+  local path
+  for path in /shows /static/css{{#hard}} /office /office/sales{{/hard}}; do
+    yields_match "An HTTP request for $path" "^[Ll]ocation: https://{{param.host}}(:443)?$path" \
+      "a redirect to https://{{param.host}}$path" request -i "http://{{param.host}}$path" || return
+  done
+}
 untouched() {
   local name
   for name in web assets{{#hard}} office{{/hard}}; do unchanged service/$name .spec $ns || return; done
@@ -26,8 +36,7 @@ check 'web answers the site' site
 check 'assets answers /static and the paths below it' assets
 check 'The host presents its certificate' succeeds 'A request that trusts only the certificate for {{param.host}}' \
   request --cacert /opt/orrery/site.crt https://{{param.host}}/
-check 'HTTP is redirected to HTTPS' yields_match 'An HTTP request for /shows' '^[Ll]ocation: https://{{param.host}}/shows' \
-  'a redirect to https://{{param.host}}/shows' request -i http://{{param.host}}/shows
+check 'HTTP is redirected to HTTPS' redirects
 {{#hard}}
 check 'Only /office asks for the password' office
 {{/hard}}

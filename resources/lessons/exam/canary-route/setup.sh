@@ -60,5 +60,4 @@ spec:
   - matches: [{path: {value: /search}}]
     backendRefs: [{name: podcasts-canary, port: 80}]
 EOF
-remember deployments '.items[*].metadata.generation' -n {{param.ns}}
 kubectl -n {{param.ns}} rollout status deployment/podcasts-canary

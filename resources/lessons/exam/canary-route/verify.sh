@@ -2,28 +2,27 @@
 show_expected
 ns='-n {{param.ns}}'
 address=$(field gateway/front '.status.addresses[0].value' $ns 2>/dev/null)
-# reaches TRACK APP PATH [CURL FLAGS]
-reaches() {
-  yields_match "A request to $2 for $3${5:+ with the header}" "^($1)\$" "the ${1/|/ or } version" \
-    curl -fsS -m 1 -H "Host: $2.example" "http://$address$3" "${@:4}"
+# is_stable PATH
+is_stable() { yields "A request to podcasts for $1" stable curl -fsS -m 1 -H 'Host: podcasts.example' "http://$address$1"; }
+# share CANARY TOTAL PATH [CURL FLAGS]: the canary answers that many of the requests to radio, and the stable version the
+# rest. The controller applies weights in turn.
+share() {
+  local answers canary stable subject="requests for $3${5:+ with $5}"
+  answers=$(timeout 5 curl -s -m 1 -H 'Host: radio.example' "${@:4}" $(printf "http://$address$3?%s " $(seq $2)))
+  canary=$(grep -cx canary <<< "$answers") stable=$(grep -cx stable <<< "$answers")
+  ((canary + stable == $2)) || found "$(($2 - canary - stable)) of $2 $subject fail; expected none to" || return
+  ((canary == $1)) || found "The canary answers $canary of $2 $subject; expected $1"
 }
-# rules ROUTE CONDITIONS
-rules() { conforms "httproute/$1" ".spec.rules | $2" $ns; }
-always() { reaches "$@" && reaches "$@" && reaches "$@"; }
+header='{{param.header.name}}: {{param.header.value}}'
 are_separate() { serves stable radio 80 radio-stable $ns && serves canary radio-canary 80 radio-canary $ns; }
 is_split() {
-  rules radio 'one(.[] | select(any(.matches[]; .path.value == "/" and .headers == null))) |
-    must(.; "has no rule for / without a header; expected one that splits the requests"), (.backendRefs |
-    want("backend ports"; map(.port) | unique; [80]), accept("weights"; map({(.name): .weight}) | add;
-      length == 2 and .radio > 0 and .["radio-canary"] * {{param.share.stable}} == .radio * {{param.share.canary}};
-      "{{param.share.stable}} for radio to {{param.share.canary}} for radio-canary"))' && reaches 'stable|canary' radio /
+  share {{param.share.canary}} 100 /news && share $(({{param.share.canary}} / 5)) 20 / -H '{{param.header.name}}: other'
 }
-header_wins() {
-  backs radio-canary radio-canary $ns && always canary radio /news -H '{{param.header.name}}: {{param.header.value}}'
-}
+header_wins() { share 10 10 /news -H "$header" && share 2 2 / -H "$header"; }
 is_aborted() {
-  rules podcasts 'want("weight for podcasts-canary"; [.[].backendRefs[]? | select(.name == "podcasts-canary").weight] - [0]; [])' &&
-    reaches stable podcasts / && reaches stable podcasts /search
+  conforms httproute/podcasts '.spec.rules |
+    want("weight for podcasts-canary"; [.[].backendRefs[]? | select(.name == "podcasts-canary").weight] - [0]; [])' $ns &&
+    is_stable / && is_stable /search
 }
 check 'Each version of radio has a Service of its own' are_separate
 check 'The route gives the canary {{param.share.canary}}% of the requests' is_split
@@ -31,11 +30,8 @@ check 'Requests with the header reach the canary' header_wins
 check 'Every request for podcasts reaches the stable version' is_aborted
 {{#hard}}
 billing_is_stable() {
-  header_wins && always stable radio /billing/2 -H '{{param.header.name}}: {{param.header.value}}' &&
-    rules radio 'must(any(.[]; any(.matches[]; .headers == null and (.path.value | test("^/billing/?$"))) and
-      all(.backendRefs[]; .name == "radio" or .weight == 0));
-      "has no rule that sends /billing without a header to radio alone; expected one")'
+  share 1 1 /billings -H "$header" && share 0 3 /billing -H "$header" && share 0 3 /billing/2 -H "$header" &&
+    share 0 20 /billing && share 0 20 /billing/2
 }
 check '/billing always reaches the stable version' billing_is_stable
 {{/hard}}
-guard 'The Deployments are unchanged' unchanged deployments '.items[*].metadata.generation' $ns

@@ -3,10 +3,13 @@ show_expected
 ns='-n {{param.ns}}'
 # inside DEPLOYMENT CONTAINER COMMAND...
 inside() { kubectl exec $ns "$(pods_of "$1" $ns | head -1)" -c "$2" -- "${@:3}"; }
-# rendered [HELM FLAGS]: prints the chart's objects by kind.
-rendered() { helm template trial notice "$@" | yq -o json | jq -s 'map(select(. != null) | {(.kind): .}) | add'; }
+# rendered [HELM FLAGS]: prints the chart's objects by kind, the page, and the data of each ConfigMap by its name.
+rendered() {
+  helm template trial notice "$@" | yq -o json | jq -s 'map(values) | select(length > 0) | (map({(.kind): .}) | add) +
+    (map(select(.kind == "ConfigMap")) | {page: (map(.data["index.html"] | values)[0]), maps: (map({(.metadata.name): .data}) | add)})'
+}
 defaults=$(rendered 2>/dev/null)
-changed=$(rendered --set replicas=7,message=Hello,env.LEVEL=4,env.QUIET=true,{{param.switch}}=false 2>/dev/null)
+changed=$(rendered --set replicas=7,message=Hello,env.LEVEL=4,env.QUIET=true,env.COLOR=false,{{param.switch}}=false 2>/dev/null)
 # holds CONDITIONS CONDITIONS: the first are for the changed values, and the second for the defaults.
 holds() {
   json_conforms 'The chart rendered with its defaults' "$2" "$defaults" &&
@@ -17,12 +20,15 @@ is_installed() {
     rolled_out deployment/lobby {{param.replicas}} $ns && serves '{{param.message}}' lobby 80 lobby $ns &&
     yields 'Reading FLOOR in the pod' 2 inside lobby web printenv FLOOR
 }
-variables() { echo 'want("variables"; .Deployment | main.env // [] | from_entries; '"$1)"; }
-settings() { echo 'want(.Deployment.spec.replicas; '$1'), want("page"; .ConfigMap.data["index.html"] | rtrimstr("\n"); "'"$2"'")'; }
+variables() {
+  echo '.maps as $maps | want("variables";
+    .Deployment | main | [$maps[.envFrom[]?.configMapRef.name]] + [.env // [] | from_entries] | add; '"$1)"
+}
+settings() { echo 'want(.Deployment.spec.replicas; '$1'), want("page"; .page | rtrimstr("\n"); "'"$2"'")'; }
 check 'replicas and message are values, with the old settings as defaults' \
-  holds "$(settings 7 Hello)" "$(settings 1 'Nothing to report')"
+  holds "$(settings 7 Hello)" "$(settings 1 'Nothing to report')"', (.Deployment | want(main.image; "nginx:1.27"))'
 check 'Each entry of env becomes a variable with a string value' \
-  holds "$(variables '{LEVEL: "4", QUIET: "true"}')" "$(variables '{}')"
+  holds "$(variables '{LEVEL: "4", QUIET: "true", COLOR: "false"}')" "$(variables '{}')"
 check 'The Service is rendered unless {{param.switch}} is false' \
   holds 'must(.Deployment; "has no Deployment; expected one"),
   must(.Service == null; "has the Service although {{param.switch}} is false; expected none")' \

@@ -20,8 +20,9 @@ check 'weekly has the format and the number of days' conforms $crd/weekly '.spec
   want(.output; {format: "{{param.format}}", {{param.api.field}}: {{param.days}}}), accept(.suspended; not; "false")' $ns
 check 'weekly has both recipients' conforms $crd/weekly \
   'want("recipients"; [.spec.recipients[]?.email] | sort; ["cfo@example.com", "ops@example.com"])' $ns
-check 'Only the objects of the owner legacy are suspended' conforms $crd '.items | map(select(.metadata.name != "weekly")) |
-  want("objects besides weekly named"; map(.metadata.name) | sort; ["daily", "leads", "legacy-deals", "quarterly"]),
+check 'Only the objects of the owner legacy are suspended' conforms $crd '.items |
+  map(select(.metadata.name | IN("daily", "leads", "legacy-deals", "quarterly"))) |
+  want("the earlier objects"; map(.metadata.name) | sort; ["daily", "leads", "legacy-deals", "quarterly"]),
   (.[] | within("the object \(.metadata.name)"; want(.spec.suspended; .metadata.name | IN("leads", "quarterly"))))' -A
 {{#hard}}
 check 'report-runner has exactly the three rights, in one namespace' is_narrow

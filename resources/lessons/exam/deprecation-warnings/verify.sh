@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 objects=$(yq -o json relay.yaml 2>/dev/null | jq -s 'map(.items[]? // .)')
@@ -10,21 +11,27 @@ migrated() {
 }
 has_slice() {
   json_conforms relay.yaml 'must(all(.[]; .kind != "Endpoints"); "still has the Endpoints; expected an EndpointSlice instead")' "$objects" &&
-    absent endpoints/mainframe $ns && migrated Service 'want(.metadata.name; "mainframe")' && migrated EndpointSlice '
+    absent endpoints/mainframe $ns && migrated Service 'want(.metadata.name; "mainframe"),
+      want("port"; [.spec.ports[] | .name, .port]; ["ledger", 7000]), want(.spec.selector; null)' && migrated EndpointSlice '
       want(.metadata.labels["kubernetes.io/service-name"]; "mainframe"),
-      want("addresses"; [.endpoints[]?.addresses[]]; ["{{param.address}}"]), want("port"; [.ports[] | .name, .port]; ["ledger", 7010])'
+      want("ready addresses"; [.endpoints[]? | select(.conditions.ready != false).addresses[]]; ["{{param.address}}"]),
+      want("port"; [.ports[] | .name, .port, .protocol // "TCP"]; ["ledger", 7010, "TCP"])'
 }
 check 'An EndpointSlice has replaced the Endpoints' has_slice
 check 'relay has its seccomp profile in a field' migrated Deployment '.spec.template |
   want(.metadata.annotations["seccomp.security.alpha.kubernetes.io/pod"]; null), want("seccomp profile";
-    (.spec | .containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).type; "RuntimeDefault")'
+    (.spec | .containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).type; "RuntimeDefault"),
+  (.spec.containers[0] | runs("nginx"))'
 check 'manifest runs at 06:15 in {{param.zone}}' migrated CronJob \
-  '.spec | want(.timeZone; "{{param.zone}}"), accept(.schedule; test("^15 0?6 [*] [*] [*]$"); "15 6 * * *")'
+  '.spec | want(.timeZone; "{{param.zone}}"), scheduled("15 6 * * *"), accept(.suspend; not; "false"),
+    (.jobTemplate | main | runs("busybox"), want("command"; command_line; "echo sent"))'
 check 'The Berth uses v1, and keeps its size' migrated Berth \
   'want(.apiVersion; "port.example/v1"), want(.metadata.name; "north"), want(.spec.capacity; {{param.size}})'
 {{#hard}}
 check 'relay spreads by the stable zone label' migrated Deployment \
-  'want("topologyKey"; [pod.topologySpreadConstraints[]?.topologyKey]; ["topology.kubernetes.io/zone"])'
+  'want("topologyKey"; [pod.topologySpreadConstraints[]?.topologyKey]; ["topology.kubernetes.io/zone"]),
+    (pod.topologySpreadConstraints[0] | want(.maxSkew; 1), want(.whenUnsatisfiable; "ScheduleAnyway"),
+      accept(.labelSelector; selects({app: "relay"}); "app=relay"))'
 check 'crd.txt names the other definition' file_holds answers/crd.txt moorings.port.example \
   "$(sed 's|.*/||' answers/crd.txt 2>/dev/null | xargs)"
 {{/hard}}

@@ -12,14 +12,15 @@ kubelet_is_right() {
     '.kubeletconfig | want(.clusterDNS; ["10.96.0.10"]), want(.clusterDomain; "cluster.local")' \
     "$(kubectl get --raw /api/v1/nodes/node01/proxy/configz --request-timeout=3s)"
 }
-# Asks a DNS pod directly, so that this point does not depend on the Service.
+# Asks a DNS pod directly, so that this point does not depend on the Service. Only the other server refuses a query.
 forwards() {
-  local server
+  local server zone={{param.zone.name}}
   server=$(field pods '.items[0].status.podIP' -l k8s-app=kube-dns -n kube-system) || found 'There is no DNS pod; expected 2' || return
   saying 'A DNS pod does not resolve files.{{param.zone.name}} to 192.0.2.32; expected it to ask {{param.zone.server}}' \
     prints 192.0.2.32 sender nslookup files.{{param.zone.name}}. "$server" &&
     conforms configmap/coredns 'must(.data.Corefile | test("forward +\\. +/etc/resolv\\.conf");
-      "no longer forwards other names to /etc/resolv.conf; expected that to stay")' -n kube-system
+      "no longer forwards other names to /etc/resolv.conf; expected that to stay")' -n kube-system &&
+    not_served 'A query for a name beside {{param.zone.name}}' 'status: REFUSED' dig +time=1 +tries=1 "@$server" "other.${zone#*.}"
 }
 check 'CoreDNS has 2 ready replicas' rolled_out deployment/coredns 2 -n kube-system
 check 'The Service kube-dns leads to them, on UDP and TCP' service_has_pods

@@ -19,9 +19,13 @@ has_alias() {
       not prints "$address\\b" field configmap/coredns .data -n kube-system
 }
 logs_queries() {
-  answers kubernetes.default.svc.cluster.local 10.96.0.1 &&
-    saying 'A query left no line in the logs of CoreDNS; expected its log plugin to write one' \
-      prints 'A IN kubernetes\.default\.svc\.cluster\.local\.' kubectl -n kube-system logs -l k8s-app=kube-dns --tail=20
+  local absent=absent-$RANDOM.test log
+  answers kubernetes.default.svc.cluster.local 10.96.0.1 || return
+  dig +time=1 +tries=1 "@${servers%% *}" $absent
+  log=$(kubectl -n kube-system logs -l k8s-app=kube-dns --tail=20)
+  [[ $log == *kubernetes.default.svc.cluster.local* ]] ||
+    found 'A query left no line in the logs of CoreDNS; expected its log plugin to write one' || return
+  [[ $log == *$absent* ]] || found 'A query for an unknown name outside the cluster left no line in the logs; expected one for every query'
 }
 crawler_searches() {
   local file domain

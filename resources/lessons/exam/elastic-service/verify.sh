@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns={{param.ns}}
 hpa() { conforms hpa/search "$1" -n $ns; }
@@ -7,9 +8,14 @@ has_metrics() {
     {app: "100m", shipper: "50m"})' -n $ns && hpa '.status | accept(.currentReplicas; . >= 2; "at least 2"),
       must(any(.currentMetrics[]; .resource.current.averageUtilization != null); "reports no utilization; expected one for the CPU")'
 }
+has_probe() {
+  probe_tests livenessProbe search app 80 '{{param.probe.test}}' -n $ns && conforms deployment/search 'pod.containers |
+    named("app").livenessProbe | within("the probe"; want(.periodSeconds; 5), want(.failureThreshold; 2))' -n $ns
+}
 replaced() {
   rolled_out deployment/sessions 1 -n $ns && absent pod/sessions -n $ns &&
-    conforms deployment/sessions 'main | want(.image; "redis:7.4"), want(.args; ["--maxmemory", "48mb"])' -n $ns &&
+    conforms deployment/sessions 'main | runs("redis:7.4"),
+      accept("arguments"; command_line; test("^(redis-server )?--maxmemory 48mb$"); "--maxmemory 48mb")' -n $ns &&
     conforms endpointslices 'must(any(.items[]; .ports[0].port == 6379 and any(.endpoints[]?; .conditions.ready));
       "has no ready endpoint of sessions on port 6379; expected the labels and the port of the former pod")' \
       -l kubernetes.io/service-name=sessions -n $ns
@@ -18,16 +24,14 @@ check 'The autoscaler has the right range and both targets' \
   hpa '.spec | want("target kind"; .scaleTargetRef.kind; "Deployment"),
   want(.scaleTargetRef.name; "search"), want(.minReplicas; 2), want(.maxReplicas; {{param.max}}),
   (one([.metrics[].resource | {(.name): .target}] | add) |
-    want("CPU utilization target"; .cpu.averageUtilization; {{param.cpu}}), want("average memory target"; .memory.averageValue; "200Mi"))'
+    want("CPU utilization target"; .cpu.averageUtilization; {{param.cpu}}), amount("average memory target"; .memory.averageValue; "200Mi"; "200Mi"))'
 check 'It may {{param.rate.text}} a minute' hpa '.spec.behavior.{{param.rate.direction}}
   | {type: "Pods", value: {{param.rate.pods}}, periodSeconds: 60} as $limit
   | accept("{{param.rate.direction}} policies"; .policies; any(. == $limit); $limit | shown),
     must(.selectPolicy == "Min" or (.selectPolicy == "Max" and .policies == [$limit]);
       "has selectPolicy \(.selectPolicy), under which that policy is not the limit; expected Min, or that policy alone")'
 check 'It computes the CPU utilization of at least 2 replicas' has_metrics
-check 'app has the liveness probe' conforms deployment/search 'pod.containers | named("app").livenessProbe |
-  must(.; "has no liveness probe in app; expected one"), within("the probe"; want(.periodSeconds; 5), want(.failureThreshold; 2),
-    accept({{param.probe.test}}.port; IN(80, "http"); 80))' -n $ns
+check 'app has the liveness probe' has_probe
 {{#hard}}
 check 'A Deployment has replaced the pod behind the Service sessions' replaced
 check 'Its updates stop the old pod first' conforms deployment/sessions 'want(.spec.strategy.type; "Recreate")' -n $ns

@@ -10,8 +10,11 @@ restored() { unchanged deployment/rates .metadata.uid -n $ns; }
 on_new_directory() {
   [ -d /var/lib/{{param.dir}}/member ] || found '/var/lib/{{param.dir}} has no directory member; expected the restored data there' || return
   succeeds "The API server's readiness check" kubectl get --raw /readyz --request-timeout=3s &&
-    yields_match 'Reading the host paths in etcd.yaml' '^/var/lib/{{param.dir}}/?$' '/var/lib/{{param.dir}} among them' \
-      yq '.spec.volumes[].hostPath.path' /etc/kubernetes/manifests/etcd.yaml
+    json_conforms etcd.yaml '.spec | .volumes as $volumes | .containers[0] |
+      one(.command + .args | join(" ") | [scan("--data-dir[= ](\\S+)")[0]] | last | rtrimstr("/") + "/") as $data |
+      want("its data in the directory"; [.volumeMounts[] | (.mountPath | rtrimstr("/") + "/") as $at | select($data | startswith($at)) |
+        .name as $name | {depth: ($at | length), path: (($volumes | named($name).hostPath.path | rtrimstr("/")) + "/" + $data[($at | length):])}] |
+        max_by(.depth).path | rtrimstr("/"); "/var/lib/{{param.dir}}")' "$(yq -o json /etc/kubernetes/manifests/etcd.yaml)"
 }
 running() { restored && rolled_out deployment/rates 2 -n $ns; }
 {{#hard}}

@@ -16,6 +16,13 @@ validates() {
     saying "v1 accepts the spec $spec; expected it to be refused" not accepts "$spec" || return
   done
 }
+has_column() {
+  local table
+  table=$(kubectl get qu orders -n messaging --request-timeout=3s) || found 'kubectl get qu fails; expected it to list Queues' || return
+  yields_match 'kubectl get qu' ' PARTITIONS( |$)' 'a column PARTITIONS' head -1 <<< "$table" &&
+    same_text 'The column PARTITIONS of orders' 6 \
+      "$(awk 'NR == 1 { at = index($0, "PARTITIONS") } NR == 2 { split(substr($0, at), cells); print cells[1] }' <<< "$table")"
+}
 operator=system:serviceaccount:messaging:queue-operator
 operator_works() {
   allowed $operator list queues.messaging.example.com -n messaging && allowed $operator create configmaps -n messaging &&
@@ -29,9 +36,7 @@ check 'v1 is stored, and v1beta1 is served as deprecated' \
 check 'v1 requires 1 to {{param.max}} partitions' validates
 check 'v1 fills in {{param.default.field}}' yields_match 'Creating a v1 Queue without that field' \
   '"{{param.default.field}}":{{param.default.json}}[,}]' '{{param.default.field}} to be {{param.default.text}}' accepts '{"partitions": 2}'
-check 'kubectl get qu shows the partitions' crd '.spec | accept(.names.shortNames; index("qu"); "qu"),
-  accept("columns of v1"; .versions | named("v1").additionalPrinterColumns | map({name, jsonPath});
-    any((.name | ascii_downcase) == "partitions" and .jsonPath == ".spec.partitions"); "Partitions, from .spec.partitions")'
+check 'kubectl get qu shows the partitions' has_column
 {{#hard}}
 check 'The Queue {{param.queue}} has 3 partitions' equals 3 queue/{{param.queue}} .spec.partitions -n messaging
 check 'The operator works, without broad rights' operator_works

@@ -1,14 +1,14 @@
 . /opt/orrery/lesson.sh
 show_expected
 ns='-n {{param.ns}}' dev='-n {{param.ns}}-dev'
-defaults='{"limits":{"cpu":"200m","memory":"128Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}'
+defaults='amount(.requests.cpu; "50m"), amount(.requests.memory; "64Mi"), amount(.limits.cpu; "200m"), amount(.limits.memory; "128Mi")'
 # admit RESOURCES: prints the resources that admission gives such a container.
 admit() {
   kubectl run trial --image=nginx --dry-run=server $dev -o 'jsonpath={.spec.containers[0].resources}' \
     --overrides='{"spec": {"containers": [{"name": "trial", "image": "nginx", "resources": '"$1"'}]}}'
 }
 has_range() {
-  yields 'Admitting a container without resources' "$defaults" admit '{}' &&
+  json_conforms 'A container that is admitted without resources' "$defaults" "$(admit '{}')" &&
     succeeds 'Creating a pod with a memory limit of 512Mi' admit '{"limits": {"memory": "512Mi"}}' &&
     saying 'A memory limit of 513Mi is admitted; expected a maximum of 512Mi' not admit '{"limits": {"memory": "513Mi"}}'
 }
@@ -19,7 +19,7 @@ has_quota() {
 }
 sandbox_has_defaults() {
   rolled_out deployment/sandbox 2 $dev && conforms deployment/sandbox 'want(main.resources; {})' $dev &&
-    conforms pods '.items[] | within("the pod \(.metadata.name)"; want(.spec.containers[0].resources; '"$defaults))" -l app=sandbox $dev
+    conforms pods '.items[] | within("the pod \(.metadata.name)"; .spec.containers[0].resources | '"$defaults)" -l app=sandbox $dev
 }
 # grades CONDITIONS: its replicas are ready, and the first pod meets the conditions.
 grades() { rolled_out deployment/grades 3 $ns && conforms pods ".items[0] | within(\"a pod of grades\"; $1)" -l app=grades $ns; }

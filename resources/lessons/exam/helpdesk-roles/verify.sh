@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 withdrawn() {
@@ -16,8 +17,9 @@ extra_role() {
 }
 bound() {
   local group=--as-group=support
-  conforms rolebindings 'accept("roles bound to support"; [.items[] | select(any(.subjects[]?; .name == "support")).roleRef.name];
-    index(["helpdesk"]); "helpdesk")' $ns && allowed someone list services $group $ns &&
+  conforms rolebindings 'want("roles bound to support"; [.items[] | select(any(.subjects[]?; .kind == "Group" and .name == "support")) |
+    "\(.roleRef.kind) \(.roleRef.name) in \(.metadata.namespace)"] | unique; ["ClusterRole helpdesk in {{param.ns}}"])' -A &&
+    others_forbidden {{param.ns}} list services && allowed someone list services $group $ns &&
     forbidden someone list services $group -n default && forbidden someone delete pods $group $ns
 }
 {{#hard}}
@@ -36,9 +38,11 @@ metrics() {
 {{/hard}}
 check 'No ClusterRoleBinding names the group support' withdrawn
 check 'helpdesk aggregates the labelled roles, without Secrets' conforms clusterrole/helpdesk '
-  accept(.aggregationRule; tostring | contains("example.com/helpdesk"); "one for the label example.com/helpdesk"),
+  accept(.aggregationRule; .clusterRoleSelectors | any(selects({"example.com/helpdesk": "true"})) and
+    all(selects({"example.com/helpdesk": "false"}) | not); "one for the label example.com/helpdesk=true"),
   ([.rules[]?.resources[]?] | unique | accept("rules for"; .; index("pods") and index("services"); "pods and services among them"),
-    must(index("secrets") | not; "has a rule for Secrets; expected that role to be left out"))'
+    must(index("secrets") | not; "has a rule for Secrets; expected that role to be left out"),
+    want("further rules for"; . - ["pods", "deployments", "services", "{{param.extra.resource}}"]; []))'
 check 'helpdesk-extra lets helpdesk {{param.extra.text}}, and no more' extra_role
 check 'support has helpdesk in {{param.ns}} only' bound
 {{#hard}}

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 pod=$(kubectl get pods -l app=tracker $ns --sort-by=.metadata.creationTimestamp -o name | tail -1)
@@ -6,7 +7,7 @@ has_pod() { [ -n "$pod" ] || found 'tracker has no pod; expected one'; }
 spec() { has_pod && conforms $pod ".spec | $1" $ns; }
 renders() {
   spec '[.volumes[]? | select(tostring | contains("\"tracker-page\"")) | .name] as $pages | .initContainers | named("render") |
-    must(.; "has no init container render; expected one"), within("render"; want(.restartPolicy; null)),
+    must(.; "has no init container render; expected one"), within("render"; want(.restartPolicy; null), runs("busybox")),
     must(any(.volumeMounts[]?; .name | IN($pages[])) or (tostring | contains("\"tracker-page\""));
       "does not give render the ConfigMap tracker-page; expected it to read the page from there")' &&
     same_text 'The page that the pod serves' "Tracker on $(field $pod .{{param.value.path}} $ns)" \
@@ -39,7 +40,7 @@ exported() {
 check "render fills in the pod's {{param.value.text}}, and app serves the page" renders
 check 'The log of shipper follows {{param.stream.file}} alone' follows
 check 'shipper is a sidecar container' spec '.initContainers | named("shipper") |
-  must(.; "has no init container shipper; expected one with restartPolicy: Always"), within("shipper"; want(.restartPolicy; "Always"))'
+  must(.; "has no init container shipper; expected one with restartPolicy: Always"), within("shipper"; want(.restartPolicy; "Always"), runs("busybox"))'
 check 'shipper mounts the logs read-only' read_only
 {{#hard}}
 check 'The Job export has completed, with its proxy' exported

@@ -31,8 +31,19 @@ check 'The archive holds only that image, under its new name' archived
 check 'The pod stamp passed its arguments to the entry point' \
   ran stamp 'stamp {{param.channel.build}}: --mode {{param.mode}}' \
   'want(.command; null), accept(.args; length == 2; "two: --mode and {{param.mode}}")'
-check 'The pod terms printed the file' ran terms 'Build {{param.channel.build}} is for internal use'
+check 'The pod terms printed the file' ran terms 'Build {{param.channel.build}} is for internal use' \
+  'accept("command"; .command + .args | join(" "); contains("terms"); "one that reads /etc/terms")'
 {{#hard}}
-check 'The second image has the same entry point and new default arguments' configured {{param.version}}-{{param.mode}} \
-  'want(.Entrypoint; ["/usr/local/bin/stamp"]), want(.Cmd; ["--mode", "{{param.mode}}"])'
+# An instruction such as WORKDIR may add a layer without files.
+is_derived() {
+  local base derived layer
+  configured {{param.version}}-{{param.mode}} 'want(.Entrypoint; ["/usr/local/bin/stamp"]), want(.Cmd; ["--mode", "{{param.mode}}"])' || return
+  base=$(get manifests/{{param.version}} | jq -r '.layers[].digest')
+  derived=$(get manifests/{{param.version}}-{{param.mode}} | jq -r '.layers[].digest')
+  [[ $derived == "$base"* ]] || found 'The second image lacks a layer of the first; expected the same files' || return
+  for layer in ${derived#"$base"}; do
+    same_text 'The list of files that the second image changes' '' "$(get blobs/$layer | gzip -dcf | tar -tf - | grep -v '/$' | xargs)" || return
+  done
+}
+check 'The second image has the same entry point and new default arguments' is_derived
 {{/hard}}

@@ -6,11 +6,11 @@ address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-ngin
 goes() { yields "A request for $1$2" "$3 $2" curl -skLS -m 1 --resolve "$1:80:$address" --resolve "$1:443:$address" "http://$1$2"; }
 api_and_site() {
   goes $host {{param.prefix}} api && goes $host {{param.prefix}}/items/7 api && goes $host / site &&
-    goes $host /about/team site
+    goes $host /about/team site && goes $host {{param.prefix}}0 site
 }
-status_path() { goes $host /status status && goes $host /status/disk {{param.status.below}}; }
+status_path() { goes $host /status status && goes $host /status/disk {{param.status.below}} && goes $host /statuses site; }
 subdomains() { goes pr-7.$host /about preview && goes trial-93.$host {{param.prefix}} preview; }
-other_hosts() { goes unknown.example.com / parked && goes example.test /about parked; }
+other_hosts() { goes unknown.example.com / parked && goes example.test {{param.prefix}} parked && goes a.pr-7.$host / parked; }
 check 'nginx is the only default IngressClass' conforms ingressclasses 'want("default IngressClass"; [.items[].metadata
   | select(.annotations."ingressclass.kubernetes.io/is-default-class" == "true").name]; ["nginx"])'
 check '{{param.prefix}} goes to api, and other paths to site' api_and_site

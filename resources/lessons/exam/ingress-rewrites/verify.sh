@@ -13,22 +13,30 @@ redirects() {
   grep -Eiq "^location: $2\$" <<< "$answer" ||
     found "A request for $3$4 is redirected to $(sed -n 's/^[Ll]ocation: //p' <<< "$answer"); expected $5"
 }
-stripped() { gives 'catalog /items/4' {{param.prefix}}/items/4 && gives 'catalog /' {{param.prefix}} && gives 'catalog /a' {{param.prefix}}/a; }
-others() { gives 'pages /visit/hours' /visit/hours && gives 'pages {{param.prefix}}-help' {{param.prefix}}-help; }
+stripped() {
+  gives 'catalog /items/4' {{param.prefix}}/items/4 && gives 'catalog /' {{param.prefix}} && gives 'catalog /' {{param.prefix}}/ &&
+    gives 'catalog /a' {{param.prefix}}/a
+}
+others() {
+  local path
+  for path in /visit/hours {{param.prefix}}-help /old{{param.prefix}}/a; do gives "pages $path" $path || return; done
+}
 start_page() {
   redirects '30[1278]' "(http://$host)?/welcome" $host / 'a redirect to /welcome' && gives 'pages /welcome' /welcome
 }
 moved() {
   local path
-  for path in / /rooms/2; do
+  for path in / /rooms/2 {{param.prefix}}/a; do
     redirects {{param.redirect.code}} http://$host/moved old.example.org $path "{{param.redirect.code}} to http://$host/moved" || return
   done
 }
 {{#hard}}
 preview() {
   gives 'pages-next /visit' /visit -H 'X-Preview: on' && gives 'pages /visit' /visit -H 'X-Preview: off' &&
+    gives 'pages /visit' /visit -H 'X-Preview: only' && gives 'pages /visit' /visit -H 'X-Preview: always' &&
     gives 'catalog /a' {{param.prefix}}/a -H 'X-Preview: on' && gives 'pages /visit' /visit && conforms ingresses \
-      'want("canary-weight"; [.items[].metadata.annotations."nginx.ingress.kubernetes.io/canary-weight" | values] - ["0"]; [])' $ns
+      'want("canary-weight"; [.items[].metadata.annotations."nginx.ingress.kubernetes.io/canary-weight" | values] - ["0"]; []),
+      want("canary-by-cookie"; [.items[].metadata.annotations."nginx.ingress.kubernetes.io/canary-by-cookie" | values]; [])' $ns
 }
 {{/hard}}
 check 'catalog gets {{param.prefix}} without the prefix' stripped

@@ -13,11 +13,14 @@ init() {
 # same INDEX: that init container runs the same in both namespaces.
 same() {
   local at=".spec.template.spec.initContainers[$1]"
-  local script="$at.name} {$at.command} {$at.args} {$at.env"
+  local script="$at.name} {$at.image} {$at.command} {$at.args} {$at.env"
   [ "$(field deployment/catalog "$script" $ns)" = "$(field deployment/catalog "$script" -n {{param.ns}}-test)" ] ||
     found "Init container $(($1 + 1)) of catalog differs between the namespaces; expected the same in both"
 }
-passes() { init 0 wait && rolled_out deployment/catalog 1 $ns; }
+passes() {
+  init 0 wait && rolled_out deployment/catalog 1 $ns && template catalog '.initContainers[0] | .command + .args | join(" ") |
+    must(test("wget|GET|HEAD") or (test("\\b(nc|telnet)\\b") | not); "only opens a connection in wait; expected an HTTP request")'
+}
 # The same container that ends in one namespace must still be running in the other.
 waits() {
   passes && same 0 && conforms pods '.items | max_by(.metadata.creationTimestamp) | .status.initContainerStatuses[0] |
@@ -35,9 +38,9 @@ check 'catalog serves the file that fetch downloaded, and has fetch in both name
 check 'labels starts, with the file from its init container' labels_runs
 {{#hard}}
 is_in_memory() {
-  fetched && template catalog '[.containers[0].volumeMounts[]? | select(.readOnly).name] as $names |
-    must($names | length == 1; "has \($names | length) read-only mounts in web; expected one, for /www"),
-    (.volumes | named($names[0]).emptyDir | want(.medium; "Memory"), accept(.sizeLimit; milli | . >= 1000 and . <= ("8Mi" | milli); "at most 8Mi"))'
+  fetched && template catalog 'mounted("/www/{{param.file}}") // mounted("/www") | must(.; "mounts nothing at /www; expected a volume there"),
+    within("the volume at /www"; want(.readOnly; true),
+      (.emptyDir | want(.medium; "Memory"), accept(.sizeLimit; milli | . >= 1000 and . <= ("8Mi" | milli); "at most 8Mi")))'
 }
 check 'The file is in at most 8Mi of memory, and read-only for web' is_in_memory
 {{/hard}}

@@ -1,10 +1,14 @@
 . /opt/orrery/lesson.sh
 show_expected
 ns='-n {{param.ns}}'
+# action(CODE; CONDITION): what the first rule that matches does with such a pod.
+action='def action($code; $condition): one(.spec.podFailurePolicy.rules[] | select(
+    (.onExitCodes | . != null and any(.values[]; . == $code) == (.operator == "In")) or
+    any(.onPodConditions[]?; .type == $condition and .status == "True")).action) // "Count";'
 fails_at_once() {
-  conforms job/validate 'want(.spec.backoffLimit; {{param.retries}}), want("rules for exit codes";
-      [.spec.podFailurePolicy.rules[] | select(.action == "FailJob" or .action == "Ignore" and .onExitCodes)
-        | "\(.action) if \(.onExitCodes.operator) \(.onExitCodes.values)"]; ["FailJob if In [{{param.code}}]"]),
+  conforms job/validate "$action"'want(.spec.backoffLimit; {{param.retries}}),
+    (((1, 137, 255, .spec.podFailurePolicy.rules[]?.onExitCodes.values[]?) | select(. != 0)) as $code |
+      want("for the exit code \($code) the action"; action($code; ""); if $code == {{param.code}} then "FailJob" else "Count" end)),
     want("failed pods"; .status.failed; 1),
     want("reason for failing"; .status.conditions[] | select(.type == "Failed").reason; "PodFailurePolicy")' $ns
 }
@@ -18,9 +22,8 @@ check 'recount completed, and is allowed 3 pods at a time' conforms job/recount 
 check 'The Jobs of sweep are deleted after {{param.ttl.text}}' conforms cronjob/sweep \
   'within("its Job spec"; want(.spec.jobTemplate.spec.ttlSecondsAfterFinished; {{param.ttl.seconds}}))' $ns
 {{#hard}}
-check 'validate does not count disrupted pods' conforms job/validate 'must(any(.spec.podFailurePolicy.rules[]?;
-  .action == "Ignore" and any(.onPodConditions[]?; .type == "DisruptionTarget" and .status != "False"));
-  "has no rule that ignores the condition DisruptionTarget; expected one")' $ns
+check 'validate does not count disrupted pods' conforms job/validate "$action"'must(all(action(137, 143; "DisruptionTarget"); . == "Ignore");
+  "does not ignore a pod with the condition DisruptionTarget; expected a rule for that, before any other that matches")' $ns
 check 'regions ran every index once' conforms job/regions '.status | want(.failedIndexes; "{{param.shard}}"),
   want("failed pods"; .failed; 1), want("succeeded pods"; .succeeded; 3)' $ns
 {{/hard}}

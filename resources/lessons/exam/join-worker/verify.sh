@@ -31,7 +31,9 @@ check 'Swap is off, now and after a reboot' no_swap
 check 'CRI-O and the kubelet run, and start at boot' services_run
 {{#hard}}
 check 'No token is left that never expires' conforms secrets \
-  'want("tokens without an expiry"; [.items[] | select(.data.expiration | not).metadata.name]; [])' \
+  'want("tokens without an expiry"; [.items[] | select(.data.expiration | not).metadata.name]; []),
+    must(all(.items[]; .metadata.name != "bootstrap-token-{{param.token}}" or (.data.expiration | @base64d | fromdate < now));
+      "still has the leaked token {{param.token}}; expected it to be revoked")' \
   --field-selector type=bootstrap.kubernetes.io/token -n kube-system
 {{/hard}}
 check 'node02 joined with a new token, and is Ready' joined

@@ -13,7 +13,7 @@ steady() {
     amount("memory limit"; .spec.containers | named("{{param.hungry.name}}").resources.limits.memory; "150Mi"; "256Mi"))' $ns
 }
 completed() {
-  conforms job/bundle 'amount("sizeLimit"; pod.volumes[0].emptyDir.sizeLimit; "100Mi"; "200Mi"),
+  conforms job/bundle 'amount("sizeLimit"; pod | mounted("/work").emptyDir.sizeLimit; "100Mi"; "200Mi"),
     amount("ephemeral-storage limit"; main.resources.limits."ephemeral-storage"; "100Mi"; "200Mi"),
     want("succeeded pods"; .status.succeeded; 1)' $ns && unchanged job/bundle '.spec.template.spec.containers[0].command' $ns
 }

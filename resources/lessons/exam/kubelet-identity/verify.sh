@@ -5,7 +5,9 @@ on_node() { timeout 10 ssh node01 "$@"; }
 is_node() {
   ready node/node01 && json_conforms 'The identity in kubelet.conf' '.status.userInfo | want(.username; "system:node:node01"),
     want("groups"; .groups - ["system:authenticated"]; ["system:nodes"])' \
-    "$(on_node kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami -o json)"
+    "$(on_node kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami -o json)" &&
+    forbidden system:node:node01 list secrets -A --as-group=system:nodes &&
+    forbidden system:node:node01 list deployments -A --as-group=system:nodes
 }
 signal_runs() {
   ready pod/signal-node01 -n $ns && conforms pod/signal-node01 \

@@ -27,15 +27,18 @@ has_setting() {
     yields 'Reading {{param.flag.key}} in the pod' {{param.flag.value}} inside signage signage printenv {{param.flag.key}}
 }
 check 'timetables has the two text files' \
-  conforms configmap/timetables 'want("keys"; .data | keys; ["coast.txt", "valley.txt"]),
+  conforms configmap/timetables 'want("keys"; .data + .binaryData | keys; ["coast.txt", "valley.txt"]),
+  accept(.immutable; not; "false, so that a key can be added later"),
   (.data | map_values(rtrimstr("\n")) | want(."coast.txt"; "06:10 06:40 07:10"), want(."valley.txt"; "06:25 07:25"))' $ns
 check 'All its keys are mounted in /srv/{{param.directory}}' has_timetables
 check '/srv/banner/text follows the ConfigMap' has_banner
 check 'display is immutable, and the pod has its new value' has_setting
 {{#hard}}
 can_be_overridden() {
-  rolled_out deployment/signage 1 $ns && absent configmap/display-local $ns && template signage '.containers[0].envFrom |
-    want("envFrom"; map(.configMapRef.name); ["display", "display-local"]), want("prefix"; map(.prefix | values); [])'
+  rolled_out deployment/signage 1 $ns && absent configmap/display-local $ns && template signage '.containers[0] |
+    ("SCROLL", "CLOCK") as $key | [(.envFrom[]? | select(.prefix == null).configMapRef.name),
+      (.env[]? | select(.name == $key) | .valueFrom.configMapKeyRef.name // "a fixed value")] |
+    accept("for \($key) the sources"; map(values); last == "display-local" and any(. == "display"); "display, and then display-local")'
 }
 check 'display-local is optional, and overrides display' can_be_overridden
 {{/hard}}

@@ -9,7 +9,10 @@ same_lines() { file_holds $1 "$(sort /opt/orrery/$1)" "$(answer $1 | sort)"; }
 last_lines() {
   local stamp='^[0-9-]{10}T[0-9:.]+Z '
   file_holds tail.log "$(cat /opt/orrery/tail.log)" "$(answer tail.log | sed -E "s/$stamp//")" &&
-    saying 'A line of tail.log has no timestamp; expected those of kubectl logs --timestamps' not grep -Evq "$stamp" <<< "$(answer tail.log)"
+    saying 'A line of tail.log has no timestamp; expected those of kubectl logs --timestamps' not grep -Evq "$stamp" <<< "$(answer tail.log)" || return
+  # A restart gives the same lines other timestamps.
+  [ "$(field pod/intake-0 '.status.containerStatuses[0].restartCount' $ns)" != 0 ] ||
+    file_holds tail.log "$(kubectl logs intake-0 --tail={{param.lines}} --timestamps $ns)" "$(answer tail.log)"
 }
 {{#hard}}
 refused() { file_holds users.txt ada,dev,gus "$(users)"; }

@@ -1,46 +1,46 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 # template DEPLOYMENT CONDITIONS: the spec of its pods meets them.
 template() { conforms "deployment/$1" "pod | $2" $ns; }
-# repaired DEPLOYMENT FILTER EXPECTED: its pod is ready, and the filter is true of its readiness probe.
-repaired() {
-  rolled_out "deployment/$1" 1 $ns && template "$1" 'accept("readiness probe";
-    .containers[0].readinessProbe | del(.failureThreshold, .successThreshold, .periodSeconds); '"$2; \"$3\")"
+readiness() { field "deployment/$1" '.spec.template.spec.containers[0].readinessProbe.exec.command' $ns; }
+# depends_on DEPLOYMENT REGEX REPLACEMENT WHEN: its pod is ready, and the readiness command fails after the replacement.
+depends_on() {
+  local command=$(readiness $1)
+  rolled_out "deployment/$1" 1 $ns || return
+  [[ $command == *$2* ]] || found "The readiness probe of $1 does not use $2; expected a command that does" || return
+  ! run_command $1 $1 "$command" "gsub(\"$2\"; \"$3\")" $ns || found "The probe of $1 also passes $4; expected it to fail then"
 }
-# The same command must fail for a file that does not exist.
-tests_file() {
-  local command
-  repaired outbox '.exec.command | join(" ") | contains("connected")' 'a command that tests the file connected' || return
-  eval "command=($(kubectl get deployment/outbox $ns -o json |
-    jq -r '.spec.template.spec.containers[0].readinessProbe.exec.command | map(gsub("connected"; "absent")) | @sh'))"
-  ! timeout 5 kubectl exec $ns "$(pods_of outbox $ns | head -1)" -- "${command[@]}" ||
-    found 'The probe also passes without the file; expected it to fail then'
-}
+inbox() { rolled_out deployment/inbox 1 $ns && probe_tests readinessProbe inbox inbox 80 '/index.html /' $ns; }
+# /etc/passwd exists, and fails as a script.
+scanner() { depends_on scanner /tmp/selftest /etc/passwd 'if the self-test fails'; }
+# inbox stands in for a store that is up.
 separates() {
-  template drafts '.containers[0] | accept("readiness command"; .readinessProbe.exec.command | join(" ");
-      test("^((/bin/)?sh -c )?(/bin/)?wget [^;|]*store[^;|]*([|][|] *exit 1)?$"); "the wget that tests store"),
-    must(.livenessProbe; "has no liveness probe; expected one for port 8000"),
-    (("livenessProbe", "startupProbe") as $name | .[$name] | values | accept($name; {tcpSocket, httpGet, exec} | map_values(values);
-      .tcpSocket == {port: 8000} or (.exec.command // [] | join(" ")
-        | test("^((/bin/)?sh -c )?(/bin/)?nc [^;|&]*(localhost|127[.]0[.]0[.]1) 8000( *[|][|] *exit 1)?$"));
-      "only a TCP connection to its own port 8000"))'
+  local command=$(readiness drafts) server=$(field pod/$(pods_of inbox $ns | head -1) .status.podIP $ns)
+  [[ $command == *wget*store* ]] || found 'The readiness probe of drafts makes no request to store; expected the wget that tests it' || return
+  succeeds 'The readiness probe of drafts, for a server that is up,' \
+    run_command drafts drafts "$command" "gsub(\"store[a-z.-]*\"; \"$server\")" $ns || return
+  ! run_command drafts drafts "$command" . $ns || found 'The readiness probe of drafts passes while store is down; expected it to fail' || return
+  probe_tests livenessProbe drafts drafts 8000 tcp $ns || return
+  [ -z "$(field deployment/drafts '.spec.template.spec.containers[0].startupProbe' $ns)" ] || probe_tests startupProbe drafts drafts 8000 tcp $ns
 }
+{{#hard}}
+archive() {
+  rolled_out deployment/archive 1 $ns && template archive 'accept("readiness probe"; .containers[0].readinessProbe.httpGet;
+    any(.httpHeaders[]; (.name | ascii_downcase) == "host"); "an HTTP probe with the header Host")'
+}
+{{/hard}}
 untouched() {
   local at='.items[*].spec.template.spec.containers[*]'
   unchanged deployments "$at.image} {$at.command} {$at.args} {$at.ports} {$at.volumeMounts" $ns{{#hard}} &&
     unchanged configmap/archive .data $ns{{/hard}}
 }
-scanner() {
-  repaired scanner '.exec.command | join(" ") | contains("/tmp/selftest")' 'a command that runs /tmp/selftest' &&
-    template scanner 'accept(.containers[0].readinessProbe.timeoutSeconds; . >= {{param.seconds}}; "at least {{param.seconds}}")'
-}
-check 'inbox passes an HTTP readiness probe' repaired inbox '.httpGet != null' 'an HTTP probe'
-check 'outbox passes a probe of its file' tests_file
+check 'inbox passes an HTTP readiness probe' inbox
+check 'outbox passes a probe of its file' depends_on outbox connected absent 'without the file'
 check 'scanner passes its self-test' scanner
 check 'drafts tests store for readiness, and its own port for liveness' separates
 {{#hard}}
-check 'archive passes an HTTP probe for its host' repaired archive \
-  'any(.httpGet.httpHeaders[]; (.name | ascii_downcase) == "host")' 'an HTTP probe with the header Host'
+check 'archive passes an HTTP probe for its host' archive
 {{/hard}}
 guard 'Only probes have changed' untouched

@@ -1,11 +1,12 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns={{param.ns}} volume=$(cat /opt/orrery/volume)
 moved() { equals "$volume Bound" pvc/pages '.spec.volumeName} {.status.phase' -n $ns; }
 has_access_mode() { conforms pvc/pages 'want(.spec.accessModes; ["{{param.access.mode}}"])' -n $ns && moved; }
 serves() {
   moved && rolled_out deployment/wiki 1 -n $ns && prints '318 articles' responds wiki 80 -n $ns &&
-    conforms deployment/wiki 'want(main.image; "nginx:1.27"),
+    conforms deployment/wiki '(main | runs("nginx:1.27")),
       accept("claim"; [pod.volumes[].persistentVolumeClaim.claimName | values]; index(["pages"]); "pages")' -n $ns
 }
 has_policy() { moved && equals {{param.reclaim.policy}} "pv/$volume" .spec.persistentVolumeReclaimPolicy; }

@@ -3,14 +3,15 @@ show_expected
 ns='-n {{param.ns}}'
 saved() { grep -Fq "$(cat /opt/orrery/$1)" /root/debug/$1 || file_holds /root/debug/$1 "$(cat /opt/orrery/$1)" ''; }
 read_state() {
-  saved state.txt && conforms pod/issuer 'accept("ephemeral container of"; [.spec.ephemeralContainers[].image]; any(test("busybox")); "one of busybox")' $ns
+  saved state.txt && same_text 'The number of values in state.txt' 1 "$(grep -Eo '\b[0-9a-f]{16}\b' /root/debug/state.txt | sort -u | wc -l)" &&
+    conforms pod/issuer 'accept("ephemeral container of"; [.spec.ephemeralContainers[].image]; any(test("busybox")); "one of busybox")' $ns
 }
 copied() {
   ready pod/loader-debug $ns && conforms pod/loader-debug '
     must(.metadata.labels.app != "loader"; "has the label app=loader, which the Service selects; expected it not to"),
     (.spec.containers | def line: .command + .args | join(" ");
       accept("command"; map(one(line)); any(endswith("sleep 86400")?); "sleep 86400"),
-      must(any(.[]; (line | endswith("sleep 86400"))? and any(.env[]?; .value == "/import/today"));
+      must(any(.[]; (line | endswith("sleep 86400"))? and any(.env[]?; .name == "SOURCE" and .value == "/import/today"));
         "lacks the variables of loader; expected the same ones"))' $ns
 }
 # reports DEPLOYMENT TEXT

@@ -7,7 +7,10 @@ relieved() {
     saying '{{param.file}} still takes up the disk; expected it to be removed' timeout 10 ssh node01 test ! -s {{param.file}}
 }
 settings() { json_conforms "The running kubelet's configuration" ".kubeletconfig | $1" "$config"; }
-reserves() { settings 'amount(.systemReserved.cpu; "500m"), amount(.systemReserved.memory; "512Mi")'; }
+reserves() {
+  settings 'amount(.systemReserved.cpu; "500m"), amount(.systemReserved.memory; "512Mi"),
+    want("further reservations"; [(.systemReserved | del(.cpu, .memory)), .kubeReserved // {} | to_entries[] | select(.value != "0").key]; [])'
+}
 {{#hard}}
 has_thresholds() {
   settings 'within("evictionHard"; .evictionHard | amount(."memory.available"; "{{param.threshold}}"),
@@ -24,8 +27,9 @@ check 'The memory threshold is {{param.threshold}}, and those for disk space are
 check 'No failed pods are left' conforms pods \
   'want("failed pods"; [.items[] | select(.status.phase == "Failed").metadata.name]; [])' -n $ns
 {{/hard}}
-guard 'The data in /srv is kept' saying '/srv/moulds/library.db is gone or empty; expected it to stay' \
-  timeout 10 ssh node01 test -s /srv/moulds/library.db
+guard 'The data in /srv is kept' saying '/srv/moulds/library.db is gone or has another size; expected it to stay' \
+  prints '^6442450944$' timeout 10 ssh node01 stat -c %s /srv/moulds/library.db
 guard "The team's taint is kept" conforms node/node01 \
-  'must(any(.spec.taints[]?; .key == "team"); "has lost the taint team; expected it to stay")'
+  'must(any(.spec.taints[]?; [.key, .value, .effect] == ["team", "metals", "PreferNoSchedule"]);
+    "has lost the taint team=metals:PreferNoSchedule; expected it to stay")'
 guard 'The pod template of caster is unchanged' unchanged deployment/caster .spec.template.spec -n $ns

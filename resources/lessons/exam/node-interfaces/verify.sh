@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 on_node() { timeout 10 ssh node01 "$@"; }
 names_runtime() {
@@ -12,10 +13,16 @@ own_subnet() {
     saying "Its CNI configuration has $other, the subnet of controlplane; expected its own" \
       not prints "$other" on_node 'cat /etc/cni/*/*.conflist 2>/dev/null'
 }
+is_ready() {
+  local subnet
+  rolled_out deployment/display 1 -n {{param.ns}} && subnet=$(field node/node01 .spec.podCIDR) &&
+    conforms "pod/$(pods_of display -n {{param.ns}} | head -1)" \
+      "accept(.status.podIP; in_block(\"$subnet\"); \"an address in $subnet, the subnet of its node\")" -n {{param.ns}}
+}
 check 'crictl reaches the runtime on node01' succeeds 'crictl ps on node01' on_node crictl ps
 check 'runtime.txt has the name and version of the runtime' names_runtime
 check 'node01 is Ready' ready node/node01
-check 'The pod of display is ready' rolled_out deployment/display 1 -n {{param.ns}}
+check 'The pod of display is ready' is_ready
 {{#hard}}
 check 'It answers on host port {{param.port}}' \
   yields_match 'A request to port {{param.port}} of node01' nginx 'the page of nginx' \

@@ -29,7 +29,8 @@ applied() {
   local name ns='-n {{param.overlay.on}}'
   for name in api worker front; do rolled_out deployment/$name 1 $ns || return; done
   succeeds 'Running a command in the container {{param.helper}} of api' kubectl $ns exec deployment/api -c {{param.helper}} -- true &&
-    yields 'Reading CARRIER_KEY in worker' practice-7 kubectl $ns exec deployment/worker -- printenv CARRIER_KEY
+    yields 'Reading CARRIER_KEY in worker' practice-7 kubectl $ns exec deployment/worker -- printenv CARRIER_KEY &&
+    is_applied -k /root/parcel/overlays/{{param.overlay.on}}
 }
 untouched() {
   intact /opt/orrery/base.md5 || return
@@ -39,7 +40,7 @@ untouched() {
 check 'The component adds {{param.helper}} to api' has component "$helper"
 check 'The overlay uses the component' included
 check 'worker gets a Secret that is generated from carrier.env, with a hash in its name' has overlay '
-  (."Deployment/worker" | main.envFrom[0].secretRef.name) as $name
+  (."Deployment/worker" | one(main.envFrom[].secretRef.name | values)) as $name
   | accept("secretRef in the envFrom of worker"; $name; startswith("carrier-"); "carrier with a hash"),
     must(.["Secret/\($name)"].data | has("CARRIER_KEY") and has("LATER");
       "has a Secret that lacks a line added to carrier.env; expected a key for each line")'

@@ -1,11 +1,12 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 running() {
-  rolled_out statefulset/journal 2 $ns && conforms statefulset/journal 'want(main.image; "nginx:1.27"),
-    accept("the volume data mounted at"; [main.volumeMounts[] | select(.name == "data").mountPath]; index(["/data"]); "/data"),
+  rolled_out statefulset/journal 2 $ns && conforms statefulset/journal '(main | runs("nginx:1.27")),
+    accept("the volume data mounted at"; [main.volumeMounts[] | select(.name == "data").mountPath | rtrimstr("/")]; index(["/data"]); "/data"),
     (one(.spec.volumeClaimTemplates[] | select(.metadata.name == "data").spec) | must(.; "has no claim template data; expected one"),
-      want(.accessModes; ["ReadWriteOnce"]), want(.resources.requests.storage; "1Gi"))' $ns &&
+      want(.accessModes; ["ReadWriteOnce"]), amount(.resources.requests.storage; "1Gi"))' $ns &&
     equals standard pvc/data-journal-1 .spec.storageClassName $ns
 }
 restored() {
@@ -23,7 +24,7 @@ cleaned() {
 }
 {{#hard}}
 larger() {
-  conforms statefulset/spool 'within("its claim template"; want(.spec.volumeClaimTemplates[0].spec.resources.requests.storage; "2Gi"))' $ns &&
+  conforms statefulset/spool 'within("its claim template"; amount(.spec.volumeClaimTemplates[0].spec.resources.requests.storage; "2Gi"))' $ns &&
     saying 'spool-0 does not belong to the present StatefulSet; expected spool to adopt it' \
       equals "$(field statefulset/spool .metadata.uid $ns)" pod/spool-0 '.metadata.ownerReferences[0].uid' $ns
 }

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 overlay=notes/overlays/{{param.ns}}
 objects=$(kubectl kustomize $overlay 2>/dev/null | yq -o json 2>/dev/null)
@@ -21,15 +22,17 @@ check 'The overlay builds the base, with the namespace and prefix' built '
   (.[] | within("a \(.kind)"; .metadata | want(.namespace; "{{param.ns}}"),
     accept(.name; startswith("{{param.ns}}-"); "the prefix {{param.ns}}-")))'
 check 'It sets the replicas and the image' built \
-  'the("Deployment") | want(.spec.replicas; {{param.replicas}}), want(main.image; "nginx:{{param.tag}}")'
+  'the("Deployment") | want(.spec.replicas; {{param.replicas}}), (main | runs("nginx:{{param.tag}}"))'
 {{#hard}}
 check 'It gives the container {{param.change.text}}' built 'the("Deployment") |
   accept("containers"; [pod.containers[].name]; length == 1; "only that of the base"),
   must(main | {{param.change.test}}; "has {{param.change.key}}: \(main.{{param.change.key}} | shown); expected {{param.change.text}}")'
 {{/hard}}
 check 'It changes LOG_LEVEL in the generated ConfigMap' \
-  built 'the("ConfigMap") | want(.data; {LOG_LEVEL: "{{param.level}}", PAGE_SIZE: "20"}),
-  accept("ConfigMap"; .metadata.name; test("settings-.{10}$"); "a name with a hash")'
+  built '(map(select(.kind == "ConfigMap") | {(.metadata.name): .data}) | add) as $maps | the("Deployment") | main |
+  want("the settings"; [$maps[.envFrom[]?.configMapRef.name], (.env[]? |
+    {(.name): (.value // (.valueFrom.configMapKeyRef | $maps[.name][.key]))})] | add; {LOG_LEVEL: "{{param.level}}", PAGE_SIZE: "20"}),
+  ($maps | keys[] | accept("ConfigMap"; .; test("-[a-z0-9]{10}$"); "a name with a hash"))'
 {{#hard}}
 check 'It labels the objects and pods, and no selector' built '
   ((.[], the("Deployment").spec.template) | within("a \(.kind // "pod template")"; want("label stage"; .metadata.labels.stage; "{{param.ns}}"))),

@@ -17,7 +17,8 @@ failed_is_gone() {
 objects() { json_conforms "$1" "$2" "$(yq -o json <<< "$3" | jq -s 'map(values) | select(length > 0)')"; }
 rendered() {
   objects chart.yaml 'want("the kinds"; map(.kind) | sort; ["Deployment", "Service"]),
-    (.[].metadata | want(.name; "docs-httpd"), want(.labels."helm.sh/chart"; "httpd-1.0.0"))' "$(cat /root/docs/base/chart.yaml)"
+    (.[].metadata | want(.name; "docs-httpd"), want(.labels."helm.sh/chart"; "httpd-1.0.0"))' "$(cat /root/docs/base/chart.yaml)" &&
+    listed 'must(named("docs") == null; "has docs; expected the chart only to be rendered")'
 }
 customized='want(.metadata.namespace; "{{param.target}}"), want(.spec.replicas; 2),
   accept("containers"; [pod.containers[].name]; length == 1; "only that of the base"),
@@ -26,13 +27,13 @@ overlay_is_right() {
   local deployment='one(.[] | select(.kind == "Deployment")) | must(.; "has no Deployment; expected that of the chart")'
   objects 'What the overlay builds' "$deployment, $customized" "$(kubectl kustomize /root/docs/live)" &&
     saying 'The overlay does not refer to ../base; expected it to' grep -q '\.\./base' /root/docs/live/[kK]ustomization* &&
-    objects 'What the base builds' "$deployment"', want(.spec.replicas; 1), want(main.env; null), want(main.resources.limits; null)' \
+    objects 'What the base builds' "$deployment"', want(.spec.replicas; 1), want(main.env; null), want(main.resources.limits; null),
+      accept(.metadata.namespace; . != "{{param.target}}"; "only the overlay to set it")' \
       "$(kubectl kustomize /root/docs/base)"
 }
 applied() {
   conforms deployment/docs-httpd "$customized" -n {{param.target}} &&
-    rolled_out deployment/docs-httpd 2 -n {{param.target}} && responds docs-httpd 80 -n {{param.target}} &&
-    listed 'must(named("docs") == null; "has docs; expected it to be applied without Helm")'
+    rolled_out deployment/docs-httpd 2 -n {{param.target}} && responds docs-httpd 80 -n {{param.target}}
 }
 check 'portal runs chart version 1.1.0' upgraded
 check 'It has {{param.change.text}}, and its earlier values' has_values

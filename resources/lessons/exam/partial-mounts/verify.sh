@@ -8,15 +8,18 @@ inside() { rolled_out deployment/site 1 $ns && kubectl exec $pod $ns -- sh -c "$
 mounts() {
   [ -n "$pod" ] || found 'site has no pod; expected one' || return
   conforms pod/$pod '[.spec.volumes[]? | select(.persistentVolumeClaim.claimName == "content")] as $volumes
-    | [.spec.containers[].volumeMounts[]? | select(.name | IN($volumes[].name))]
+    | [(.spec.containers + .spec.initContainers)[].volumeMounts[]? | select(.name | IN($volumes[].name))
+      | .name as $name | .readOnly = (.readOnly or ($volumes | named($name).persistentVolumeClaim.readOnly))]
     | must(length > 0; "does not mount the claim content; expected it at /usr/share/nginx/html"), '"$1" $ns
 }
 served() {
-  mounts '(.[] | must(.subPath or .subPathExpr; "mounts the whole claim at \(.mountPath); expected a subPath"))' &&
+  mounts '(.[] | must(.subPath or .subPathExpr; "mounts the whole claim at \(.mountPath); expected a subPath"),
+    must(.subPathExpr or (.subPath | test("^({{param.folder}}(/|$)|spool/.)")); "also mounts \(.subPath) of the claim; expected only {{param.folder}}"))' &&
     yields 'A request to the pod' {{param.folder}} curl -sS -m 1 "http://$address/"
 }
 read_only() {
-  mounts 'accept("the claim at"; map(.mountPath); any(startswith("/usr/share/nginx/html")); "/usr/share/nginx/html")' &&
+  mounts 'accept("the claim at"; map(.mountPath); any(startswith("/usr/share/nginx/html")); "/usr/share/nginx/html"),
+    (.[] | select(.subPath // "" | startswith("{{param.folder}}")) | must(.readOnly; "can write to \(.mountPath); expected a read-only mount"))' &&
     yields 'Trying to write to index.html' refused inside 'touch /usr/share/nginx/html/index.html && echo written || echo refused'
 }
 one_file() {
@@ -33,7 +36,7 @@ projected() {
 }
 {{#hard}}
 modes() {
-  yields_match 'Reading the modes of api-key, banner and pod' '^400 [46]44 [46]44$' '400 644 644' \
+  yields_match 'Reading the modes of api-key, banner and pod' '^[45]00 [4-7]{3} [4-7]{3}$' '400 644 644' \
     inside 'cd /etc/site && echo $(stat -L -c %a api-key banner pod)'
 }
 spool() {

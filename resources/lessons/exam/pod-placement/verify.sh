@@ -1,14 +1,16 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns={{param.ns}}
 # template OBJECT CONDITIONS: the pod spec meets them, and tolerates no taint without naming it.
 template() { conforms "$1" 'pod | must(all(.tolerations[]?; .key); "has a toleration without a key; expected each to name one"), '"($2)" -n $ns; }
 nodes_of() { field pods '.items[?(@.status.phase=="Running")].spec.nodeName' -l "app=$1" -n $ns; }
+labels_of() { field "deployment/$1" .spec.template.metadata.labels -n $ns || echo '{}'; }
 spreads() {
   template deployment/api '[.topologySpreadConstraints[]? | select(.topologyKey == "topology.kubernetes.io/zone")] |
     must(length > 0; "has no spread constraint over topology.kubernetes.io/zone; expected one"),
     (map(one(want(.maxSkew; 1), want(.whenUnsatisfiable; "DoNotSchedule"),
-      accept(.labelSelector; tostring | contains("\"api\""); "one for the pods of api"))) | select(all)[0])'
+      accept(.labelSelector; selects('"$(labels_of api)"') and (selects({app: "cache"}) | not); "one for the pods of api alone"))) | select(all)[0])'
 }
 runs_on() { yields_match "Listing the nodes that run $1" $2 "$2 among them" nodes_of $1; }
 in_both_zones() { rolled_out deployment/api 4 -n $ns && runs_on api node01 && runs_on api node02; }
@@ -20,7 +22,9 @@ follows_database() {
   template deployment/cache '[.affinity.{{param.cache.kind}}.requiredDuringSchedulingIgnoredDuringExecution[]?] |
     must(length > 0; "has no required {{param.cache.kind}}; expected one to database"),
     (map(one(want(.topologyKey; "kubernetes.io/hostname"),
-      accept(.labelSelector; tostring | contains("database"); "one for the pod database"))) | select(all)[0])' &&
+      accept(.labelSelector; selects({role: "database"}) and (selects({app: "api"}) | not); "one for the pod database alone"),
+      accept(.namespaces; . == null or any(. == "{{param.ns}}"); "{{param.ns}}"))) | select(all)[0])' &&
+    template deployment/cache 'want("required node affinity"; .affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution; null)' &&
     rolled_out deployment/cache 1 -n $ns && runs_on cache {{param.cache.node}}
 }
 runs_everywhere() { template daemonset/agent empty && equals 3 daemonset/agent .status.numberReady -n $ns; }

@@ -18,7 +18,9 @@ lasts() {
 }
 has_no_api_token() {
   equals false serviceaccount/courier .automountServiceAccountToken $ns && rolled_out deployment/courier 1 $ns &&
-    template courier 'want(.serviceAccountName; "courier")' && saying 'The pod has an API token mounted; expected none' \
+    template courier 'want(.serviceAccountName; "courier"),
+      must(all(.volumes[]?.projected.sources[]?.serviceAccountToken | values; .audience);
+        "projects a token without an audience, which is one for the API; expected none")' && saying 'The pod has an API token mounted; expected none' \
       inside courier courier test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token
 }
 has_partner_token() {

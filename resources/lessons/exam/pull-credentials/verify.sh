@@ -31,7 +31,8 @@ check 'thumbs runs with its own Secret' pulls thumbs 'want(.imagePullSecrets; [{
 check 'indexer runs with the Secret of its ServiceAccount' inherits
 {{#hard}}
 is_withdrawn() {
-  conforms serviceaccount/default 'want("pull Secrets"; [.imagePullSecrets[].name]; ["mirror-a"])' $jobs &&
+  conforms serviceaccount/default 'accept("pull Secrets"; [.imagePullSecrets[].name];
+    any(. == "mirror-a") and all(. != "mirror-b"); "mirror-a, and not mirror-b")' $jobs &&
     field secret/mirror-a .type $jobs && absent secret/mirror-b $jobs
 }
 check 'Only the login of intern is withdrawn' is_withdrawn

@@ -1,9 +1,11 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 fetch() { kubectl exec "$1" $ns -- wget -q -T 1 -O - "http://$2" 2>&1; }
 address() { kubectl get pods -l "$1" $ns -o 'jsonpath={.items[0].status.podIP}'; }
 records=$(address app=records) scanner=$(address run=scanner) portal=$(address app=portal)
+clients={{param.ns}}/app=portal,{{param.label}}=granted,tier=front
 admitted() {
   conforms deployment/portal '.spec.template.metadata.labels |
     want("pod label {{param.label}}"; .["{{param.label}}"]; "granted"), want("pod label tier"; .tier; "front")' $ns &&
@@ -14,7 +16,11 @@ blocked() { times_out "A request from portal to $1" fetch deployment/portal "$2"
 confined() {
   field networkpolicy/portal-egress .spec $ns && blocked 'port 80 of scanner' $scanner && blocked 'port 81 of records' $records:81 &&
     blocked 'port 8000 of scanner' $scanner:8000 && blocked 'port 9153 of the DNS Service' 10.96.0.10:9153 &&
-    yields_match 'A request from scanner to portal' nginx 'the page of nginx' fetch scanner $portal
+    yields_match 'A request from scanner to portal' nginx 'the page of nginx' fetch scanner $portal &&
+    only_traffic "$clients" '{{param.ns}}/app=records {{param.ns}}/ default/app=records kube-system/k8s-app=kube-dns 203.0.113.9' \
+      '* {{param.ns}}/app=records 8000' '* * 53' '* * 53/UDP' &&
+    allows_traffic '{{param.ns}}/app=records {{param.ns}}/run=scanner {{param.ns}}/' 203.0.113.9 1-65535 &&
+    allows_traffic 'default/ 203.0.113.9' "$clients" 80
 }
 works_by_name() {
   conforms networkpolicy/portal-egress 'accept(.spec.policyTypes; index(["Egress"]); "Egress")' $ns &&

@@ -11,7 +11,7 @@ uses_new_config() {
   feed '.spec.template | tostring | must(contains("feed-v2"); "does not use the ConfigMap feed-v2; expected it to"),
     must(contains("feed-v1") | not; "still uses the ConfigMap feed-v1; expected only feed-v2")' &&
     yields 'Reading {{param.setting.key}} in a pod' {{param.setting.value}} in_pod printenv {{param.setting.key}} &&
-    succeeds 'Reading REGION in a pod' in_pod printenv REGION
+    succeeds 'Reading LOG_LEVEL, CACHE_SECONDS and REGION in a pod' in_pod printenv LOG_LEVEL CACHE_SECONDS REGION
 }
 has_key() {
   feed 'must(pod.volumes | tostring | contains("\"feed-signing\""); "has no volume of the Secret feed-signing; expected one")' || return

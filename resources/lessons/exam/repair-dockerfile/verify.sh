@@ -19,6 +19,8 @@ has_variable() {
 }
 is_served() {
   yields 'Asking whether the container badge runs' true docker inspect -f '{{.State.Running}}' badge &&
+    yields_match 'Asking for the image of the container' "badge:2 |$(docker inspect -f '{{.Id}}' badge:2 || echo badge:2)" badge:2 \
+      docker inspect -f '{{.Config.Image}} {{.Image}}' badge &&
     yields 'A request for /edition.txt on port {{param.port}}' {{param.edition}} curl -fsS -m 1 localhost:{{param.port}}/edition.txt
 }
 {{#hard}}
@@ -36,7 +38,10 @@ has_user() {
   fault=$(docker run --rm --entrypoint sh badge:2 -c 'if [ "$(id -u)" != {{param.uid}} ]; then echo "The image runs as user $(id -u); expected {{param.uid}}"
     elif ! touch /srv/cache/new; then echo "The user cannot write to /srv/cache; expected that to work"
     elif [ ! -d /srv/site ]; then echo "The image has no directory /srv/site; expected the site there"
-    elif touch /srv/site/new; then echo "The user can write to /srv/site; expected that to fail"; fi') ||
+    elif touch /srv/site/new; then echo "The user can write to /srv/site; expected that to fail"
+    else for file in /srv/site/*; do
+      if (: >> "$file"); then echo "The user can write to $file; expected that to fail"; break; fi
+    done; fi') ||
     found 'A container of badge:2 cannot run sh; expected it to start' || return
   [ -z "$fault" ] || found "$fault"
 }

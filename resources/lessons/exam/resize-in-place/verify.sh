@@ -8,12 +8,12 @@ inside() { kubectl exec $ns "$(pods_of "$1" $ns | head -1)" -c "$2" -- "${@:3}";
 is_resized() {
   saying 'The container of encoder was restarted or replaced; expected it to keep running' \
     unchanged pod/encoder '.status.containerStatuses[0].containerID' $ns && conforms pod/encoder \
-    '.status.containerStatuses[0].resources | want(.requests.cpu; "{{param.cpu.request}}"), want(.limits.cpu; "{{param.cpu.limit}}")' $ns
+    '.status.containerStatuses[0].resources | amount(.requests.cpu; "{{param.cpu.request}}"), amount(.limits.cpu; "{{param.cpu.limit}}")' $ns
 }
 is_guaranteed() {
   rolled_out deployment/mixer 1 $ns && equals Guaranteed "pod/$(pods_of mixer $ns)" .status.qosClass $ns &&
     template mixer 'accept("init containers"; [.initContainers[]?.name]; length == 1; "the one that it had"),
-      want(.containers[0].resources.limits; {cpu: "80m", memory: "128Mi"})'
+      (.containers[0].resources | amount(.limits.cpu; "80m"), amount(.limits.memory; "128Mi"))'
 }
 check 'pods.txt names the {{param.class.name}} pods' file_holds answers/pods.txt '{{param.class.pods}}' \
   "$(sed 's|.*/||' answers/pods.txt 2>/dev/null | sort | xargs)"
@@ -24,11 +24,12 @@ check 'Only a change of memory restarts mixer' template mixer 'want("a restart o
 {{#hard}}
 has_memory() {
   unchanged pod/subtitles .metadata.uid $ns && conforms pod/subtitles '.status.containerStatuses[0].resources |
-    want(.requests.memory; "{{param.memory}}"), want(.limits.memory; "{{param.memory}}")' $ns
+    amount(.requests.memory; "{{param.memory}}"), amount(.limits.memory; "{{param.memory}}")' $ns
 }
 knows_limit() {
   template mixer 'accept("variable"; .containers[0].env | named("HEAP_MB");
-    .valueFrom.resourceFieldRef.resource == "limits.memory"; "HEAP_MB from the resource limits.memory")' &&
+    .valueFrom.resourceFieldRef | .resource == "limits.memory" and (.containerName // "mixer") == "mixer";
+    "HEAP_MB from its own resource limits.memory")' &&
     yields 'Reading HEAP_MB in mixer' 128 inside mixer mixer printenv HEAP_MB
 }
 check 'subtitles has {{param.memory}} as its request and limit' has_memory

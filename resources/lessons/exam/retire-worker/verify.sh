@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns={{param.ns}}
 on_old() { timeout 10 ssh node01 "$@"; }
@@ -8,7 +9,7 @@ ledger_moved() {
 }
 console_moved() {
   ready pod/console -n $ns && conforms pod/console '.spec | want(.nodeName; "node02"),
-    (.containers[0] | want(.image; "nginx:1.27"), want(.env; [{name: "SITE", value: "cellar-4"}]))' -n $ns
+    (.containers[0] | runs("nginx:1.27"), want(.env; [{name: "SITE", value: "cellar-4"}]))' -n $ns
 }
 # Moving console takes a deletion in any case, so that alone is no drain.
 removed() {
@@ -24,7 +25,7 @@ was_reset() {
 }
 {{#hard}}
 meter_moved() {
-  ready pod/meter-node02 -n $ns && conforms pod/meter-node02 'want(.spec.containers[0].command; ["sleep", "864000"]),
+  ready pod/meter-node02 -n $ns && conforms pod/meter-node02 '(.spec.containers[0] | runs("busybox"), want("command"; command_line; "sleep 864000")),
     must(.metadata.annotations."kubernetes.io/config.source" == "file"; "was created through the API; expected a static pod")' -n $ns
 }
 cleaned() {

@@ -12,7 +12,7 @@ requests() {
 }
 {{#hard}}
 resized() {
-  unchanged pod/solver .metadata.uid $ns && conforms pod/solver 'want(.status.containerStatuses[0].resources.limits.cpu; "160m")' $ns
+  unchanged pod/solver .metadata.uid $ns && conforms pod/solver 'amount(.status.containerStatuses[0].resources.limits.cpu; "160m")' $ns
 }
 {{/hard}}
 others() {

@@ -4,7 +4,7 @@ ns={{param.ns}}
 client() { timeout 5 kubectl -n $ns exec client -- "$@"; }
 web_routes() {
   prints stable-site responds web 80 -n $ns && prints stable-admin responds web 9000 -n $ns &&
-    conforms service/web 'accept(.spec.selector; .track == "stable"; "track=stable in it")' -n $ns
+    same_text 'The list of pods behind web' "$(pods_of web -n $ns | xargs)" "$(endpoints_of web -n $ns | sed 's/^$/other/' | xargs)"
 }
 web_is_published() {
   equals {{param.traffic.value}} service/web .spec.{{param.traffic.field}} -n $ns &&

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns={{param.ns}}
 pod=$(field pods '.items[0].status.podIP' -l app=quotes -n $ns 2>/dev/null)
@@ -16,7 +17,9 @@ has_endpoints() {
 blocked() { times_out "A request from $2 in $1 to port $3 of a replica" request $1 $2 "$pod:$3"; }
 admits_only_client() {
   yields_match 'A request from client in portal to port 8080 of a replica' ^quotes- 'its name' request portal client "$pod:8080" &&
-    blocked portal client 9100 && blocked portal guest 8080 && blocked default client 8080
+    blocked portal client 9100 && blocked portal guest 8080 && blocked default client 8080 &&
+    only_traffic "portal/role=client portal/role=guest portal/ later/role=client $ns/role=client $ns/ 203.0.113.9" $ns/app=quotes \
+      'portal/role=client * 8080'
 }
 # A proxy that works has seen the Service, whatever its ports are.
 proxies_work() {

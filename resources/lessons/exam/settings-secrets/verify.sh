@@ -27,7 +27,9 @@ has_file() {
       "$(inside cat /etc/{{param.file}})"
 }
 has_token() {
-  container 'source("/run/ledger/api-token"; "ledger-api")' &&
+  container 'source("/run/ledger/api-token"; "ledger-api"), (.volumeMounts[] | select(.subPath | IN(null, "account")) | .name as $name |
+      must(all($volumes | named($name) | .secret, .projected.sources[]?.secret | select(.secretName // .name | . == "ledger-api");
+        [.items[]?.key] == ["token"]); "mounts more of ledger-api than the token at \(.mountPath); expected only the token"))' &&
     same_text 'The list of files in /run/ledger' api-token "$(inside ls /run/ledger | xargs)" &&
     yields 'Reading the mode of api-token' {{param.mode.stat}} inside stat -L -c %a /run/ledger/api-token &&
     saying 'api-token holds the key account; expected the key token' not prints ledger-01 inside cat /run/ledger/api-token

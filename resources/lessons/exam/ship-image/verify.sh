@@ -16,6 +16,15 @@ released() {
   published && same_text 'version.txt in the image' 'kiosk {{param.version}}' \
     "$(for layer in $layers; do unpack $layer -xOf - app/site/version.txt; done | tail -1)"
 }
+# USER may also name an account of the image.
+has_user() {
+  local user
+  published || return
+  user=$(get "blobs/$config" | jq -r '.config.User // "" | split(":")[0] // "root"')
+  [[ $user =~ ^[0-9]+$ ]] ||
+    user=$(for layer in $layers; do unpack $layer -xOf - etc/passwd; done | awk -F: -v name="$user" '$1 == name { id = $3 } END { print id }')
+  [ "$user" = {{param.uid}} ] || found "The image runs as user ${user:-0}; expected {{param.uid}}"
+}
 keyless() {
   published && saying 'A layer contains deploy.key; expected it in none, even if a later one removes it' \
     not prints 'deploy\.key' eval 'for layer in $layers; do unpack $layer -tf -; done'
@@ -30,7 +39,7 @@ deployed() {
     rolled_out deployment/kiosk 2 $ns && serves Kiosk kiosk 80 kiosk $ns
 }
 check 'The registry has the image, built for release {{param.version}}' released
-check 'It runs as user {{param.uid}}' configured 'accept("user"; .User; test("^{{param.uid}}(:|$)"); {{param.uid}})'
+check 'It runs as user {{param.uid}}' has_user
 check 'It has {{param.mark.plain}}' configured \
   'must({{param.mark.test}}; "has \({Labels, Env, ExposedPorts} | map_values(values) | shown); expected {{param.mark.plain}}")'
 {{#hard}}

@@ -5,7 +5,7 @@ pod() { pods_of $1 $ns | head -1; }
 front=$(pod front 2>/dev/null) mark=m$RANDOM$RANDOM
 address=$(field pod/$front .status.podIP $ns 2>/dev/null)
 curl -s -m 1 -o /dev/null -H "{{param.header.name}}: id-$mark" "http://$address/page-$mark"
-health=$(curl -s -m 1 -H "{{param.header.name}}: health-$mark" "http://$address/healthz?health-$mark")
+health=$(curl -s -m 1 -H "{{param.header.name}}: health" "http://$address/healthz")
 sleep 1
 log=$(kubectl logs $front -c nginx $ns 2>/dev/null)
 logged() { grep -q "/page-$mark" <<< "$log" || found 'A request to the pod left no line in its log; expected one with the path'; }
@@ -14,7 +14,7 @@ has_header() {
 }
 quiet_health() {
   logged && same_text 'The answer for /healthz' ok "$health" &&
-    saying 'A request for /healthz is in the log; expected none' not grep -q "health-$mark" <<< "$log"
+    saying 'A request for /healthz is in the log; expected none' not grep -q /healthz <<< "${log##*/page-$mark}"
 }
 # What a new pod of mailer would get: the last value wins, and env comes after envFrom.
 mailer_level() {

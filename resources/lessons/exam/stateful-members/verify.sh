@@ -1,10 +1,20 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 is_replaced() {
   rolled_out statefulset/tally 3 $ns && ready pod/tally-0 $ns && absent deployment/tally $ns &&
+    conforms statefulset/tally 'main | runs("busybox"),
+      accept("command"; command_line; contains("httpd -f -p 8000 -h /tmp"); "that of the Deployment")' $ns &&
     conforms replicasets '.items[] | select(.spec.replicas > 0 and (.metadata.name | test("^tally-[a-z0-9]+$")) and .metadata.ownerReferences == null)
       | "still runs the ReplicaSet \(.metadata.name) of the former Deployment; expected it to be deleted"' $ns
+}
+reach_each_other() {
+  local ordinal
+  for ordinal in 0 1 2; do
+    yields "A request from tally-$(((ordinal + 1) % 3)) to tally-$ordinal.{{param.peers}}:8000" tally-$ordinal \
+      kubectl exec tally-$(((ordinal + 1) % 3)) $ns -- wget -qO- -T 2 http://tally-$ordinal.{{param.peers}}:8000 || return
+  done
 }
 have_identities() {
   local ordinal example={{param.identity.value}}
@@ -25,8 +35,7 @@ starts_together() {
 }
 {{/hard}}
 check 'A StatefulSet with 3 ready pods has replaced the Deployment' is_replaced
-check 'The pods reach each other by name' yields 'A request from tally-0 to tally-1.{{param.peers}}:8000' tally-1 \
-  kubectl exec tally-0 $ns -- wget -qO- -T 2 http://tally-1.{{param.peers}}:8000
+check 'The pods reach each other by name' reach_each_other
 check 'Each pod has its identity in MEMBER' have_identities
 check 'tally-writer leads to tally-{{param.leader}} alone' has_writer
 {{#hard}}

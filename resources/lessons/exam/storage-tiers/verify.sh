@@ -1,10 +1,11 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns={{param.ns}}
 runs_on_claims() {
   rolled_out statefulset/journal 2 -n $ns && conforms statefulset/journal '
     (one(.spec.volumeClaimTemplates[] | select(.metadata.name == "data").spec) | must(.; "has no claim template data; expected one"),
-      want(.resources.requests.storage; "2Gi")),
+      amount(.resources.requests.storage; "2Gi")), (main | runs("nginx")),
     accept("the volume data mounted at"; [pod.containers[].volumeMounts[]? | select(.name == "data").mountPath | rtrimstr("/")];
       index(["/data"]); "/data")' -n $ns && for index in 0 1; do
     equals '{{param.class}} Bound' pvc/data-journal-$index '.spec.storageClassName} {.status.phase' -n $ns || return
@@ -15,7 +16,7 @@ has_size() {
   local volume
   volume=$(field "pvc/data-$1" .spec.volumeName -n $ns) || return
   [ -n "$volume" ] || found "The claim data-$1 is not bound to any volume; expected one of $2" || return
-  saying "The volume of $1 has "'\(.spec.capacity.storage)'"; expected $2" equals "$2" "pv/$volume" .spec.capacity.storage
+  conforms "pv/$volume" "amount(\"a capacity for $1 of\"; .spec.capacity.storage; \"$2\"; \"$2\")"
 }
 grown() { has_size journal-0 3Gi && has_size journal-1 2Gi; }
 check 'The class has the requested driver and settings' \
@@ -26,7 +27,8 @@ check 'It is the only default class' conforms storageclasses 'want("default clas
 {{#hard}}
 check 'A quota limits this class alone to {{param.quota}}Gi' \
   conforms resourcequotas '[.items[].spec.hard] | add | within("its quotas";
-  want(."{{param.class}}.storageclass.storage.k8s.io/requests.storage"; "{{param.quota}}Gi"), want(."requests.storage"; null))' -n $ns
+  amount(."{{param.class}}.storageclass.storage.k8s.io/requests.storage"; "{{param.quota}}Gi"), want("limits for other classes too:";
+    keys | map(select(test("^requests.storage$|persistentvolumeclaims|storageclass") and (startswith("{{param.class}}.") | not))); []))' -n $ns
 {{/hard}}
 check 'journal has 2 ready replicas, each on its own claim' runs_on_claims
 {{#hard}}

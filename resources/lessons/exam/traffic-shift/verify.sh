@@ -7,7 +7,8 @@ count() { grep -Ec "^$1-[a-z0-9]+-[a-z0-9]+\$" <<< "$endpoints"; }
 is_copy() {
   conforms deployment/search-canary 'want("pod label track"; .spec.template.metadata.labels.track; "canary"),
     accept(main.image; endswith("nginx:1.27"); "nginx:1.27"), accept(main.readinessProbe; .; "that of search"),
-    want(pod.volumes[0].configMap.name; "search-page"), accept(.status.readyReplicas; . > 0; "at least 1")' $ns
+    want("the page from the ConfigMap"; pod | mounted("/usr/share/nginx/html").configMap.name; "search-page"),
+    accept(.status.readyReplicas; . > 0; "at least 1")' $ns
 }
 both_tracks() {
   local stable=$(count search) canary=$(count search-canary)

@@ -1,17 +1,12 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 ns='-n {{param.ns}}'
 answers() {
   yields_match "A request from client to http://$1" "^$1-" 'the name of one of its pods' \
     timeout 3 kubectl exec client $ns -- wget -q -T 1 -O - "http://$1"
 }
-routes() {
-  # A command must be one wget, so that it cannot hide a failure.
-  conforms deployment/routes 'accept("readiness probe"; main.readinessProbe | {httpGet, tcpSocket, exec} | map_values(values);
-    .httpGet.path == "/ready" or (.exec.command // [] | join(" ")
-      | test("^((/bin/)?sh -c )?wget [^;|&]*(localhost|127[.]0[.]0[.]1):8080/ready( [^;|&]*)?$")); "a request for /ready")' $ns &&
-    rolled_out deployment/routes 1 $ns && answers routes
-}
+routes() { probe_tests readinessProbe routes server 8080 /ready $ns && rolled_out deployment/routes 1 $ns && answers routes; }
 ready_only() {
   conforms service/tickets '.spec | accept(.publishNotReadyAddresses; not; "false"), want(.selector; {app: "tickets"})' $ns &&
     answers tickets

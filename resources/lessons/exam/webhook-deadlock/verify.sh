@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
 show_expected
 # try NAMESPACE LABEL
 try() { kubectl -n $1 run trial --image=nginx -l $2 --dry-run=server --request-timeout=5s 2>&1; }
@@ -9,7 +10,9 @@ exempts() {
     admits policy $unwanted && admits kube-system $unwanted
 }
 enforces() {
-  equals Fail validatingwebhookconfiguration/gatekeeper '.webhooks[*].failurePolicy' &&
+  conforms validatingwebhookconfiguration/gatekeeper 'want("failurePolicy"; [.webhooks[].failurePolicy] | unique; ["Fail"]),
+    must(any(.webhooks[]; .namespaceSelector // {} | selects({"kubernetes.io/metadata.name": "later"}));
+      "would not check a namespace that is created later; expected only the two to be exempt")' &&
     for namespace in default kube-public kube-node-lease {{param.ns}}; do
       admits $namespace app=trial && yields_match "Creating a pod with the unwanted label in $namespace" 'denied the request' \
         'the webhook to deny it' try $namespace $unwanted || return

@@ -3,8 +3,9 @@ show_expected
 ns='-n {{param.ns}}'
 # reaches DEPLOYMENT
 reaches() {
-  # dnsPolicy None needs the address of a DNS server.
+  # dnsPolicy None needs the address of a DNS server. 10.96.0.53 is from the fault, and does no harm as a second server.
   conforms deployment/$1 'want(pod.hostAliases; null), accept(pod.dnsPolicy; . != "None"; "one that needs no fixed address"),
+    accept(pod.dnsConfig.nameservers; . // [] | all(. == "10.96.0.53"); "no fixed address"),
     must(main.env | tostring | test("[0-9]+[.][0-9]+[.][0-9]+") | not; "has a fixed IP address in a variable; expected a name")' $ns &&
     yields "A request from $1 to its URL" fares timeout 2 kubectl exec "$(pods_of $1 $ns | head -1)" $ns -- sh -c 'wget -q -T 1 -O - $URL'
 }
