@@ -32,13 +32,14 @@ export interface RestartableCluster {
 }
 
 /** Boots a cluster without sockets or disks, and runs its virtual clock until `work` ends. `work` may wait only for
- *  commands: the clock does not stop for anything else. */
+ *  commands: the clock does not stop for anything else. The observer runs only for `observe`. */
 export async function withHeadlessCluster<T>(
   spec: ClusterSpec,
   work: (run: RunCommand, score: ScoreTraffic, notes: NoteLog) => Promise<T>,
   download?: Downloader,
+  observe?: (cluster: Cluster) => void,
 ): Promise<T> {
-  const { cluster, run } = boot(optionsOf(spec, download))
+  const { cluster, run } = boot(optionsOf(spec, download), observe)
   try {
     await cluster.kernel.settle(cluster.ready)
     const score: ScoreTraffic = (command) => cluster.load.score(command)
@@ -104,9 +105,10 @@ function optionsOf(spec: ClusterSpec, download: Downloader | undefined): Cluster
   }
 }
 
-function boot(options: ClusterOptions): { cluster: Cluster; run: RunCommand } {
+function boot(options: ClusterOptions, observe?: (cluster: Cluster) => void): { cluster: Cluster; run: RunCommand } {
   const cluster = new Cluster(options)
-  cluster.observer.close()
+  if (observe) observe(cluster)
+  else cluster.observer.close()
   cluster.timeline.close()
   cluster.boot()
   return { cluster, run: commandRunner(cluster, new ConsoleSessions(cluster)) }

@@ -76,8 +76,19 @@ export const benchmarks = [
     measures: 'CPU of live traffic to a Service, an Ingress and an HTTPRoute, against idle',
     args: '[RATE [SECONDS [KIND…]]]',
   },
+  {
+    name: 'failing-calls',
+    file: 'failing-calls.ts',
+    measures: 'Heap while a pod calls a million addresses',
+    args: '[ADDRESSES]',
+  },
   { name: 'runaway', file: 'runaway.ts', measures: '/readyz latency and memory with ten runaway pods' },
-  { name: 'dashboards', file: 'dashboards.ts', measures: "Each dashboard's idle CPU, and frame times in a rollout", args: '[NODES:PODS] [COMPONENT…]' },
+  {
+    name: 'dashboards',
+    file: 'dashboards.ts',
+    measures: "Each dashboard's idle CPU, and frame times in a rollout",
+    args: '[NODES:PODS] [COMPONENT…]',
+  },
   {
     name: 'map',
     file: 'map.ts',
@@ -105,7 +116,12 @@ export const benchmarks = [
     args: '[PODS] [BINDINGS]',
   },
   { name: 'restarts', file: 'restarts.ts', measures: "A lab's twentieth start, against its second" },
-  { name: 'health', file: 'health.ts', measures: 'One survey of the components, against an idle second', args: '[NODES]' },
+  {
+    name: 'health',
+    file: 'health.ts',
+    measures: 'One survey of the components, against an idle second',
+    args: '[NODES]',
+  },
   { name: 'restore', file: 'restore.ts', measures: 'Restoring a checkpoint, against a start' },
   {
     name: 'rehearse',

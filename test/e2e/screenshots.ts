@@ -177,10 +177,15 @@ async function diagnosis(lab: LabProcess, page: Page): Promise<void> {
   await picture(page, 'graph')
 
   await kubectl('create', 'deployment', 'checkout', '--image=busybox', '--', 'sh', '-c', 'exit 3')
-  await kubectl('create', 'service', 'clusterip', 'cart', '--tcp=80')
-  await skip(90_000)
+  await kubectl('rollout', 'undo', 'deployment/catalog')
+  await kubectl('apply', '-f', join(root, 'test/simulation/diagnosis/calls.yaml'))
+  await skip(60_000)
+  const wrongPort = [{ op: 'replace', path: '/spec/ingress/0/ports/0/port', value: 8001 }]
+  await kubectl('patch', 'networkpolicy', 'admit-web', '--type=json', '-p', JSON.stringify(wrongPort))
+  await skip(60_000)
   await go('problems')
-  await button(page, /keeps exiting with code 3/).waitFor()
+  await button(page, /allows port 8001/).click()
+  await button(page, 'Diff').click()
   await page.getByText('Evidence').first().waitFor()
   await picture(page, 'problems')
 }

@@ -49,7 +49,7 @@ const isExpected = computed(() => denials.value.length > 0 && denials.value.ever
         <ReasonLabel :finding="finding" class="why" />
         <span class="words">
           <CauseText :text="finding.cause" />
-          <span v-if="subject" class="second where">
+          <span v-if="subject && !(open && finding.suspects?.length)" class="second where">
             <SuspectText :suspect="subject" />
             <template v-if="othersCount > 0"> · affects {{ counted(othersCount, 'other object') }}</template>
             <template v-if="finding.checked && !finding.suspects?.length"> · cause not known</template>

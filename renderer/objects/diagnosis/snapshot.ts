@@ -110,9 +110,11 @@ export type ListSource = (kind: KindName) => readonly ApiObject[] | undefined
 /** The loaded objects of kinds outside `snapshotKinds`, such as autoscalers and custom resources, by `group/Kind`. */
 export type OtherKinds = ReadonlyMap<string, readonly ApiObject[]>
 
-/** What is known besides the objects of `snapshotKinds`. Only a lab has more than `otherKinds`, and only for now. */
+/** What is known besides the objects of `snapshotKinds`. A real cluster and the past have only the first two. */
 export interface Sources {
   readonly otherKinds: () => OtherKinds
+  /** Set if only this namespace is listed. */
+  readonly scope: () => string | undefined
   /** Why a proxy fails a rule of an Ingress or HTTPRoute, by its route table. */
   readonly refusalOf: (route: ApiObject) => RouteState['refusal']
   readonly componentProblems: () => readonly ComponentProblem[]
@@ -125,6 +127,7 @@ export interface Sources {
 
 const noSources: Sources = {
   otherKinds: () => new Map(),
+  scope: () => undefined,
   refusalOf: () => undefined,
   componentProblems: () => [],
   waits: () => [],
@@ -164,6 +167,7 @@ export class Snapshot {
 
   /** `null` if the object does not exist, and undefined if that is not known. */
   find({ group, kind, namespace, name }: ObjectReference): ApiObject | null | undefined {
+    if (!this.#covers(namespace)) return undefined
     if (isKindName(kind) && snapshotKinds[kind][0] === group)
       return this.knows(kind) ? (this.get(kind, name, namespace) ?? null) : undefined
     const list = this.listOther(group, kind)
@@ -174,7 +178,7 @@ export class Snapshot {
 
   /** False when the kind cannot be listed: an unreadable object is not a missing one. */
   lacks(kind: KindName, name: string, namespace = ''): boolean {
-    return this.knows(kind) && !this.get(kind, name, namespace)
+    return this.#covers(namespace) && this.knows(kind) && !this.get(kind, name, namespace)
   }
 
   ownedBy<K extends KindName>(kind: K, owner: ApiObject): readonly Stored<K>[] {
@@ -200,8 +204,9 @@ export class Snapshot {
   /** The Service that has an address, or else has `port` as a node port. */
   serviceAt(address: string, port?: number): Stored<'Service'> | undefined {
     const [service] = this.#lookUp('Service', 'address', address)
+    if (service) return service
     const isNode = this.list('Node').some(({ status }) => status?.addresses?.some((each) => each.address === address))
-    return service ?? (isNode ? this.#lookUp('Service', 'address', `:${port}`)[0] : undefined)
+    return isNode ? this.#lookUp('Service', 'address', `:${port}`)[0] : undefined
   }
 
   /** A snapshot in which one object is different, or is gone. */
@@ -227,6 +232,10 @@ export class Snapshot {
 
   secondsSince(timestamp: string | null | undefined): number {
     return timestamp ? (this.now() - Date.parse(timestamp)) / 1_000 : 0
+  }
+
+  #covers(namespace: string): boolean {
+    return !namespace || namespace === (this.sources.scope() || namespace)
   }
 
   #lookUp<K extends KindName>(kind: K, by: IndexName, key: string): readonly Stored<K>[] {

@@ -7,6 +7,7 @@ import { isPast } from '../../shared/bridge/past.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useExpectedDenials } from './expected-denials.ts'
@@ -38,6 +39,7 @@ export function useSnapshot(
   const components = useComponents()
   const debug = useDebugger()
   const evidence = useEvidence()
+  const lab = useLab()
   const routing = useRouting()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)
   const requested = new Set(preload)
@@ -65,6 +67,7 @@ export function useSnapshot(
         queueMicrotask(() => (readsOthers.value = true))
         return others.kinds.value
       },
+      scope: () => lab.remote?.namespace,
       refusalOf: (route) => routing.routeOf(referenceTo(route))?.refusal,
       componentProblems: () => components.problems,
       waits: () => (isPast.value ? [] : debug.state.waits),

@@ -2,6 +2,7 @@ import type { Suspect } from '../../../preload/contract/finding.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { buildCommand } from '../../shared/commands/build-command.ts'
 import { code, kubectl, type NextStep } from './diagnosis.ts'
+import { fixStep } from './rules/advice.ts'
 import type { Snapshot } from './snapshot.ts'
 import { workloadOf } from './suspects.ts'
 
@@ -10,18 +11,16 @@ export const nameOf = (pod: ApiObject, snapshot: Snapshot): string => code(workl
 
 export const titleOf = ({ kind, metadata }: ApiObject): string => `${kind} ${code(metadata.name)}`
 
-/** Opens the culprit in an editor, or shows it where an edit would be refused. */
+/** How to correct a suspect. Without one, it shows `fallback`. */
 export function editStep(
   suspect: Suspect | undefined,
   fallback: ApiObject,
   snapshot: Snapshot,
   purpose: string,
 ): NextStep {
-  const object = (suspect && 'kind' in suspect.target && snapshot.find(suspect.target)) || fallback
-  const isFixed = ['Pod', 'Job'].includes(object.kind) || suspect?.field?.startsWith('roleRef')
-  if (isFixed) return kubectl('get', object, `${purpose}, in a new copy of the ${object.kind}`, { '-o': 'yaml' })
-  const isRead = object.kind === 'ConfigMap' || object.kind === 'Secret'
-  return kubectl('edit', object, isRead ? `${purpose}, then restart the pods that read it` : purpose)
+  if (!suspect) return kubectl('describe', fallback, purpose)
+  const isRead = 'kind' in suspect.target && ['ConfigMap', 'Secret'].includes(suspect.target.kind)
+  return fixStep(suspect, isRead ? `${purpose}, then restart the pods that read it` : purpose, fallback, snapshot)
 }
 
 export function logStep({ metadata }: ApiObject, purpose: string): NextStep {

@@ -6,7 +6,10 @@ import type { MissingImage } from '../../../preload/contract/images.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import ImageRemedies from '../../objects/diagnosis/ImageRemedies.vue'
+import { failureOf } from '../../objects/diagnosis/rules/failures.ts'
 import { notInCatalogue } from '../../objects/diagnosis/rules/image.ts'
+import { Snapshot } from '../../objects/diagnosis/snapshot.ts'
+import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 
@@ -14,6 +17,8 @@ import { isPast } from '../../shared/bridge/past.ts'
 const cluster = useCluster()
 const images = useImages()
 const visibility = useDiagnosisVisibility()
+const evidence = useEvidence()
+const snapshot = new Snapshot(() => undefined, Date.now, { evidence: () => evidence.current })
 const dismissed = reactive(new Set<string>())
 
 const waiting = computed(() => {
@@ -21,11 +26,12 @@ const waiting = computed(() => {
   const found = new Map<MissingImage, string>()
   for (const pod of cluster.pods) {
     const { initContainerStatuses = [], containerStatuses = [] } = (pod as Pod).status ?? {}
-    for (const { image, state } of [...initContainerStatuses, ...containerStatuses]) {
-      const { reason = '', message = '' } = state?.waiting ?? {}
+    for (const { name, image, state } of [...initContainerStatuses, ...containerStatuses]) {
+      const { reason = '' } = state?.waiting ?? {}
       const missing = reason.includes('ImagePull') && images.missingFor(image)
       if (!missing || dismissed.has(missing.image)) continue
-      if (message.includes(notInCatalogue)) found.set(missing, notInCatalogue)
+      const failure = failureOf({ object: pod, container: name, snapshot }, 'pull')
+      if (failure?.reason.endsWith('not-in-catalogue')) found.set(missing, notInCatalogue)
       // A rejection by the registry may be the fault that a lesson asks the user to find.
       else if (visibility.visible) found.set(missing, 'cannot be pulled from its registry')
     }

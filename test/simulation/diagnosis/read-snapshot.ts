@@ -15,6 +15,9 @@ const builtInOthers = ['HorizontalPodAutoscaler', 'PodDisruptionBudget', 'Replic
 const observed = new WeakMap<Cluster, ReturnType<typeof observedCluster>>()
 let kindsLoaded: Promise<void> | undefined
 
+/** The window's declarations of the kinds, which references come from. */
+export const kindsReady = (): Promise<void> => (kindsLoaded ??= loadKinds())
+
 /** The objects as the window would list them. Kinds in `forbidden` cannot be listed. */
 function listsOf({ cluster }: Lab, forbidden: string[]) {
   const { objects } = cluster.load
@@ -33,7 +36,7 @@ function listsOf({ cluster }: Lab, forbidden: string[]) {
 
 /** Only what the API shows, as on a real cluster or in the past, and the debugger's waits. */
 export async function readSnapshot(lab: Lab, forbidden: string[] = []): Promise<Snapshot> {
-  await (kindsLoaded ??= loadKinds())
+  await kindsReady()
   const { lists } = listsOf(lab, forbidden)
   const now = lab.cluster.kernel.now()
   const { waits } = lab.cluster.debugger.state()
@@ -48,7 +51,7 @@ export async function readSnapshot(lab: Lab, forbidden: string[] = []): Promise<
 export async function readLabSnapshot(lab: Lab): Promise<Snapshot> {
   const { cluster } = lab
   if (!observed.has(cluster)) observed.set(cluster, observedCluster(cluster))
-  await (kindsLoaded ??= loadKinds())
+  await kindsReady()
   const { lists, others } = listsOf(lab, [])
   const now = cluster.kernel.now()
   const { waits } = cluster.debugger.state()

@@ -40,6 +40,10 @@ export interface TestOptions {
   readonly continues?: boolean
   /** A seed. Each right answer is followed by harmless additions, and must still pass. */
   readonly additions?: number
+  /** Receives each cluster before it boots, unless `continues` is set. */
+  readonly observe?: Parameters<typeof withHeadlessCluster>[3]
+  /** Called once every step has its right answer. */
+  readonly onSolved?: (runner: LessonRunner) => Promise<void>
 }
 
 export interface AnswerCounts {
@@ -64,6 +68,7 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
       const test = async (runner: LessonRunner, notes: () => NoteLog, cluster?: RestartableCluster): Promise<void> => {
         try {
           await work(await new ClusterTest(variant, runner, options, cluster).start())
+          if (kind !== 'wrong') await options.onSolved?.(runner)
         } finally {
           // A note may explain a failure.
           for (const note of notes().list().entries) options.onNote?.(note)
@@ -80,6 +85,7 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
             variant.spec,
             (run, score, notes) => test(new LessonRunner(run, score), () => notes),
             options.download,
+            options.observe,
           ))
     } catch (cause) {
       if (variants.length === 1) throw cause

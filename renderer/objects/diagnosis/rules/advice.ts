@@ -1,7 +1,7 @@
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { ApiObject } from '../../../shared/api/object.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
-import { code, kubectl, type NextStep } from '../diagnosis.ts'
+import { code, condition, kubectl, type NextStep } from '../diagnosis.ts'
 import { isKind, type KindName, type Snapshot } from '../snapshot.ts'
 import { nearestName } from '../suspects.ts'
 
@@ -34,6 +34,7 @@ export function nearestText(wanted: string, names: Iterable<string>, noun = 'nam
 function isImmutable(object: ApiObject, field: string): boolean {
   if (isKind(object, 'ConfigMap') || isKind(object, 'Secret')) return object.immutable === true
   if (object.kind === 'Pod') return !mutableInPod.test(field)
+  if (object.kind.endsWith('RoleBinding')) return /^(roleRef|metadata\.namespace)/.test(field)
   if (object.kind === 'StatefulSet') return /^spec\.(volumeClaimTemplates|serviceName)/.test(field)
   if (object.kind === 'PersistentVolume') return /^spec\.(nodeAffinity|volumeMode)/.test(field)
   return ['Job', 'PersistentVolumeClaim', 'RuntimeClass', 'StorageClass'].includes(object.kind)
@@ -73,6 +74,9 @@ export function fixStep(
   if (isImmutable(object, field))
     return kubectl('get', object, `${purpose} in a copy, then delete and recreate the ${object.kind}`, { '-o': 'yaml' })
   // A StatefulSet's rollout waits for a pod that is not ready.
-  const isBlocked = object.kind === 'StatefulSet' && shown.kind === 'Pod'
+  const isBlocked =
+    object.kind === 'StatefulSet' &&
+    shown.metadata.ownerReferences?.[0]?.uid === object.metadata.uid &&
+    !condition(shown, 'Ready', 'True')
   return kubectl('edit', object, isBlocked ? `${purpose}, then delete pod ${shown.metadata.name}` : purpose)
 }

@@ -6,7 +6,7 @@ import { pathText, type FieldPath } from '../../../shared/api/field-path.ts'
 import { code } from '../diagnosis.ts'
 import type { Stored } from '../snapshot.ts'
 import { fieldOf, nearestName } from '../suspects.ts'
-import { containerField, type ContainerSubject } from './container-subject.ts'
+import { containerField, type PodContainer } from './container-subject.ts'
 
 export interface Input {
   readonly text: string
@@ -52,11 +52,11 @@ function keyInput(source: Source, key: string): Input {
   }
 }
 
-function sourceOf({ object, snapshot }: ContainerSubject, kind: 'ConfigMap' | 'Secret', name = ''): Source | undefined {
+function sourceOf({ object, snapshot }: PodContainer, kind: 'ConfigMap' | 'Secret', name = ''): Source | undefined {
   return snapshot.get(kind, name, object.metadata.namespace)
 }
 
-function volumeFiles(subject: ContainerSubject, { configMap, secret, projected }: Volume): [string, Input][] {
+function volumeFiles(subject: PodContainer, { configMap, secret, projected }: Volume): [string, Input][] {
   const files = (source: Source | undefined, items: readonly KeyToPath[] = []): [string, Input][] => {
     if (!source) return []
     const listed = items.length > 0 ? items : Object.keys(source.data ?? {}).map((key) => ({ key, path: key }))
@@ -72,7 +72,7 @@ function volumeFiles(subject: ContainerSubject, { configMap, secret, projected }
   ]
 }
 
-export function mountedFiles(subject: ContainerSubject): MountedFile[] {
+export function mountedFiles(subject: PodContainer): MountedFile[] {
   return (subject.spec.volumeMounts ?? []).flatMap(({ name, mountPath, subPath }, mount) => {
     const volume = subject.object.spec?.volumes?.find((each) => each.name === name)
     if (!volume || name.startsWith('kube-api-access-')) return []
@@ -84,7 +84,7 @@ export function mountedFiles(subject: ContainerSubject): MountedFile[] {
   })
 }
 
-function fieldInput(subject: ContainerSubject, field: FieldPath, text: string): Input {
+function fieldInput(subject: PodContainer, field: FieldPath, text: string): Input {
   return {
     text,
     place: code(pathText(field)),
@@ -93,13 +93,13 @@ function fieldInput(subject: ContainerSubject, field: FieldPath, text: string): 
   }
 }
 
-export function commandInputs(subject: ContainerSubject): Input[] {
+export function commandInputs(subject: PodContainer): Input[] {
   return (['command', 'args'] as const).flatMap((list) =>
     (subject.spec[list] ?? []).map((text, index) => fieldInput(subject, [list, index], text)),
   )
 }
 
-export function mountInputs(subject: ContainerSubject): Input[] {
+export function mountInputs(subject: PodContainer): Input[] {
   return (subject.spec.volumeMounts ?? []).flatMap(({ name, mountPath }, index) =>
     name.startsWith('kube-api-access-') ? [] : fieldInput(subject, ['volumeMounts', index, 'mountPath'], mountPath),
   )
@@ -112,7 +112,7 @@ export interface Variable {
   readonly value: Input | undefined
 }
 
-export function variablesOf(subject: ContainerSubject): Variable[] {
+export function variablesOf(subject: PodContainer): Variable[] {
   const { env = [], envFrom = [] } = subject.spec
   const own = env.map(({ name, value = '', valueFrom }, index): Variable => {
     const { configMapKeyRef, secretKeyRef } = valueFrom ?? {}
@@ -136,14 +136,16 @@ export function variablesOf(subject: ContainerSubject): Variable[] {
   return [...own, ...imported]
 }
 
-export function inputsOf(subject: ContainerSubject): Input[] {
+export function inputsOf(subject: PodContainer): Input[] {
   const values = variablesOf(subject).flatMap(({ value }) => value ?? [])
   return [...commandInputs(subject), ...values, ...mountInputs(subject), ...mountedFiles(subject)]
 }
 
 /** The lines that have `word` as a whole word or option, other than comments. */
 export function occurrences<I extends Input>(word: string, inputs: readonly I[]): Occurrence<I>[] {
-  const pattern = new RegExp(`(?<![\\w.-])-{0,2}${word.replace(/\W/g, '\\$&')}(?![\\w-]|\\.\\w)`)
+  // A word such as `:80` brings its own boundary.
+  const start = word.startsWith(':') ? '' : '(?<![\\w.-])-{0,2}'
+  const pattern = new RegExp(`${start}${word.replace(/\W/g, '\\$&')}(?![\\w-]|\\.\\w)`)
   return inputs
     .filter(({ text }) => text.includes(word))
     .flatMap((input) => input.text.split('\n').map((line, index) => ({ input, line: line.trim(), number: index + 1 })))

@@ -4,15 +4,19 @@ import type { FieldPath } from '../../../shared/api/field-path.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { podField } from '../suspects.ts'
 
-/** A container that is being diagnosed. */
-export interface ContainerSubject {
+/** A container of a pod. */
+export interface PodContainer {
   readonly object: Stored<'Pod'>
-  readonly container: string
   readonly snapshot: Snapshot
   readonly spec: Container
-  readonly status: ContainerStatus
   /** Where `spec` is in the pod. */
   readonly path: FieldPath
+}
+
+/** A container that is being diagnosed. */
+export interface ContainerSubject extends PodContainer {
+  readonly container: string
+  readonly status: ContainerStatus
   /** "Container `web`" or "Init container `setup`". */
   readonly title: string
 }
@@ -26,11 +30,7 @@ export interface Lead {
   readonly fix: string
 }
 
-export function containerField(
-  { object, path, snapshot }: ContainerSubject,
-  field: FieldPath,
-  shown?: string,
-): Suspect {
+export function containerField({ object, path, snapshot }: PodContainer, field: FieldPath, shown?: string): Suspect {
   return podField(object, [...path, ...field], snapshot, shown)
 }
 

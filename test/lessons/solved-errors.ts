@@ -1,0 +1,34 @@
+import type { Cluster } from '../../main/cluster/cluster.ts'
+import { builtInLesson } from '../../main/lab/lessons/format/catalogue.ts'
+import { testLesson, type TestOptions } from '../../main/lab/lessons/tester/tester.ts'
+import { findingsWithoutObjects } from '../../renderer/objects/diagnosis/component-problems.ts'
+import type { Finding } from '../../renderer/objects/diagnosis/diagnosis.ts'
+import { findProblems } from '../../renderer/objects/diagnosis/problems.ts'
+import { kindsReady, readLabSnapshot } from '../simulation/diagnosis/read-snapshot.ts'
+
+/** Long enough for the last answer's rollout, and for calls that have stopped to clear. */
+const settleSeconds = 75
+
+/** The errors that Problems lists a little after a lesson is solved. */
+export async function errorsWhenSolved(id: string, options: TestOptions = {}): Promise<Finding[]> {
+  // The cluster's clock does not wait for an import.
+  await kindsReady()
+  let cluster: Cluster | undefined
+  let findings: Finding[] | undefined
+  await testLesson(builtInLesson(id), {
+    ...options,
+    only: 'solution',
+    variant: 0,
+    observe: (each) => (cluster = each),
+    async onSolved(runner) {
+      await runner.skip(settleSeconds)
+      if (!cluster) return
+      const snapshot = await readLabSnapshot({ cluster })
+      const problems = findProblems(snapshot)
+      const others = findingsWithoutObjects(snapshot.sources.componentProblems(), problems, undefined)
+      findings = [...others, ...problems.map(({ diagnosis }) => diagnosis)]
+    },
+  })
+  if (!findings) throw new Error(`${id} was not inspected`)
+  return findings.filter(({ warning }) => !warning)
+}
