@@ -30,6 +30,7 @@ import {
   type Verdict,
   type Fault,
 } from './fault.ts'
+import { filterResults } from '../../../api/machinery/scheduler-message.ts'
 
 /** The reload plugin's longest interval. */
 const reloadedWithinMs = 45_000
@@ -56,7 +57,7 @@ export function workloadFault(context: Context, instance: Instance): Verdict {
     return outage === 'starting' ? outage : { ...outage, state: 'down', summary: 'not running', extent: undefined }
   if (pod) {
     const why = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message
-    const cause = `No node is assigned to ${subjectOf(instance)}${why ? `: ${code(why.replace(/ (no new claims|preemption:).*/, ''))}` : '.'}`
+    const cause = `No node is assigned to ${subjectOf(instance)}${why ? `: ${code(filterResults(why))}` : '.'}`
     const fault = down(
       timeOf(pod.metadata.creationTimestamp),
       cause,
