@@ -49,7 +49,8 @@ function setUp(tasks: readonly Partial<PlannedTask>[]) {
     return (await runnerOf(current.lab).script(script)).output
   }
   const passed = () => store.result(id).tasks.map(({ checks }) => checks.filter((c) => c.passed).map((c) => c.text))
-  return { current, threads, resume, open, work, passed }
+  const lost = () => store.result(id).tasks.map(({ checks }) => checks.filter((c) => !c.passed))
+  return { current, threads, resume, open, work, passed, lost }
 }
 
 test('stopping the least recently used cluster, or leaving the exam, costs no points', async () => {
@@ -93,4 +94,54 @@ test('a failed setup stops the clock and reveals nothing, and a reset discards t
   await work(exam, 2, 'touch /opt/later')
   await exam.finish()
   expect(passed()).toEqual([[], ['later']])
+})
+
+const site = {
+  background: `kubectl create deployment web --image=nginx
+    kubectl expose deployment web --port=80
+    kubectl rollout status deployment/web`,
+  verify: `. /opt/orrery/lesson.sh
+check 'web serves a page' prints . responds web 80
+check 'the answer is given' test -f /opt/answer
+`,
+  solution: 'touch /opt/answer',
+  replacePods: true,
+}
+/** The running pod keeps serving, and its replacement is refused. */
+const blocksNewPods = 'touch /opt/answer; kubectl create quota none --hard=pods=0'
+
+test('once the exam has ended, a full score loses a point if it does not outlast its pods', async () => {
+  const { threads, resume, work, lost } = setUp([site, site, { ...site, replacePods: undefined }])
+  const exam = resume()
+  // The first cluster is stopped to make room, and the last task stands for an exam of an earlier release.
+  await work(exam, 1, blocksNewPods)
+  await work(exam, 2, site.solution)
+  await work(exam, 3, blocksNewPods)
+  await exam.finish()
+  const found = 'With new pods, “web serves a page” fails. Service web has no endpoints, so no pod gets its requests.'
+  expect(lost()).toEqual([
+    [{ text: 'The answer holds once its pods are replaced', passed: false, guard: true, found }],
+    [],
+    [],
+  ])
+  expect(threads.max).toBe(2)
+})
+
+test('what the restart of a stopped cluster takes is not blamed on its new pods', async () => {
+  const inMemory = { ...site, verify: site.verify.replace('/opt/answer', '/run/answer'), solution: 'touch /run/answer' }
+  const { current, resume, work, lost } = setUp([inMemory])
+  await work(resume(), 1, inMemory.solution)
+  await current.closeTemporary()
+  await resume().finish()
+  expect(lost()).toEqual([[]])
+})
+
+test('new pods cost nothing if the solution does not outlast them either', async () => {
+  const solution = 'kubectl get pods -o name > /opt/answer'
+  const verify = `. /opt/orrery/lesson.sh\ncheck 'the pod is named' kubectl get "$(cat /opt/answer)"`
+  const { resume, work, lost } = setUp([{ ...site, solution, verify }])
+  const exam = resume()
+  await work(exam, 1, solution)
+  await exam.finish()
+  expect(lost()).toEqual([[]])
 })

@@ -62,6 +62,7 @@ export const planSchema = v.object({
       foreground: v.optional(v.string()),
       resume: v.optional(v.string()),
       mayChange: v.optional(list(v.string())),
+      replacePods: v.optional(v.boolean()),
       verify: v.string(),
     }),
   ),

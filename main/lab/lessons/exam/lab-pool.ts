@@ -76,9 +76,11 @@ export class LabPool {
       const failed = notGraded(task.task.verify, (error as Error).message)
       grade = state.grade ? { ...state.grade, error: `${failed.error}. This is the last grade before that.` } : failed
     }
+    // A trial that cannot be made costs nothing.
+    const tried = state.worked ? await task.withNewPods(grade).catch(() => grade) : grade
     await task.unload()
     if (isUntouched) return { ...grade, checks: grade.checks.map((line) => ({ ...line, passed: false })) }
-    return task.withoutRestartLosses(grade).catch(() => grade)
+    return task.withoutRestartLosses(tried).catch(() => tried)
   }
 
   /** Grades what the candidate has left, and sets up what is likely to come next. */

@@ -29,6 +29,8 @@ export interface PlannedTask {
   readonly resume?: string
   /** Absent in an exam that release 0.4.0 or an earlier one began. */
   readonly mayChange?: readonly string[]
+  /** A full score is checked again with new pods. Absent in an exam that release 0.5.0 or an earlier one began. */
+  readonly replacePods?: boolean
   readonly verify: string
   readonly solution: string
   readonly debrief: string
@@ -114,6 +116,7 @@ function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | '
     foreground,
     resume,
     mayChange,
+    replacePods: true,
     verify,
     solution,
     debrief: finish?.text ?? '',

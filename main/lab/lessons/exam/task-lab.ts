@@ -14,6 +14,7 @@ import { readCommands } from './commands.ts'
 import type { TaskState } from './files.ts'
 import { checkTask, gradeTask, lostSince, withoutRestartLosses, type Grade } from './grade.ts'
 import { lessonOf, type PlannedTask } from './plan.ts'
+import { brokenGuardFor, isFullScore, pointLostWithPods, solutionOutlastsPods } from './pod-trial.ts'
 import { newTaskState } from './store.ts'
 
 export interface TaskLabHost {
@@ -139,19 +140,36 @@ export class TaskLab {
     })
   }
 
+  /** Checks a full score again with new pods. It spoils the cluster, so call it only once the exam has ended. */
+  withNewPods(grade: Grade): Promise<Grade> {
+    const { task, state, lab, runner, isLoaded } = this
+    if (!task.replacePods || !isFullScore(grade)) return Promise.resolve(grade)
+    return this.#run(async () => {
+      const untried = `${lab.folder}-untried`
+      if (!isLoaded) {
+        await removePath(untried)
+        await copyTree(lab.folder, untried)
+        await this.#boot(lab, state.outages)
+      }
+      const lost = await pointLostWithPods(runner, task.verify, task.mayChange)
+      await lab.stop()
+      // What a restart takes is not the answer's fault.
+      if (!lost || (!isLoaded && !isFullScore(await this.#gradeCopy(untried, state.outages)))) return grade
+      if (!(await this.#solutionOutlastsPods())) return grade
+      // Saved, because the cluster could not give this grade again.
+      state.grade = { ...grade, checks: [...grade.checks, brokenGuardFor(lost)] }
+      this.#host.save()
+      return state.grade
+    })
+  }
+
   /** Gives back the points that a stop and start took, as the copy from that start shows. Call when unloaded. */
   withoutRestartLosses(final: Grade): Promise<Grade> {
     return this.#run(async () => {
       let grade = final
       for (const [index, stopped] of this.state.stops.entries()) {
         if (lostSince(stopped, grade).length === 0 || !existsSync(this.#copyFolder(index))) continue
-        const copy = (this.#copy = this.#labIn(this.#copyFolder(index)))
-        try {
-          await this.#boot(copy, stopped.outages)
-          grade = withoutRestartLosses(grade, stopped, await gradeTask(runnerOf(copy), this.task.verify))
-        } finally {
-          await copy.dispose()
-        }
+        grade = withoutRestartLosses(grade, stopped, await this.#gradeCopy(this.#copyFolder(index), stopped.outages))
       }
       return grade
     })
@@ -172,6 +190,29 @@ export class TaskLab {
     const { error } = await this.runner.setUp({ text: '', ...this.task })
     // The script's output would give the task away.
     if (error) throw new Error(error.split('\n')[0])
+  }
+
+  async #gradeCopy(folder: string, outages: Outages | undefined): Promise<Grade> {
+    const copy = (this.#copy = this.#labIn(folder))
+    try {
+      await this.#boot(copy, outages)
+      return await gradeTask(runnerOf(copy), this.task.verify)
+    } finally {
+      await copy.dispose()
+    }
+  }
+
+  async #solutionOutlastsPods(): Promise<boolean> {
+    const folder = `${this.lab.folder}-solution`
+    await removePath(folder)
+    const control = (this.#copy = this.#labIn(folder))
+    try {
+      await this.#start(control, ({ phase }) => phase !== 'starting')
+      const lesson = { ...lessonOf(this.task), steps: [{ text: '', ...this.task }] }
+      return await solutionOutlastsPods(runnerOf(control), lesson)
+    } finally {
+      await control.dispose()
+    }
   }
 
   async #restart(): Promise<void> {
