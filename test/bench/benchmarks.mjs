@@ -138,6 +138,12 @@ export const benchmarks = [
     args: '[ID…]',
   },
   {
+    name: 'final-check',
+    file: 'final-check.ts',
+    measures: 'The last check of a lesson, and of an exam task with new pods, against a start',
+    args: '[MINUTES [TASKS [SEED]]]',
+  },
+  {
     name: 'exam',
     file: 'exam.ts',
     measures: "Switching exam tasks, against a start; a full exam's peak memory",

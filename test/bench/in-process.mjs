@@ -2,7 +2,7 @@
 /** Bundles in-process.ts (or ENTRY, beside it) and runs it: `node test/bench/in-process.mjs [PODS [NODES [RUNS]]] [-- node flags, such as --cpu-prof]`. */
 import { fileURLToPath } from 'node:url'
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { build } from 'rolldown'
@@ -21,6 +21,8 @@ const raw = {
   load: (id) => (id.endsWith('?raw') ? `export default ${JSON.stringify(readFileSync(id.slice(0, -'?raw'.length), 'utf8'))}` : undefined),
 }
 await build({ input: fileURLToPath(new URL(process.env.ENTRY ?? 'in-process.ts', import.meta.url)), platform: 'node', plugins: [raw], external: ['node-pty', 'playwright-core'], output: { file, paths: { 'playwright-core': import.meta.resolve('playwright-core') }, format: 'esm', codeSplitting: false, sourcemap: keep !== undefined }, logLevel: 'silent' })
+// The product looks for its resources above the running bundle.
+if (!existsSync(join(folder, 'resources'))) symlinkSync(fileURLToPath(new URL('../../resources', import.meta.url)), join(folder, 'resources'))
 const { status } = spawnSync(process.execPath, [...flags, file, ...args], { stdio: 'inherit' })
 if (keep === undefined) rmSync(folder, { recursive: true, force: true })
 process.exit(status ?? 1)
