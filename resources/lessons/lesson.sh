@@ -118,11 +118,11 @@ predicted() {
 }
 
 # experiment STEP: starts a setup that is also the step's resume script. It releases all holds, and clears the last
-# step's answer. If a later step has been set up, it ends the script.
+# step's answer. If a later step has been set up, it ends the script, unless the learner has chosen Start over.
 experiment() {
   local latest
   latest=$(cat /opt/orrery/experiment 2>/dev/null) || latest=0
-  (($1 >= latest)) || exit 0
+  (($1 >= latest)) || [ -n "${ORRERY_START_OVER-}" ] || exit 0
   (($1 == latest)) || rm -f /root/answer
   echo "$1" > /opt/orrery/experiment
   orrery-debug release --all
