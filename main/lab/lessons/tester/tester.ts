@@ -4,9 +4,11 @@ import {
   withRestartableCluster,
   type RestartableCluster,
 } from '../../../console/headless-cluster.node.ts'
+import type { RunCommand } from '../../../console/run-command.ts'
 import type { Downloader } from '../../../kernel/downloads.ts'
 import type { NoteEntry, NoteLog } from '../../../kernel/not-simulated.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'
+import { pointLostWithPods, solutionOutlastsPods } from '../exam/pod-trial.ts'
 import { seeded } from '../format/variation.ts'
 import { declaresAdditions, HarmlessAdditions } from './harmless-additions.ts'
 import { testedVariants } from './tested-variants.ts'
@@ -46,6 +48,9 @@ export interface TestOptions {
   readonly onSolved?: (runner: LessonRunner) => Promise<void>
 }
 
+/** Judges an exam answer that lost a point with new pods, which counts only if the solution outlasts them. */
+type PendingVerdict = (lossCounts: boolean) => void
+
 export interface AnswerCounts {
   readonly accepted: number
   readonly rejected: number
@@ -61,13 +66,15 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
   const inVariant = async (
     index: number,
     kind: TestOptions['only'],
-    work: (test: ClusterTest) => Promise<void>,
+    work: (test: ClusterTest) => Promise<PendingVerdict | undefined>,
   ): Promise<void> => {
     const variant = variants[index]!
+    const pending: PendingVerdict[] = []
     try {
       const test = async (runner: LessonRunner, notes: () => NoteLog, cluster?: RestartableCluster): Promise<void> => {
         try {
-          await work(await new ClusterTest(variant, runner, options, cluster).start())
+          const verdict = await work(await new ClusterTest(variant, runner, options, cluster).start())
+          if (verdict) pending.push(verdict)
           if (kind !== 'wrong') await options.onSolved?.(runner)
         } finally {
           // A note may explain a failure.
@@ -87,6 +94,8 @@ export async function testLesson(lesson: Lesson, options: TestOptions = {}): Pro
             options.download,
             options.observe,
           ))
+      const control = (run: RunCommand): Promise<boolean> => solutionOutlastsPods(new LessonRunner(run), variant)
+      for (const verdict of pending) verdict(await withHeadlessCluster(variant.spec, control, options.download))
     } catch (cause) {
       if (variants.length === 1) throw cause
       const name = index < full.length ? `variant ${index}` : 'standard level'
@@ -147,16 +156,23 @@ class ClusterTest {
     return this
   }
 
-  async acceptAll(kind: RightAnswer): Promise<void> {
+  async acceptAll(kind: RightAnswer): Promise<PendingVerdict | undefined> {
     for (const [index, step] of this.#lesson.steps.entries()) {
       await this.#setUp(step, fieldOf(index))
       const before = kind === 'solution' ? await this.#expectUnsolved(step, fieldOf(index)) : undefined
       this.#log(await this.#solve(step, fieldOf(index), step[kind] ? kind : 'solution', before))
     }
     await this.#setUp(this.#lesson.finish, 'details.finish')
+    // The solution by itself is the control.
+    const lost = kind === 'alternative' || this.#additions ? await this.#lostWithPods() : undefined
+    if (!lost) return undefined
+    return (lossCounts) => {
+      if (lossCounts)
+        throw new Error(`${fieldOf(0)}.verify: fails after the ${kind} once its pods are replaced\n${lost}`)
+    }
   }
 
-  async reject(stepIndex: number, answerIndex: number): Promise<void> {
+  async reject(stepIndex: number, answerIndex: number): Promise<PendingVerdict | undefined> {
     for (const [index, earlier] of this.#lesson.steps.slice(0, stepIndex).entries()) {
       await this.#setUp(earlier, fieldOf(index))
       await this.#solve(earlier, fieldOf(index), 'solution')
@@ -170,10 +186,26 @@ class ClusterTest {
     }
     // A wrong answer must have had the time to hold.
     const result = await this.#poll(step.verify!, step.traffic ? [...waits.wrong, 15, step.traffic.hold] : waits.wrong)
-    if (result.passed) throw new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
+    if (result.passed) {
+      const accepted = new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
+      const lost = await this.#lostWithPods()
+      if (!lost) throw accepted
+      return (lossCounts) => {
+        if (!lossCounts) throw accepted
+        this.#log(`# ${field}: check after the wrong answer ${file}, with new pods\n${lost}`)
+      }
+    }
     this.#log(`# ${field}: check after the wrong answer ${file}\n${format(result)}`)
     const [silent] = unexplainedLines(this.#lesson, result, 'wrong answer')
     if (silent) throw new Error(`${field}.verify: does not say what it found after the wrong answer ${file}: ${silent}`)
+    return undefined
+  }
+
+  /** As at the end of an exam. Returns the line that fails. */
+  async #lostWithPods(): Promise<string | undefined> {
+    const verify = this.#lesson.kind === 'exam' ? this.#lesson.steps.at(-1)?.verify : undefined
+    const lost = verify && (await pointLostWithPods(this.#runner, verify, this.#lesson.mayChange))
+    return lost ? formatCheckLine(lost) : undefined
   }
 
   async #setUp(page: Step | undefined, field: string): Promise<void> {
