@@ -38,7 +38,7 @@ export function blockedReplacement(
 }
 
 /** Leaves out the taints of a cordon or an outage, which pass. */
-function fits(pod: Pod, node: Node): boolean {
+export function fits(pod: Pod, node: Node): boolean {
   const taints = node.spec?.taints?.filter(({ key }) => !key.startsWith('node.kubernetes.io/'))
   return matchesRequiredNodeAffinity(pod, node) && !untoleratedTaint(taints, pod.spec?.tolerations, schedulingEffects)
 }

@@ -2,7 +2,10 @@ import type { Machine } from '../../kernel/machine.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
 import { Declaration } from './declaration.ts'
+import { kubectlDryRun } from './dry-run.ts'
 import { Harm } from './harm.ts'
+import { liftedRule } from './lifted-rules.ts'
+import { manualServer } from './manual-servers.ts'
 import type { Objects } from './objects.ts'
 import { changedObject, remarksOn } from './other-objects.ts'
 import { withoutHarmless, type Remembered } from './remembered.ts'
@@ -23,10 +26,14 @@ Compare a lesson's cluster with its start. Lessons run this command, which exist
                      changes, except those that JSONPATH names
 `
 
+const replacementText = 'The answer holds once its pods are replaced'
+/** Absent in an attempt that release 0.5.0 or an earlier one began, which must not become stricter. */
+const replacementRulesFile = '/opt/orrery/replacement-rules'
+
 const rules = [
   { text: 'Only what the task asks for has changed', find: changedObject },
   { text: 'Only the rights that the task asks for have changed', find: changedRight },
-  { text: 'The answer holds once its pods are replaced', find: replacementProblem, needsAnswer: true },
+  { text: replacementText, find: replacementProblem, needsAnswer: true },
 ]
 
 /** `orrery-grade`: closed grading, for the lesson runner. */
@@ -45,13 +52,19 @@ export function gradeCommand(
   return async (context) => {
     const [verb, ...operands] = context.argv.slice(1)
     const state = StartState.of(machine())
-    if (verb === 'begin') StartState.begin(machine(), operands)
-    else if (verb === 'pause' || verb === 'resume') {
+    if (verb === 'begin') {
+      StartState.begin(machine(), operands)
+      context.files.write(replacementRulesFile, '')
+    } else if (verb === 'pause' || verb === 'resume') {
       if (state) state.isSettingUp = verb === 'pause'
     } else if (verb === 'check') {
       // Without an API server, the lesson's own checks fail.
       const present = state && objects()
-      const line = present && brokenGuard(state, present, containers, operands.includes('--passed'))
+      const hasPassed = operands.includes('--passed')
+      const line =
+        present &&
+        (brokenGuard(state, present, containers, hasPassed) ??
+          (hasPassed ? await replacementGuard(context, state, present, containers) : undefined))
       if (line) await context.stdout.write(`${line}\n`)
       for (const { text, undo } of present ? remarksOn(state.entries(), present, new Declaration(state.declared)) : [])
         await context.stdout.write(`remark - ${oneLine(text)} # undo: ${undo}\n`)
@@ -101,7 +114,25 @@ function brokenGuard(
   const declaration = new Declaration(state.declared)
   for (const { text, find, needsAnswer } of rules) {
     const found = (hasPassed || !needsAnswer) && find(entries, objects, declaration, containers)
-    if (found) return `not ok - ${text} # found: ${oneLine(found)} # guard`
+    if (found) return guardLine(text, found)
   }
   return undefined
+}
+
+async function replacementGuard(
+  context: ProcessContext,
+  state: StartState,
+  objects: Objects,
+  containers: ContainersOf,
+): Promise<string | undefined> {
+  if (!context.files.exists(replacementRulesFile)) return undefined
+  const [entries, declaration] = [state.entries(), new Declaration(state.declared)]
+  const found =
+    manualServer(entries, objects, declaration, containers) ??
+    (await liftedRule(entries, objects, declaration, kubectlDryRun(context)))
+  return found && guardLine(replacementText, found)
+}
+
+function guardLine(text: string, found: string): string {
+  return `not ok - ${text} # found: ${oneLine(found)} # guard`
 }

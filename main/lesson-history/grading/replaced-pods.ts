@@ -96,7 +96,7 @@ function editedFile(pod: Pod, containers: ContainersOf): string | undefined {
 }
 
 /** The Deployment, StatefulSet, DaemonSet or ReplicaSet that would replace the pod. */
-function workloadOf(object: KubeObject, objects: Objects): KubeObject | undefined {
+export function workloadOf(object: KubeObject, objects: Objects): KubeObject | undefined {
   const reference = controllerOf(object)
   if (reference?.apiVersion !== 'apps/v1') return undefined
   const { kind, name } = reference
