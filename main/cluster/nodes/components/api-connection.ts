@@ -17,6 +17,7 @@ import { ComponentFiles } from './component-files.ts'
 import { resolveHost } from '../../../node-commands/host/etc-hosts.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import { because } from '../../../kernel/failure-cause.ts'
+import { parsePrivateKey } from '../../../api/machinery/x509/keys.ts'
 
 export interface ApiConnection {
   readonly server: Endpoint
@@ -55,7 +56,8 @@ export function connectionOf(
   try {
     if (chain !== undefined) readPair(chain, key)
   } catch (error) {
-    throw because(error as Error, { reason: 'invalid-file', path: config.path, field: 'client-certificate' })
+    const field = parsePrivateKey(key) ? 'client-certificate' : 'client-key'
+    throw because(error as Error, { reason: 'invalid-file', path: config.path, field })
   }
   const trust = serverTrust(files, config, () => context.clock.now())
   const { token, tokenFile } = config.user
