@@ -61,9 +61,9 @@ export class CallLedger {
     const { owner, target, variant } = attempt
     const account = this.#accountOf(owner)
     const now = this.#now()
-    // Counted apart, so that a user's experiment never speaks for the application.
-    const isSession = caller.type === 'pod' && caller.isSession
-    const id = `${owner} ${target} ${variant}${isSession ? ' exec' : ''}`
+    // Counted apart, so that one container never speaks for another, nor a user's experiment for the application.
+    const source = caller.type === 'pod' ? `${caller.container ?? ''} ${caller.isSession}` : ''
+    const id = `${owner} ${target} ${variant} ${source}`
     const known = account.failing.find(({ call }) => call.id === id)
     const before = known && now - known.call.lastAt <= silenceMaxMs ? known.call : undefined
     // A burst of retries must not hide the longer pause between bursts.

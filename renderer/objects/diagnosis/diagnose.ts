@@ -1,8 +1,9 @@
+import type { ComponentProblem } from '../../../preload/contract/component-health.ts'
 import type { FailingCall } from '../../../preload/contract/evidence.ts'
 import { workloadKey } from '../../../main/api/machinery/workloads.ts'
 import { groupOf, keyOf, referenceTo, type ApiObject, gatewayGroup } from '../../shared/api/object.ts'
 import { callsOf, explainCall, refusalsOf } from './calls/calls.ts'
-import { withComponentCause } from './component-problems.ts'
+import { findingOf, withComponentCause } from './component-problems.ts'
 import type { Context, Diagnosis, RuleResult } from './diagnosis.ts'
 import { pastOf, type Past } from './history/history.ts'
 import { revisionsOf, type Revision } from './history/revisions.ts'
@@ -100,6 +101,8 @@ function isGoneIn(snapshot: Snapshot, { call, origin, isUnused }: Diagnosis): bo
 
 export interface Diagnoser {
   (object: ApiObject | undefined): Diagnosis | undefined
+  /** For a component's problem whose culprit is an object, such as its ConfigMap. */
+  readonly ofComponent: (problem: ComponentProblem) => Diagnosis | undefined
   readonly ofCall: (call: FailingCall) => Diagnosis | undefined
 }
 
@@ -123,7 +126,14 @@ export function createDiagnoser(snapshot: Snapshot): Diagnoser {
   }
   return Object.assign(
     once((object: ApiObject) => withPast(engine.diagnose(object))),
-    { ofCall: (call: FailingCall) => withPast(engine.explainCall(call)) },
+    {
+      ofCall: (call: FailingCall) => withPast(engine.explainCall(call)),
+      ofComponent(problem: ComponentProblem) {
+        const target = problem.fault.suspects?.[0]?.target
+        const origin = target && 'kind' in target ? snapshot.find(target) : undefined
+        return origin ? withPast(withRefusingRule({ ...findingOf(problem), origin }, engine)) : undefined
+      },
+    },
   )
 }
 

@@ -1,7 +1,9 @@
-/** References inside a pod that the API server does not check: to variables, mounted paths and the token. */
+/** References inside a pod that the API server does not check: to variables, mounted paths, Services and the token. */
 import type { Suspect } from '../../../preload/contract/finding.ts'
 import { code } from './diagnosis.ts'
 import { containersOf, type PlacedContainer } from './pod-settings.ts'
+import { commandInputs, variablesOf } from './rules/container-inputs.ts'
+import type { PodContainer } from './rules/container-subject.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
 import { fieldOf, isNear, nearestName, podField } from './suspects.ts'
 
@@ -23,41 +25,24 @@ const givenVariables =
   /^(HOME|HOSTNAME|PATH|PWD|OLDPWD|RANDOM|SECONDS|USER|UID|SHELL|IFS|PPID|LINENO|REPLY|BASH.*|OPT.*)$|_(SERVICE_|PORT($|_)|VERSION$)/
 const tokenFolder = '/var/run/secrets/kubernetes.io/serviceaccount'
 
-interface Word {
-  readonly text: string
-  readonly suspect: (shown: string) => Suspect
-}
-
-function wordsOf(pod: Pod, { container, path }: PlacedContainer, snapshot: Snapshot): Word[] {
-  return (['command', 'args'] as const).flatMap((list) =>
-    (container[list] ?? []).map((text, index) => ({
-      text,
-      suspect: (shown) => podField(pod, [...path, list, index], snapshot, shown),
-    })),
-  )
-}
+const subjectOf = (object: Pod, { container: spec, path }: PlacedContainer, snapshot: Snapshot): PodContainer => ({
+  object,
+  snapshot,
+  spec,
+  path,
+})
 
 function variableMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mismatch[] {
   const { container, path } = placed
-  const { namespace } = pod.metadata
-  const words = wordsOf(pod, placed, snapshot)
+  const words = commandInputs(subjectOf(pod, placed, snapshot))
   const script = words.map(({ text }) => text).join('\n')
   const own = (container.env ?? []).map(({ name }) => name)
-  const imported = (container.envFrom ?? []).flatMap(({ configMapRef, secretRef, prefix = '' }) => {
-    const source = snapshot.get(
-      configMapRef ? 'ConfigMap' : 'Secret',
-      (configMapRef ?? secretRef)?.name ?? '',
-      namespace,
-    )
-    return Object.keys(source?.data ?? {}).map((key) => prefix + key)
-  })
+  const defined = variablesOf(subjectOf(pod, placed, snapshot)).map(({ name }) => name)
   const isSet = (name: string): boolean =>
-    [...own, ...imported].includes(name) ||
-    givenVariables.test(name) ||
-    new RegExp(`(?<![$({\\w])${name}(?!\\w)`).test(script)
-  const values = (container.env ?? []).map(({ value = '' }, index): Word => ({
+    defined.includes(name) || givenVariables.test(name) || new RegExp(`(?<![$({\\w])${name}(?!\\w)`).test(script)
+  const values = (container.env ?? []).map(({ value = '' }, index) => ({
     text: value,
-    suspect: (shown) => podField(pod, [...path, 'env', index, 'value'], snapshot, shown),
+    suspect: (shown: string) => podField(pod, [...path, 'env', index, 'value'], snapshot, shown),
   }))
   // `${NAME:-default}` and `$$(NAME)` do not need the variable.
   const uses = [...words, ...values].flatMap((word) =>
@@ -71,7 +56,7 @@ function variableMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapsho
   const unset = uses
     .filter(({ name }) => !isSet(name))
     .map(({ word, use, name }): Mismatch => {
-      const near = nearestName(name, [...own, ...imported])
+      const near = nearestName(name, defined)
       const sources = container.envFrom?.length ? 'envFrom' : 'env'
       const ends = near && unused.includes(near) ? [nameField(near), word.suspect(use)] : [word.suspect(use)]
       return {
@@ -97,7 +82,7 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
   const { container, path } = placed
   const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => mountPath.replace(/\/$/, ''))
   const isMounted = (file: string): boolean => mounts.some((mount) => file === mount || file.startsWith(`${mount}/`))
-  const files = wordsOf(pod, placed, snapshot).flatMap((word) =>
+  const files = commandInputs(subjectOf(pod, placed, snapshot)).flatMap((word) =>
     [...word.text.matchAll(/(?<![\w/:.$)}-])(?:\/[\w.-]+)+/g)].map(([file]) => ({ word, file })),
   )
   const title = `Container ${code(container.name)}`
@@ -141,6 +126,37 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
     })
 }
 
+const schemes = ['http', 'https']
+
+/** A URL in the command or a variable, whose scheme or Service is nearly right. */
+function urlMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mismatch[] {
+  const subject = subjectOf(pod, placed, snapshot)
+  const inputs = [...commandInputs(subject), ...variablesOf(subject).flatMap(({ value }) => value ?? [])]
+  const services = snapshot.list('Service', pod.metadata.namespace).map(({ metadata }) => metadata.name)
+  return inputs
+    .filter(({ isSecret }) => !isSecret)
+    .flatMap((input) =>
+      [...input.text.matchAll(/\b([a-z]+):\/\/([a-z][a-z\d-]+)(?![\w.$@{-])/g)].map((match) => ({ input, match })),
+    )
+    .flatMap(({ input, match: [url, scheme = '', host = ''] }): Mismatch[] => {
+      const isKnown = services.includes(host)
+      const [found, near] = isKnown
+        ? [
+            scheme,
+            schemes.includes(scheme)
+              ? undefined
+              : schemes.find((each) => each.length === scheme.length && isNear(each, scheme)),
+          ]
+        : [host, nearestName(host, services)]
+      if (!near) return []
+      const wrong = isKnown ? `${code(scheme)} is no URL scheme` : `no Service is named ${code(host)}`
+      const cause = `Container ${code(subject.spec.name)} is given ${code(url)}, but ${wrong}. The nearest is ${code(near)}.`
+      return [
+        { reason: 'Wrong URL', cause, suspects: [input.suspect(url)], fix: `Change ${found} to ${near}`, isSlip: true },
+      ]
+    })
+}
+
 function tokenMismatch(pod: Pod, title: string, snapshot: Snapshot): Mismatch[] {
   const field = 'automountServiceAccountToken'
   const account = snapshot.get('ServiceAccount', pod.spec?.serviceAccountName ?? '', pod.metadata.namespace)
@@ -179,6 +195,7 @@ export function mismatchesOf(pod: Pod, snapshot: Snapshot): Mismatch[] {
     ...containersOf(pod).flatMap((each) => [
       ...variableMismatches(pod, each, snapshot),
       ...pathMismatches(pod, each, snapshot),
+      ...urlMismatches(pod, each, snapshot),
     ]),
     ...unmountedVolumes(pod, snapshot),
   ].sort((a, b) => Number(b.isSlip) - Number(a.isSlip))

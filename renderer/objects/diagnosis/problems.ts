@@ -3,10 +3,11 @@ import { workloadKey } from '../../../main/api/machinery/workloads.ts'
 import { groupBy } from '../../shared/api/group-by.ts'
 import { keyOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { podNamed } from './calls/call.ts'
-import { keepsFailing, refusalsOf } from './calls/calls.ts'
+import { isAboutEvents, keepsFailing, refusalsOf } from './calls/calls.ts'
 import { createDiagnoser } from './diagnose.ts'
 import { condition, type Diagnosis } from './diagnosis.ts'
 import { isKind, type KindName, type Snapshot } from './snapshot.ts'
+import { editStep } from './wording.ts'
 
 /** An object, and what a root cause does to it. */
 export interface Member {
@@ -77,7 +78,11 @@ export function findProblems(snapshot: Snapshot, diagnose = createDiagnoser(snap
       return diagnosis ? [{ object, diagnosis }] : []
     })
   const calls = failingCalls(snapshot, diagnose).filter(({ diagnosis }) => !isExpected(diagnosis, snapshot))
-  return problemsOf([...unhealthy, ...calls], snapshot)
+  const components = snapshot.sources.componentProblems().flatMap((problem): Member[] => {
+    const diagnosis = diagnose.ofComponent(problem)
+    return diagnosis ? [{ object: diagnosis.origin, diagnosis }] : []
+  })
+  return problemsOf([...unhealthy, ...components, ...calls], snapshot)
 }
 
 /** The denials that the user has marked as expected, and that still happen. */
@@ -89,7 +94,7 @@ export function findExpected(snapshot: Snapshot, diagnose = createDiagnoser(snap
 }
 
 function problemsOf(members: readonly Member[], snapshot: Snapshot): Problem[] {
-  const groups = [...groupBy(members, ({ diagnosis }) => [problemId(diagnosis)])]
+  const groups = [...groupBy(withCommonEnds(members, snapshot), ({ diagnosis }) => [problemId(diagnosis)])]
     .map(([id, list]) => ({ id, members: list, lead: leadOf(list) }))
     .sort((a, b) => rankOf(a.lead) - rankOf(b.lead) || a.id.localeCompare(b.id))
   // A lesser finding about a field that a greater one already names is the same fault, seen from its other end.
@@ -112,6 +117,20 @@ function problemsOf(members: readonly Member[], snapshot: Snapshot): Problem[] {
   }))
 }
 
+/** When the calls of several callers disagree with one field, that field is the culprit, not each caller. */
+function withCommonEnds(members: readonly Member[], snapshot: Snapshot): readonly Member[] {
+  const endsOf = ({ diagnosis: { call, history, suspects = [] } }: Member): readonly Suspect[] =>
+    call && !(history?.worked && history.change) && suspects.length === 2 ? suspects : []
+  const byFarEnd = groupBy(members, (member) => endsOf(member).slice(1).map(suspectKey))
+  return members.map((member) => {
+    const [near, far] = endsOf(member)
+    const nearEnds = (far && byFarEnd.get(suspectKey(far))?.flatMap((each) => endsOf(each).slice(0, 1))) ?? []
+    if (!near || !far || new Set(nearEnds.map(suspectKey)).size < 2) return member
+    const next = editStep(far, member.diagnosis.origin, snapshot, 'Make it agree with its callers')
+    return { ...member, diagnosis: { ...member.diagnosis, suspects: [far, near], next } }
+  })
+}
+
 export function culpritOf({ suspects }: Diagnosis, snapshot: Snapshot): ApiObject | undefined {
   const target = suspects?.[0]?.target
   return (target && 'kind' in target && snapshot.find(target)) || undefined
@@ -122,16 +141,17 @@ function leadOf(members: readonly Member[]): Diagnosis {
   const score = ({ object, diagnosis }: Member): number =>
     (diagnosis.warning ? 0 : 8) +
     (diagnosis.isUnused ? 0 : 4) +
-    (diagnosis.call ? 2 : 0) +
+    (diagnosis.call && !isAboutEvents(diagnosis.call) ? 2 : 0) +
     Number(object === diagnosis.origin)
   const { diagnosis } = members.reduce((best, each) => (score(each) > score(best) ? each : best))
   return { ...diagnosis, effect: undefined }
 }
 
-/** Errors, then warnings, then unused references. In each, known causes come before symptoms. */
-function rankOf({ origin, warning, isUnused, checked, suspects }: Diagnosis): number {
+/** Broken components, errors, warnings, then unused references. In each, known causes come before symptoms. */
+function rankOf({ origin, warning, isUnused, checked, suspects, instance }: Diagnosis): number {
   const index = checkedKinds.findIndex((kind) => isKind(origin, kind))
   const isSymptom = checked !== undefined && !suspects?.length
+  if (instance && !warning) return -1
   const tier = (isUnused ? 4 : 0) + (warning ? 2 : 0) + Number(isSymptom)
   return tier * (checkedKinds.length + 1) + (index < 0 ? checkedKinds.length : index)
 }

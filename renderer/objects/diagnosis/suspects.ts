@@ -45,6 +45,21 @@ function pathInTemplate(pod: ApiObject, path: FieldPath, template: unknown): Fie
   return mapped
 }
 
+/** The LimitRange's field that a container gets for a resource that it does not set itself. */
+export function defaultFor(
+  side: string,
+  resource: string,
+  namespace: string | undefined,
+  snapshot: Snapshot,
+): Suspect | undefined {
+  const key = side === 'limits' ? 'default' : 'defaultRequest'
+  for (const range of snapshot.list('LimitRange', namespace)) {
+    const index = range.spec?.limits?.findIndex((item) => item.type === 'Container' && item[key]?.[resource]) ?? -1
+    if (index >= 0) return fieldOf(range, ['spec', 'limits', index, key, resource])
+  }
+  return undefined
+}
+
 /** A pod's field, such as `spec.containers[0].image`, in the workload's template if the pod's value came from there. */
 export function podField(pod: ApiObject, field: FieldPath | string, snapshot: Snapshot, shown?: string): Suspect {
   const path = typeof field === 'string' ? parsePath(field) : field
@@ -52,6 +67,10 @@ export function podField(pod: ApiObject, field: FieldPath | string, snapshot: Sn
   const prefix = parsePath(templatePathOf(workload) ?? '')
   const mapped = [...prefix, ...pathInTemplate(pod, path, fieldAt(workload, prefix))]
   const [own, given] = [fieldAt(pod, path), fieldAt(workload, mapped)]
+  const [section, side = '', resource = ''] = path.slice(3).map(String)
+  const isDefaulted = section === 'resources' && given === undefined && typeof own === 'string'
+  const preset = isDefaulted ? defaultFor(side, resource, pod.metadata.namespace, snapshot) : undefined
+  if (preset && preset.value === own) return preset
   // The API server fills in more defaults for a pod than for a template, so only scalars can be compared.
   const isSame = typeof own === 'object' || given === undefined || own === given
   return isSame && !mapped.includes(-1) ? fieldOf(workload, mapped, shown) : fieldOf(pod, path, shown)

@@ -1,35 +1,46 @@
-import { editStep, nameOf } from './wording.ts'
 import { evidence, type Context, type Diagnosis } from './diagnosis.ts'
 import { mismatchesOf } from './mismatches.ts'
 import { missingUses } from './rules/references.ts'
 import type { Stored } from './snapshot.ts'
 import { workloadOf } from './suspects.ts'
+import { editStep, nameOf } from './wording.ts'
 
-/** Looks for a cause in the pods that take part in a symptom. Without one, lists what was checked. */
+/**
+ * Looks for a cause in the pods that take part in a symptom. A near miss is the cause. Any other broken reference is
+ * only likely, since a pod can work with one. Without either, it lists what was checked.
+ */
 export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[], { snapshot }: Context): Diagnosis {
-  const seen = evidence('Symptom', symptom.cause.replaceAll('`', ''))
-  const facts = { ...symptom, isSymptom: false, warning: false, evidence: [...seen, ...symptom.evidence] }
-  const mismatches = pods.flatMap((pod) => mismatchesOf(pod, snapshot).map((each) => ({ ...each, pod })))
+  const mismatches = pods.flatMap((pod) =>
+    mismatchesOf(pod, snapshot).map((each) => ({ ...each, next: editStep(each.suspects[0], pod, snapshot, each.fix) })),
+  )
   const slip = mismatches.find(({ isSlip }) => isSlip)
-  if (!slip && symptom.suspects?.length) return symptom
-  const [missing] = pods
+  if (slip) {
+    const { reason, cause, suspects, next } = slip
+    const facts = [...evidence('Symptom', symptom.cause.replaceAll('`', '')), ...symptom.evidence]
+    return {
+      ...symptom,
+      isSymptom: false,
+      checked: undefined,
+      warning: false,
+      reason,
+      cause,
+      suspects,
+      next,
+      evidence: facts,
+    }
+  }
+  if (symptom.suspects?.length) return symptom
+  const calls = snapshot.sources.evidence()
+    ? 'no failing connection, lookup or API request fits the symptom'
+    : 'connections and lookups were not checked, because only a running lab records them'
+  const checked = [...(symptom.checked ?? []), calls]
+  const missing = pods
     .flatMap((pod) => missingUses(workloadOf(pod, snapshot), snapshot))
-    .filter(({ mayBeMissing }) => !mayBeMissing)
-  if (!slip && missing) return { ...facts, ...missing.finding, evidence: facts.evidence }
-  const found = slip ?? mismatches[0]
-  if (found) {
-    const { reason, cause, suspects, fix, pod } = found
-    return { ...facts, reason, cause, suspects, next: editStep(suspects[0], pod, snapshot, fix) }
-  }
+    .find(({ mayBeMissing }) => !mayBeMissing)
+  const clue = mismatches[0] ?? missing?.finding
+  if (clue)
+    return { ...symptom, cause: `${symptom.cause} ${clue.cause}`, suspects: clue.suspects, next: clue.next, checked }
   const names = pods.map((pod) => nameOf(pod, snapshot)).join(' and ')
-  return {
-    ...symptom,
-    checked: [
-      ...(symptom.checked ?? []),
-      `the objects, variables and mounted paths that ${names} ${pods.length > 1 ? 'refer' : 'refers'} to exist`,
-      snapshot.sources.evidence()
-        ? 'no failing connection, lookup or API request fits the symptom'
-        : 'connections and lookups were not checked, because only a running lab records them',
-    ],
-  }
+  const references = `the objects, variables and mounted paths that ${names} ${pods.length > 1 ? 'refer' : 'refers'} to exist`
+  return { ...symptom, checked: [references, ...checked] }
 }

@@ -33,11 +33,15 @@ export function callsOf({ metadata }: Stored<'Pod'>, snapshot: Snapshot): readon
   return byWorkload.get(calls)?.get(workloadKey(metadata)) ?? []
 }
 
+/** A component that may not record an Event still does its work. */
+export const isAboutEvents = ({ failure }: FailingCall): boolean =>
+  failure.type === 'api' && failure.request.resource === 'events'
+
+/** Those that matter most come first. */
 export function refusalsOf(user: string, snapshot: Snapshot): readonly FailingCall[] {
-  const calls = snapshot.sources.evidence()?.calls ?? []
-  return calls.filter(
-    ({ failure }) => failure.type === 'api' && failure.reason === 'Forbidden' && failure.user?.name === user,
-  )
+  return (snapshot.sources.evidence()?.calls ?? [])
+    .filter(({ failure }) => failure.type === 'api' && failure.reason === 'Forbidden' && failure.user?.name === user)
+    .sort((a, b) => Number(isAboutEvents(a)) - Number(isAboutEvents(b)))
 }
 
 export function keepsFailing(call: FailingCall, snapshot: Snapshot): boolean {

@@ -1,11 +1,12 @@
 import type { FailingCall, HttpFailure } from '../../../../preload/contract/evidence.ts'
 import { causedBy, code, condition, type Diagnosis, type RuleResult } from '../diagnosis.ts'
-import { partsOf } from '../pod-settings.ts'
-import type { Stored } from '../snapshot.ts'
+import { containersOf, partsOf } from '../pod-settings.ts'
+import { commandInputs, mountedFiles, nearPath, pathsIn, placeOf } from '../rules/container-inputs.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
 import { explainSymptom } from '../symptoms.ts'
 import { callerSetting, podNamed, type PodCall } from './call.ts'
 import { present } from '../present.ts'
-import { logStep, nameOf } from '../wording.ts'
+import { editStep, logStep, nameOf } from '../wording.ts'
 
 /** A server's own failure and the errors that it causes begin within this time of each other. */
 const togetherMs = 60_000
@@ -46,7 +47,28 @@ export function explainHttp(call: PodCall<HttpFailure>): RuleResult {
     evidence: asked?.value ? [{ source: `Where ${who.replaceAll('`', '')} has the path`, text: asked.value }] : [],
     next: logStep(target, "Read the server's log"),
   }
-  return explainSymptom(symptom, [target], context)
+  return explainSymptom(outcome === 404 ? withNearPath(symptom, path, target, snapshot) : symptom, [target], context)
+}
+
+/** The server's configuration may have nearly the path that was asked for, or nearly its first folder. */
+function withNearPath(symptom: Diagnosis, asked: string, server: Stored<'Pod'>, snapshot: Snapshot): Diagnosis {
+  const inputs = containersOf(server).flatMap(({ container: spec, path }) => {
+    const subject = { object: server, snapshot, spec, path }
+    return [...mountedFiles(subject), ...commandInputs(subject)]
+  })
+  const known = new Set(inputs.flatMap(({ text }) => pathsIn(text)))
+  const wanted = [asked, asked.split('/', 2).join('/')]
+  if (wanted.some((each) => known.has(each))) return symptom
+  const [near] = wanted.flatMap((each) => nearPath(each, inputs) ?? [])
+  if (!near) return symptom
+  const suspect = near.input.suspect(near.line)
+  return {
+    ...symptom,
+    cause: `${symptom.cause} The nearest path that it has is ${code(near.path)}, in ${placeOf(near)}.`,
+    suspects: [suspect],
+    checked: ['the server is ready, and has no failing call that fits'],
+    next: editStep(suspect, server, snapshot, 'Make the two paths agree'),
+  }
 }
 
 function upstreamCause(call: PodCall<HttpFailure>, server: Stored<'Pod'>): Diagnosis | undefined {

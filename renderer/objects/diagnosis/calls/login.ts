@@ -57,7 +57,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   })
   const setting = failure.reason.startsWith('unknown-') && settingWith(pod, [failure.name ?? ''], snapshot)
   const explained = explainSymptom(symptom, [pod, target], context)
-  if (!explained.checked) return explained
+  if (!explained.checked || (failure.reason === 'no-password' && explained.suspects)) return explained
   if (setting) return blame([setting])
   const [sent, expected] = [passwordsOf(pod, snapshot), passwordsOf(target, snapshot)]
   const agree = sent.some(({ value }) => expected.some((each) => each.value === value))

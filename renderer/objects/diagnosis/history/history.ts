@@ -62,7 +62,9 @@ export function pastOf(
   clearsIn: ClearsIn,
 ): Past {
   const evidence = snapshot.sources.evidence()
-  if (!evidence || diagnosis.history || diagnosis.waitsFor) return {}
+  // A component's finding comes with the history of its files.
+  const hasChange = diagnosis.history?.worked && diagnosis.history.change
+  if (!evidence || hasChange || diagnosis.waitsFor) return {}
   const { origin, call, suspects = [] } = diagnosis
   const caller = call?.caller.type === 'pod' ? podNamed(snapshot, call.caller.pod) : undefined
   const pod = !call && isKind(origin, 'Pod') ? origin : undefined
@@ -111,9 +113,12 @@ export function pastOf(
       evidence.goodRuns[workloadKey(subject.metadata)]?.createdAt ?? goodRunOf(subject, snapshot, evidence)?.createdAt
     return before !== undefined && before < revision.time
   }
-  const proven = [tried() ?? named].find((each) => each && ranBefore(each))
+  // Other objects do not change what the machines report, so a trial would prove nothing about a component.
+  const isComponent = diagnosis.instance !== undefined && !call
+  const proven = isComponent ? named : [tried() ?? named].find((each) => each && ranBefore(each))
+  if (isComponent && !proven) return {}
   const revision = proven ?? (workedAt === undefined && !earlierRun ? undefined : likely[0])
-  if (!revision) return diagnosis.instance ? {} : { history: plainHistory(workedAt, subject, snapshot, evidence) }
+  if (!revision) return { history: plainHistory(workedAt, subject, snapshot, evidence) }
   const isCertain = revision === proven || likely.length === 1
   const change = changeOf(revision, isCertain ? undoOf(revision, snapshot) : undefined)
   const history: History = { worked: true, until: Math.min(workedAt ?? revision.time, call?.since ?? Infinity), change }

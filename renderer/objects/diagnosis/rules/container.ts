@@ -12,6 +12,7 @@ import { failureOf } from './failures.ts'
 import { imageFailure } from './image.ts'
 import { leadInLog } from './log-causes.ts'
 import { missingData } from './missing-data.ts'
+import { tinyMemoryLimit } from './pod-resources.ts'
 import { probeFinding, unreadyContainer } from './probe.ts'
 
 /** A crash-looping container runs briefly between crashes; its diagnosis should not flicker. */
@@ -92,8 +93,17 @@ function startLead(subject: ContainerSubject, failure: StartFailure | undefined)
       return commandLead(subject, failure.command, `its image has no executable ${code(failure.command)}`)
     case 'not-executable':
       return commandLead(subject, failure.command, `${code(failure.command)} cannot be executed`)
-    default:
-      return undefined
+    default: {
+      const tiny = failure?.reason === 'other' ? tinyMemoryLimit(subject.object.spec) : undefined
+      const limit = tiny && podField(subject.object, tiny, subject.snapshot)
+      return (
+        limit && {
+          why: `the memory limit of ${code(limit.value)} is too low to start anything`,
+          suspects: [limit],
+          fix: 'Raise the limit',
+        }
+      )
+    }
   }
 }
 

@@ -7,6 +7,7 @@ import { fixStep, withoutValue } from './advice.ts'
 import { failureEvidence } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { missingData } from './missing-data.ts'
+import { tinyMemoryLimit } from './pod-resources.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -75,8 +76,16 @@ function adviceFor(pod: Pod, failure: SetupFailure, snapshot: Snapshot): Pick<Fi
       return advice('the node cannot prepare its devices')
     case 'network':
       return advice('the CNI plugin cannot set up its network')
-    case 'sandbox':
-      return advice('the node cannot create its sandbox')
+    case 'sandbox': {
+      const tiny = tinyMemoryLimit(pod.spec)
+      if (!tiny) return advice('the node cannot create its sandbox')
+      const suspect = podField(pod, tiny, snapshot)
+      return advice(
+        `its memory limit of ${code(suspect.value)} is too low to start anything`,
+        [suspect],
+        'Raise the limit',
+      )
+    }
     case 'runtime-handler': {
       const runtimeClass = snapshot.get('RuntimeClass', pod.spec?.runtimeClassName ?? '')
       return advice(

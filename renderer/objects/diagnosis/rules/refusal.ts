@@ -18,7 +18,7 @@ import {
   type RuleResult,
 } from '../diagnosis.ts'
 import { isKind, type Snapshot } from '../snapshot.ts'
-import { fieldOf, nearestName, workloadOf } from '../suspects.ts'
+import { defaultFor, fieldOf, nearestName, workloadOf } from '../suspects.ts'
 import { alternativesText, fixStep, namesOf, nearestText, withoutValue } from './advice.ts'
 import { failureEvidence } from './failure-messages.ts'
 import { failureOf, reportedFailure } from './failures.ts'
@@ -145,6 +145,17 @@ function computeResource(name: string): { side: Side; resource: string } | undef
 const claimSize = ({ owner }: Refused): Suspect =>
   fieldOf(owner, 'spec.volumeClaimTemplates[0].spec.resources.requests.storage')
 
+/** What refuses several workloads is their common cause. */
+function refusesOthers({ owner, snapshot }: Refused, isSame: (other: Refusal) => boolean): boolean {
+  const workload = workloadOf(owner, snapshot)
+  return (['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'] as const)
+    .flatMap((kind): readonly ApiObject[] => snapshot.list(kind, owner.metadata.namespace))
+    .some((other) => {
+      const refusal = workloadOf(other, snapshot) === workload ? undefined : refusalOf(other, snapshot)
+      return refusal !== undefined && isSame(refusal)
+    })
+}
+
 function overQuota(refused: Refused, name: string, limited: string): Advice {
   const { owner, snapshot, spec, isClaim } = refused
   const { namespace = '' } = owner.metadata
@@ -160,13 +171,21 @@ function overQuota(refused: Refused, name: string, limited: string): Advice {
   const demand =
     compute &&
     (isClaim ? claimSize(refused) : templateField(refused, largestField(spec, compute.side, compute.resource)))
-  // A quota that refuses several workloads is their common cause.
-  const isShared = (['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'] as const)
-    .flatMap((kind): readonly ApiObject[] => snapshot.list(kind, namespace))
-    .some((other) => {
-      const refusal = workloadOf(other, snapshot) === workload ? undefined : refusalOf(other, snapshot)
-      return refusal?.reason === 'quota-exceeded' && refusal.quota === name && refusal.resources[0] === limited
-    })
+  const preset =
+    compute && !isClaim && !demand?.value && defaultFor(compute.side, compute.resource, namespace, snapshot)
+  const isShared = refusesOthers(
+    refused,
+    (other) => other.reason === 'quota-exceeded' && other.quota === name && other.resources[0] === limited,
+  )
+  // No pod could ever fit with such a default.
+  if (compute && preset && amountOf(compute.resource, preset.value) > amountOf(compute.resource, hard))
+    return edit(
+      refused,
+      `because a LimitRange gives each container ${code(preset.value)}, which exceeds ResourceQuota ${code(name)}${amounts}.`,
+      'Lower the default',
+      preset,
+      limit,
+    )
   const request = demand?.value && !isShared ? ` Each asks for ${code(demand.value)}.` : ''
   return {
     why: `because they would exceed ResourceQuota ${code(name)}${amounts}.${request}`,
@@ -183,6 +202,15 @@ function unsetForQuota(refused: Refused, name: string, resources: readonly strin
   const { side = 'requests', resource = limited } = computeResource(limited) ?? {}
   const quota = refused.snapshot.get('ResourceQuota', name, refused.owner.metadata.namespace)
   const list = resources.map(code).join(', ')
+  const [range] = refused.snapshot.list('LimitRange', refused.owner.metadata.namespace)
+  if (range && refusesOthers(refused, (other) => other.reason === 'quota-unset' && other.quota === name))
+    return edit(
+      refused,
+      `because ResourceQuota ${code(name)} requires ${list}, and LimitRange ${code(range.metadata.name)} has no such default.`,
+      'Add the defaults, or set them in every container',
+      withoutValue(fieldOf(range, 'spec.limits')),
+      ...(quota ? [fieldOf(quota, ['spec', 'hard', limited])] : []),
+    )
   return edit(
     refused,
     `because they lack the requests or limits required by ResourceQuota ${code(name)}: ${list}.`,

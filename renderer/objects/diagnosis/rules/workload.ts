@@ -8,8 +8,12 @@ import {
   type Context,
   type RuleResult,
 } from '../diagnosis.ts'
+import { mismatchesOf } from '../mismatches.ts'
 import { isKind, type Stored } from '../snapshot.ts'
 import { fieldOf, workloadOf } from '../suspects.ts'
+import { explainSymptom } from '../symptoms.ts'
+import { logStep } from '../wording.ts'
+import { withoutNodes } from './daemon-set.ts'
 import { failedCreate } from './refusal.ts'
 
 type Replicated = Stored<'Deployment'> | Stored<'ReplicaSet'> | Stored<'StatefulSet'> | Stored<'DaemonSet'>
@@ -41,6 +45,7 @@ export function diagnoseReplicated(workload: Replicated, context: Context): Rule
   const { desired, ready } = replicasOf(workload)
   const effect = ready < desired ? `Ready replicas: ${ready} of ${desired}.` : 'One of its pods has a problem.'
   if (workload.kind === 'Deployment') return diagnoseRollout(workload as Stored<'Deployment'>, context, effect)
+  if (isKind(workload, 'DaemonSet') && desired === 0) return withoutNodes(workload, snapshot)
   // Ignores Failed pods once enough replicas are ready: they stay listed after being replaced.
   const pods = snapshot.ownedBy('Pod', workload).filter((pod) => ready < desired || pod.status?.phase !== 'Failed')
   return (pods.length < desired ? failedCreate(workload, context) : undefined) ?? causedBy(context, pods, effect)
@@ -87,7 +92,10 @@ export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
   if (condition(job, 'Complete', 'True') || job.spec?.suspend) return undefined
   const pods = context.snapshot.ownedBy('Pod', job)
   const failed = condition(job, 'Failed', 'True')
-  if (!failed) return failedCreate(job, context) ?? causedBy(context, pods, 'The Job has not completed.')
+  if (!failed)
+    return (
+      failedCreate(job, context) ?? causedBy(context, pods, 'The Job has not completed.') ?? stalledJob(pods, context)
+    )
   const late = failed.reason === 'DeadlineExceeded'
   const workload = workloadOf(job, context.snapshot)
   const deadline = `${workload === job ? '' : 'spec.jobTemplate.'}spec.activeDeadlineSeconds`
@@ -103,6 +111,24 @@ export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
       next: kubectl('describe', job, 'Check its limits and events'),
     }
   )
+}
+
+const stalledSeconds = 60
+
+/** A Job may well take long, so this needs a broken reference in its pod as well. */
+function stalledJob(pods: readonly Stored<'Pod'>[], context: Context): RuleResult {
+  const pod = pods.find(({ status }) => status?.phase === 'Running')
+  if (!pod || mismatchesOf(pod, context.snapshot).length === 0) return undefined
+  if (context.snapshot.secondsSince(pod.status?.startTime) < stalledSeconds) return undefined
+  const symptom = {
+    origin: pod,
+    reason: 'Still running',
+    warning: true,
+    cause: 'The Job has run for over a minute.',
+    evidence: evidence('status.startTime', pod.status?.startTime),
+    next: logStep(pod, 'See what it waits for'),
+  }
+  return { ...explainSymptom(symptom, [pod], context), effect: 'The Job has not completed.' }
 }
 
 export function diagnoseCronJob(cronJob: ApiObject, context: Context): RuleResult {

@@ -5,11 +5,11 @@ import type { Verdict } from './verdict.ts'
 const hasError = ({ findings }: Trial): boolean => findings.some(({ diagnosis }) => !diagnosis.warning)
 
 export function findingText({ diagnosis, affected }: Problem, isWhole: boolean): string {
-  const { origin, cause, warning, ...rest } = diagnosis
+  const { origin, cause, warning, path, ...rest } = diagnosis
   const headline = `${warning ? 'warning' : 'error'} ${origin.kind}/${origin.metadata.name}: ${cause}`
   if (!isWhole) return headline.replaceAll('\n', ' ').slice(0, 200)
   const victims = affected.map(({ kind, metadata }) => `${kind}/${metadata.name}`)
-  return `${headline}\n      ${JSON.stringify({ ...rest, affected: victims })}`
+  return `${headline}\n      ${JSON.stringify({ ...rest, path: path?.map(({ metadata }) => metadata.name), affected: victims })}`
 }
 
 /** One line, followed by every finding if `isVerbose`. */
