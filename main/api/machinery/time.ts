@@ -211,3 +211,10 @@ export function ageOf(text: string | undefined, now: number): string {
   const at = parseTime(text)
   return at === undefined ? '<unknown>' : humanDuration(now - at)
 }
+
+/** RFC 3339 with nine decimals, as in container logs. */
+export function nanoTime(ms: number): string {
+  const seconds = Math.floor(ms / 1000)
+  const nanos = Math.min(999_999_999, Math.round((ms - seconds * 1000) * 1e6))
+  return `${new Date(seconds * 1000).toISOString().slice(0, 19)}.${String(nanos).padStart(9, '0')}Z`
+}

@@ -1,4 +1,4 @@
-import { parseDuration } from '../../api/machinery/time.ts'
+import { nanoTime, parseDuration } from '../../api/machinery/time.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { joinBytes } from '../../kernel/bytes.ts'
 import type { ContainerStatus, LogLineOfContainer, StreamSession } from '../../node/cri.ts'
@@ -62,7 +62,7 @@ export async function printLog(
   const path = container?.log.path ?? status.config.logPath
   let remaining = options.limitBytes ?? Infinity
   const write = (line: LogLineOfContainer): Promise<void> => {
-    const stamp = timestamps ? `${new Date(line.time).toISOString().replace('Z', '000000Z')} ` : ''
+    const stamp = timestamps ? `${nanoTime(line.time)} ` : ''
     const end = line.partial && !timestamps ? '' : '\n'
     const bytes = joinBytes([encodeBytes(stamp), line.bytes, encodeBytes(end)]).subarray(0, remaining)
     remaining -= bytes.length

@@ -1,3 +1,4 @@
+import { nanoTime } from '../../api/machinery/time.ts'
 import type { LogLineOfContainer } from '../cri.ts'
 import type { OpenFile } from './processes/open-file.ts'
 
@@ -226,11 +227,11 @@ export class LogSink implements OpenFile {
 /** One line of the log file: `2026-01-02T03:04:05.000000000Z stdout F text`. */
 export function criLogLine(line: LogLineOfContainer): string {
   const text = new TextDecoder().decode(line.bytes)
-  return `${new Date(line.time).toISOString().replace('Z', '000000Z')} ${line.stream} ${line.partial ? 'P' : 'F'} ${text}\n`
+  return `${nanoTime(line.time)} ${line.stream} ${line.partial ? 'P' : 'F'} ${text}\n`
 }
 
 /** One line of Docker's json-file log: `{"log":"text\n","stream":"stdout","time":"2026-01-02T03:04:05Z"}`. */
 export function jsonLogLine(line: LogLineOfContainer): string {
   const text = new TextDecoder().decode(line.bytes)
-  return `${JSON.stringify({ log: line.partial ? text : `${text}\n`, stream: line.stream, time: new Date(line.time).toISOString().replace('Z', '000000Z') })}\n`
+  return `${JSON.stringify({ log: line.partial ? text : `${text}\n`, stream: line.stream, time: nanoTime(line.time) })}\n`
 }

@@ -1,5 +1,5 @@
 import { quote } from '../../../api/machinery/go-text.ts'
-import { parseTime } from '../../../api/machinery/time.ts'
+import { nanoTime, parseTime } from '../../../api/machinery/time.ts'
 import type { LogLineOfContainer } from '../../cri.ts'
 
 /** Parsed PodLogOptions. */
@@ -85,11 +85,4 @@ export function selectLines(lines: readonly LogLineOfContainer[], query: LogQuer
       (line) => (since === undefined || line.time >= since) && (stream === undefined || line.stream === stream),
     )
   return tailLines === undefined ? selected : tailLines === 0 ? [] : selected.slice(-tailLines)
-}
-
-/** RFC 3339 with nine decimals. */
-function nanoTime(ms: number): string {
-  const seconds = Math.floor(ms / 1000)
-  const nanos = Math.min(999_999_999, Math.round((ms - seconds * 1000) * 1e6))
-  return `${new Date(seconds * 1000).toISOString().slice(0, 19)}.${String(nanos).padStart(9, '0')}Z`
 }
