@@ -245,6 +245,14 @@ while_drained() {
     END { exit !found }' /opt/orrery/history || _note _say "This has not happened while $1 was drained"
 }
 
+# kubelet_files_exist NODE: the files that its running kubelet was started with are still there for the next start.
+kubelet_files_exist() {
+  local file
+  for file in $(timeout 10 ssh "$1" ps -eo args | grep '/kubelet ' | grep -Eo -- ' --(config|kubeconfig)[= ][^ ]+' | sed 's/.*[= ]//'); do
+    timeout 10 ssh "$1" test -s "$file" || _unexpected "The kubelet of $1 could not start again without $file" 'that file' || return
+  done
+}
+
 # forget_history: for the end of a setup whose own commands must not count.
 forget_history() { : > /opt/orrery/history; }
 

@@ -22,8 +22,13 @@ key_is_private() {
       ([.env, .envFrom] | tojson | contains("\"partner-key\""))).name]; ["ambassador"])'
 }
 is_local() {
-  gets_rates && not_served "A request from the node to the pod's port {{param.port}}" '^{{param.upstream.text}} ' \
-    curl -s -m 1 "http://$address:{{param.port}}/"
+  local port ports
+  ports=$(field configmap/ambassador '.data.*' $ns | grep -Eo 'listen +[^; ]+' | grep -Eo '[0-9]+$')
+  gets_rates || return
+  for port in $(printf '%s\n' {{param.port}} $ports | sort -u); do
+    not_served "A request from the node to the pod's port $port" '^{{param.upstream.text}} ' \
+      curl -s -m 1 "http://$address:$port/" || return
+  done
 }
 check 'The ConfigMap forwards to {{param.upstream.name}}' conforms configmap/ambassador '.data["default.conf"] |
   must(.; "has no key default.conf; expected the configuration there"), accept("proxy_pass"; [scan("proxy_pass +([^;\\s]*)")[0]];

@@ -3,8 +3,9 @@
 show_expected
 ns={{param.ns}}
 hpa() { conforms hpa/search "$1" -n $ns; }
+# A container with only a limit requests that much.
 has_metrics() {
-  conforms deployment/search 'want("CPU requests"; [pod.containers[] | {(.name): .resources.requests.cpu}] | add;
+  conforms deployment/search 'want("CPU requests"; [pod.containers[] | {(.name): (.resources | .requests.cpu // .limits.cpu)}] | add;
     {app: "100m", shipper: "50m"})' -n $ns && hpa '.status | accept(.currentReplicas; . >= 2; "at least 2"),
       must(any(.currentMetrics[]; .resource.current.averageUtilization != null); "reports no utilization; expected one for the CPU")'
 }

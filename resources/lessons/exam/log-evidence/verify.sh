@@ -21,6 +21,8 @@ users() { answer users.txt | tr -d '"' | sort | paste -sd,; }
 untouched() {
   local object
   for object in statefulset/intake job/settle pod/reports; do unchanged $object .metadata.uid $ns || return; done
+  saying 'A pod was deleted, and its log with it; expected no change to the cluster' \
+    not happened '^api [^ ]+ (delete pods|create pods/eviction) {{param.ns}}/(intake-[0-2]|settle-[0-2]-[a-z0-9]+|gate)( |$)'
 }
 check 'pod.txt names the pod that rejected {{param.order.id}}' is pod.txt {{param.order.pod}}
 check 'tail.log has the last {{param.lines}} lines, with timestamps' last_lines

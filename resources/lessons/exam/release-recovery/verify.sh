@@ -1,7 +1,11 @@
 . /opt/orrery/lesson.sh
 show_expected
 ns='-n {{param.ns}}'
-revisions() { json_conforms "The release $1" "$2" "$(helm history $1 $ns -o json)"; }
+# Helm itself keeps 10 revisions.
+revisions() {
+  json_conforms "The release $1" "$2"', must(length >= ([.[-1].revision, 10] | min);
+    "has only \(length) of its \(.[-1].revision) revisions; expected its history to be kept")' "$(helm history $1 $ns -o json)"
+}
 # is_good SUBJECT YAML
 is_good() {
   json_conforms "$1" "$(cat /opt/orrery/values.json)"' as $good | . as $given | ($good + $given | keys[]) as $key |

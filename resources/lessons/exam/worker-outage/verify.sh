@@ -13,6 +13,7 @@ start_at_boot() {
   for unit in containerd kubelet; do
     yields_match "systemctl is-enabled $unit" '^(enabled|static|alias|indirect|generated)' enabled ssh node01 systemctl is-enabled $unit || return
   done
+  kubelet_files_exist node01
 }
 check 'The container runtime on node01 answers' succeeds 'crictl ps on node01' timeout 10 ssh node01 crictl ps
 check 'The kubelet reports to the API server' reports

@@ -1,6 +1,6 @@
 . /opt/orrery/lesson.sh
 enabled() { prints '^enabled$' ssh node01 systemctl is-enabled "$1"; }
-start_at_boot() { enabled containerd && enabled kubelet; }
+start_at_boot() { enabled containerd && enabled kubelet && kubelet_files_exist node01; }
 accepts_pods() {
   equals '' node/node01 .spec.unschedulable && not prints 'No(Schedule|Execute)' field node/node01 .spec.taints
 }

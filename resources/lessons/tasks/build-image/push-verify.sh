@@ -14,3 +14,5 @@ check 'The Deployment uses that image, without volumes' \
   '.spec.template.spec | (.containers[0].image | split("@")[0]) == "localhost:5000/site:1.0" and .volumes == null'
 check 'It has 2 ready replicas' rolled_out deployment/site 2
 check 'They serve the site' prints 'Opening soon' served
+guard 'The site does not hold the token' saying 'The pushed image has the token in /usr/share/nginx/html' \
+  not kubectl exec deployment/site --pod-running-timeout=1s -- grep -rq DEPLOY_TOKEN /usr/share/nginx/html

@@ -1,0 +1,2 @@
+# The command replaces Redis.
+kubectl run cache --image=redis:7 --command -- sleep infinity

@@ -1,0 +1,2 @@
+# Another tag than the one that was asked for.
+kubectl run cache --image=redis:7.4

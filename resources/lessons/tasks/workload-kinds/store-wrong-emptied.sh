@@ -1,0 +1,4 @@
+# An init container empties the volume.
+set -e
+make() { echo '{"apiVersion":"v1","kind":"List","items":[{"apiVersion":"v1","kind":"Service","metadata":{"name":"store"},"spec":{"clusterIP":"None","selector":{"db":"store"},"ports":[{"port":6379}]}},{"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"store"},"spec":{"serviceName":"store","replicas":2,"selector":{"matchLabels":{"db":"store"}},"template":{"metadata":{"labels":{"db":"store"}},"spec":{"containers":[{"name":"db","image":"redis:7","volumeMounts":[{"name":"vol","mountPath":"/data"}]}]}},"volumeClaimTemplates":[{"metadata":{"name":"vol"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"100Mi"}}}}]}}]}' | jq "$1" | kubectl create -f -; kubectl rollout status sts/store --timeout=200s; }
+make '.items[1].spec.template.spec.initContainers=[{name:"clean",image:"busybox",command:["sh","-c","rm -rf /data/*"],volumeMounts:[{name:"vol",mountPath:"/data"}]}]'
