@@ -5,7 +5,8 @@ import type { AndOr, Command, SyntaxNode } from 'unbash'
 const wordedHelpers = new Set(
   `absent allowed backs conforms equals field file_holds forbidden found intact json_conforms mounted_claim only_rights
   probes_server ready responds rolled_out same_text serves succeeds times_out unchanged while_drained yields
-  yields_match certificate_only_for forbidden_elsewhere is_applied no_connection no_other_hosts no_other_names not_resolved
+  yields_match kubelet_files_exist
+  certificate_only_for forbidden_elsewhere is_applied no_connection no_other_hosts no_other_names not_resolved
   not_served not_served_over_http only_accounts only_ports others_forbidden probe_passes served_certificate
   allows_traffic only_traffic probe_tests`.split(/\s+/),
 )
