@@ -97,15 +97,15 @@ function problemsOf(members: readonly Member[], snapshot: Snapshot): Problem[] {
   const groups = [...groupBy(withCommonEnds(members, snapshot), ({ diagnosis }) => [problemId(diagnosis)])]
     .map(([id, list]) => ({ id, members: list, lead: leadOf(list) }))
     .sort((a, b) => rankOf(a.lead) - rankOf(b.lead) || a.id.localeCompare(b.id))
-  // A lesser finding about a field that a greater one already names is the same fault, seen from its other end.
+  // A lesser finding about a field that a greater one names is the same fault, seen from another end.
   const bySuspect = new Map<string, Member[]>()
   const kept = groups.filter(({ members: own, lead: { suspects = [], warning, checked } }) => {
-    const greater = suspects[0] && (warning || checked) ? bySuspect.get(suspectKey(suspects[0])) : undefined
+    const greater = suspects[0] && (warning || checked) ? bySuspect.get(itemKey(suspects[0])) : undefined
     if (greater && suspects[0]?.value !== undefined) {
       greater.push(...own)
       return false
     }
-    for (const suspect of suspects) if (!bySuspect.has(suspectKey(suspect))) bySuspect.set(suspectKey(suspect), own)
+    for (const suspect of suspects) if (!bySuspect.has(itemKey(suspect))) bySuspect.set(itemKey(suspect), own)
     return true
   })
   return kept.map(({ id, members: all, lead }) => ({
@@ -175,6 +175,9 @@ function withoutUndo(diagnosis: Diagnosis): Diagnosis {
 function suspectKey({ target, field = '' }: Suspect): string {
   return `${'kind' in target ? keyOf(target) : `${target.machine}:${target.path}`} ${field}`
 }
+
+/** The fields of one port count together. */
+const itemKey = (suspect: Suspect): string => suspectKey(suspect).replace(/(ports\[\d+\])\.\w+$/, '$1')
 
 function problemId(diagnosis: Diagnosis): string {
   const { origin, reason, instance, waitsFor, suspects: [culprit] = [], denial, forbiddenUser } = diagnosis

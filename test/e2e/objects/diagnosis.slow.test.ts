@@ -82,6 +82,35 @@ test('the keyboard navigates from Problems to the evidence, the inspector and th
   await page.locator('.xterm', { hasText: 'DATABASE_URL is not set' }).waitFor()
 })
 
+test('a denial can be marked as expected, and its undo is typed into the terminal', async () => {
+  const calls = ['-n', 'calls']
+  await kubectl('create', 'namespace', 'calls')
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('10')
+  await kubectl('wait', '--for=create', 'serviceaccount/default', ...calls)
+  await kubectl('apply', '-f', join(root, 'test/simulation/diagnosis/calls.yaml'), ...calls)
+  await kubectl('rollout', 'status', 'deployment/web', ...calls)
+  await kubectl('exec', 'deployment/web', ...calls, '--', 'sh', '-c', 'until curl -fm 2 api; do sleep 1; done')
+  const wrongPort = [{ op: 'replace', path: '/spec/ingress/0/ports/0/port', value: 8001 }]
+  await kubectl('patch', 'networkpolicy', 'admit-web', ...calls, '--type=json', '-p', JSON.stringify(wrongPort))
+  await button(/allows port 8001/).click()
+  await button(/^Mark as expected/).click()
+  await page.getByText('1 expected denial').click()
+  const expected = page.getByRole('list', { name: 'Expected denials' })
+  await expected.getByRole('button', { name: /allows port 8001/ }).click()
+  await button(/^Report it again/).click()
+  await expected.waitFor({ state: 'detached' })
+  await button(/allows port 8001/).click()
+  await button(/^Diff/).click()
+  await page.getByRole('group', { name: 'Diff' }).getByText('+8001').waitFor()
+  await expectAccessible(page, 'main')
+  await button(/^Undo/).click()
+  const undo = page.getByRole('group', { name: 'Commands that undo the change' })
+  await undo.getByRole('button', { name: 'Type the command into the terminal' }).click()
+  await page.locator('.xterm', { hasText: 'kubectl patch networkpolicy' }).waitFor()
+  await page.keyboard.press('Enter')
+  await button(/allows port 8001/).waitFor({ state: 'detached' })
+})
+
 test.each([
   ['kube-apiserver', /API server is not serving/],
   ['etcd', /cannot reach etcd/],

@@ -74,8 +74,36 @@ const changes = {
   'binding-gone': ['k delete rolebinding readers', 'nothing binds that role', 'RoleBinding readers'],
 }
 
+const limitRange = (limit) =>
+  create({
+    apiVersion: 'v1',
+    kind: 'LimitRange',
+    metadata: { name: 'sizes' },
+    spec: { limits: [{ type: 'Container', ...limit }] },
+  })
+const daemonSet = create({
+  apiVersion: 'apps/v1',
+  kind: 'DaemonSet',
+  metadata: { name: 'agent' },
+  spec: {
+    selector: { matchLabels: { app: 'agent' } },
+    template: {
+      metadata: { labels: { app: 'agent' } },
+      spec: { nodeSelector: { 'kubernetes.io/os': 'linus' }, containers: [{ name: 'main', image: 'nginx' }] },
+    },
+  },
+})
+
 /** Faults without an undo. */
 const others = {
+  'tiny-default': [`${limitRange({ default: { memory: '64Ki' } })}; k create deployment small --image=nginx`],
+  'huge-default': [
+    `${limitRange({ defaultRequest: { cpu: '20' } })}; k create quota cap --hard=requests.cpu=1; sleep 3
+    k create deployment large --image=nginx`,
+  ],
+  'no-nodes': [daemonSet],
+  url: ['k run idle --image=nginx --env=BACKEND=htpp://api/'],
+  stalled: [`k create job wait --image=busybox -- sh -c 'until [ -n "$TARGET" ]; do sleep 9; done'`],
   sound: ['k label service api team=a'],
   stranger: [`k run stranger --image=busybox -- sh -c 'while true; do wget -T 2 -qO- api; sleep 5; done'`],
   crash: [`k run strict --image=busybox -- sh -c 'wget -T 2 -qO- api && sleep 9999'`],
@@ -122,7 +150,7 @@ beforeAll(async () => {
   await run('kubectl -n budget label pod -l app=web budget=yes')
   for (const [namespace, [script]] of [...Object.entries(changes), ...Object.entries(others)])
     await run(inNamespace(namespace, `${script} && k annotate networkpolicy,role --all note=harmless`))
-  await lab.cluster.kernel.runFor(45_000)
+  await lab.cluster.kernel.runFor(55_000)
   snapshot = await readLabSnapshot(lab)
   problems = findProblems(snapshot)
 }, 600_000)
@@ -186,6 +214,18 @@ test.each([
   ['budget', 'needs 1 of its 1 pods to stay'],
 ])('%s: %s', (namespace, cause) => {
   expect(about(namespace).map(({ diagnosis }) => diagnosis.cause)).toEqual([expect.stringContaining(cause)])
+})
+
+test.each([
+  ['tiny-default', 'memory limit of `64Ki` is too low', 'LimitRange sizes spec.limits[0].default.memory'],
+  ['huge-default', 'a LimitRange gives each container `20`', 'LimitRange sizes spec.limits[0].defaultRequest.cpu'],
+  ['no-nodes', 'The nearest value is `linux`', 'DaemonSet agent spec.template.spec.nodeSelector["kubernetes.io/os"]'],
+  ['url', '`htpp` is no URL scheme', 'Pod idle spec.containers[0].env[0].value'],
+  ['stalled', 'uses `$TARGET`, which is not set', 'Job wait spec.template.spec.containers[0].env'],
+])('%s: %s', (namespace, cause, culprit) => {
+  expect(about(namespace).map((each) => [each.diagnosis.cause, culpritText(each)])).toEqual([
+    [expect.stringContaining(cause), culprit],
+  ])
 })
 
 test('every undo repairs, and a call that has stopped is no finding', async () => {

@@ -17,6 +17,8 @@ import { probeFinding, unreadyContainer } from './probe.ts'
 
 /** A crash-looping container runs briefly between crashes; its diagnosis should not flicker. */
 const stableAfterSeconds = 30
+/** A container that lives longer between two kills is not in a loop. */
+const killLoopSeconds = 300
 
 export const exitMeanings: Readonly<Record<number, string>> = {
   126: ' (command not executable)',
@@ -137,12 +139,20 @@ function creationFailure(subject: ContainerSubject): Finding | undefined {
   return startFinding(subject, reason, `${subject.title} cannot be created`)
 }
 
+/** A probe takes a while to kill a container, which is stable only once it has outlived its last run. */
+function stableAfter(subject: ContainerSubject, { startedAt, finishedAt }: ContainerStateTerminated): number {
+  const ranSeconds = (Date.parse(finishedAt ?? '') - Date.parse(startedAt ?? '')) / 1_000
+  return failureOf(subject, 'kill') && ranSeconds < killLoopSeconds
+    ? ranSeconds + stableAfterSeconds
+    : stableAfterSeconds
+}
+
 function crash(subject: ContainerSubject): Finding | undefined {
   const { object: pod, spec, status, title, snapshot } = subject
   const { running, terminated } = status.state ?? {}
   const exit = terminated ?? status.lastState?.terminated
   if (!exit || exit.reason === 'RestartingAllContainers') return undefined
-  if (running && (status.restartCount < 2 || snapshot.secondsSince(running.startedAt) > stableAfterSeconds))
+  if (running && (status.restartCount < 2 || snapshot.secondsSince(running.startedAt) > stableAfter(subject, exit)))
     return undefined
   const policy = spec.restartPolicy ?? (pod.spec?.initContainers?.includes(spec) ? undefined : pod.spec?.restartPolicy)
   if (terminated?.exitCode === 0 && (policy !== 'Always' || pod.status?.phase === 'Failed')) return undefined
