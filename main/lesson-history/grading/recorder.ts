@@ -37,6 +37,8 @@ export function recordStart(
   else if (byUser) change = { before }
   // An aggregated role changes the rights of its subjects.
   else if (group === rbacGroup && context.record) change = { before, cause: 'controller' }
+  // A setup that deletes a namespace also deletes what the user has changed in it.
+  else if (!after && start()?.isSettingUp) change = { before }
   else return
 
   const state = start()

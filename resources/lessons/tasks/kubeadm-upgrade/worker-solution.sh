@@ -1,7 +1,8 @@
 set -e
 version=$(kubeadm version -o short) # Such as v1.37.0.
 # kubectl runs here, because the worker has no administrator's kubeconfig.
-kubectl drain node01 --ignore-daemonsets --delete-emptydir-data
+# --force also evicts a pod without a controller, such as one from kubectl run.
+kubectl drain node01 --ignore-daemonsets --delete-emptydir-data --force
 # On a worker, "kubeadm upgrade node" fetches the cluster's kubelet configuration.
 ssh node01 "
 set -e

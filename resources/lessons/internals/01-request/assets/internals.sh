@@ -6,7 +6,7 @@ saved() {
 
 # No pods and no saved responses, and the manifests as they came.
 clear_namespace() {
-  kubectl delete pods,quota,limitranges --all
+  kubectl delete deployments,pods,quota,limitranges --all
   rm -f jane.txt dry-run.txt
   cp /opt/orrery/{rules,second}.yaml .
 }

@@ -1,4 +1,5 @@
 . /opt/orrery/lesson.sh
+# additions: first
 pod=$(pods_of web | head -1)
 restarted_by_probe() {
   local event

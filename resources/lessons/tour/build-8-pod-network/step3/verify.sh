@@ -1,4 +1,5 @@
 . /opt/orrery/assemble.sh
+# additions: no restart
 reaches() {
   prints nginx kubectl exec client -- wget -qO- -T 1 10.96.0.80 && return
   if prints 'via 192.168.64.11' ssh node02 ip route; then found 'node02 has a route to node01, but no answer comes back'
