@@ -5,7 +5,9 @@ import EmptyState from '../../shared/design/EmptyState.vue'
 import { counted } from '../../shared/format/number.ts'
 import { useApiOutage } from './api-outage.ts'
 import { findingsWithoutObjects } from './component-problems.ts'
+import { createDiagnoser } from './diagnose.ts'
 import HiddenNotice from './HiddenNotice.vue'
+import { paced } from './paced.ts'
 import ProblemCard from './ProblemCard.vue'
 import { checkedKinds, findExpected, findProblems, type Problem } from './problems.ts'
 import { describeFailures, useSnapshot } from './use-snapshot.ts'
@@ -27,8 +29,13 @@ const outage = useApiOutage(live)
 const pageSize = 50
 const limit = ref(pageSize)
 const filter = ref('')
-const problems = computed(() => (visibility.visible && !loading.value ? findProblems(snapshot) : []))
-const expected = computed(() => (visibility.visible && !loading.value ? findExpected(snapshot) : []))
+const found = paced(100, () => {
+  if (!visibility.visible || loading.value) return undefined
+  const diagnose = createDiagnoser(snapshot)
+  return { problems: findProblems(snapshot, diagnose), expected: findExpected(snapshot, diagnose) }
+})
+const problems = computed(() => (visibility.visible && found.value?.problems) || [])
+const expected = computed(() => found.value?.expected ?? [])
 /** The lab lacks the image, which is no mistake of the user's. */
 const hasRemedy = ({ diagnosis: { image } }: Problem): boolean => !!image && images.missingFor(image) !== undefined
 const others = computed(() =>
@@ -100,7 +107,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
       <EmptyState v-else-if="components.awaitsApiServer && !all.length" title="No problems found"
         >There is no API server yet, so only the components that have started were checked.</EmptyState
       >
-      <EmptyState v-else-if="loading" title="Checking the cluster" busy />
+      <EmptyState v-else-if="!found" title="Checking the cluster" busy />
       <EmptyState v-else-if="all.length" title="No problem matches the filter" />
       <EmptyState v-else-if="!failures.length" title="No problems found">
         Checked {{ counted(snapshot.list('Node').length, 'node') }}, {{ counted(snapshot.list('Pod').length, 'pod') }},

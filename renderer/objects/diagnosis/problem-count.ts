@@ -1,5 +1,4 @@
-import { computed, effectScope, onScopeDispose, ReactiveEffect, shallowRef, watch, type ShallowRef } from 'vue'
-import { coalesce } from '../../shared/api/shared.ts'
+import { computed, effectScope, onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useFindings } from '../../shared/stores/findings.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -9,6 +8,7 @@ import { useApiOutage } from './api-outage.ts'
 import { findingsWithoutObjects } from './component-problems.ts'
 import { createDiagnoser, mayMatter } from './diagnose.ts'
 import { countedProblems, marksOf } from './marks.ts'
+import { paced } from './paced.ts'
 import { checkedKinds, findProblems } from './problems.ts'
 import { Snapshot, type OtherKinds, type Stored } from './snapshot.ts'
 import { useSnapshot } from './use-snapshot.ts'
@@ -83,7 +83,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     { ...live.snapshot.sources, otherKinds: () => others.value },
   )
 
-  const effect = new ReactiveEffect(() => {
+  paced(recountMs, () => {
     const problems = live.loading.value ? [] : findProblems(snapshot)
     findings.publish(marksOf(problems, snapshot))
     countedProblems.value = problems
@@ -94,11 +94,7 @@ function keepCounting(count: ShallowRef<ProblemCount | undefined>): void {
     const warnings = all.filter(({ warning }) => warning).length
     count.value = { errors: all.length - warnings, warnings }
   })
-  const recount = coalesce(recountMs, () => effect.dirty && effect.run())
-  effect.scheduler = () => recount.schedule()
-  effect.run()
   onScopeDispose(() => {
-    recount.cancel()
     findings.publish([])
     countedProblems.value = []
   })

@@ -1,4 +1,4 @@
-import { fieldAt, leavesOf, type FieldPath } from '../../shared/api/field-path.ts'
+import { fieldAt, leavesOf, type FieldPath, type Leaf } from '../../shared/api/field-path.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { isNear } from './suspects.ts'
 
@@ -22,6 +22,15 @@ function isSlip(found: unknown, wanted: string | number): found is string | numb
   return typeof found === 'string' && typeof wanted === 'string' && isNear(found, wanted)
 }
 
+const cachedLeaves = new WeakMap<ApiObject, readonly Leaf[]>()
+
+function editableLeaves(object: ApiObject): readonly Leaf[] {
+  const leaves =
+    cachedLeaves.get(object) ?? leavesOf({ ...object, apiVersion: null, kind: null, metadata: null, status: null })
+  cachedLeaves.set(object, leaves)
+  return leaves
+}
+
 /** A copy in which the field has another value, and perhaps another key. */
 export function withField<T>(object: T, path: FieldPath, value: unknown, key = path.at(-1) ?? ''): T {
   const copy = JSON.parse(JSON.stringify(object)) as T
@@ -40,9 +49,10 @@ export function findSlip<T extends ApiObject>(
   wanted: readonly (string | number)[],
   works: (original: T, corrected: T) => boolean,
 ): Slip<T> | undefined {
+  const words = new Set(wanted)
   for (const object of objects)
-    for (const { path, value } of leavesOf({ ...object, apiVersion: null, kind: null, metadata: null, status: null }))
-      for (const word of new Set(wanted)) {
+    for (const { path, value } of editableLeaves(object))
+      for (const word of words) {
         if (isSlip(value, word) && works(object, withField(object, path, word)))
           return { object, path, found: value, wanted: word }
         const key = path.at(-1)

@@ -81,8 +81,12 @@ export function isNear(a: string, b: string): boolean {
   const allowed = Math.min(a.length, b.length) < 8 ? 1 : 2
   if (a === b || Math.abs(a.length - b.length) > allowed || a.length > 300) return false
   const [left, right] = [a.toLowerCase(), b.toLowerCase()]
-  const isSwap = [...left].sort().join() === [...right].sort().join()
-  return Math.max(a.length, b.length) > 1 && editDistance(left, right) <= (isSwap ? 2 : allowed)
+  // Most pairs end here, before the quadratic comparison.
+  let strangers = 0
+  for (const letter of left) if (!right.includes(letter) && ++strangers > allowed) return false
+  const distance = editDistance(left, right)
+  const isSwap = (): boolean => [...left].sort().join() === [...right].sort().join()
+  return Math.max(a.length, b.length) > 1 && (distance <= allowed || (distance === 2 && isSwap()))
 }
 
 /** The name that `wanted` is most likely a slip for, if any. */

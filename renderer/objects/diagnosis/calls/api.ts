@@ -13,8 +13,10 @@ const kindNames = Object.keys(snapshotKinds) as KindName[]
 export function explainApiFailure(call: Call<ApiFailure>): RuleResult {
   const { failure, pod, snapshot, context, who } = call
   const { reason, user, request } = failure
-  if (pod && request.path.includes('//'))
-    return explainEmptyValue({ ...call, pod }, reason, `${who} leaves a name empty in ${code(request.path)}.`)
+  if (pod && /\/\/|\/$/.test(request.path)) {
+    const empty = explainEmptyValue({ ...call, pod }, reason, `${who} leaves a name empty in ${code(request.path)}.`)
+    if (empty.suspects) return empty
+  }
   if (user && user.name !== 'system:anonymous') {
     // Granting access to an object that does not exist would not help.
     const missing = missingObject(call)

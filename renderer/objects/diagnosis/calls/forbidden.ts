@@ -73,10 +73,21 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
     .filter(applies)
     .filter(wouldAllow)
   const roleNames = allowing.map(({ metadata }) => metadata.name)
+  const granting = bindings.filter(
+    (each) =>
+      applies(each) &&
+      wouldAllow(roleOf({ roleRef: each.roleRef, namespace: each.metadata.namespace ?? '' }, snapshot)),
+  )
+  // With one slip, a binding still has either the right role or the right subject.
+  const ownBindings = present(
+    ...held
+      .filter((grant) => !roleOf(grant, snapshot) || grant.subject.kind !== 'Group')
+      .map((grant) => bindingOf(grant, snapshot)),
+  )
   const slip =
     findSlip(roles, [request.verb, request.group, resource, request.name], (_, role) => wouldAllow(role)) ??
     findSlip(
-      bindings.filter(applies),
+      [...granting, ...ownBindings],
       [subject.name, subject.namespace ?? '', ...user.groups, ...roleNames],
       (_, binding) => allows(grantsOf([binding])),
     )
@@ -88,11 +99,6 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
       `Change ${slip.found} to ${slip.wanted}`,
     )
 
-  const granting = bindings.filter(
-    (each) =>
-      applies(each) &&
-      wouldAllow(roleOf({ roleRef: each.roleRef, namespace: each.metadata.namespace ?? '' }, snapshot)),
-  )
   const refused = `${who} may not ${action}`
   const empty = granting.find(({ subjects, metadata }) => !subjects?.length && metadata.name !== 'system:node')
   if (empty)

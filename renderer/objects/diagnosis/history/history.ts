@@ -21,6 +21,8 @@ export type Past = Partial<Pick<Diagnosis, 'history' | 'suspects' | 'next'>>
 
 /** Each trial diagnoses again. */
 const trialsMax = 24
+/** Operators change these all the time, and they matter only on the failing path. */
+const dataKinds = ['PersistentVolume', 'PersistentVolumeClaim', 'ConfigMap', 'Secret']
 /** An old pod serves on during a rollout, and a mounted file is updated late. */
 const takesEffectMs = 90_000
 const roundingMs = 1_000
@@ -94,11 +96,14 @@ export function pastOf(
   }
   const candidates = revisions.filter((each) => (each.verb === 'created' ? mayBlameCreation(each) : true))
   const named = candidates.find((each) => suspects.some((suspect) => isAbout(suspect, each)))
-  const tried = (): Revision | undefined =>
-    candidates
-      .filter((each) => isRecent(each) && each.object.kind !== 'Pod')
-      .slice(0, trialsMax)
-      .find((each) => clearsIn(without(each, snapshot)))
+  const mayMatter = ({ object, verb }: Revision): boolean =>
+    object.kind !== 'Pod' && (verb === 'deleted' || path.has(keyOf(object)) || !dataKinds.includes(object.kind))
+  const tried = (): Revision | undefined => {
+    const trials = candidates.filter((each) => mayMatter(each) && isRecent(each)).slice(0, trialsMax)
+    // A trial proves nothing unless the finding returns when nothing is undone.
+    if (trials.length === 0 || clearsIn(snapshot)) return undefined
+    return trials.find((each) => clearsIn(without(each, snapshot)))
+  }
   const onPath = candidates.filter(
     (each) => path.has(keyOf(each.object)) && isRecent(each) && each.edits.some((edit) => !isInert(edit)),
   )
