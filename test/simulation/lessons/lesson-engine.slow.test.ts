@@ -111,3 +111,16 @@ test('a session sets each page up once, in order, and a skipped step leaves it i
     await session.check(true)
     expect(saved.at(-1)).toMatchObject({ passedSteps: 1, completed: true })
   }))
+
+test('only a script that reaches its limit is said to have timed out', () =>
+  withHeadlessCluster(lesson.spec, async (run) => {
+    const runner = new LessonRunner(run)
+    const timedOut = "a\nTimed out. The script's limit is 3 seconds."
+    expect(await runner.script('echo a; sleep 9', 3)).toEqual({ exitCode: 124, output: timedOut })
+    expect(await runner.script('trap "" TERM; echo a; sleep 60', 3)).toEqual({ exitCode: 137, output: timedOut })
+    expect(await runner.script('echo a; timeout 1 sleep 9', 3)).toEqual({ exitCode: 124, output: 'a' })
+    expect(await runner.script('echo a; kill -9 $$', 3)).toEqual({
+      exitCode: 137,
+      output: 'a\nThe script or its last command was killed.',
+    })
+  }))

@@ -47,10 +47,11 @@ test('a check gets a second attempt, after a minute in all', async () => {
 })
 
 test('a script that is cut short does not earn full marks', async () => {
-  const literal = await checkTask(runnerPrinting(['ok - a'], 124), verify)
+  const output = "ok - a\ntimeout: sending signal TERM to command 'bash'\n"
+  const literal = await checkTask(runnerPrinting([output], 124), verify)
   expect(literal.checks).toEqual(grade('a -b').checks)
   expect(literal.error).toContain('Timed out')
-  const computed = await checkTask(runnerPrinting(['ok - a'], 124), 'check "$x" true')
+  const computed = await checkTask(runnerPrinting([output], 124), 'check "$x" true')
   expect(pointsOf(computed)).toEqual({ points: 1, pointsMax: 2 })
 })
 

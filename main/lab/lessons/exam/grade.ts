@@ -1,6 +1,6 @@
 import type { ExamPoint } from '../../../../preload/contract/exam.ts'
 import type { Remark } from '../../../../preload/contract/remark.ts'
-import type { LessonRunner } from '../runner/runner.ts'
+import { wasCutShort, type LessonRunner } from '../runner/runner.ts'
 
 /** Virtual seconds before each attempt of a check. `lesson test` proves that wrong answers still fail after as long. */
 export const settleSeconds: readonly number[] = [20, 40]
@@ -32,7 +32,7 @@ export async function checkTask(runner: LessonRunner, verify: string, explain: b
   const listed = listedPoints(verify)
   const isComplete = listed
     ? count >= listed.length
-    : count > 0 && !output.includes('Timed out.') && passed === checks.every((check) => check.passed)
+    : count > 0 && !wasCutShort(output) && passed === checks.every((check) => check.passed)
   if (isComplete) return { checks, ...(remarks && { remarks }) }
   const { checks: all, error } = notGraded(verify, output || 'the script ended early')
   return { checks: [...checks, ...all.slice(listed ? count : 0)], error }

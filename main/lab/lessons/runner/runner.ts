@@ -14,8 +14,15 @@ import type { Asset, Lesson, Step } from '../format/lesson.ts'
 const scriptLimit = 600
 const verifyLimit = 60
 const helperFiles = ['lesson.sh', 'findings.sh', 'exam.sh']
-const timedOut = [124, 137]
+/** What `timeout -v` prints. Its exit codes prove nothing, since the script's last command may return the same. */
+const timeoutLine = /timeout: sending signal \w+ to command 'bash'\n/g
+const killedCode = 137
+const timedOutNote = 'Timed out.'
+const killedNote = 'The script or its last command was killed.'
 const noTraffic: ScoreTraffic = () => Promise.reject(new Error('this cluster cannot score traffic'))
+
+/** Whether a script's output says that it did not reach its end. */
+export const wasCutShort = (output: string): boolean => output.includes(timedOutNote) || output.includes(killedNote)
 
 /** Runs a lesson's scripts on the simulated nodes of a live or headless cluster. */
 export class LessonRunner {
@@ -131,10 +138,12 @@ export class LessonRunner {
     // On the first line, so that errors keep their line numbers.
     const source = `. /etc/profile; ${text}`
     const env = ['env', 'ORRERY_UNTRACED=1', ...variables]
-    const argv = [...env, 'timeout', '-k', '5', `${seconds}`, 'bash', ...options, '-c', source]
+    const argv = [...env, 'timeout', '-v', '-k', '5', `${seconds}`, 'bash', ...options, '-c', source]
     const { exitCode, output } = await this.#run({ machine: '', argv, fast })
-    const note = timedOut.includes(exitCode) ? `\nTimed out. The script's limit is ${seconds} seconds.` : ''
-    return { exitCode, output: (stripVTControlCharacters(output) + note).trim() }
+    const printed = output.replace(timeoutLine, '')
+    let note = exitCode === killedCode ? killedNote : ''
+    if (exitCode !== 0 && printed !== output) note = `${timedOutNote} The script's limit is ${seconds} seconds.`
+    return { exitCode, output: `${stripVTControlCharacters(printed).trim()}\n${note}`.trim() }
   }
 
   /** Lets virtual time pass at full speed. */
