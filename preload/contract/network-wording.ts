@@ -1,5 +1,6 @@
 /** How stories and captions word a connection or a lookup, so that they agree. */
 
+import { capitalized } from './letter-case.ts'
 import type {
   DnsAttempt,
   DnsLookup,
@@ -13,8 +14,6 @@ import type {
 
 /** `namespace/name` or `namespace/name:port` as a name, with its namespace unless that is `default`. */
 export const shownName = (key: string): string => key.replace(/^default\/|:.*/g, '')
-
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 export function partyName({ pod, machine }: NetworkClient): string {
   if (pod) return `pod ${shownName(pod)}`

@@ -36,6 +36,11 @@ export function untoleratedTaint(
   )
 }
 
+/** As `kubectl taint` takes it: `key=value:effect`. */
+export function taintText({ key, value, effect }: Taint): string {
+  return value ? `${key}=${value}:${effect}` : `${key}:${effect}`
+}
+
 /** The effects that prevent scheduling. */
 export const schedulingEffects: readonly string[] = ['NoSchedule', 'NoExecute']
 

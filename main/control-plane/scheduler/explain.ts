@@ -1,5 +1,6 @@
 import type { FilterVerdict, NodeExplanation } from '../../../preload/contract/topics/scheduler.ts'
 import type { Node, Pod } from '../../api/generated/types.ts'
+import { taintText } from '../../api/machinery/taints.ts'
 import type { CycleState } from './framework/cycle-state.ts'
 import type { Framework } from './framework/framework.ts'
 import type { NodeInfo } from './framework/node-info.ts'
@@ -86,7 +87,7 @@ function taintChange({ spec }: Pod, node: Node): string {
   const taints = (node.spec?.taints ?? [])
     .filter((taint) => untoleratedTaint([taint], spec?.tolerations, blocksScheduling))
     .filter(({ key }) => key !== cordonTaint || !node.spec?.unschedulable)
-    .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
+    .map(taintText)
   if (taints.length === 0) return uncordon
   return taints.length === 1
     ? `remove the taint ${taints[0]}, or tolerate it`

@@ -39,7 +39,5 @@ export function listOf(names: readonly string[], conjunction: 'and' | 'or' = 'an
 
 export const withArticle = (noun: string): string => `${/^[aeio]/i.test(noun) ? 'an' : 'a'} ${plain(noun)}`
 
-export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
-
 /** The only item, or undefined if there are none or several. */
 export const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined)

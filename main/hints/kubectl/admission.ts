@@ -1,3 +1,4 @@
+import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { AdmissionRefusal } from '../../../preload/contract/object-failure.ts'
 import type { LimitRange, ResourceQuota } from '../../api/generated/types.ts'
 import { code, listOf, only, plain } from '../base/advice.ts'
@@ -54,7 +55,7 @@ export function admissionText(
     case 'missing-object': {
       const { kind, name } = refusal
       const near = only(nearest(name, cluster.names(kind, namespace)))
-      const field = `spec.${kind.charAt(0).toLowerCase()}${kind.slice(1)}Name`
+      const field = `spec.${lowerFirst(kind)}Name`
       const where = kind === 'ServiceAccount' ? ` in ${code(namespace)}` : ''
       return {
         text: `there is no ${plain(kind)} ${code(name)}${where}: ${near ? `the nearest is ${code(near)}` : 'create it first'}`,

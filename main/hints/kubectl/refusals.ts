@@ -1,4 +1,5 @@
 /** A request that the API server refused. */
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { DecodeError, parseJson } from '../../api/machinery/codec/json.ts'
 import { parseYaml } from '../../api/machinery/codec/yaml.ts'
 import { controllerOf } from '../../api/machinery/object.ts'
@@ -7,7 +8,7 @@ import { failureIn } from '../../api/machinery/typed-failure.ts'
 import type { ClientRefusal } from '../../control-plane/apiserver/pipeline/client-refusal.ts'
 import { rejectedWriteOf } from '../../control-plane/apiserver/registry/rejected-write.ts'
 import { causeOf } from '../../kernel/failure-cause.ts'
-import { capitalised, code, plain, state, syntax, type Advice } from '../base/advice.ts'
+import { code, plain, state, syntax, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import type { Resource } from '../base/cluster-state.ts'
 import { entryNear, examine } from '../manifest/document.ts'
@@ -71,8 +72,8 @@ function invalid(run: KubectlRun, resource: Resource, { error }: Refusal): Diagn
   const { field, text, isImmutable, slip } = { isImmutable: false, slip: undefined, ...found }
   const manifest = manifestFor(run, resource, error.status.details?.name ?? '')
   if (!manifest) {
-    const repairs = slip ? replacements(run.argv, ...slip).map((argv) => syntax(capitalised(text), argv)) : []
-    return { repairs: [repairs], otherwise: (isImmutable ? state : syntax)(capitalised(text)) }
+    const repairs = slip ? replacements(run.argv, ...slip).map((argv) => syntax(capitalized(text), argv)) : []
+    return { repairs: [repairs], otherwise: (isImmutable ? state : syntax)(capitalized(text)) }
   }
   const near = manifest.problems[0]?.line ?? entryNear(manifest, field)?.line ?? 0
   const layout = isImmutable || slip ? undefined : layoutSlip(run.cluster, manifest, near)
@@ -136,7 +137,7 @@ export function refused(run: KubectlRun, refusal: Refusal): Diagnosis | undefine
   const rule = admission && admissionText(cluster, namespace, admission)
   if (rule)
     return say(
-      manifest && rule.field ? atField(manifest, rule.field, rule.text, 'cluster') : state(capitalised(rule.text)),
+      manifest && rule.field ? atField(manifest, rule.field, rule.text, 'cluster') : state(capitalized(rule.text)),
     )
   switch (error.reason) {
     case 'NotFound':

@@ -1,5 +1,6 @@
 /** A word that is no resource type, and a kind that a command does not work on. */
-import { code, listOf, only, plain, state, syntax, withArticle, capitalised, type Advice } from '../base/advice.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { code, listOf, only, plain, state, syntax, withArticle, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import { namesOf } from '../base/cluster-state.ts'
 import { nearest } from '../base/near.ts'
@@ -122,5 +123,5 @@ export function unsupportedKind(run: KubectlRun, kind: string): Diagnosis {
     object &&
     !owner &&
     `${problem}, and ${code(name)} has no Deployment or other controller that could ${isScaling ? 'add replicas' : 'replace it'}`
-  return { repairs: [repairs], otherwise: single ? state(single) : syntax(capitalised(problem + remedy)) }
+  return { repairs: [repairs], otherwise: single ? state(single) : syntax(capitalized(problem + remedy)) }
 }

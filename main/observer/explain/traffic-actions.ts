@@ -1,6 +1,6 @@
 import type { Hop } from '../../../preload/contract/explain.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import {
-  capitalized,
   decisiveAttempt,
   destinationName,
   failureText,

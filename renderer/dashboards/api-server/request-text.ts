@@ -1,5 +1,6 @@
 import type { RequestDetail, RequestStage, RequestSummary } from '../../../preload/contract/dashboards.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
+import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import { counted } from '../../shared/format/number.ts'
 import { listText } from '../picture/words.ts'
 import { hasFailed } from './shown-requests.ts'
@@ -59,8 +60,7 @@ function serverOutcome(detail: RequestDetail): string {
   const failed = failedStage(detail)
   if (failed?.name === 'etcd' && code >= 500)
     return `It passed the gates, but the call to etcd failed, so the answer was ${code}.`
-  if (failed)
-    return `${failed.name} refused it with ${code}: ${failed.summary.charAt(0).toLowerCase()}${failed.summary.slice(1)}.`
+  if (failed) return `${failed.name} refused it with ${code}: ${lowerFirst(failed.summary)}.`
   if (relay) return relayOutcome(detail)
   if (code >= 400) return `It failed with ${code}: ${briefly(error)}`
   if (error) return `Its stream ended in an error: ${briefly(error)}`

@@ -1,10 +1,5 @@
-import {
-  attemptText,
-  capitalized,
-  lookupOutcome,
-  partyName,
-  replyText,
-} from '../../../preload/contract/network-wording.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { attemptText, lookupOutcome, partyName, replyText } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsLookup, DnsServer } from '../../../preload/contract/topics/node-network.ts'
 import { counted } from '../../shared/format/number.ts'
 import { hiddenReason, type Story } from '../node/story.ts'

@@ -1,6 +1,6 @@
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import {
-  capitalized,
   destinationName,
   failureText,
   partyName,

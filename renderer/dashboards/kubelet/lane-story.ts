@@ -1,5 +1,6 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
+import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isSystemNamespace } from '../../shared/api/workloads.ts'
 import { counted } from '../../shared/format/number.ts'
@@ -77,8 +78,6 @@ function words(lane: PodLane, machine: string, showsCauses: boolean, is: string)
   if (outcome === 'starting') return [`Began to start ${pod},`, `because ${origin}. It ${is}${at}: ${lowerFirst(why)}`]
   return [`Started ${pod},`, `because ${origin}. It was Ready after ${durationText(readyAfterMs ?? 0)}.${restarts}`]
 }
-
-const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
 
 /** Step 0 is the pod's arrival, and step n its nth stage. `isCurrent`: the lane still holds, so it is not past. */
 export function laneStory(lane: PodLane, machine: string, showsCauses: boolean, isCurrent = false): Story {

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { RouteTestResult, TestedFilter } from '../../../preload/contract/routing.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../shared/format/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { capitalized, entryLabel, outcomeOf, percent } from './route-request.ts'
+import { entryLabel, outcomeOf, percent } from './route-request.ts'
 import RouteSourceLink from './RouteSourceLink.vue'
 
 /** The steps of a tested request, from the entry point to its end. */

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Send } from '@lucide/vue'
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { RouteTestRequest, RouteTestResult } from '../../../preload/contract/routing.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { isPast } from '../../shared/bridge/past.ts'
@@ -10,7 +11,7 @@ import Panel from '../../shared/design/Panel.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { openTrafficDialog, targetOf } from '../../experiments/traffic/actions.ts'
-import { capitalized, curlCommand, entryLabel, exampleFor, parseHeaders, referenceOfSource } from './route-request.ts'
+import { curlCommand, entryLabel, exampleFor, parseHeaders, referenceOfSource } from './route-request.ts'
 import RoutePath from './RoutePath.vue'
 import RouteSourceLink from './RouteSourceLink.vue'
 

@@ -79,8 +79,6 @@ export function outcomeOf({ end }: RouteTestResult): { readonly mark: HealthMark
     : { mark: 'completed', sentence: `The request ${where}.` }
 }
 
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
-
 export const percent = (share: number): string => `${Number((share * 100).toFixed(1))}%`
 
 /** The curl command that really sends the request from a node. */

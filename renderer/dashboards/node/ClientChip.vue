@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { capitalized, partyName } from '../../../preload/contract/network-wording.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { partyName } from '../../../preload/contract/network-wording.ts'
 import type { NetworkClient } from '../../../preload/contract/topics/node-network.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import NodeName from '../picture/NodeName.vue'

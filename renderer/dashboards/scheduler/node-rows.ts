@@ -1,4 +1,5 @@
 import { scoreLabels } from '../../../main/api/machinery/decision-reason.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { Decision, NodeLoad, ScoredNode } from '../../../preload/contract/topics/scheduler.ts'
 
 export interface ScoreSegment {
@@ -42,7 +43,7 @@ export function reasonText(reason: string): string {
     .replace(/^node\(s\) (had |were )?/, '')
     .replace("didn't", 'does not')
     .replaceAll('(s)', '')
-  return text.charAt(0).toUpperCase() + text.slice(1)
+  return capitalized(text)
 }
 
 /** At most `max` nodes: the best ones, and rejected ones with different reasons first. */

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { undoCheckpoint } from '../../../preload/contract/checkpoints.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
@@ -67,8 +68,6 @@ function discard(): void {
 function restore(checkpoint: string): void {
   void run(() => call('checkpoint.restore', { name: checkpoint }).then(close))
 }
-
-const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).replace(/([^.])$/, '$1.')
 </script>
 
 <template>
@@ -82,7 +81,7 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
         This attempt at the incident will then be unscored, on both sides. Restart the lesson for a new score.
       </template>
       <template v-else-if="dialog.type === 'notGoneBack'">
-        {{ sentence(dialog.refusal.message) }} The lesson is as it was.
+        {{ asSentence(dialog.refusal.message) }} The lesson is as it was.
       </template>
       <template v-else-if="dialog.type === 'keep'">
         Saves the branch's cluster and workspace as a lab, and closes the branch. As in any saved lab, containers
@@ -94,7 +93,7 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
       <template v-else-if="dialog.type === 'replace'">
         A lab has one branch at a time. The current one is discarded when the new one opens.
       </template>
-      <template v-else-if="dialog.type === 'refused'">{{ sentence(dialog.refusal.message) }}</template>
+      <template v-else-if="dialog.type === 'refused'">{{ asSentence(dialog.refusal.message) }}</template>
       <template v-else>
         The branch has its own API server port. Run this in a shell on your computer; other shells stay with the
         original.

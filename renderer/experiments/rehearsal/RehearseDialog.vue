@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref, shallowRef, watch } from 'vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import {
   defaultAssumptions,
   defaultSeeds,
@@ -89,7 +90,7 @@ async function collect(wanted: string): Promise<void> {
     preview.value = found
   } catch (cause) {
     const { message } = cause as Error
-    if (key.value === wanted) error.value = message.charAt(0).toUpperCase() + message.slice(1)
+    if (key.value === wanted) error.value = capitalized(message)
   }
 }
 

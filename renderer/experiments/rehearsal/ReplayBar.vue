@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Drama, TriangleAlert } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
 import { scenarioTitles } from '../../../preload/contract/rehearsal.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { clockText } from '../../shared/format/time.ts'
@@ -69,7 +70,6 @@ function close(): void {
 }
 
 const cancel = (): void => void call('replay.cancel', null).catch(reportFailure('The replay was not cancelled'))
-const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).replace(/([^.])$/, '$1.')
 </script>
 
 <template>
@@ -85,7 +85,7 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
   </section>
   <div v-else-if="store.failure" class="bar warning" role="alert">
     <TriangleAlert :size="15" aria-hidden="true" />
-    <p class="words selectable"><strong>The replay was not opened.</strong> {{ sentence(store.failure) }}</p>
+    <p class="words selectable"><strong>The replay was not opened.</strong> {{ asSentence(store.failure) }}</p>
     <button class="button" @click="cancel">Dismiss</button>
   </div>
   <section v-if="replay && !store.opening" aria-label="Rehearsal replay">

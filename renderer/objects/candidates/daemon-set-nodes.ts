@@ -1,6 +1,7 @@
-import type { DaemonSet, Node, NodeSelectorRequirement, Pod, Taint } from '../../../main/api/generated/types.ts'
+import type { DaemonSet, Node, NodeSelectorRequirement, Pod } from '../../../main/api/generated/types.ts'
 import { matchesNodeSelectorTerm } from '../../../main/api/machinery/node-selector.ts'
 import { isPodActive } from '../../../main/api/machinery/pod.ts'
+import { taintText } from '../../../main/api/machinery/taints.ts'
 import { daemonFits, podsByNode, type DaemonFit } from '../../../main/api/workloads/daemon-set/daemon-pods.ts'
 import { listText } from '../../dashboards/picture/words.ts'
 import type { FieldPath } from '../../shared/api/field-path.ts'
@@ -73,8 +74,6 @@ function obstacleOf({ obstacle }: DaemonFit, set: DaemonSet, node: Node): Obstac
     return { reason: `nodeName allows only ${set.spec?.template.spec?.nodeName}.`, path: [...podSpec, 'nodeName'] }
   return { reason: `The taint ${taintText(obstacle)} is not tolerated.`, path: [...podSpec, 'tolerations'] }
 }
-
-const taintText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
 
 function labelText({ metadata }: Node, key: string): string {
   const value = metadata.labels?.[key]

@@ -1,3 +1,4 @@
+import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { ComputeResources, Decision, NodeTrial } from '../../../preload/contract/topics/scheduler.ts'
 import { millicoreText, reasonText } from '../../dashboards/scheduler/node-rows.ts'
 import { memoryText } from '../../shared/format/resources.ts'
@@ -54,8 +55,6 @@ export function failureText(node: NodeTrial, requests: ComputeResources): string
   )
   return texts.map((text, index) => (index === 0 ? text : lowerFirst(text))).join('; ')
 }
-
-export const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
 
 function remedyText(node: NodeTrial, requests: ComputeResources): string {
   const isTooSmall = resources.some(({ key }) => node.allocatable && requests[key] > node.allocatable[key])

@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointSlice, Node, Pod, Service, ServicePort } from '../../../main/api/generated/types.ts'
-import { addressTypesOf, endpointGroups } from '../../../main/api/kinds/discovery/service-endpoints.ts'
+import { addressTypesOf, endpointGroups, hasSelector } from '../../../main/api/kinds/discovery/service-endpoints.ts'
 import { matchesLabels } from '../../../main/api/machinery/labels.ts'
 import { containersOf, isPodTerminal } from '../../../main/api/machinery/pod.ts'
 import { listText } from '../../dashboards/picture/words.ts'
@@ -10,9 +10,6 @@ import type { Candidate } from './candidate.ts'
 
 const byService = indexBy(({ metadata }) => [metadata.labels?.['kubernetes.io/service-name'] ?? ''])
 const byName = indexBy(({ metadata }) => [metadata.name])
-
-export const hasSelector = ({ spec }: Service): boolean =>
-  spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0
 
 /** Undefined if they cannot be read. */
 export function slicesOf({ metadata }: Service, reader: ObjectReader): readonly EndpointSlice[] | undefined {

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import CauseText from './CauseText.vue'
 
 /** For a symptom whose cause was not found. With a suspect, the cause is likely and not proven. */
@@ -10,7 +11,7 @@ defineProps<{ checked: readonly string[]; hasSuspect?: boolean }>()
     <h3>{{ hasSuspect ? 'The culprit is likely, not proven' : 'The cause is not known' }}. What was checked:</h3>
     <ul class="second selectable">
       <li v-for="clause in checked" :key="clause">
-        <CauseText :text="`${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`" />
+        <CauseText :text="`${capitalized(clause)}.`" />
       </li>
     </ul>
   </div>

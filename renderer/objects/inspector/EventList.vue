@@ -25,7 +25,6 @@ const path = computed(() => {
 })
 const found = usePath(() => path.value)
 const events = computed(() => sortEvents(found.items.value))
-const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
 const command = computed(() =>
   buildCommand('kubectl get events', [], {
     '-n': props.reference.namespace,
@@ -56,7 +55,7 @@ const command = computed(() =>
           <p>
             <strong>{{ event.reason }}</strong>
             <span class="third"
-              >{{ ageSince(lastSeen(event), nowSecond)
+              >{{ ageSince(lastSeen(event), time.second)
               }}<template v-if="(event.count ?? 1) > 1"> · {{ event.count }} times</template> ·
               {{ event.source?.component ?? event.reportingComponent }}</span
             >

@@ -51,8 +51,7 @@ const object = shallowRef(current.value)
 watch(current, (next) => next && (object.value = next), { immediate: true })
 watch(found.deleted, (last) => last && !current.value && (object.value = last))
 const gone = computed(() => object.value !== undefined && current.value === undefined && found.state.value === 'live')
-const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
-const health = computed(() => object.value && cluster.health(object.value, healthOf(object.value, nowSecond.value)))
+const health = computed(() => object.value && cluster.health(object.value, healthOf(object.value, time.second)))
 
 /** The Node's status lags behind a power-off, so this reads the lab's machine state. */
 const isOff = computed(
@@ -83,7 +82,7 @@ watch(
     <p class="label">
       {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template
       ><template v-if="object?.metadata.creationTimestamp">
-        · {{ ageSince(object.metadata.creationTimestamp, nowSecond) }} old</template
+        · {{ ageSince(object.metadata.creationTimestamp, time.second) }} old</template
       >
     </p>
     <h1 class="fact selectable" :class="{ long: reference.name.length > 80 }">{{ reference.name }}</h1>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { componentDeclarations, viewOfComponent } from '../../../preload/contract/components.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import LogTab from '../../dashboards/health/LogTab.vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useActivity } from '../../shared/stores/activity.ts'
@@ -36,7 +37,7 @@ const known = computed(() => components.ofProcess(props.processId))
 const failure = computed(() => (known.value?.instance.state === 'running' ? undefined : known.value?.instance.summary))
 const pastState = computed(() => {
   const state = failure.value ?? (process.value || known.value ? 'running' : 'not running')
-  return state.charAt(0).toUpperCase() + state.slice(1)
+  return capitalized(state)
 })
 const description = computed(() =>
   known.value ? componentDeclarations[known.value.component].purpose : processDescription(name.value),
@@ -69,7 +70,7 @@ function kill(): void {
     <p class="state">
       <StateMark :mark="(process || known) && !failure ? 'running' : 'failed'" :size="12" />
       <span v-if="isPast">{{ pastState }} at this time. Its log and state are not on the timeline.</span>
-      <span v-else-if="failure">{{ failure[0]!.toUpperCase() + failure.slice(1) }}.</span>
+      <span v-else-if="failure">{{ capitalized(failure) }}.</span>
       <span v-else-if="process"
         >Running for {{ ageText(time.now - process.startedAt) }}, {{ rateText(activity.rate(processId)) }} messages a
         second.</span

@@ -54,13 +54,12 @@ const table = useRows(() => resource.value)
 const definitions = useCollection(() => discovery.named('customresourcedefinitions.apiextensions.k8s.io'))
 watch(definitions.items, () => discovery.refresh())
 
-const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
 const printer = computed(() => resource.value && cellPrinter(resource.value.group, resource.value.kind))
 const columns = computed(() =>
   tableColumns(table.columns.value, {
     namespaced: resource.value?.namespaced === true && namespaces.value.length !== 1,
     wide: wide.value,
-    now: () => nowSecond.value,
+    now: () => time.second,
     print: printer.value && ((column, row, now) => printer.value?.(column, row.object, now)),
     health: (row) => cluster.health(row.object),
   }),

@@ -1,5 +1,6 @@
 import { shallowRef } from 'vue'
 import type { Cell, Health, Kind, Relation } from '../../../main/api/kinds/kind.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { commonHealth } from './health.ts'
 import type { Resource } from './discovery.ts'
 import { groupOf, type ApiObject } from './object.ts'
@@ -48,10 +49,6 @@ export function healthOf(object: ApiObject, now: number): Health {
   // Any object can have finalizers, also one whose kind has no status.
   if (health.mark === 'running' && object.metadata.deletionTimestamp) return commonHealth(object)
   return { mark: health.mark, sentence: capitalized(health.sentence) }
-}
-
-function capitalized(sentence: string): string {
-  return sentence.charAt(0).toUpperCase() + sentence.slice(1)
 }
 
 /** Returns a function that prints a cell by column name, like the server's Table but with ages relative to `now`. */

@@ -1,4 +1,5 @@
 import { ref, type Ref } from 'vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 
 interface Action {
   readonly busy: Ref<boolean>
@@ -13,7 +14,7 @@ export function useAction(): Action {
     if (busy.value) return
     busy.value = true
     error.value = ''
-    await work().catch(({ message }: Error) => (error.value = message.charAt(0).toUpperCase() + message.slice(1)))
+    await work().catch(({ message }: Error) => (error.value = capitalized(message)))
     busy.value = false
   }
   return { busy, error, run }

@@ -90,6 +90,8 @@ export const useTime = defineStore('time', () => {
     present: now,
     /** The instant that the window shows: the present, or one on the timeline. */
     now: shown,
+    /** Like `now`, rounded down, so that it changes only once a second. */
+    second: computed(() => Math.floor(shown.value / 1_000) * 1_000),
     /** Like `now`, but not reactive. */
     moment: (): number => plainNow,
     /** Wall ms until the next once-a-second update. Aligned with the clock's tick, so that both share a frame. */

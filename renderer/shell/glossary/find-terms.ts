@@ -1,3 +1,4 @@
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { terms, type Term } from './terms.ts'
 
 export interface Mention {
@@ -6,10 +7,9 @@ export interface Mention {
   readonly to: number
 }
 
-const capitalised = (form: string): string => form.charAt(0).toUpperCase() + form.slice(1)
 const byForm = new Map(
   terms.flatMap((term) =>
-    (term.forms ?? [term.name]).flatMap((form) => [form, capitalised(form)].map((each) => [each, term] as const)),
+    (term.forms ?? [term.name]).flatMap((form) => [form, capitalized(form)].map((each) => [each, term] as const)),
   ),
 )
 const longestFirst = [...byForm.keys()].sort((a, b) => b.length - a.length)

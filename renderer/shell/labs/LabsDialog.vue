@@ -11,6 +11,7 @@ import {
 } from 'reka-ui'
 import { onBeforeUnmount, ref } from 'vue'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
@@ -34,7 +35,7 @@ const importing = ref<File>()
 const error = ref('')
 
 function showError({ message }: Error): false {
-  error.value = message.charAt(0).toUpperCase() + message.slice(1)
+  error.value = capitalized(message)
   return false
 }
 

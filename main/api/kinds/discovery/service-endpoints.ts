@@ -134,3 +134,8 @@ export function portsKey(ports: readonly DiscoveryEndpointPort[] | undefined): s
     .sort(compareBytes)
     .join(';')
 }
+
+/** Whether the Service chooses its own pods. An ExternalName Service ignores its selector. */
+export function hasSelector({ spec }: Service): boolean {
+  return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0
+}

@@ -6,6 +6,7 @@ import { buildCommand } from '../../../shared/commands/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import { countText } from '../../../shared/format/number.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
+import { useTime } from '../../../shared/stores/time.ts'
 import { typeOf } from '../../relations/object-reader.ts'
 import SectionList from '../../parts/SectionList.vue'
 import { requestSection } from '../../parts/sections/certificate-request.ts'
@@ -14,7 +15,7 @@ import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import { effectSection } from '../frame/effects.ts'
 import RootCause from '../frame/RootCause.vue'
-import { useCause, useSecond } from '../frame/use-cause.ts'
+import { useCause } from '../frame/use-cause.ts'
 import { byExpiry, certificateSection, certificatesMax, findCertificates } from './certificates.ts'
 import { expiryOf } from './expiry.ts'
 import { certificateSources, isSigningRequest } from './sources.ts'
@@ -22,12 +23,12 @@ import { certificateSources, isSigningRequest } from './sources.ts'
 const props = defineProps<{ object: ApiObject }>()
 const lab = useLab()
 const { reader, loading, gaps: listGaps } = useLists()
-const now = useSecond()
+const time = useTime()
 const isRedacted = computed(() => lab.remote && typeOf(props.object) === 'Secret')
 const certificates = computed(() => findCertificates(props.object))
-const expiry = computed(() => expiryOf(props.object, certificates.value.found, reader, now.value))
+const expiry = computed(() => expiryOf(props.object, certificates.value.found, reader, time.second))
 const cause = useCause(() => expiry.value?.suspect)
-const sections = computed(() => byExpiry(certificates.value.found).map((each) => certificateSection(each, now.value)))
+const sections = computed(() => byExpiry(certificates.value.found).map((each) => certificateSection(each, time.second)))
 const command = computed(() => {
   const [source] = certificateSources(props.object)
   if (!source) return undefined

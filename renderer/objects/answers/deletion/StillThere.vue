@@ -8,6 +8,7 @@ import { wordFor } from '../../../shared/api/resource-word.ts'
 import { isPast } from '../../../shared/bridge/past.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
+import { useTime } from '../../../shared/stores/time.ts'
 import { table } from '../../parts/section.ts'
 import SectionList from '../../parts/SectionList.vue'
 import { conditionValue } from '../../parts/sections/conditions.ts'
@@ -16,7 +17,7 @@ import { typeOf } from '../../relations/object-reader.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import { effectSection, instantText, type Effect } from '../frame/effects.ts'
 import RootCause from '../frame/RootCause.vue'
-import { useCause, useSecond } from '../frame/use-cause.ts'
+import { useCause } from '../frame/use-cause.ts'
 import { skippedGaps } from './cascade.ts'
 import { finalizerSection } from './deletion-sections.ts'
 import { holdsOf } from './finalizers.ts'
@@ -25,7 +26,7 @@ import { waitsOf, waitText, waitVerdict } from './waiting.ts'
 const props = defineProps<{ object: ApiObject }>()
 const { reader, gaps: listGaps, loading } = useLists()
 const discovery = useDiscovery()
-const now = useSecond()
+const time = useTime()
 const holds = computed(() => holdsOf(props.object, reader))
 const waits = computed(() => waitsOf(props.object, reader))
 const last = computed(() => waits.value.at(-1)!)
@@ -50,10 +51,10 @@ const chain = computed((): Effect[] => {
   if (!deletionTimestamp) return []
   const requested = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1_000
   return [
-    { label: 'Deletion', text: `Requested ${instantText(requested, now.value)}.` },
+    { label: 'Deletion', text: `Requested ${instantText(requested, time.second)}.` },
     ...waits.value
       .slice(1)
-      .map((wait) => ({ label: 'Waits for', text: waitText(wait, now.value, false), objects: [wait.object] })),
+      .map((wait) => ({ label: 'Waits for', text: waitText(wait, time.second, false), objects: [wait.object] })),
     ...(last.value.type === 'kubelet' && last.value.node
       ? [
           {
@@ -91,7 +92,7 @@ const release = computed(() => {
 </script>
 
 <template>
-  <AnswerFrame :verdict="waitVerdict(waits, now)" :loading="loading" :gaps="gaps">
+  <AnswerFrame :verdict="waitVerdict(waits, time.second)" :loading="loading" :gaps="gaps">
     <RootCause v-if="cause" :cause="cause" />
     <SectionList :sections="[effectSection('', chain), ...sections]" />
     <div v-if="release && !isPast">

@@ -1,6 +1,5 @@
 import { computed, toRaw, type ComputedRef } from 'vue'
 import type { ApiObject } from '../../../shared/api/object.ts'
-import { useTime } from '../../../shared/stores/time.ts'
 import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts'
 import { useSnapshot } from '../../diagnosis/use-snapshot.ts'
@@ -10,10 +9,4 @@ export function useCause(object: () => ApiObject | null | undefined): ComputedRe
   const { snapshot } = useSnapshot()
   const suspect = computed(object)
   return computed(() => (suspect.value ? createDiagnoser(snapshot)(toRaw(suspect.value)) : undefined))
-}
-
-/** The clock, changing once a second. */
-export function useSecond(): ComputedRef<number> {
-  const time = useTime()
-  return computed(() => Math.floor(time.now / 1_000) * 1_000)
 }

@@ -3,20 +3,21 @@ import { computed } from 'vue'
 import type { ApiObject } from '../../../shared/api/object.ts'
 import { isPast } from '../../../shared/bridge/past.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
+import { useTime } from '../../../shared/stores/time.ts'
 import SectionList from '../../parts/SectionList.vue'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import { effectSection } from '../frame/effects.ts'
 import RootCause from '../frame/RootCause.vue'
-import { useCause, useSecond } from '../frame/use-cause.ts'
+import { useCause } from '../frame/use-cause.ts'
 import { outlooks } from './outlooks.ts'
 import type { OutlookId } from './questions.ts'
 
 /** An answer in words: the verdict, the root cause if something is wrong, and the chain behind both. */
 const props = defineProps<{ object: ApiObject; outlook: OutlookId }>()
 const { reader, loading, gaps } = useLists()
-const now = useSecond()
-const answer = computed(() => outlooks[props.outlook](props.object as never, reader, () => now.value))
+const time = useTime()
+const answer = computed(() => outlooks[props.outlook](props.object as never, reader, () => time.second))
 const cause = useCause(() => answer.value.suspect)
 </script>
 

@@ -2,11 +2,12 @@ import type { Pod } from '../../../../main/api/generated/types.ts'
 import { choiceReason } from '../../../../main/api/machinery/decision-reason.ts'
 import { isSidecar, podCondition } from '../../../../main/api/machinery/pod.ts'
 import { filterResults } from '../../../../main/api/machinery/scheduler-message.ts'
+import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { Decision, PodTrial } from '../../../../preload/contract/topics/scheduler.ts'
 import { outcomeText } from '../../../dashboards/scheduler/scheduler-views.ts'
 import { valueAt } from '../../../shared/api/field-path.ts'
 import { clockText } from '../../../shared/format/time.ts'
-import { failureText, lowerFirst, nodeCandidates, recordedResults, rejectedNodes } from '../../candidates/pod-nodes.ts'
+import { failureText, nodeCandidates, recordedResults, rejectedNodes } from '../../candidates/pod-nodes.ts'
 import type { Selection } from '../../candidates/selection.ts'
 
 /** What the scheduler says of a pod: its last recorded attempt, and a trial on the present cluster. */

@@ -1,5 +1,6 @@
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { IngressServiceBackend, ServicePort } from '../../../../main/api/generated/types.ts'
+import { hasSelector } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import { selectorFromSet } from '../../../../main/api/machinery/labels.ts'
 import { fieldAt, leavesOf } from '../../../shared/api/field-path.ts'
 import { nearMisses } from '../../relations/selectors.ts'
@@ -29,10 +30,6 @@ type Service = Stored<'Service'>
 
 /** A running controller publishes an address within this time. */
 const unclaimedSeconds = 10
-
-export function hasSelector({ spec }: Service): boolean {
-  return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0
-}
 
 export function diagnoseService(service: Service, context: Context): RuleResult {
   const { snapshot } = context

@@ -6,7 +6,7 @@ import {
   matchesNodeSelectorTerm,
   matchesRequiredNodeAffinity,
 } from '../../../../main/api/machinery/node-selector.ts'
-import { schedulingEffects, untoleratedTaint } from '../../../../main/api/machinery/taints.ts'
+import { schedulingEffects, taintText, untoleratedTaint } from '../../../../main/api/machinery/taints.ts'
 import type { FieldPath } from '../../../shared/api/field-path.ts'
 import { buildCommand } from '../../../shared/commands/build-command.ts'
 import { counted } from '../../../shared/format/number.ts'
@@ -130,7 +130,7 @@ export function closedNodes(pod: Pod, nodes: readonly Node[], snapshot: Snapshot
         command: buildCommand('kubectl uncordon', [node.metadata.name]),
       },
     }
-  const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`
+  const text = taintText(taint)
   const why = `it does not tolerate taint ${code(text)} of ${named}.`
   const onNode = fieldOf(node, ['spec', 'taints', node.spec?.taints?.indexOf(taint) ?? 0], text)
   if (!isCustom(taint)) {

@@ -1,3 +1,4 @@
+import { hasSelector } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import type { FailingCall, WebhookFailure } from '../../../../preload/contract/evidence.ts'
 import type { FieldPath } from '../../../shared/api/field-path.ts'
 import { referenceTo, sameReference } from '../../../shared/api/object.ts'
@@ -16,7 +17,6 @@ import {
 } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf, nearestName } from '../suspects.ts'
-import { hasSelector } from './network.ts'
 import { startSeconds } from './status.ts'
 
 type Configuration = Stored<'ValidatingWebhookConfiguration'> | Stored<'MutatingWebhookConfiguration'>

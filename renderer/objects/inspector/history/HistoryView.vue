@@ -26,7 +26,6 @@ const chosen = ref<number>()
 const key = computed(() => storageKeyOf(props.object, props.resource))
 const revisions = computed(() => (history.value ? revisionsOf(history.value) : []))
 const unsupported = computed(() => error.value instanceof BridgeError && error.value.code === 'unsupported')
-const nowSecond = computed(() => Math.floor(time.now / 1_000) * 1_000)
 
 async function read(): Promise<void> {
   const wanted = key.value
@@ -88,7 +87,7 @@ const command = computed(() => buildCommand('etcdctl get', [key.value], { '--rev
         v-for="(revision, index) in revisions"
         :key="revision.revision"
         :revision="revision"
-        :now="nowSecond"
+        :now="time.second"
         :newest="index === 0 && !gone"
         :chosen="chosen === revision.revision"
         @choose="chosen = chosen === revision.revision ? undefined : revision.revision"

@@ -1,5 +1,5 @@
 import type { Pod, ServicePort } from '../../../../main/api/generated/types.ts'
-import { addressTypesOf, hasHostnameIn } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
+import { addressTypesOf, hasHostnameIn, hasSelector } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import { selectorFromSet } from '../../../../main/api/machinery/labels.ts'
 import { keyOf } from '../../../../main/api/machinery/object.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
@@ -8,7 +8,6 @@ import type { ApiObject } from '../../../shared/api/object.ts'
 import { closedText, isClosed } from '../../answers/reachability/service-access.ts'
 import type { Backend } from '../../candidates/service-backends.ts'
 import {
-  hasSelector,
   isSelected,
   missingPortText,
   podsBeside,

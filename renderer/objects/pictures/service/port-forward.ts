@@ -1,6 +1,7 @@
 import type { Pod, Service } from '../../../../main/api/generated/types.ts'
 import { byActivity, forwardedTargetPort } from '../../../../main/api/kinds/core/pod/kubectl-choice.ts'
-import { hasSelector, missingPortText } from '../../candidates/service-pods.ts'
+import { hasSelector } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
+import { missingPortText } from '../../candidates/service-pods.ts'
 import type { PortTraffic } from './traffic.ts'
 
 /** Where `kubectl port-forward service/NAME` would lead now, or why it would fail. */

@@ -1,11 +1,12 @@
 import type { Service } from '../../../../main/api/generated/types.ts'
-import { isHeadless } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
+import { hasSelector, isHeadless } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { formatSelector, selectorFromSet } from '../../../../main/api/machinery/labels.ts'
 import { isPodTerminal } from '../../../../main/api/machinery/pod.ts'
+import { asSentence } from '../../../../preload/contract/letter-case.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import { counted, countText } from '../../../shared/format/number.ts'
-import { hasSelector, slicesOf } from '../../candidates/service-pods.ts'
+import { slicesOf } from '../../candidates/service-pods.ts'
 import { declaredPort, type EndpointRow } from './endpoint-rows.ts'
 import type { Fault, ServiceFacts } from './service-facts.ts'
 import type { PortModel } from './service-model.ts'
@@ -21,7 +22,6 @@ export const balancerAddress = ({ status }: Service): string | undefined => {
   const [first] = status?.loadBalancer?.ingress ?? []
   return first?.ip ?? first?.hostname
 }
-const sentence = (clause: string): string => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`
 const markOf = ({ isMild }: Fault): HealthMark => (isMild ? 'pending' : 'failed')
 
 /** Such as `Some connections to web:80 time out`. */
@@ -72,7 +72,7 @@ function insideVerdict(facts: ServiceFacts, { port, traffic, rows, fromPods, pol
   const headless = isHeadless(service)
   const where = headless ? name : `${name}:${port?.port}${protocol === 'TCP' ? '' : `/${protocol}`}`
   const failed = (cause: string, mark: HealthMark = 'failed'): Verdict => ({
-    text: sentence(`${failureText(way, `to ${where}`, protocol === 'UDP')}: ${cause}`),
+    text: asSentence(`${failureText(way, `to ${where}`, protocol === 'UDP')}: ${cause}`),
     mark: way.outcomes.has('connected') ? mark : 'failed',
   })
   const failing = rows.filter(({ state }) => state === 'failing')
@@ -80,17 +80,17 @@ function insideVerdict(facts: ServiceFacts, { port, traffic, rows, fromPods, pol
   const isFurther = way.outcomes.has('refused') || way.outcomes.has('timeout')
   if (fault && !fault.isMild && (way.reached.size > 0 || !isFurther)) return failed(fault.cause)
   if (addresses.length === 0 && headless)
-    return { text: sentence(`DNS has no address for ${name}: ${noEndpointCause(facts, rows)}`), mark: 'failed' }
+    return { text: asSentence(`DNS has no address for ${name}: ${noEndpointCause(facts, rows)}`), mark: 'failed' }
   if (traffic.used.size === 0) return failed(noEndpointCause(facts, rows))
   if (failing.length > 0) return failed(causeAmong(failing))
   if (policy && !policy.isMild) return failed(policy.cause)
   if (fault) return failed(fault.cause, markOf(fault))
-  if (policy) return { text: `${policy.label} on their way to ${where}. ${sentence(policy.cause)}`, mark: 'running' }
+  if (policy) return { text: `${policy.label} on their way to ${where}. ${asSentence(policy.cause)}`, mark: 'running' }
 
   const count = traffic.used.size
   const isKnown = [...traffic.used].every((backend) => traffic.listens(backend))
   const doubt = isKnown || headless ? undefined : undeclaredPort(rows)
-  if (doubt) return { text: sentence(`traffic to ${where} ${doubt}`), mark: 'pending' }
+  if (doubt) return { text: asSentence(`traffic to ${where} ${doubt}`), mark: 'pending' }
   const made = hasSelector(service) ? '' : ', listed without a selector'
   let text = `Traffic to ${where} is sent to ${counted(count, 'endpoint')}${made}`
   if (isKnown) text = `Pods reach ${counted(count, 'endpoint')} at ${where}${made}`
@@ -99,7 +99,7 @@ function insideVerdict(facts: ServiceFacts, { port, traffic, rows, fromPods, pol
   const lacking = rows.filter(({ state }) => state === 'lacking')
   const left =
     lacking.length > 0 ? lacking : rows.filter(({ state, pod }) => state === 'held' && !(pod && isPodTerminal(pod)))
-  if (left.length === 0) return { text: sentence(text), mark: 'running' }
+  if (left.length === 0) return { text: asSentence(text), mark: 'running' }
   return {
     text: `${text}. ${counted(left.length, 'other')} ${left.length > 1 ? 'get' : 'gets'} no traffic: ${causeAmong(left)}.`,
     mark: lacking.length > 0 ? 'pending' : 'running',
@@ -110,20 +110,20 @@ function insideVerdict(facts: ServiceFacts, { port, traffic, rows, fromPods, pol
 function outsideFault(service: Service, { port, nodePort, loadBalancer, routes }: PortModel): Verdict | undefined {
   const isDatagram = port?.protocol === 'UDP'
   const route = routes[0]?.fault
-  if (route && !route.isMild) return { text: sentence(route.cause), mark: 'failed' }
+  if (route && !route.isMild) return { text: asSentence(route.cause), mark: 'failed' }
   if (loadBalancer?.fault) {
     const { way, fault } = loadBalancer
     const lead = balancerAddress(service)
       ? failureText(way, 'to the load balancer', isDatagram)
       : 'the external IP is pending'
-    return { text: sentence(`${lead}: ${fault.cause}`), mark: markOf(fault) }
+    return { text: asSentence(`${lead}: ${fault.cause}`), mark: markOf(fault) }
   }
   // A load balancer's health check avoids the nodes that have no endpoint.
   if (nodePort?.fault && !(loadBalancer && nodePort.fault.isMild)) {
     const lead = failureText(nodePort.way, `to node port ${port?.nodePort}`, isDatagram)
-    return { text: sentence(`${lead}: ${nodePort.fault.cause}`), mark: markOf(nodePort.fault) }
+    return { text: asSentence(`${lead}: ${nodePort.fault.cause}`), mark: markOf(nodePort.fault) }
   }
-  return route && { text: sentence(route.cause), mark: 'pending' }
+  return route && { text: asSentence(route.cause), mark: 'pending' }
 }
 
 function outsideText(service: Service, { port, loadBalancer, routes }: PortModel): string {

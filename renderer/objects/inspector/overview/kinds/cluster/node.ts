@@ -1,6 +1,7 @@
-import type { Node, Pod, Taint } from '../../../../../../main/api/generated/types.ts'
+import type { Node, Pod } from '../../../../../../main/api/generated/types.ts'
 import { podLimits, podRequests } from '../../../../../../main/api/machinery/pod-resources.ts'
 import { addQuantityTexts, type ResourceList } from '../../../../../../main/api/machinery/quantity.ts'
+import { taintText } from '../../../../../../main/api/machinery/taints.ts'
 import { bars, facts, table, type Bar } from '../../../../parts/section.ts'
 import { chips, inline, lines, words } from '../../../../parts/value.ts'
 import { podsOnNode } from '../../../../relations/ownership.ts'
@@ -24,8 +25,6 @@ function allocation({ status }: Node, pods: readonly Pod[]): Bar[] {
     resourceBar('Pods', 'pods', active.length, amountOf(status?.allocatable?.['pods'])),
   ]
 }
-
-const taintText = ({ key, value, effect }: Taint): string => `${[key, value].filter(Boolean).join('=')}:${effect}`
 
 export const overview = defineOverview<Node>('Node', (node, { reader, usage, disk }) => {
   const { spec, status, metadata } = node
