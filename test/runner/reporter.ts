@@ -32,6 +32,9 @@ function recordFile({ project, relativeModuleId }: TestModule, count: number): v
 }
 
 function printFailure(name: string, errors: readonly { message: string; stack?: string; diff?: unknown }[]): void {
-  for (const { message, stack, diff = '' } of errors)
-    console.log(`FAILED ${name}\n${(stack ?? message).slice(0, 2_000)}\n${String(diff).slice(0, 2_000)}`)
+  for (const { message, stack = '', diff = '' } of errors) {
+    // The stack of a test that timed out lacks the message.
+    const text = stack.includes(message) ? stack : `${message}\n${stack}`
+    console.log(`FAILED ${name}\n${text.slice(0, 2_000)}\n${String(diff).slice(0, 2_000)}`)
+  }
 }
