@@ -64,7 +64,9 @@ export const useNavigation = defineStore('navigation', () => {
 
   const following = shallowRef(followingOf(window.location.hash))
 
+  let knownHash = window.location.hash
   window.addEventListener('hashchange', () => {
+    knownHash = window.location.hash
     place.value = placeOf(window.location.hash)
     following.value = followingOf(window.location.hash)
   })
@@ -73,11 +75,15 @@ export const useNavigation = defineStore('navigation', () => {
     filled.value = undefined
     if (hashOf(next) === hashOf(placeOf(window.location.hash)) && window.location.hash !== '') return
     window.location.hash = hashOf(next, following.value)
+    knownHash = window.location.hash
     place.value = next
   }
   /** Steps would fill the browser's history, so they replace its entry. */
   const replace = (next: Place, nextFollowing = following.value): void => {
+    // The user has followed a link or gone back, and its event has not arrived yet.
+    if (window.location.hash !== knownHash) return
     window.history.replaceState(null, '', hashOf(next, nextFollowing))
+    knownHash = window.location.hash
     if (hashOf(next) !== hashOf(place.value)) place.value = next
     following.value = nextFollowing
   }
