@@ -158,7 +158,10 @@ describe('a spec file with control-plane nodes', () => {
   test.each([
     ['controlPlanes: 0\n', 'controlPlanes must be a whole number from 1 to 100, not 0'],
     ['machines:\n- role: master\n', 'machines[0].role must be control-plane or worker, not "master"'],
-    ['controlPlanes: 2\nmachines:\n- name: controlplane-2\n', 'two machines are named "controlplane-2"'],
+    [
+      'controlPlanes: 2\nmachines:\n- name: controlplane-2\n',
+      'two machines are named "controlplane-2"; to list every control-plane node, set controlPlanes: 0',
+    ],
   ])('%j is refused in one line with exit code 2', async (text, message) => {
     writeFileSync(file, text)
     const { code, stdout, stderr } = await orrery(['serve', '--headless', '--ephemeral', '--spec', file])
