@@ -65,6 +65,16 @@ test('a corrected file says what to restart', async () => {
   await lab.healthy()
 })
 
+test('a component is not told to reread the file of another', async () => {
+  const lab = await started()
+  const etcd = '/etc/kubernetes/manifests/etcd.yaml'
+  // After an exit, etcd has a time at which it last read its files.
+  await lab.perform([`sed -i s/--data-dir/--data-dri/ ${etcd}; sleep 20; sed -i s/--data-dri/--data-dir/ ${etcd}`])
+  await lab.healthy()
+  await lab.perform(["sed -i 's|/manifests|/pods|' /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 60"])
+  expect(faultsOf(lab)[0]?.cause).toMatch(/does not read .*`staticPodPath` is `\/etc\/kubernetes\/pods`/)
+})
+
 test('an etcd on a new folder is the cause of the empty cluster', async () => {
   const lab = await started()
   await lab.perform(["sed -i 's|path: /var/lib/etcd|&2|' /etc/kubernetes/manifests/etcd.yaml; sleep 90"])

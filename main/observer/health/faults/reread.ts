@@ -3,11 +3,24 @@ import { configMapAt } from '../facts/settings.ts'
 import { kubectl, onNode } from '../facts/commands.ts'
 import { fileFields } from '../facts/file-fields.ts'
 import { readFile } from '../facts/files.ts'
-import { runningProcess, type PlacedInstance } from '../facts/instances.ts'
+import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { isNodeFile, sourcesOf } from '../facts/sources.ts'
 import { failureSince } from './exit-causes.ts'
 import { code, step, subjectOf, type Context, type Fault } from './fault.ts'
 import { titleOf, workloadOf } from './places.ts'
+
+/** The instance that reads the file, which need not be the one that fails. */
+export function readerOf(context: Context, failing: PlacedInstance, { target }: Suspect): PlacedInstance | undefined {
+  if (!isNodeFile(target)) return undefined
+  const reads = (instance: Instance): boolean =>
+    instance.node?.spec.name === target.machine &&
+    sourcesOf(context.cluster, instance).some(
+      (source) => isNodeFile(source.target) && source.target.path === target.path,
+    )
+  if (reads(failing)) return failing
+  const other = Object.values(context.instances).flat().filter(isPlaced).find(reads)
+  return other ?? (failing.node.spec.name === target.machine ? failing : undefined)
+}
 
 /** Makes an instance read a changed file. Undefined if no command does, as for a program that a shell started. */
 export function rereadCommands(
@@ -71,7 +84,8 @@ export function withRestart(context: Context, instance: PlacedInstance, fault: F
       checked: undefined,
     }
   const readAt = runningProcess(instance)?.startedAt ?? failureSince(instance, 0)?.time
-  const suspect = readAt && fault.suspects?.find((each) => hasChanged(context, instance, each, readAt))
+  const isOwn = (each: Suspect): boolean => !isNodeFile(each.target) || readerOf(context, instance, each) === instance
+  const suspect = readAt && fault.suspects?.find((each) => hasChanged(context, instance, each, readAt) && isOwn(each))
   if (!suspect) return fault
   const { target } = suspect
   const command = rereadCommands(context, instance, isNodeFile(target) ? target.path : undefined)?.[0]

@@ -9,7 +9,7 @@ import { isPlaced, processIdOf, runningProcess, type Instance, type PlacedInstan
 import { isNodeFile, nodeFile, sourcesOf } from '../facts/sources.ts'
 import { code, type Context, type Fault } from '../faults/fault.ts'
 import { titleOf } from '../faults/places.ts'
-import { rereadCommands } from '../faults/reread.ts'
+import { readerOf, rereadCommands } from '../faults/reread.ts'
 import { changesOf, hunksOf, revertingScript, shown, type Hunk } from './line-edits.ts'
 
 const fieldsMax = 20
@@ -51,19 +51,6 @@ function stepsOf(instance: PlacedInstance, { target, field, value }: Suspect): S
     const hunks = step.hunks.filter((hunk) => fieldsOf({ ...step, hunks: [hunk] }).some(({ path }) => concerns(path)))
     return hunks.length > 0 ? { ...step, hunks } : []
   })
-}
-
-/** The instance that reads the file, which need not be the one that fails. */
-function readerOf(context: Context, failing: PlacedInstance, { target }: Suspect): PlacedInstance | undefined {
-  if (!isNodeFile(target)) return undefined
-  const reads = (instance: Instance): boolean =>
-    instance.node?.spec.name === target.machine &&
-    sourcesOf(context.cluster, instance).some(
-      (source) => isNodeFile(source.target) && source.target.path === target.path,
-    )
-  if (reads(failing)) return failing
-  const other = Object.values(context.instances).flat().filter(isPlaced).find(reads)
-  return other ?? (failing.node.spec.name === target.machine ? failing : undefined)
 }
 
 const runsOf = ({ cluster }: Context, instance: Instance): ComponentRun[] =>
