@@ -60,10 +60,10 @@ export async function openLab(browser: Browser, options: { ha?: boolean; home?: 
     panel,
     open,
     perform,
-    async expectDiagnosis({ components, cause, evidence }) {
+    async expectDiagnosis({ components, instance, cause, evidence }) {
       const commands = new Set<string>()
       for (const component of components) {
-        await open(component)
+        await open(component, instance && `?on=${instance}`)
         await expect
           .poll(async () => (await panel.locator('.cause').allTextContents()).join(), patiently)
           .toMatch(cause)

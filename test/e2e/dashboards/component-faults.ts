@@ -17,6 +17,8 @@ export interface ComponentFaultCase extends Breakage {
   readonly cause: RegExp
   /** Matches the output of the offered command. */
   readonly evidence: RegExp
+  /** The instance that names the cause, if the others have causes of their own. */
+  readonly instance?: string
   /** Needs three control-plane nodes. Every lab has a cloud and `worker-1`. */
   readonly ha?: boolean
 }
@@ -424,13 +426,16 @@ export const componentFaults: readonly ComponentFaultCase[] = [
       /controlplane-2 is powered off/,
       /No route to host/,
     ),
-    row(
-      ['etcd', 'api-server'],
-      'lost quorum',
-      onNodes(['controlplane-2', 'controlplane-3'], removed(manifest('etcd'))),
-      /lost quorum: it needs 2 of 3/,
-      /NO LEADER/,
-    ),
+    {
+      ...row(
+        ['etcd', 'api-server'],
+        'lost quorum',
+        onNodes(['controlplane-2', 'controlplane-3'], removed(manifest('etcd'))),
+        /lost quorum: it needs 2 of 3/,
+        /NO LEADER/,
+      ),
+      instance: 'controlplane',
+    },
     row(
       'etcd',
       'partition',
