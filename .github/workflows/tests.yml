@@ -23,14 +23,16 @@ jobs:
           - source
           - unit window
           - simulation
-          - lessons --shard=1/2
-          - lessons --shard=2/2
+          - lessons --shard=1/4
+          - lessons --shard=2/4
+          - lessons --shard=3/4
+          - lessons --shard=4/4
           - parity
           - e2e --shard=1/3
           - e2e --shard=2/3
           - e2e --shard=3/3
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 60
     container:
       # Tests compare with Debian 12's tools.
       image: node:20-bookworm
