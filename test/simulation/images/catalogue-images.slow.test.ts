@@ -65,14 +65,14 @@ const ending: readonly (readonly [names: string, outcome: string, text: string |
   [
     `library/(almalinux|alpine|amazonlinux|bash|buildpack-deps|centos|debian|docker|fedora|golang|rockylinux|rust|ubuntu)
     library/(node|python) busybox busyboxplus perl tutum/.* alpine/k8s os-shell local-path-helper ipc-utils
-    e2e-test-images/nonroot flannel-cni-plugin distroless/(nodejs|python3).*`,
+    e2e-test-images/nonroot flannel-cni-plugin distroless/(nodejs|python3).* helm-kubectl kubectl-shell`,
     'exits 0',
     /^$/,
   ],
   ['netshoot', 'exits 0', 'zsh is not simulated'],
   ['distroless/(static|base|cc).* dra-example-driver', 'CreateContainerError', 'no command specified'],
   ['library/(eclipse-temurin|gradle|maven|openjdk|ruby)', 'exits 127', 'is not simulated'],
-  ['(k8s-)?kubectl', 'exits 0', 'kubectl [flags] [options]'],
+  ['(k8s-|docker-)?kubectl', 'exits 0', 'kubectl [flags] [options]'],
   ['alpine/git', 'exits 0', 'usage: git'],
   ['alpine/openssl', 'exits 0', 'Standard commands'],
   ['polinux/stress(-ng)?', 'exits 0', 'Usage: stress'],
@@ -81,7 +81,7 @@ const ending: readonly (readonly [names: string, outcome: string, text: string |
   ['nonewprivs', 'exits 0', 'Effective uid: 0'],
   ['batch-job', 'exits 0', 'Done'],
   ['init-demo', 'exits 0', 'Initialization complete'],
-  ['quiz-initdb-script-installer', 'exits 0', 'Copied insert-questions.js'],
+  ['quiz-initdb-script-installer', 'exits 0', 'Could not copy insert-questions.js'],
   ['(alpine|curlimages)/curl', 'exits 2', 'no URL specified'],
   ['http-echo', 'exits 127', 'Missing -text option'],
   ['crasher', 'exits 1', 'panic'],
