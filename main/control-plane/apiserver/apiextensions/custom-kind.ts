@@ -63,6 +63,7 @@ export function customKind(
   const hasStatus = version.subresources?.status !== undefined
   const form = (object: KubeObject): KubeObject => defaulted(pruned(object, schema, true), schema)
   const { deprecated, deprecationWarning } = version
+  const operatorNotes = operators && placeholderOperatorNotes(operators, { group, ...names })
   return defineKind<Custom>({
     group,
     version: version.name,
@@ -80,7 +81,7 @@ export function customKind(
       notSimulated(object, old) {
         if (!isRewritten(object, old)) return []
         if (isExtensionGroup(group)) return extensionNotes(group, names.kind, object.spec)
-        return operators ? placeholderOperatorNotes(operators, { group, ...names }, object) : []
+        return operatorNotes?.(object) ?? []
       },
     },
     subresources: subresourcesOf(schema, version),

@@ -5,7 +5,7 @@ import type { Note } from '../../../kernel/not-simulated.ts'
 import type { WatchCache } from '../storage/watch-cache.ts'
 
 export interface OperatorSearch {
-  readonly cacheOf: (group: string, plural: string) => Pick<WatchCache, 'get' | 'scan'> | undefined
+  readonly cacheOf: (group: string, plural: string) => Pick<WatchCache, 'get' | 'scan' | 'revision'> | undefined
   /** The pod's image, if it runs as a placeholder. */
   readonly placeholderImageOf: (pod: Pod) => string | undefined
 }
@@ -16,15 +16,34 @@ interface CustomType {
   readonly kind: string
 }
 
+/** A service account that may watch a resource: in the namespace of its binding, or in all. */
+interface WatchingAccount {
+  readonly namespace: string | undefined
+  readonly name: string
+  readonly onlyIn: string | undefined
+}
+
 const rbacGroup = 'rbac.authorization.k8s.io'
+const rbacResources = ['clusterrolebindings', 'rolebindings', 'clusterroles', 'roles']
 
 /**
- * The notes for a custom resource whose only operators are placeholders. An operator is a pod that may watch the
+ * Returns the notes for a custom resource whose only operators are placeholders. An operator is a pod that may watch the
  * resource by a rule that names its group. A wildcard does not count, because it says nothing about this resource.
  */
-export function placeholderOperatorNotes(search: OperatorSearch, type: CustomType, object: KubeObject): Note[] {
+export function placeholderOperatorNotes(search: OperatorSearch, type: CustomType): (object: KubeObject) => Note[] {
+  // Reading every binding takes longer than a write, so it is done only after RBAC has changed.
+  let known: { readonly revisions: string; readonly accounts: readonly WatchingAccount[] } | undefined
+  return ({ metadata }) => {
+    const revisions = rbacResources.map((plural) => search.cacheOf(rbacGroup, plural)?.revision).join()
+    if (known?.revisions !== revisions) known = { revisions, accounts: watchingAccounts(search, type) }
+    const accounts = known.accounts.filter(({ onlyIn }) => !onlyIn || onlyIn === metadata.namespace)
+    return notesFor(search, type, accounts)
+  }
+}
+
+function notesFor(search: OperatorSearch, type: CustomType, accounts: readonly WatchingAccount[]): Note[] {
   const images = new Set<string | undefined>()
-  for (const { namespace, name } of watchingAccounts(search, type, object.metadata.namespace))
+  for (const { namespace, name } of accounts)
     for (const pod of listed<Pod>(search, '', 'pods', namespace))
       if (pod.spec?.serviceAccountName === name && isPodActive(pod)) images.add(search.placeholderImageOf(pod))
   if (images.has(undefined)) return []
@@ -35,14 +54,10 @@ export function placeholderOperatorNotes(search: OperatorSearch, type: CustomTyp
   }))
 }
 
-function watchingAccounts(
-  search: OperatorSearch,
-  type: CustomType,
-  namespace: string | undefined,
-): { namespace: string | undefined; name: string }[] {
+function watchingAccounts(search: OperatorSearch, type: CustomType): WatchingAccount[] {
   const bindings = [
     ...listed<RoleBinding>(search, rbacGroup, 'clusterrolebindings', undefined),
-    ...(namespace ? listed<RoleBinding>(search, rbacGroup, 'rolebindings', namespace) : []),
+    ...listed<RoleBinding>(search, rbacGroup, 'rolebindings', undefined),
   ]
   return bindings.flatMap(({ metadata, roleRef, subjects = [] }) => {
     const role =
@@ -52,7 +67,7 @@ function watchingAccounts(
     if (!(role as ClusterRole | undefined)?.rules?.some((rule) => allowsWatch(rule, type))) return []
     return subjects
       .filter(({ kind }) => kind === 'ServiceAccount')
-      .map((subject) => ({ namespace: subject.namespace ?? metadata.namespace, name: subject.name }))
+      .map(({ namespace, name }) => ({ namespace: namespace ?? metadata.namespace, name, onlyIn: metadata.namespace }))
   })
 }
 
