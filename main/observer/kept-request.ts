@@ -34,7 +34,7 @@ export class KeptRequest {
   freezeOpen(request: ObservedRequest): void {
     const { span, record } = request
     const { code: _code, ...attributes } = span.attributes
-    const admission = record.admission.map((step) => (step.change ? { ...step, change: noDiff } : step))
+    const admission = admissionWithoutDiffs(request)
     // Before its response begins, a request has no error.
     const error = record.streamStatus ? record.error : ''
     this.#request = {
@@ -49,11 +49,19 @@ export class KeptRequest {
 
   dropDiffs(): void {
     const { record, changes } = this.#request
-    const admission = record.admission.map((step) => (step.change ? { ...step, change: noDiff } : step))
-    this.#request = { ...this.#request, record: { ...record, admission }, changes: changes.map(withoutContent) }
+    const isMutated = record.admission.some(({ change }) => change)
+    this.#request = {
+      ...this.#request,
+      record: isMutated ? { ...record, admission: admissionWithoutDiffs(this.#request) } : record,
+      changes: changes.map(withoutContent),
+    }
     for (const write of this.#writes) write.change = undefined
     this.#hasDiffs = false
   }
+}
+
+function admissionWithoutDiffs({ record }: ObservedRequest): ObservedRequest['record']['admission'] {
+  return record.admission.map((step) => (step.change ? { ...step, change: noDiff } : step))
 }
 
 function withoutContent(change: ObjectChange): ObjectChange {

@@ -109,10 +109,12 @@ export class RequestHistory {
     const subresource = record.attributes?.subresource ?? ''
     const changes = userRoot ? request.changes : request.changes.filter(isNews)
     const writes = changes.map((change) => writeFacts(change, subresource))
+    const origin = userRoot ? undefined : this.#origin(request)
     const facts: RequestFacts = {
       span,
       userRoot,
-      ...(userRoot ? { work: undefined, cause: undefined } : this.#origin(request)),
+      work: origin?.work,
+      cause: origin?.cause,
       calls,
       isRelayed: record.relay !== undefined,
       writes,

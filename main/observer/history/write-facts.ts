@@ -67,18 +67,23 @@ export function writeFacts(change: ObjectChange, subresource: string): WriteFact
   const written = after ?? before
   const { kind = 'Object', metadata: { namespace, name = '', ownerReferences = [] } = {} } = written ?? {}
   const owner = ownerReferences.find(({ controller }) => controller) ?? ownerReferences[0]
-  const facts = { kind, name, etcdKey, revision, change }
   const { type, reason = '', message, involvedObject: about } = (after ?? {}) as EventFields
   if (kind === 'Event' && type === 'Warning') {
     const object = keyOf(about?.kind ?? kind, about?.namespace, about?.name)
-    return { ...facts, object, owner: undefined, effect: { type: 'warning', reason, message: quoted(message) } }
+    const effect = { type: 'warning', reason, message: quoted(message) } as const
+    return { kind, name, etcdKey, revision, change, object, owner: undefined, effect, endpoints: undefined }
   }
+  // Every write passes here, and V8 is slow to add properties after a spread.
   return {
-    ...facts,
+    kind,
+    name,
+    etcdKey,
+    revision,
+    change,
     object: keyOf(kind, namespace, name),
     owner: owner && keyOf(owner.kind, namespace, owner.name),
     effect: effectOf(before, after, subresource),
-    ...(kind === 'EndpointSlice' && { endpoints: endpointChanges(before, after) }),
+    endpoints: kind === 'EndpointSlice' ? endpointChanges(before, after) : undefined,
   }
 }
 
