@@ -23,9 +23,16 @@ describe('taints', () => {
     [{ key: 'k', operator: 'Exists' }, true],
     [{ operator: 'Exists' }, true],
     [{ key: 'k', operator: 'Exists', effect: 'NoExecute' }, false],
+    [{ operator: 'Exists', effect: 'NoExecute' }, false],
     [{ key: 'x', operator: 'Exists' }, false],
+    [{ key: 'k', operator: 'Gt', value: '1' }, false],
   ])('%j tolerates: %s', (toleration, expected) => {
     expect(toleratesTaint(toleration, taint)).toBe(expected)
+  })
+
+  it.each(['Lt', 'Gt'])('are not tolerated by a comparison with %s', (operator) => {
+    for (const value of ['1', '5', '9'])
+      expect(toleratesTaint({ key: 'k', operator, value }, { ...taint, value: '5' })).toBe(false)
   })
 
   it('are reported when no toleration matches', () => {

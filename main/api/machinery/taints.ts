@@ -5,22 +5,9 @@ import type { Taint, Toleration } from '../generated/types.ts'
 export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
   if (toleration.effect && toleration.effect !== taint.effect) return false
   if (toleration.key && toleration.key !== taint.key) return false
-  switch (toleration.operator) {
-    case undefined:
-    case '':
-    case 'Equal':
-      return (toleration.value ?? '') === (taint.value ?? '')
-    case 'Exists':
-      return true
-    case 'Lt':
-    case 'Gt': {
-      const [mine, theirs] = [toleration.value ?? '', taint.value ?? '']
-      if (!/^-?\d+$/.test(mine) || !/^-?\d+$/.test(theirs)) return false
-      return toleration.operator === 'Lt' ? BigInt(theirs) < BigInt(mine) : BigInt(theirs) > BigInt(mine)
-    }
-    default:
-      return false
-  }
+  if (toleration.operator === 'Exists') return true
+  // `Lt` and `Gt` never match, because their feature gate is off.
+  return (toleration.operator || 'Equal') === 'Equal' && (toleration.value ?? '') === (taint.value ?? '')
 }
 
 /** The first taint with one of `effects` (default: any) that no toleration matches, or undefined. */

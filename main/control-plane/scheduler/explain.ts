@@ -1,6 +1,6 @@
 import type { FilterVerdict, NodeExplanation } from '../../../preload/contract/topics/scheduler.ts'
 import type { Node, Pod } from '../../api/generated/types.ts'
-import { taintText } from '../../api/machinery/taints.ts'
+import { schedulingEffects, taintText, untoleratedTaint } from '../../api/machinery/taints.ts'
 import type { CycleState } from './framework/cycle-state.ts'
 import type { Framework } from './framework/framework.ts'
 import type { NodeInfo } from './framework/node-info.ts'
@@ -8,7 +8,6 @@ import type { PodInfo } from './framework/pod-info.ts'
 import { amountOf } from './framework/resources.ts'
 import type { Status } from './framework/status.ts'
 import { termMatchesNode } from './plugins/node-selection.ts'
-import { blocksScheduling, untoleratedTaint } from './plugins/tolerations.ts'
 
 const cordonTaint = 'node.kubernetes.io/unschedulable'
 const uncordon = `uncordon the node, or let the pod tolerate ${cordonTaint}`
@@ -85,7 +84,7 @@ function neededChange(plugin: string, status: Status, pod: PodInfo, info: NodeIn
 
 function taintChange({ spec }: Pod, node: Node): string {
   const taints = (node.spec?.taints ?? [])
-    .filter((taint) => untoleratedTaint([taint], spec?.tolerations, blocksScheduling))
+    .filter((taint) => untoleratedTaint([taint], spec?.tolerations, schedulingEffects))
     .filter(({ key }) => key !== cordonTaint || !node.spec?.unschedulable)
     .map(taintText)
   if (taints.length === 0) return uncordon

@@ -1,8 +1,8 @@
 import type { Node } from '../../../api/generated/types.ts'
+import { toleratesTaint } from '../../../api/machinery/taints.ts'
 import type { Plugin } from '../framework/plugin.ts'
 import type { PodInfo } from '../framework/pod-info.ts'
 import { unresolvable } from '../framework/status.ts'
-import { tolerates } from './tolerations.ts'
 
 const cordon = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
@@ -26,6 +26,7 @@ export const nodeUnschedulable: Plugin = {
 
 function accepts({ pod }: PodInfo, node: Node): boolean {
   return (
-    !node.spec?.unschedulable || Boolean(pod.spec?.tolerations?.some((toleration) => tolerates(toleration, cordon)))
+    !node.spec?.unschedulable ||
+    Boolean(pod.spec?.tolerations?.some((toleration) => toleratesTaint(toleration, cordon)))
   )
 }

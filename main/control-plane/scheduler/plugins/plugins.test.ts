@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Node, NodeSelectorRequirement, Pod, Taint, Toleration } from '../../../api/generated/types.ts'
+import type { Node, NodeSelectorRequirement, Pod, Taint } from '../../../api/generated/types.ts'
 import { selectorFromSet } from '../../../api/machinery/labels.ts'
 import { podRequests } from '../framework/resources.ts'
 import { NodeInfo } from '../framework/node-info.ts'
@@ -18,7 +18,6 @@ import { nodeUnschedulable } from './node-unschedulable.ts'
 import { podTopologySpread } from './pod-topology-spread.ts'
 import { pickCandidate } from './default-preemption.ts'
 import { taintToleration } from './taint-toleration.ts'
-import { tolerates } from './tolerations.ts'
 
 /** A pod on a node, with labels. */
 const placed = (
@@ -93,20 +92,6 @@ describe('podRequests', () => {
       memory: 200 * 1024 * 1024,
     })
   })
-})
-
-describe('tolerations', () => {
-  const taint: Taint = { key: 'k', value: 'v', effect: 'NoSchedule' }
-  it.each<[Toleration, boolean]>([
-    [{ key: 'k', operator: 'Equal', value: 'v', effect: 'NoSchedule' }, true],
-    [{ key: 'k', value: 'v' }, true],
-    [{ key: 'k', operator: 'Exists' }, true],
-    [{ operator: 'Exists' }, true],
-    [{ operator: 'Exists', effect: 'NoExecute' }, false],
-    [{ key: 'k', value: 'other' }, false],
-    [{ key: 'other', operator: 'Exists' }, false],
-    [{ key: 'k', operator: 'Gt', value: '1' }, false],
-  ])('%j: %s', (toleration, expected) => expect(tolerates(toleration, taint)).toBe(expected))
 })
 
 describe('TaintToleration', () => {

@@ -1,6 +1,7 @@
 import type { Node, Pod, TopologySpreadConstraint } from '../../../api/generated/types.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { cachedSelectorOf, matchesSelector, type Selector } from '../../../api/machinery/labels.ts'
+import { schedulingEffects, untoleratedTaint } from '../../../api/machinery/taints.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import { StateKey } from '../framework/cycle-state.ts'
 import type { NodeInfo } from '../framework/node-info.ts'
@@ -9,7 +10,6 @@ import type { PodInfo } from '../framework/pod-info.ts'
 import { detailed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 import { nodeSelectedByPod } from './node-selection.ts'
 import { SelectorCounts } from './selector-counts.ts'
-import { blocksScheduling, untoleratedTaint } from './tolerations.ts'
 
 const hostnameLabel = 'kubernetes.io/hostname'
 const zoneLabel = 'topology.kubernetes.io/zone'
@@ -229,7 +229,7 @@ function defaultConstraints(
 /** Whether a node counts for a constraint. */
 function includes({ honorsAffinity, honorsTaints }: Constraint, pod: Pod, node: Node): boolean {
   if (honorsAffinity && !nodeSelectedByPod(pod, node)) return false
-  return !honorsTaints || untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, blocksScheduling) === undefined
+  return !honorsTaints || untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, schedulingEffects) === undefined
 }
 
 function hasAllKeys(labels: { readonly [key: string]: string }, constraints: readonly Constraint[]): boolean {

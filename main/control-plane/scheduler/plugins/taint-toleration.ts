@@ -1,8 +1,8 @@
 import type { Node } from '../../../api/generated/types.ts'
+import { schedulingEffects, toleratesTaint, untoleratedTaint } from '../../../api/machinery/taints.ts'
 import type { Plugin } from '../framework/plugin.ts'
 import { unresolvable } from '../framework/status.ts'
 import { normalizeByLargest } from './normalize.ts'
-import { blocksScheduling, tolerates, untoleratedTaint } from './tolerations.ts'
 
 const untolerated = unresolvable('node(s) had untolerated taint(s)')
 
@@ -18,7 +18,7 @@ export const taintToleration: Plugin = {
       events: ['NodeAdd', 'NodeTaintChange'],
       hint: ({ pod }, event) => {
         const stays = (node: Node): boolean =>
-          untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, blocksScheduling) === undefined
+          untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, schedulingEffects) === undefined
         return stays(event.next as Node) && !(event.old && stays(event.old as Node)) ? 'queue' : 'skip'
       },
     },
@@ -28,13 +28,14 @@ export const taintToleration: Plugin = {
     },
   ],
   filter: (_, { pod }, { node }) =>
-    untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, blocksScheduling) ? untolerated : undefined,
+    untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, schedulingEffects) ? untolerated : undefined,
   score(_, { pod }, { node }) {
     const tolerations =
       pod.spec?.tolerations?.filter((toleration) => !toleration.effect || toleration.effect === 'PreferNoSchedule') ??
       []
     return (node.spec?.taints ?? []).filter(
-      (taint) => taint.effect === 'PreferNoSchedule' && !tolerations.some((toleration) => tolerates(toleration, taint)),
+      (taint) =>
+        taint.effect === 'PreferNoSchedule' && !tolerations.some((toleration) => toleratesTaint(toleration, taint)),
     ).length
   },
   normalize: (_, __, scores) => normalizeByLargest(scores, true),
