@@ -5,10 +5,9 @@ import { useTime } from '../../../shared/stores/time.ts'
 /** A value that is made again when its objects change, and each second only while `isTicking`. */
 export function useTimed<T>(make: (now: number) => T, isTicking: (value: T) => boolean): ComputedRef<T> {
   const time = useTime()
-  const second = computed(() => Math.floor(time.now / 1_000))
   return computed(() => {
     const value = make(viewedAt.value ?? time.moment())
-    if (!time.known || isTicking(value)) void second.value
+    if (!time.known || isTicking(value)) void time.second
     return value
   })
 }
