@@ -22,6 +22,7 @@ import { prepareFolder } from '../store/prepare-folder.ts'
 import { addSamples, declineSamples } from '../store/samples.ts'
 import { removeLeftovers } from '../store/leftovers.ts'
 import { createTemporaryFolder, removeAbandonedFolders, removeTemporaryFolder } from '../store/temporary-folder.ts'
+import { settingsWarning } from '../store/settings-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { Watchdog } from './watchdog.ts'
 import { initCommand } from '../specs/templates.ts'
@@ -198,8 +199,11 @@ export class Lab {
     try {
       removeAbandonedFolders()
       this.acquire()
-      const warning = this.#inFolder(() => prepareFolder(this.folder))
-      if (warning) this.warn(warning)
+      const warnings = [
+        this.#inFolder(() => prepareFolder(this.folder)),
+        this.#settingsPath && settingsWarning(this.#settingsPath),
+      ]
+      for (const warning of warnings) if (warning) this.warn(warning)
       if (this.options.exam) this.#inFolder(() => mkdirSync(this.workspace, { recursive: true }))
       else this.#inFolder(() => addSamples(this.folder, this.options.product))
       return this.#startThread(launchedAt, true)
@@ -243,7 +247,7 @@ export class Lab {
       unknownImages: this.options.unknownImages ?? 'ask',
       untrustedLesson: this.options.untrustedLesson,
       exam: this.options.exam,
-      settingsPath: this.options.lesson || this.options.replay ? undefined : join(this.options.home, 'settings.json'),
+      settingsPath: this.#settingsPath,
       continuesTime: this.options.keptIn !== undefined,
       isReplay: this.options.replay,
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
@@ -397,6 +401,11 @@ export class Lab {
   warn(message: string): void {
     const { warnings = [] } = this.#state
     if (!warnings.includes(message)) this.#update({ warnings: [...warnings, message].slice(-warningsMax) })
+  }
+
+  /** Lessons and replays do not depend on the user's settings. */
+  get #settingsPath(): string | undefined {
+    return this.options.lesson || this.options.replay ? undefined : join(this.options.home, 'settings.json')
   }
 
   get #isStored(): boolean {

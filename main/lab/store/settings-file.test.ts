@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { SettingsFile } from './settings-file.ts'
+import { SettingsFile, settingsWarning } from './settings-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-settings-'))
 const path = join(folder, 'inner', 'settings.json')
@@ -28,6 +28,14 @@ test('a file that is no settings counts as empty, and is replaced', () => {
   expect(file.get()).toEqual({})
   file.set({ theme: 'light' })
   expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ theme: 'light' })
+})
+
+test.each(['{"theme": "dark",}', '// mine\n{"theme": "dark"}', '[]', ''])('%j gets a warning', (text) => {
+  expect(settingsWarning(path)).toBeUndefined()
+  new SettingsFile(path).set({ theme: 'dark' })
+  expect(settingsWarning(path)).toBeUndefined()
+  writeFileSync(path, text)
+  expect(settingsWarning(path)).toContain(`${path} cannot be read as a JSON object, so the default settings apply`)
 })
 
 test('settings too large to keep are refused', () => {

@@ -53,6 +53,12 @@ export class SettingsFile {
   }
 }
 
+/** For a file that exists and cannot be used. It quotes nothing, because the file may hold secrets. */
+export function settingsWarning(path: string): string | undefined {
+  if (!existsSync(path) || read(path)) return undefined
+  return `${path} cannot be read as a JSON object, so the default settings apply; repair or delete it`
+}
+
 function read(path: string, decode: (bytes: Uint8Array) => string = decodeText): Settings | undefined {
   try {
     const value: unknown = JSON.parse(decode(readFileSync(path)))
