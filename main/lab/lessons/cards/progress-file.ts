@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as v from 'valibot'
-import { readTextFile } from '../../host/read-text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
+import { readProgress } from '../progress/read-progress.ts'
 
 const version = 1
 
@@ -46,19 +46,7 @@ export class CardProgressFile {
 
   read(): CardProgress {
     if (!existsSync(this.#path)) return emptyCardProgress()
-    let json: { version?: unknown } | null = null
-    try {
-      json = JSON.parse(readTextFile(this.#path)) as { version?: unknown } | null
-      const { success, output, issues } = v.safeParse(schema, json)
-      if (!success) throw new Error([v.getDotPath(issues[0]), issues[0].message].filter(Boolean).join(': '))
-      return output
-    } catch (cause) {
-      const reason =
-        Number(json?.version) > version
-          ? 'was written by a newer Orrery; upgrade to use it'
-          : `cannot be read (${(cause as Error).message}); repair or delete it`
-      throw new Error(`${this.#path} ${reason}`, { cause })
-    }
+    return readProgress(this.#path, schema, version)
   }
 
   /** Reads the file again first, because other Orrery processes share it. */

@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { dirname, sep } from 'node:path'
 import * as v from 'valibot'
 import { questionsPath } from '../../../../preload/contract/study.ts'
-import { readTextFile } from '../../host/read-text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
 import type { Lesson } from '../format/lesson.ts'
+import { readProgress } from './read-progress.ts'
 
 const version = 2
 const attemptsKept = 10
@@ -66,20 +66,9 @@ export class ProgressFile {
   /** A version 1 file is migrated in memory, and on disk by the next change. */
   read(): Progress {
     if (!existsSync(this.#path)) return emptyProgress()
-    let json: { version?: unknown } | null = null
-    try {
-      json = JSON.parse(readTextFile(this.#path)) as { version?: unknown } | null
-      const { success, output, issues } = v.safeParse(schema, json)
-      if (!success) throw new Error([v.getDotPath(issues[0]), issues[0].message].filter(Boolean).join(': '))
-      if (output.version === version) return output
-      return { ...output, version, migratedAt: Math.round(statSync(this.#path).mtimeMs) }
-    } catch (cause) {
-      const reason =
-        Number(json?.version) > version
-          ? 'was written by a newer Orrery; upgrade to use it'
-          : `cannot be read (${(cause as Error).message}); repair or delete it`
-      throw new Error(`${this.#path} ${reason}`, { cause })
-    }
+    const progress = readProgress(this.#path, schema, version)
+    if (progress.version === version) return progress
+    return { ...progress, version, migratedAt: Math.round(statSync(this.#path).mtimeMs) }
   }
 
   /** Adds an attempt, or updates the one with the same start. `path` becomes the learner's path. */
