@@ -66,18 +66,21 @@ function remedyText(node: NodeTrial, requests: ComputeResources): string {
   return changes.length > 0 ? ` To fit: ${changes.join('; ')}.` : ''
 }
 
-/** The rejected nodes, nearest to fitting first. A taint keeps pods off on purpose, so such a node is the farthest. */
+/** These filters keep a pod off a node on purpose. A node that the pod itself rules out is the farthest. */
+const distances: Readonly<Record<string, number>> = { TaintToleration: 100, NodeAffinity: 200 }
+
+/** The rejected nodes, nearest to fitting first. */
 export function rejectedNodes({ nodes, requests }: NodeResults): NodeTrial[] {
   const rank = (node: NodeTrial): number => {
     const failures = distinctFailures(node)
-    const isReserved = failures.some(({ plugin }) => plugin === 'TaintToleration')
+    const distance = failures.reduce((sum, { plugin }) => sum + (distances[plugin] ?? 0), 0)
     const { allocatable, requested } = node
     const overflow = resources.map(({ key }) =>
       allocatable && requested
         ? 1 - allocatable[key] / Math.max(1, allocatable[key], requested[key] + requests[key])
         : 0,
     )
-    return (isReserved ? 100 : 0) + failures.length + Math.max(...overflow)
+    return distance + failures.length + Math.max(...overflow)
   }
   return nodes
     .filter(({ score }) => score === undefined)

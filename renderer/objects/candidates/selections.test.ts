@@ -113,3 +113,18 @@ it('gives each node’s own figures, one remedy for a cordon, and no remedy that
   expect(view.get('.names').text()).toBe('full-17')
   view.unmount()
 })
+
+it('puts a tainted node that the pod selects before the nodes that it does not', () => {
+  const node = (name, ...plugins) => ({
+    node: name,
+    failures: plugins.map((plugin) => ({ plugin, reasons: [plugin], change: plugin })),
+  })
+  const nodes = [
+    node('a', 'TaintToleration', 'NodeAffinity'),
+    node('b', 'NodeAffinity'),
+    node('c', 'TaintToleration'),
+    node('d', 'NodePorts', 'NodeResourcesFit'),
+  ]
+  const rows = nodeCandidates({ requests: { milliCpu: 0, memory: 0 }, node: '', nodes }, 'Best')
+  expect(rows.map(({ reference }) => reference.name)).toEqual(['d', 'c', 'b', 'a'])
+})
