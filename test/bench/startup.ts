@@ -102,7 +102,7 @@ async function compareWindows(browser: Browser): Promise<void> {
     window: [] as number[],
   }))
   for (const { checkout } of builds) await startWindow(browser, checkout)(warmCache)
-  for (let round = 0; round < 5; round++) {
+  for (let round = 0; round < 15; round++) {
     for (const { checkout, headless, window } of builds) {
       headless.push(await startHeadless(checkout)(warmCache))
       window.push(await startWindow(browser, checkout)(warmCache))
