@@ -6,6 +6,9 @@ import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
 import { jq } from '../languages/jq/jq.ts'
 import { standardPrograms } from '../standard-programs.ts'
 
+// SQLite and an idle jq thread stay loaded, so after an earlier file in this worker they would need no new memory.
+vi.hoisted(() => vi.resetModules())
+
 const note = /^orrery: one more .* engine is not simulated: .* about 120 at once/m
 const idle = { command: ['sleep', '100000'] }
 const server = {
