@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import type { LabState } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { BranchController } from './branches/controller.ts'
@@ -10,7 +9,7 @@ import { Lab, type LabOptions } from './lifecycle/lab.ts'
 import { rehearsalServices } from './rehearsal/services.ts'
 import { withRemoteClusters, type RemoteOptions } from './remote/services.ts'
 import { labServices, type ShellFacts } from './services.ts'
-import { SettingsFile } from './store/settings-file.ts'
+import { SettingsFile, settingsPathIn } from './store/settings-file.ts'
 import { Terminals, type TerminalOptions } from './terminals/terminals.ts'
 
 /** A lab with all that a shell needs to show it. */
@@ -32,7 +31,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const current: CurrentLab<Lab> = new CurrentLab(new Lab(options), (lab) =>
     lab === current.own ? terminals.closeHostShells() : otherTerminals.get(lab)?.closeAll(),
   )
-  const settings = new SettingsFile(join(options.home, 'settings.json'), (message) => current.lab.warn(message))
+  const settings = new SettingsFile(settingsPathIn(options.home), (message) => current.lab.warn(message))
   const closeControl = serveControl(current)
   const terminals = terminalsOf(() => current.own)
   // A lesson, a branch or a replay has its own terminals, so that nothing typed in it reaches the user's lab.

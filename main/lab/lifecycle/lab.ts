@@ -22,7 +22,7 @@ import { prepareFolder } from '../store/prepare-folder.ts'
 import { addSamples, declineSamples } from '../store/samples.ts'
 import { removeLeftovers } from '../store/leftovers.ts'
 import { createTemporaryFolder, removeAbandonedFolders, removeTemporaryFolder } from '../store/temporary-folder.ts'
-import { settingsWarning } from '../store/settings-file.ts'
+import { settingsPathIn, settingsWarning } from '../store/settings-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { Watchdog } from './watchdog.ts'
 import { initCommand } from '../specs/templates.ts'
@@ -109,7 +109,7 @@ export class Lab {
     this.gate = new DownloadGate({
       ...options.downloads,
       cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
-      settingsPath: join(options.home, 'settings.json'),
+      settingsPath: settingsPathIn(options.home),
       isUntrusted: () =>
         options.untrustedLesson === true || options.replay === true || existsSync(join(this.folder, untrustedFile)),
     })
@@ -405,7 +405,7 @@ export class Lab {
 
   /** Lessons and replays do not depend on the user's settings. */
   get #settingsPath(): string | undefined {
-    return this.options.lesson || this.options.replay ? undefined : join(this.options.home, 'settings.json')
+    return this.options.lesson || this.options.replay ? undefined : settingsPathIn(this.options.home)
   }
 
   get #isStored(): boolean {

@@ -1,11 +1,13 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { dirname, join } from 'node:path'
 import { renamePathSync } from '../../kernel/busy-files.node.ts'
 import type { Settings } from '../../../preload/contract/settings.ts'
 import { decodeText, decodeTextStrictly } from '../../kernel/text-file.ts'
 import { writePrivate } from './lab-file.ts'
 
 const bytesMax = 64 * 1024
+
+export const settingsPathIn = (home: string): string => join(home, 'settings.json')
 
 /** The user's settings, kept as JSON. A damaged file counts as empty and is moved aside at the next change. */
 export class SettingsFile {
