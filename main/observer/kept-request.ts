@@ -49,6 +49,7 @@ export class KeptRequest {
 
   dropDiffs(): void {
     const { record, changes } = this.#request
+    // A full history does this at every request, so a record without admission diffs is not copied.
     const isMutated = record.admission.some(({ change }) => change)
     this.#request = {
       ...this.#request,
