@@ -4,6 +4,7 @@ import type { BranchCalls, BranchStreams } from './branch.ts'
 import type { CardCalls, CardStreams } from './cards.ts'
 import type { CheckpointCalls } from './checkpoints.ts'
 import type { DebuggerCalls, DebuggerStreams } from './debugger.ts'
+import type { DesktopCalls, DesktopStreams } from './desktop.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { ExamCalls, ExamStreams } from './exam.ts'
@@ -35,6 +36,7 @@ export interface Calls
     BranchCalls,
     CardCalls,
     DebuggerCalls,
+    DesktopCalls,
     DownloadCalls,
     EtcdCalls,
     ExamCalls,
@@ -65,6 +67,7 @@ export interface Streams
     BranchStreams,
     CardStreams,
     DebuggerStreams,
+    DesktopStreams,
     DownloadStreams,
     ExamStreams,
     ForwardStreams,
@@ -91,6 +94,14 @@ type CallHandler<N extends CallName> = (
   argument: ArgumentOf<Calls[N]>,
 ) => Promise<ResultOf<Calls[N]>> | ResultOf<Calls[N]>
 
+type StreamHandler<N extends StreamName> = (
+  argument: ArgumentOf<Streams[N]>,
+  emit: (event: EventOf<Streams[N]>) => void,
+  end: (error?: unknown) => void,
+) => () => void
+
+type OptionalCall = keyof EtcdCalls | keyof DesktopCalls
+
 /**
  * The lab's side of the bridge: one function for each call and each stream. `emit` and `end` may be called at any time,
  * even before the function returns; the returned function is called once, when the window unsubscribes or disconnects.
@@ -99,14 +110,10 @@ type CallHandler<N extends CallName> = (
 export type LabServices = {
   /** Called for each call or stream that fails with anything but a BridgeError. */
   readonly onFailure?: (name: string, error: unknown) => void
-  readonly calls: { readonly [N in Exclude<CallName, keyof EtcdCalls>]: CallHandler<N> } & {
-    readonly [N in keyof EtcdCalls]?: CallHandler<N>
+  readonly calls: { readonly [N in Exclude<CallName, OptionalCall>]: CallHandler<N> } & {
+    readonly [N in OptionalCall]?: CallHandler<N>
   }
-  readonly streams: {
-    readonly [N in StreamName]: (
-      argument: ArgumentOf<Streams[N]>,
-      emit: (event: EventOf<Streams[N]>) => void,
-      end: (error?: unknown) => void,
-    ) => () => void
+  readonly streams: { readonly [N in Exclude<StreamName, keyof DesktopStreams>]: StreamHandler<N> } & {
+    readonly [N in keyof DesktopStreams]?: StreamHandler<N>
   }
 }

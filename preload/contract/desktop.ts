@@ -1,0 +1,12 @@
+/** What only the desktop app's window can ask of its host. */
+export interface DesktopCalls {
+  /** Runs a command that the main process carries out, such as Full screen. */
+  'desktop.run': { readonly argument: { readonly id: string }; readonly result: null }
+  /** Names the window's commands that can run now. The native menu disables the others. */
+  'desktop.enable': { readonly argument: { readonly ids: readonly string[] }; readonly result: null }
+}
+
+export interface DesktopStreams {
+  /** The window's commands that the user chooses in the native menu. */
+  'desktop.commands': { readonly argument: null; readonly event: string }
+}
