@@ -4,7 +4,9 @@ import { jumpHost } from '../../../preload/contract/exam.ts'
 import type { TerminalEvent, TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
 import type { ConsoleBridge } from '../../console/console-services.ts'
 import { jumpHostLogin } from '../../console/jump-host-login.ts'
+import { processTable } from '../host/process-table.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
+import { programsOfShell } from './host-programs.ts'
 import { openHostPty } from './host-pty.ts'
 import type { TerminalPlace } from './host-shell.ts'
 import { TerminalOutput } from './output.ts'
@@ -132,6 +134,15 @@ export class Terminals {
     }, viewer)
     ended?.output.end(ended.exitCode)
     return stop
+  }
+
+  /** The programs that closing the "This computer" tabs would end, each name once. Never rejects. */
+  async hostPrograms(): Promise<string[]> {
+    const shells = [...this.#sessions.values()].flatMap(({ backend }) => backend.hostPid ?? [])
+    if (shells.length === 0) return []
+    const table = await processTable().catch(() => undefined)
+    // Without the table, any shell may be busy.
+    return table ? [...new Set(shells.flatMap((pid) => programsOfShell(pid, table)))] : ['a shell']
   }
 
   /** For a change of lab: a running shell's KUBECONFIG cannot follow it. */
