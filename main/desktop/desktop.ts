@@ -5,9 +5,10 @@ import { useLoginShell } from '../lab/host/login-environment.ts'
 import { homeFolder, productFolder } from '../lab/host/paths.ts'
 import { openLab, type OpenLab } from '../lab/open-lab.ts'
 import { releaseAllLocks } from '../lab/store/lock.ts'
+import { fileDialogs } from './file-dialogs.ts'
 import { LogFile } from './log-file.ts'
 import { applicationMenu } from './menus.ts'
-import { chooseFolder, menuActions } from './native-actions.ts'
+import { menuActions } from './native-actions.ts'
 import { followSystemProxy, preventAppNap } from './system-integration.ts'
 import { createWindow } from './window.ts'
 
@@ -41,7 +42,7 @@ async function runDesktop({ flags, launchedAt, markLaunched }: Launch): Promise<
 
   const open = openLab(labOptionsOf(flags, 'desktop', launchedAt), {
     openExternal: (url) => shell.openExternal(url),
-    chooseFolder,
+    ...fileDialogs,
     log,
   })
   closeBeforeQuit(open)
@@ -49,7 +50,7 @@ async function runDesktop({ flags, launchedAt, markLaunched }: Launch): Promise<
   // On failure the lab's state says why, and the window shows it.
   const started = lab.start().catch(() => undefined)
 
-  if (flags.replay) void open.openReplay(flags.replay)
+  open.openFiles(flags.files)
 
   await app.whenReady()
   preventAppNap(process.platform)

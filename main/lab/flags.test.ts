@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { parseServeFlags, unappliedFlagsWarning, UsageError, type ServeFlags } from './flags.ts'
 
@@ -111,5 +112,25 @@ describe('--kubernetes-version', () => {
     await expect(parseServeFlags(['--kubernetes-version', '1.38'])).rejects.toEqual(
       new UsageError('--kubernetes-version must be 1.35, 1.36 or 1.37, not "1.38"'),
     )
+  })
+})
+
+describe('files', () => {
+  test('paths and file: URLs become absolute paths', async () => {
+    const path = join(dirname(file('')), 'my app #1.yaml')
+    writeFileSync(path, '')
+    const argv = [basename(path), '--lab', 'x', pathToFileURL(path).href, '.']
+    expect(await parseServeFlags(argv, dirname(path))).toMatchObject({ lab: 'x', files: [path, path, dirname(path)] })
+  })
+
+  test.each([
+    [['nothing.yaml'], 'cannot open nothing.yaml: there is no such file or folder'],
+    [[''], 'cannot open "": there is no such file or folder'],
+    [['https://example.com/app.yaml'], 'nothing is downloaded; save it and name the local copy'],
+    [['.', '--headless'], 'a file opens in the window, so it cannot be used with --headless'],
+  ])('%j is a usage error', async (argv, message) => {
+    const error = await parseServeFlags(argv).catch((failure: unknown) => failure)
+    expect(error).toBeInstanceOf(UsageError)
+    expect((error as Error).message).toContain(message)
   })
 })

@@ -1,7 +1,11 @@
+import { statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { defaultRelease, releases } from '../api/machinery/releases.ts'
 import { downloadFlagOptions, downloadFlagsUsage, parseDownloadFlags } from './downloads/flags.ts'
 import type { DownloadFlags } from './downloads/gate.ts'
+import { fileErrorReason } from './errors/file-error.ts'
 import type { LabOptions } from './lifecycle/lab.ts'
 import { lastUsedLab } from './last-used.ts'
 import { homeFolder, labNameProblem, productFolder } from './host/paths.ts'
@@ -41,8 +45,8 @@ export interface ServeFlags {
   readonly windowPort: number
   readonly speed: number
   readonly open: boolean
-  /** The path of a replay file to open beside the lab. */
-  readonly replay?: string
+  /** The absolute paths of the files and folders to open in the window, with that of `--replay`. */
+  readonly files: readonly string[]
   readonly downloads: DownloadFlags
   readonly unknownImages: (typeof unknownImagePolicies)[number]
 }
@@ -53,7 +57,9 @@ export class UsageError extends Error {}
 export const serveUsage = `Start a lab: a cluster, its API server on 127.0.0.1, and (unless --headless) its window in a browser.
 
 Usage:
-  orrery serve [flags]
+  orrery serve [flags] [FILE...]
+
+A FILE opens in the window: manifests, a chart or a kustomization for review, or a lab, replay or lesson.
 
 Flags:
   --headless           no window; print one JSON line when every node is Ready
@@ -91,14 +97,15 @@ ${downloadFlagsUsage}
 
 const clusterFlags = ['spec', 'nodes', 'kubernetes-version', 'cloud', 'dual-stack', 'container-runtime', 'seed']
 
-/** Answers the flags, or 'help'. Rejects with a UsageError. */
-export async function parseServeFlags(argv: readonly string[]): Promise<ServeFlags | 'help'> {
+/** Answers the flags, or 'help'. Files are relative to `workingFolder`. Rejects with a UsageError. */
+export async function parseServeFlags(argv: readonly string[], workingFolder = '.'): Promise<ServeFlags | 'help'> {
   let values: Record<string, string | string[] | boolean | undefined>
+  let positionals: string[]
   let downloads: DownloadFlags
   try {
-    ;({ values } = parseArgs({
+    ;({ values, positionals } = parseArgs({
       args: [...argv],
-      allowPositionals: false,
+      allowPositionals: true,
       options: {
         headless: { type: 'boolean' },
         ephemeral: { type: 'boolean' },
@@ -146,7 +153,10 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     throw new UsageError(`--${values.cloud ? 'cloud' : 'container-runtime'} cannot be used with empty machines`)
   if (spec.bare && values.cloud) throw new UsageError('--cloud cannot be used with a bare lab')
   const replay = text('replay')
-  if (replay !== undefined) await checkReplay(replay, values.headless === true)
+  if (replay !== undefined) await checkReplay(resolve(workingFolder, replay), values.headless === true)
+  const files = [replay ?? [], positionals].flat().map((given) => existingPath(given, workingFolder))
+  if (values.headless && files.length > 0)
+    throw new UsageError('a file opens in the window, so it cannot be used with --headless')
   return {
     headless: values.headless === true,
     ephemeral: values.ephemeral === true,
@@ -162,7 +172,7 @@ export async function parseServeFlags(argv: readonly string[]): Promise<ServeFla
     windowPort: whole(text('window-port'), 'window-port', 0, 65_535) ?? 0,
     speed: speedOf(text('speed')),
     open: values['no-open'] !== true,
-    ...(replay !== undefined && { replay }),
+    files,
     downloads,
     unknownImages: unknownImagesOf(text('unknown-images')),
   }
@@ -191,6 +201,19 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     host,
     launchedAt,
     ...(flags.kubeconfig === undefined ? {} : { kubeconfigPath: flags.kubeconfig }),
+  }
+}
+
+/** File managers pass `file:` URLs. */
+function existingPath(given: string, workingFolder: string): string {
+  if (/^(?!file:)[a-z][a-z\d+.-]+:\/\//i.test(given))
+    throw new UsageError(`cannot open ${given}: nothing is downloaded; save it and name the local copy`)
+  try {
+    const path = /^file:\/\//i.test(given) ? fileURLToPath(given) : given && resolve(workingFolder, given)
+    statSync(path)
+    return path
+  } catch (error) {
+    throw new UsageError(`cannot open ${given || '""'}: ${fileErrorReason(error)}`)
   }
 }
 

@@ -2,6 +2,7 @@ import type { LabState } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { BranchController } from './branches/controller.ts'
 import { serveControl } from './checkpoints/control.ts'
+import { fileServices } from './files/services.ts'
 import { CurrentLab } from './lifecycle/current-lab.ts'
 import { MemoryLog } from './help/app-log.ts'
 import { helpServices, type Help } from './help/services.ts'
@@ -21,6 +22,8 @@ export interface OpenLab {
   readonly help: Pick<Help, 'show' | 'diagnostics'>
   /** Opens a replay file. The window shows the progress, and a failure. Resolves with whether the replay is shown. */
   openReplay(path: string): Promise<boolean>
+  /** Opens files or a folder. The window shows them, or why not, and need not exist yet. */
+  openFiles(paths: readonly string[]): void
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void
   close(): Promise<void>
@@ -57,21 +60,24 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell
   const help = helpServices(current, remotes.connection, log)
+  const openReplay = async (path: string): Promise<boolean> => {
+    if (remotes.connection()) throw new Error('disconnect from the real cluster to open a replay')
+    return rehearsals.openFile(path)
+  }
+  const files = fileServices(shell, openReplay)
   return {
     get lab() {
       return current.own
     },
     services: {
-      calls: { ...remotes.services.calls, ...help.calls },
-      streams: { ...remotes.services.streams, ...help.streams },
+      calls: { ...remotes.services.calls, ...help.calls, ...files.calls },
+      streams: { ...remotes.services.streams, ...help.streams, ...files.streams },
       onFailure: (name, error) => log.write(`${name} failed: ${error instanceof Error ? error.stack : String(error)}`),
     },
     help,
     terminals,
-    async openReplay(path) {
-      if (remotes.connection()) throw new Error('disconnect from the real cluster to open a replay')
-      return rehearsals.openFile(path)
-    },
+    openReplay,
+    openFiles: (paths) => files.open(paths),
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
       closeControl()

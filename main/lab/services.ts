@@ -16,6 +16,7 @@ import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './lifecycle/current-lab.ts'
 import { debuggerServices } from './debugger-services.ts'
 import { downloadServices } from './download-services.ts'
+import type { FileDialogs } from './files/dialogs.ts'
 import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lifecycle/lab.ts'
@@ -34,9 +35,8 @@ import { workspaceCalls } from './workspace-calls.ts'
 import { noHints } from '../../preload/contract/hints.ts'
 
 /** What differs between the two shells. */
-export interface ShellFacts {
+export interface ShellFacts extends Partial<FileDialogs> {
   openExternal(url: string): Promise<void>
-  readonly chooseFolder?: () => Promise<string | null>
   /** Default: kept in memory. */
   readonly log?: AppLog
 }

@@ -83,7 +83,7 @@ async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
     open.onChange(onState)
     // A failure arrives as a state.
     open.lab.start().catch(() => {})
-    if (flags.replay) void open.openReplay(flags.replay)
+    open.openFiles(flags.files)
   } catch (error) {
     print((error as Error).message)
     exit((error as NodeJS.ErrnoException).code === 'EADDRINUSE' ? 2 : 1)

@@ -9,6 +9,7 @@ import type { DownloadCalls, DownloadStreams } from './downloads.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { ExamCalls, ExamStreams } from './exam.ts'
 import type { FaultCalls } from './faults.ts'
+import type { FileCalls, FileStreams } from './files.ts'
 import type { ImageCalls, ImageStreams } from './images.ts'
 import type { HelpCalls, HelpStreams } from './help.ts'
 import type { HintStreams } from './hints.ts'
@@ -51,6 +52,7 @@ export interface Calls
     LessonCalls,
     SettingsCalls,
     FaultCalls,
+    FileCalls,
     HelpCalls,
     ImageCalls,
     ForwardCalls,
@@ -70,6 +72,7 @@ export interface Streams
     DesktopStreams,
     DownloadStreams,
     ExamStreams,
+    FileStreams,
     ForwardStreams,
     HelpStreams,
     HintStreams,

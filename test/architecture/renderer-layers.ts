@@ -27,6 +27,7 @@ const ordered: readonly string[] = [
   'learning/lesson-text',
   'shell/settings',
   'objects/editor',
+  'shell/files',
   'objects/relations',
   'objects/diagnosis',
   'objects/parts',

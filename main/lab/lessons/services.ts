@@ -30,7 +30,7 @@ export function lessonServices(
   current: CurrentLab<Lab>,
   labs: Pick<LabServices['calls'], Overridden>,
   results: OtherResults,
-  chooseFolder?: () => Promise<string | null>,
+  chooseFolder?: (title: string) => Promise<string | null>,
 ): LessonServices {
   const listeners = new Set<() => void>()
   let controller: LessonController | undefined
@@ -77,7 +77,7 @@ export function lessonServices(
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),
       'lesson.chooseFolder': () => {
         if (!chooseFolder) throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
-        return chooseFolder()
+        return chooseFolder('Open lesson folder')
       },
       'lesson.restart': () => act((lessons) => lessons.restart()),
       'lesson.close': () => act((lessons) => lessons.close()),

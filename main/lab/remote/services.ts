@@ -1,4 +1,5 @@
 import { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { FileCalls, FileStreams } from '../../../preload/contract/files.ts'
 import type { HelpCalls, HelpStreams } from '../../../preload/contract/help.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { RemoteCalls } from '../../../preload/contract/remote.ts'
@@ -12,8 +13,8 @@ import type { Connection } from './client/connection.ts'
 import type { RemoteCluster } from './client/remote-cluster.ts'
 
 export interface SimulationServices {
-  readonly calls: Omit<LabServices['calls'], keyof RemoteCalls | keyof HelpCalls>
-  readonly streams: Omit<LabServices['streams'], keyof HelpStreams>
+  readonly calls: Omit<LabServices['calls'], keyof RemoteCalls | keyof HelpCalls | keyof FileCalls>
+  readonly streams: Omit<LabServices['streams'], keyof HelpStreams | keyof FileStreams>
 }
 
 interface RemoteClusters {

@@ -13,7 +13,8 @@ describe('orrery serve with invalid arguments', () => {
 
   test.each([
     [['--bogus'], "Unknown option '--bogus'"],
-    [['extra'], "Unexpected argument 'extra'"],
+    [['extra'], 'cannot open extra: there is no such file or folder'],
+    [[spec], 'a file opens in the window, so it cannot be used with --headless'],
     [['--port', 'x'], '--port must be a whole number from 0 to 65535, not "x"'],
     [['--port', '70000'], '--port must be a whole number from 0 to 65535, not "70000"'],
     [['--nodes', '-1'], "Option '--nodes' argument is ambiguous"],

@@ -1,0 +1,21 @@
+const reasons: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file or folder',
+  ENOTDIR: 'there is no such file or folder',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  EISDIR: 'it is a folder',
+  ELOOP: 'its symbolic links form a loop',
+  ENAMETOOLONG: 'its name is too long',
+  ENOSPC: 'the disk is full',
+  EDQUOT: 'the disk quota is used up',
+  EFBIG: 'it is too large for that disk',
+  EROFS: 'the disk is read-only',
+  EBUSY: 'another program is using it',
+  EIO: 'the disk reported an input/output error',
+}
+
+/** Why a file could not be read or written, without Node's system call and path. */
+export function fileErrorReason(error: unknown): string {
+  const { code = '', message } = error as NodeJS.ErrnoException
+  return reasons[code] ?? /^E[A-Z]+: ([^,]+)/.exec(message)?.[1] ?? message
+}
