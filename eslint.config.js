@@ -22,8 +22,6 @@ const unlinted = [
   'test/bench/run.mjs',
   'test/bench/scheduler.mjs',
   'test/bench/webernetes.mjs',
-  'test/e2e/stand-in/electron.mjs',
-  'test/e2e/stand-in/register.mjs',
   'test/parity/tools/command-lines.mjs',
   'test/parity/tools/record.mjs',
   'test/run.mjs',

@@ -3,8 +3,8 @@
 import { writeSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 
-const stallSeconds = 60
 const { env, stdout } = process
+const stallSeconds = Number(env.ORRERY_STALL_SECONDS) || 60
 
 /** @type {(cause: string) => never} */
 function fail(cause) {

@@ -1,13 +1,11 @@
-import { once } from 'node:events'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { plan, type CheckName } from '../../../main/self-test/plan.ts'
-import { chromiumPath } from '../support/browser.ts'
+import { hasDesktop, launchApp } from '../support/desktop-app.ts'
 import { orrery, root, run } from '../support/lab-process.ts'
 import { runtimePackages } from '../support/runtime-packages.ts'
-import { launchApp, standInArguments } from './desktop-app.ts'
 
 const timeout = 600_000
 const user = 'zoe-tester'
@@ -160,28 +158,22 @@ test('it takes no other arguments', async () => {
     })
 })
 
-test('it passes in the desktop app, from the Help menu and beside the open window', { timeout }, async () => {
-  const home = scratch()
-  const app = await launchApp(process.execPath, [...standInArguments(), '--spec', 'single'], home)
+test.runIf(hasDesktop)('it passes in the desktop app, from the menu and beside the window', { timeout }, async () => {
+  const app = await launchApp(['--spec', 'single'])
   onTestFinished(async () => void (await app.stop()))
-  const raise = async (action: string, value?: string): Promise<unknown> => {
-    app.child.send([action, value])
-    return ((await once(app.child, 'message')) as [{ result: unknown }])[0].result
-  }
   const passed = new RegExp(String.raw`self-test \(desktop app\)[^]*All ${plan.length} checks passed`)
 
-  const env = { ORRERY_HOME: home, CHROMIUM_PATH: chromiumPath ?? '' }
-  const { code, stdout } = await run(process.execPath, [...standInArguments(), '--self-test'], env)
+  const { code, stdout } = await app.runAgain(['--self-test'])
   expect(stdout).toMatch(passed)
   expect(code).toBe(0)
 
-  await raise('menu', 'Run Self-Test…')
-  const copied = { clipboard: expect.any(String) }
-  await expect.poll(() => raise('shown'), { timeout, interval: 500 }).toContainEqual(copied)
-  expect(await raise('shown')).toMatchObject([
-    { message: 'Run the self-test?' },
-    { detail: expect.stringMatching(passed) },
-    { clipboard: expect.stringMatching(passed) },
-  ])
-  expect(fs.readdirSync(join(home, 'labs'))).toEqual(['standard'])
+  await app.evaluate(({ Menu }) => {
+    const items = Menu.getApplicationMenu()!.items.flatMap(({ submenu }) => submenu?.items ?? [])
+    Reflect.apply(items.find(({ label }) => /self-test/i.test(label))!.click, undefined, [])
+  })
+  expect(await app.answerMessageBox('Run')).toMatchObject({ message: 'Run the self-test?' })
+  await expect.poll(() => app.messageBoxes(), { timeout, interval: 500 }).toHaveLength(2)
+  expect((await app.answerMessageBox('Copy Report')).detail).toMatch(passed)
+  await expect.poll(() => app.readClipboard(), { timeout: 30_000 }).toMatch(passed)
+  expect(fs.readdirSync(join(app.home, 'labs'))).toEqual(['standard'])
 })

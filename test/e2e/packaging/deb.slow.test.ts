@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { connectBridge } from '../support/bridge-client.ts'
 import { run, type ReadyLine } from '../support/lab-process.ts'
-import { packageWithNode } from './package-with-node.ts'
+import { packageApp } from './package-app.ts'
 
 const nobody = 65534
 const installedFiles = ['/opt/Orrery', '/usr/bin/orrery-desktop', '/usr/share/applications/orrery-desktop.desktop']
@@ -37,7 +37,7 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/etc/debian_version'))('t
     chmodSync(folder, 0o755)
     mkdirSync((home = join(folder, 'home')))
     chownSync(home, nobody, nobody)
-    packageWithNode('deb', folder)
+    await packageApp('deb', folder)
     deb = join(
       folder,
       readdirSync(folder).find((name) => name.endsWith('.deb'))!,

@@ -5,28 +5,26 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabFrame } from '../../../preload/contract/frames.ts'
 import type { TerminalTarget } from '../../../preload/contract/terminal.ts'
-import { launchApp, standInArguments, type DesktopApp } from '../app/desktop-app.ts'
-import { packageWithNode } from './package-with-node.ts'
+import { switchesFor } from '../../../main/desktop/find-electron.mjs'
+import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
+import { packageApp } from './package-app.ts'
 
-/** The smoke test. ORRERY_APP names an installed executable; without it the `dir` target runs on the stand-in. */
+/** The smoke test. ORRERY_APP names an installed executable; without it the `dir` target is built. */
 const installed = process.env.ORRERY_APP
 
 /** Moves the result away from where it was built. */
-function packageAndMove(folder: string): string {
-  packageWithNode('dir', folder)
+async function packageAndMove(folder: string): Promise<string> {
+  await packageApp('dir', folder)
   const moved = join(folder, 'Program Files ~é')
   renameSync(join(folder, process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`), moved)
   return moved
 }
 
-describe.runIf(installed ?? process.platform === 'linux')('the packaged app', () => {
+describe.runIf(installed ?? hasDesktop)('the packaged app', () => {
   let home: string
   let executable: string
   let app: DesktopApp
   let bridge: Bridge | undefined
-
-  const launch = (): Promise<DesktopApp> =>
-    launchApp(executable, installed ? [] : standInArguments(join(executable, '../resources/app')), home)
 
   /** Takes over the window's port, so that output is readable however xterm draws it. */
   async function takeBridge(): Promise<Bridge> {
@@ -43,9 +41,9 @@ describe.runIf(installed ?? process.platform === 'linux')('the packaged app', ()
 
   beforeAll(async () => {
     home = mkdtempSync(join(tmpdir(), 'orrery-packaged-'))
-    executable = installed ?? join(packageAndMove(home), 'orrery-desktop')
-    app = await launch()
-  })
+    executable = installed ?? join(await packageAndMove(home), 'orrery-desktop')
+    app = await launchApp([], { home, command: [executable, ...switchesFor(executable)] })
+  }, 300_000)
   afterAll(async () => {
     await app?.stop()
     rmSync(home, { recursive: true, force: true, maxRetries: 10 })
@@ -55,8 +53,12 @@ describe.runIf(installed ?? process.platform === 'linux')('the packaged app', ()
     await expect.poll(() => app.page.locator('body').innerText(), { timeout: 60_000 }).toContain('4/4')
   })
 
-  test.skipIf(installed)('has the runAsNode and file protocol fuses on', () => {
-    expect(readFileSync(executable).subarray(-8).toString()).toBe('10000001')
+  test.skipIf(installed)('has the runAsNode and file protocol fuses on, and the inspector off', () => {
+    const binary = readFileSync(executable)
+    // The sentinel is followed by a version, a count and the fuses.
+    const at = binary.indexOf('dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX') + 34
+    const [runAsNode, , , inspect, , , , fileProtocol] = binary.toString('latin1', at, at + 8)
+    expect({ runAsNode, inspect, fileProtocol }).toEqual({ runAsNode: '1', inspect: '0', fileProtocol: '1' })
   })
 
   const targets: TerminalTarget[] = [{ kind: 'node', machine: 'controlplane' }, { kind: 'shell' }]
@@ -91,7 +93,7 @@ describe.runIf(installed ?? process.platform === 'linux')('the packaged app', ()
   })
 
   test('has the setting after a restart', async () => {
-    app = await launch()
+    await app.relaunch()
     await app.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' })
     const applied = app.page.locator('html[data-theme=dark][data-motion=reduced]')
     await expect.poll(() => applied.count(), { timeout: 30_000 }).toBe(1)
