@@ -1,6 +1,7 @@
 import { app, BrowserWindow, dialog, type FileFilter, type OpenDialogOptions } from 'electron'
-import { dirname, join } from 'node:path'
-import type { FileDialogs, FileType } from '../lab/files/dialogs.ts'
+import { basename, dirname, join } from 'node:path'
+import type { FileType } from '../../preload/contract/files.ts'
+import type { FileDialogs } from '../lab/host/file-dialogs.ts'
 
 /** Where the last file was opened or saved. */
 let lastFolder: string | undefined
@@ -25,7 +26,7 @@ export const fileDialogs: FileDialogs = {
     if (!window) return null
     const { canceled, filePath } = await dialog.showSaveDialog(window, {
       title,
-      defaultPath: join(lastFolder ?? app.getPath('downloads'), fileName),
+      defaultPath: join(lastFolder ?? app.getPath('downloads'), basename(fileName)),
       filters: [filterOf(type), allFiles],
       properties: ['createDirectory', 'showOverwriteConfirmation'],
     })

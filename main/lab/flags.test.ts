@@ -124,8 +124,8 @@ describe('files', () => {
   })
 
   test.each([
-    [['nothing.yaml'], 'cannot open nothing.yaml: there is no such file or folder'],
-    [[''], 'cannot open "": there is no such file or folder'],
+    [['nothing.yaml'], 'cannot open nothing.yaml: no such file or directory'],
+    [[''], 'cannot open "": no such file or directory'],
     [['https://example.com/app.yaml'], 'nothing is downloaded; save it and name the local copy'],
     [['.', '--headless'], 'a file opens in the window, so it cannot be used with --headless'],
   ])('%j is a usage error', async (argv, message) => {

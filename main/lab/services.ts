@@ -16,7 +16,7 @@ import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './lifecycle/current-lab.ts'
 import { debuggerServices } from './debugger-services.ts'
 import { downloadServices } from './download-services.ts'
-import type { FileDialogs } from './files/dialogs.ts'
+import type { FileDialogs } from './host/file-dialogs.ts'
 import type { AppLog } from './help/app-log.ts'
 import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lifecycle/lab.ts'
@@ -144,7 +144,7 @@ export function labServices(
       'terminal.acknowledge': ({ id, viewer, characters }) => (terminals().acknowledge(id, viewer, characters), null),
       'terminal.close': ({ id }) => (terminals().close(id), null),
       ...addonCalls(() => current.lab),
-      ...checkpointCalls(current),
+      ...checkpointCalls(current, shell.chooseSavePath),
       'forward.start': (target) => (forwards().start(thread(), target), null),
       'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { undoCheckpoint } from '../../preload/contract/checkpoints.ts'
+import { undoCheckpoint, type CopyReport } from '../../preload/contract/checkpoints.ts'
 import { Checkpoints } from '../lab/checkpoints/checkpoints.ts'
 import { askHolder } from '../lab/checkpoints/control.ts'
 import { perform, type CheckpointRequest } from '../lab/checkpoints/requests.ts'
@@ -21,8 +21,8 @@ export const checkpointCommands: Readonly<Record<string, (store: LabStore, args:
   async save(store, args) {
     const { values, positionals } = parseArgs({ args, allowPositionals, options: { force: toggle } })
     const [lab, name] = operands(positionals, 'save', 'NAME', 'CHECKPOINT')
-    await send(store, lab, { action: 'save', name, replace: values.force })
-    return `checkpoint "${name}" of lab "${lab}" saved\n`
+    const report = await send(store, lab, { action: 'save', name, replace: values.force })
+    return `${reportText(report)}checkpoint "${name}" of lab "${lab}" saved\n`
   },
 
   async restore(store, args) {
@@ -57,9 +57,8 @@ export const checkpointCommands: Readonly<Record<string, (store: LabStore, args:
     const existing = statSync(file, { throwIfNoEntry: false })
     if (existing && !existing.isFile()) throw new LabUsageError(`${path} is not a regular file`)
     if (existing && !values.force) throw new LabUsageError(`${path} already exists; --force replaces it`)
-    const skipped = await send(store, lab, { action: 'export', file, name: values.checkpoint })
-    const notes = skipped.map((each) => `left out: ${JSON.stringify(each)}\n`).join('')
-    return `${notes}lab "${lab}" exported to ${path}; the file contains its Secrets and private keys\n`
+    const report = await send(store, lab, { action: 'export', file, name: values.checkpoint })
+    return `${reportText(report)}lab "${lab}" exported to ${path}; the file contains its Secrets and private keys\n`
   },
 
   async import(store, args) {
@@ -90,10 +89,17 @@ function operands<Names extends string[]>(
   return given as { [N in keyof Names]: string }
 }
 
-async function send(store: LabStore, lab: string, request: CheckpointRequest): Promise<string[]> {
+function reportText({ skipped, notes }: CopyReport): string {
+  return [...skipped.map((each) => `left out: ${JSON.stringify(each)}`), ...notes].map((line) => `${line}\n`).join('')
+}
+
+async function send(store: LabStore, lab: string, request: CheckpointRequest): Promise<CopyReport> {
   const folder = store.folderOf(lab)
   const holder = lockHolder(homeFolder(), lab)
-  if (holder !== undefined) return (await askHolder(folder, lab, holder, request)).skipped
+  if (holder !== undefined) {
+    const { skipped, notes = [] } = await askHolder(folder, lab, holder, request)
+    return { skipped, notes }
+  }
   const release = lockLab(homeFolder(), lab)
-  return perform(new Checkpoints(folder), request).finally(release)
+  return { skipped: await perform(new Checkpoints(folder), request).finally(release), notes: [] }
 }

@@ -9,8 +9,21 @@ export interface CheckpointSummary {
 export const undoCheckpoint = 'before-restore'
 /** Limits on the unpacked size of an exported lab. */
 export const archiveLimits = { bytes: 2 * 1024 ** 3, entries: 50_000 }
-/** Files cross the bridge in base64 chunks of this many bytes. */
-export const chunkBytes = 1024 ** 2
+export const labExtension = '.orrery'
+
+/** What a checkpoint or an export lacks. */
+export interface CopyReport {
+  /** The paths of links and unportable names. */
+  readonly skipped: readonly string[]
+  /** Sentences about faults that the copy starts without, such as a powered-off node. */
+  readonly notes: readonly string[]
+}
+
+export interface ExportedLab extends CopyReport {
+  /** The path that the desktop app wrote, or the name to download it under. */
+  readonly file: string
+  readonly download?: { readonly id: string; readonly bytes: number }
+}
 
 interface Call<Argument, Result = null> {
   readonly argument: Readonly<Argument>
@@ -21,12 +34,12 @@ interface Call<Argument, Result = null> {
 export interface CheckpointCalls {
   'checkpoint.list': Call<null, CheckpointSummary[]>
   /** The lab keeps running. */
-  'checkpoint.save': Call<{ name: string; replace?: boolean }>
+  'checkpoint.save': Call<{ name: string; replace?: boolean }, CopyReport>
   /** Resolves when the lab has restarted. */
   'checkpoint.restore': Call<{ name: string }>
   'checkpoint.delete': Call<{ name: string }>
-  /** Packs a checkpoint, or the current state, for download. `skipped` lists links and unportable names. */
-  'checkpoint.export': Call<{ name?: string }, { id: string; bytes: number; skipped: string[] }>
+  /** Packs a checkpoint, or the current state, where the desktop app's dialog says or else for download. Null after Cancel. */
+  'checkpoint.export': Call<{ name?: string }, ExportedLab | null>
   'checkpoint.download': Call<{ id: string; offset: number }, { data: string }>
   /** Without `id`, starts a new upload. */
   'checkpoint.upload': Call<{ id?: string | undefined; data: string }, { id: string }>

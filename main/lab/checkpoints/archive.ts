@@ -1,16 +1,14 @@
-import { randomUUID } from 'node:crypto'
-import { createReadStream, createWriteStream, type Stats } from 'node:fs'
-import { lstat, mkdir, open, rm, writeFile, type FileHandle } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { createReadStream, type Stats } from 'node:fs'
+import { lstat, mkdir, open, writeFile, type FileHandle } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { pipeline as pipeStreams } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
 import { createGunzip, createGzip } from 'node:zlib'
-import { renamePath } from '../../kernel/busy-files.node.ts'
 import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
 import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
 import type { TarHeader } from '../../kernel/tar/header.ts'
 import { isHeader, TarError, TarParser, type MemberType } from '../../kernel/tar/reader.ts'
 import { endOfArchive, headerBlocks, padding } from '../../kernel/tar/writer.ts'
+import { saveFile } from '../host/save-file.ts'
 import { privateFolders, walk } from '../store/folders.ts'
 import { partialNote } from '../store/leftovers.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -51,19 +49,10 @@ export async function writeArchive(folder: string, file: string, signal?: AbortS
   }
   // lab.json comes first, so a reader learns the format version before it meets anything unknown.
   entries.sort(([a], [b]) => Number(b === 'lab.json') - Number(a === 'lab.json'))
-  const partial = join(dirname(file), `.${randomUUID()}.partial`)
-  try {
-    await writeFile(join(folder, partialNote), resolve(partial))
-    await pipeline(packed(folder, entries), createGzip(), createWriteStream(partial, { mode: 0o600, flush: true }))
-    signal?.throwIfAborted()
-    await renamePath(partial, file)
-  } catch (error) {
-    const { syscall, path = partial, message } = error as NodeJS.ErrnoException
-    if (!syscall || path !== partial) throw error
-    throw new Error(`cannot write ${file}: ${/^E\w+: ([^,]+)/.exec(message)?.[1] ?? message}`, { cause: error })
-  } finally {
-    await rm(partial, { force: true })
-  }
+  // Errors of both streams surface where the chunks are read.
+  const chunks = pipeStreams(packed(folder, entries), createGzip(), () => {})
+  const onPartial = (partial: string): Promise<void> => writeFile(join(folder, partialNote), partial)
+  await saveFile(file, chunks, { isPrivate: true, signal, onPartial }).finally(() => chunks.destroy())
   return skipped
 }
 

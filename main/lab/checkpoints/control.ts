@@ -22,7 +22,9 @@ interface Control {
 }
 
 interface Answer {
-  readonly skipped: string[]
+  readonly skipped: readonly string[]
+  /** Absent from the replies of older releases. */
+  readonly notes?: readonly string[]
   readonly addons?: AddonState[]
 }
 
@@ -47,7 +49,7 @@ export function serveControl(current: CurrentLab<Lab>): () => void {
         response.once('close', reportBlocked(current.own, response))
         return { skipped: [], addons: await performAddonRequest(current.own, request) }
       }
-      return { skipped: await performOnCurrent(current, lab, request, abandoned.signal) }
+      return await performOnCurrent(current, lab, request, abandoned.signal)
     } catch (error) {
       return { error: (error as Error).message, usage: error instanceof LabUsageError }
     }

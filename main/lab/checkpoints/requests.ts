@@ -1,8 +1,10 @@
+import type { CopyReport } from '../../../preload/contract/checkpoints.ts'
 import type { StorageBridge } from '../../cluster-thread/storage-layout.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { Checkpoints, copyStoppedDisks, type RunningLab } from './checkpoints.ts'
+import { lostFaults } from './faults.ts'
 
 export type CheckpointRequest =
   | { readonly action: 'save'; readonly name: string; readonly replace?: boolean | undefined }
@@ -19,25 +21,32 @@ export async function perform(checkpoints: Checkpoints, request: CheckpointReque
   return []
 }
 
+/** Throws LabUsageError unless the window shows a lab that has checkpoints. */
+export function requireStoredLab({ lab, branch, own }: CurrentLab<Lab>): void {
+  if (lab.options.replay) throw new LabUsageError('switch from the replay to your lab to use checkpoints')
+  if (lab === branch) throw new LabUsageError('switch from the branch to the original to use checkpoints')
+  if (lab !== own) throw new LabUsageError('leave the lesson to use checkpoints')
+  if (lab.state.ephemeral) throw new LabUsageError('an ephemeral lab has no checkpoints')
+}
+
 /** Performs a request on the open lab, which must still be `name` when its turn comes. */
 export async function performOnCurrent(
   current: CurrentLab<Lab>,
   name: string,
   request: CheckpointRequest,
   signal?: AbortSignal,
-): Promise<string[]> {
+): Promise<CopyReport> {
   let skipped: string[] = []
+  let notes: string[] = []
   await current.exclusive(async (lab) => {
-    if (lab.options.replay) throw new LabUsageError('switch from the replay to your lab to use checkpoints')
-    if (lab === current.branch) throw new LabUsageError('switch from the branch to the original to use checkpoints')
-    if (lab !== current.own) throw new LabUsageError('leave the lesson to use checkpoints')
-    if (lab.state.ephemeral) throw new LabUsageError('an ephemeral lab has no checkpoints')
+    requireStoredLab(current)
     if (lab.state.name !== name) throw new LabUsageError(`lab "${name}" was closed; try again`)
     lab.acquire()
     const running: RunningLab = {
-      copyDisks(from, to) {
+      async copyDisks(from, to) {
         const thread = lab.bridge as StorageBridge | undefined
         if (thread && !lab.state.server) throw new LabUsageError('the lab is starting; try again')
+        if (lab.bridge) notes = await lostFaults(lab.bridge)
         return thread ? thread.call('storage.copyDisks', { from, to }) : copyStoppedDisks(from, to)
       },
       async whileStopped(work) {
@@ -48,5 +57,5 @@ export async function performOnCurrent(
     skipped = await perform(new Checkpoints(lab.folder, running, signal), request)
   })
   if (request.action === 'restore') await current.ready()
-  return skipped
+  return { skipped, notes }
 }

@@ -1,6 +1,7 @@
 import { open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { archiveLimits, chunkBytes } from '../../../preload/contract/checkpoints.ts'
+import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
+import { chunkBytes } from '../../../preload/contract/files.ts'
 import { createTemporaryFolder, removeTemporaryFolder } from '../store/temporary-folder.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 

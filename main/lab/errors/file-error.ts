@@ -1,6 +1,6 @@
 const reasons: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file or folder',
-  ENOTDIR: 'there is no such file or folder',
+  ENOENT: 'no such file or directory',
+  ENOTDIR: 'no such file or directory',
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   EISDIR: 'it is a folder',
@@ -10,7 +10,6 @@ const reasons: Readonly<Record<string, string>> = {
   EDQUOT: 'the disk quota is used up',
   EFBIG: 'it is too large for that disk',
   EROFS: 'the disk is read-only',
-  EBUSY: 'another program is using it',
   EIO: 'the disk reported an input/output error',
 }
 

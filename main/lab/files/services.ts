@@ -2,7 +2,9 @@ import { basename } from 'node:path'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { FileCalls, FileStreams, OpenedFile } from '../../../preload/contract/files.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import type { FileDialogs } from './dialogs.ts'
+import { rethrow } from '../errors/rethrow.ts'
+import type { FileDialogs } from '../host/file-dialogs.ts'
+import { saveFile } from '../host/save-file.ts'
 
 export interface FileServices {
   readonly calls: Pick<LabServices['calls'], keyof FileCalls>
@@ -37,6 +39,13 @@ export function fileServices(
           what === 'folder' ? [(await chooseFolder('Open folder')) ?? []].flat() : await chooseFiles('Open file', []),
         )
         return null
+      },
+      'files.save': async ({ data, isPrivate, ...dialog }) => {
+        if (!dialogs.chooseSavePath)
+          throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
+        const path = await dialogs.chooseSavePath(dialog)
+        if (path !== null) await saveFile(path, Buffer.from(data, 'base64'), { isPrivate }).catch(rethrow)
+        return path
       },
       'files.close': ({ id }) => (opened?.id === id && show(null), null),
     },

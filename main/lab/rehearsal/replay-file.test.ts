@@ -31,16 +31,16 @@ test.each([
   expect(parseReplayFile(bytes, 'f')).toEqual(JSON.parse(text))
 })
 
-test('a saved finding opens with the same run, is private, and warns of its Secrets', () => {
+test('a saved finding opens with the same run, is private, and warns of its Secrets', async () => {
   const { run, workload, finding, pauseAtMs } = JSON.parse(text)
   const replay = { scenario: run.scenario, seed: run.seed, pauseAtMs, text: '' }
   const subject = { id: 'id', workload, ...finding, replay }
   const path = join(folder, 'new', 'web.orrery-replay')
-  const warning = saveReplayFile(path, replayFileOf({ objects: run.objects }, subject, '0.4.0'))
+  const warning = await saveReplayFile(path, replayFileOf({ objects: run.objects }, subject, '0.4.0'))
   expect(warning).toContain('holds 1 Secret (token)')
   expect(readReplayFile(path)).toMatchObject({ workload, finding, pauseAtMs, run: { objects: run.objects, seed: 1 } })
   if (process.platform !== 'win32') expect(statSync(path).mode & 0o077).toBe(0)
-  expect(saveReplayFile(path, replayFileOf({ objects: run.objects.slice(1) }, subject, '0.4.0'))).toBeUndefined()
+  expect(await saveReplayFile(path, replayFileOf({ objects: run.objects.slice(1) }, subject, '0.4.0'))).toBeUndefined()
 })
 
 test('every truncation is refused as such', () => {

@@ -19,8 +19,9 @@ import {
 import { decodeTextStrictly } from '../../kernel/text-file.ts'
 import { checkRun, describeRun } from '../../rehearsal/input/input.ts'
 import { idOf, isWorkload, keyOfId } from '../../rehearsal/input/objects.ts'
+import { fileErrorReason } from '../errors/file-error.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { writePrivate } from '../store/lab-file.ts'
+import { saveFile } from '../host/save-file.ts'
 
 const type = 'orrery-replay'
 const tooLarge = `it is larger than ${replayLimits.bytesMax / 1_048_576} MiB, the limit for a replay file`
@@ -96,14 +97,14 @@ export function formatReplayFile(file: ReplayFile): string {
 }
 
 /** Writes a file that only the user can read. Returns a warning to show if it holds Secrets. */
-export function saveReplayFile(path: string, file: ReplayFile): string | undefined {
+export async function saveReplayFile(path: string, file: ReplayFile): Promise<string | undefined> {
   const content = formatReplayFile(file)
   try {
     mkdirSync(dirname(path), { recursive: true })
-    writePrivate(path, content)
-  } catch (error) {
-    throw new LabUsageError(`cannot write ${path}: ${(error as NodeJS.ErrnoException).code ?? String(error)}`)
+  } catch (cause) {
+    throw new Error(`cannot write ${path}: ${fileErrorReason(cause)}`, { cause })
   }
+  await saveFile(path, content, { isPrivate: true })
   return secretsWarning(secretsOf(file.run))
 }
 

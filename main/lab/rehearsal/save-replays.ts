@@ -8,21 +8,22 @@ import { replayFileOf, saveReplayFile } from './replay-file.ts'
 const nameLengthMax = 200
 
 /** Saves each finding's replay under a name that is free. Returns the lines to show, with any warning about Secrets. */
-export function saveReplays(folder: string, { input, report }: Rehearsed): string[] {
+export async function saveReplays(folder: string, { input, report }: Rehearsed): Promise<string[]> {
   const warnings = new Set<string>()
-  const lines = report.findings.map((finding, index) => {
+  const lines: string[] = []
+  for (const [index, finding] of report.findings.entries()) {
     const name = join(folder, finding.id.slice(-nameLengthMax))
     let path = name + replayExtension
     for (let number = 2; lstatSync(path, { throwIfNoEntry: false }); number++)
       path = `${name}-${number}${replayExtension}`
     try {
-      const warning = saveReplayFile(path, replayFileOf(input, finding, report.release))
+      const warning = await saveReplayFile(path, replayFileOf(input, finding, report.release))
       if (warning) warnings.add(`Warning: ${warning}`)
     } catch (cause) {
       // No longer a usage error: the rehearsal has run.
       throw new Error((cause as Error).message, { cause })
     }
-    return `Saved the replay of finding ${index + 1}: ${path}`
-  })
+    lines.push(`Saved the replay of finding ${index + 1}: ${path}`)
+  }
   return [...lines, ...warnings]
 }

@@ -59,7 +59,7 @@ async function run(flags: RehearseFlags): Promise<number> {
   process.stdout.write({ text: textReport, json: jsonReport, junit: junitReport }[output](report))
   writeJunit(() => junitReport(report))
   if (replayFolder !== undefined)
-    warn((await import('../../lab/rehearsal/save-replays.ts')).saveReplays(replayFolder, rehearsed))
+    warn(await (await import('../../lab/rehearsal/save-replays.ts')).saveReplays(replayFolder, rehearsed))
   return exitCodes[report.outcome]
 }
 

@@ -2,8 +2,9 @@ import { encodeBase64 } from '../../../main/api/machinery/codec/base64.ts'
 import { replayChunkBytes, type ReplayChoice } from '../../../preload/contract/rehearsal-window.ts'
 import { replayExtension, replayLimits } from '../../../preload/contract/replay-file.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { downloadBlob } from '../../shell/labs/transfer.ts'
+import { saveFile } from '../../shell/files/save.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
 
 const notOpened = 'The replay was not opened'
 
@@ -12,10 +13,11 @@ export function openReplay(choice: ReplayChoice): void {
 }
 
 export function saveReplay(choice: ReplayChoice): void {
-  call('replay.export', choice).then(
-    ({ fileName, content }) => downloadBlob(new Blob([content], { type: 'application/octet-stream' }), fileName),
-    reportFailure('The replay was not saved'),
-  )
+  const toasts = useToasts()
+  const type = { name: 'Orrery replay', extensions: [replayExtension.slice(1)] }
+  call('replay.export', choice)
+    .then(({ fileName, content }) => saveFile(content, { title: 'Save replay', fileName, type, isPrivate: true }))
+    .then((file) => file && toasts.note('Saved the replay', file), reportFailure('The replay was not saved'))
 }
 
 /** Call while handling a click or a key, or the browser shows no picker. */

@@ -4,19 +4,26 @@ import { ref } from 'vue'
 import { learnerNameMax, resultFormats, type ResultFormat } from '../../../preload/contract/results.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { downloadBlob } from '../../shell/labs/transfer.ts'
+import { saveFile } from '../../shell/files/save.ts'
 
 const toasts = useToasts()
 const open = ref(false)
 const learner = ref('')
-const mediaTypes = { csv: 'text/csv', json: 'application/json' }
 
-async function download(format: ResultFormat): Promise<void> {
+async function save(format: ResultFormat): Promise<void> {
   try {
     const { text, warnings } = await call('results.export', { format, learner: learner.value })
     const name = ['orrery-results', ...(learner.value.slice(0, 60).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [])].join('-')
-    downloadBlob(new Blob([text], { type: mediaTypes[format] }), `${name}.${format}`)
+    const type = { name: format.toUpperCase(), extensions: [format] }
+    const file = await saveFile(text, {
+      title: 'Export results',
+      fileName: `${name}.${format}`,
+      type,
+      isPrivate: false,
+    })
+    if (file === null) return
     open.value = false
+    toasts.note('Exported the results', file)
     if (warnings.length > 0) toasts.failure('Some results were left out', warnings.join('\n'))
   } catch (error) {
     toasts.failure('The results were not exported', error)
@@ -35,7 +42,7 @@ async function download(format: ResultFormat): Promise<void> {
           <input v-model="learner" class="field" :maxlength="learnerNameMax" autocomplete="off" />
         </label>
         <div>
-          <button v-for="format in resultFormats" :key="format" class="button" @click="download(format)">
+          <button v-for="format in resultFormats" :key="format" class="button" @click="save(format)">
             Save as {{ format.toUpperCase() }}
           </button>
         </div>

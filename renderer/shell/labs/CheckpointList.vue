@@ -4,8 +4,8 @@ import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contrac
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
+import { saveLab } from '../files/save.ts'
 import { freeName, nameInput, vFocus } from './labs.ts'
-import { downloadLab } from './transfer.ts'
 
 const props = defineProps<{ lab: LabSummary; run: (change: () => Promise<unknown>) => Promise<boolean> }>()
 
@@ -17,7 +17,7 @@ const newName = computed({
   get: () => typedName.value ?? freeName('checkpoint', checkpoints.value),
   set: (value: string) => (typedName.value = value),
 })
-const notes = {
+const effects = {
   Restore: `Restarts the lab with this cluster and workspace. The present state is kept as “${undoCheckpoint}”.`,
   Delete: 'Permanently deletes this checkpoint.',
 }
@@ -37,9 +37,9 @@ function act(work: () => Promise<string>): void {
 
 function save(name: string): void {
   act(async () => {
-    await call('checkpoint.save', { name })
+    const { notes } = await call('checkpoint.save', { name })
     typedName.value = undefined
-    return `Saved “${name}”.`
+    return [`Saved “${name}”.`, ...notes].join(' ')
   })
 }
 
@@ -51,12 +51,13 @@ function confirm(restore: boolean, name: string): void {
   })
 }
 
-function download(name?: string): void {
+function exportLab(name?: string): void {
   act(async () => {
-    const file = `${props.lab.name}${name ? `-${name}` : ''}.orrery`
-    const skipped = await downloadLab(file, name)
-    const note = skipped.length > 0 ? ` Left out: ${skipped.join(', ')}.` : ''
-    return `${file} contains the lab's Secrets and private keys.${note}`
+    const saved = await saveLab(name)
+    if (!saved) return ''
+    const skipped = saved.skipped.length > 0 ? [`Left out: ${saved.skipped.join(', ')}.`] : []
+    const exported = `Exported to ${saved.file}. It contains the lab's Secrets and private keys.`
+    return [exported, ...saved.notes, ...skipped].join(' ')
   })
 }
 
@@ -72,7 +73,7 @@ function describe({ savedAt, bytes }: CheckpointSummary): string {
       <b class="name">Checkpoints</b>
       <input v-model="newName" class="field fact" aria-label="Checkpoint name" v-bind="nameInput" />
       <button class="button" :title="`orrery lab save ${lab.name} ${newName}`">Save checkpoint</button>
-      <button type="button" class="button" :title="`orrery lab export ${lab.name} FILE`" @click="download()">
+      <button type="button" class="button" :title="`orrery lab export ${lab.name} FILE`" @click="exportLab()">
         Export lab
       </button>
     </form>
@@ -84,7 +85,7 @@ function describe({ savedAt, bytes }: CheckpointSummary): string {
           {{ pending.action }}
         </button>
         <button v-focus class="button" @click="pending = undefined">Cancel</button>
-        <p>{{ notes[pending.action] }}</p>
+        <p>{{ effects[pending.action] }}</p>
       </template>
       <template v-else>
         <small class="second">{{ describe(each) }}</small>
@@ -98,7 +99,7 @@ function describe({ savedAt, bytes }: CheckpointSummary): string {
         <button
           class="button"
           :title="`orrery lab export ${lab.name} FILE --checkpoint ${each.name}`"
-          @click="download(each.name)"
+          @click="exportLab(each.name)"
         >
           Export
         </button>

@@ -13,7 +13,7 @@ describe('orrery serve with invalid arguments', () => {
 
   test.each([
     [['--bogus'], "Unknown option '--bogus'"],
-    [['extra'], 'cannot open extra: there is no such file or folder'],
+    [['extra'], 'cannot open extra: no such file or directory'],
     [[spec], 'a file opens in the window, so it cannot be used with --headless'],
     [['--port', 'x'], '--port must be a whole number from 0 to 65535, not "x"'],
     [['--port', '70000'], '--port must be a whole number from 0 to 65535, not "70000"'],

@@ -1,14 +1,4 @@
-export interface FileType {
-  readonly name: string
-  /** Without the dot. */
-  readonly extensions: readonly string[]
-}
-
-export interface SaveDialog {
-  readonly title: string
-  readonly fileName: string
-  readonly type: FileType
-}
+import type { FileType, SaveDialog } from '../../../preload/contract/files.ts'
 
 /** The desktop app's native dialogs. Each answers with nothing if it is cancelled. */
 export interface FileDialogs {
