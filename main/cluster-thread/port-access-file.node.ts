@@ -1,9 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { renamePathSync } from '../kernel/busy-files.node.ts'
+import { readSharedFile, updateSharedFile } from '../kernel/shared-file.node.ts'
 import { decodeText } from '../kernel/text-file.ts'
 
-const fileName = 'port-access.json'
+export const portAccessPathIn = (folder: string): string => join(folder, 'port-access.json')
 
 /** Whether a lab's port accepts the credentials that its cluster issues, besides the lab's own. */
 export interface PortAccess {
@@ -12,23 +11,41 @@ export interface PortAccess {
   readonly warned?: boolean
 }
 
+type StoredPortAccess = PortAccess & { readonly isDamaged?: true }
+
+const damaged: StoredPortAccess = { clusterCredentials: false, isDamaged: true }
+
 /** Undefined until the lab has been trusted or started. A damaged file closes the port. */
-export function readPortAccess(folder: string): PortAccess | undefined {
+export function readPortAccess(folder: string): StoredPortAccess | undefined {
   try {
-    const file = JSON.parse(decodeText(readFileSync(join(folder, fileName)))) as PortAccess
-    return { clusterCredentials: file.clusterCredentials === true, warned: file.warned === true }
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : { clusterCredentials: false }
+    return parse(readSharedFile(portAccessPathIn(folder)))
+  } catch {
+    return damaged
   }
 }
 
-export function writePortAccess(folder: string, access: PortAccess): void {
-  const path = join(folder, fileName)
-  writeFileSync(`${path}.new`, `${JSON.stringify(access)}\n`, { mode: 0o600, flush: true })
-  renamePathSync(`${path}.new`, path)
+/** `change` returns undefined to leave the file. `orrery lab trust` may change it while the lab runs. */
+export function updatePortAccess(folder: string, change: (access?: PortAccess) => PortAccess | undefined): void {
+  updateSharedFile(portAccessPathIn(folder), ({ bytes, setAside }) => {
+    const before = parse(bytes)
+    const after = change(before)
+    if (!after) return undefined
+    if (before?.isDamaged) setAside()
+    return `${JSON.stringify({ clusterCredentials: after.clusterCredentials, warned: after.warned })}\n`
+  })
 }
 
 export function copyPortAccess(from: string, to: string): void {
   const access = readPortAccess(from)
-  if (access) writePortAccess(to, access)
+  if (access) updatePortAccess(to, () => access)
+}
+
+function parse(bytes: Uint8Array | undefined): StoredPortAccess | undefined {
+  if (!bytes) return undefined
+  try {
+    const { clusterCredentials, warned } = JSON.parse(decodeText(bytes)) as Record<string, unknown>
+    return typeof clusterCredentials === 'boolean' ? { clusterCredentials, warned: warned === true } : damaged
+  } catch {
+    return damaged
+  }
 }

@@ -1,16 +1,14 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Settings } from '../../preload/contract/settings.ts'
+import { closesPort } from '../../preload/contract/settings.ts'
 import type { PortPolicy } from '../control-plane/apiserver/authn/host-access.ts'
-import { decodeText } from '../kernel/text-file.ts'
 import { untrustedFile } from './storage-layout.ts'
-import { readPortAccess, writePortAccess, type PortAccess } from './port-access-file.node.ts'
-
-const setting = 'labCredentialsOnly' satisfies keyof Settings
+import { readPortAccess, updatePortAccess, type PortAccess } from './port-access-file.node.ts'
+import { portSetting, readSettings } from './stored-settings.node.ts'
 
 const warning =
   "The lab's port accepts the cluster's tokens and certificates, so other users of this computer could use one that " +
-  `they know or guess. To refuse them, use "Access from this computer" in Settings, or set "${setting}": true in settings.json.`
+  `they know or guess. To refuse them, use "Access from this computer" in Settings, or set "${portSetting}": true in settings.json.`
 
 /** Reads its files at each question, because another process can change them while the lab runs. */
 export class StoredPortPolicy implements PortPolicy {
@@ -29,7 +27,8 @@ export class StoredPortPolicy implements PortPolicy {
 
   /** Gives a lab its policy at its first start with this file. */
   initialize(clusterCredentials: boolean): void {
-    if (!readPortAccess(this.#folder) && !this.#isUntrusted()) this.#save({ clusterCredentials })
+    if (!readPortAccess(this.#folder) && !this.#isUntrusted())
+      this.#save((access) => (access ? undefined : { clusterCredentials }))
   }
 
   acceptsClusterCredentials(): boolean {
@@ -41,7 +40,7 @@ export class StoredPortPolicy implements PortPolicy {
     if (this.#hasWarned || !this.acceptsClusterCredentials()) return
     this.#hasWarned = true
     if (readPortAccess(this.#folder)?.warned) return
-    this.#save({ clusterCredentials: true, warned: true })
+    this.#save((access = this.#unsaved) => (access?.clusterCredentials ? { ...access, warned: true } : undefined))
     this.#warn(warning)
   }
 
@@ -49,22 +48,15 @@ export class StoredPortPolicy implements PortPolicy {
     return existsSync(join(this.#folder, untrustedFile))
   }
 
-  /** A mistake in writing this setting must not leave the port open. */
   #isRefusedBySetting(): boolean {
-    let text: string | undefined
-    try {
-      text = decodeText(readFileSync(this.#settingsPath))
-      return ((JSON.parse(text) as Settings)[setting] ?? false) !== false
-    } catch {
-      return text?.includes(setting) ?? false
-    }
+    return closesPort(readSettings(this.#settingsPath).settings)
   }
 
-  #save(access: PortAccess): void {
+  #save(change: (access?: PortAccess) => PortAccess | undefined): void {
     try {
-      writePortAccess(this.#folder, access)
+      updatePortAccess(this.#folder, change)
     } catch {
-      this.#unsaved = access
+      this.#unsaved = change(this.#unsaved)
     }
   }
 }

@@ -3,7 +3,6 @@ import {
   existsSync,
   fdatasync,
   fdatasyncSync,
-  fsyncSync,
   fstatSync,
   fsync,
   mkdirSync,
@@ -18,6 +17,7 @@ import {
 } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { syncDirectorySync } from './replace-file.node.ts'
 import { removePathSync, renamePath, renamePathSync } from './busy-files.node.ts'
 import type { DiskBacking } from './disk.ts'
 
@@ -265,16 +265,6 @@ export class FileBacking implements DiskBacking {
     const target = resolve(this.#directory, path)
     if (!target.startsWith(this.#directory + sep)) throw new Error(`path ${path} leaves the disk's directory`)
     return target
-  }
-}
-
-export function syncDirectorySync(directory: string): void {
-  if (process.platform === 'win32') return
-  const descriptor = openSync(directory, 'r')
-  try {
-    fsyncSync(descriptor)
-  } finally {
-    closeSync(descriptor)
   }
 }
 

@@ -21,10 +21,62 @@ export interface Settings {
   readonly layout?: Readonly<Record<string, number | boolean | string>>
 }
 
+type ListName = 'allowedDownloads' | 'expectedDenials'
+
+/**
+ * Null removes a key. `layout` and the lists change by entry, so that windows keep each other's entries: null removes
+ * one, and true adds one to a list.
+ */
+export type SettingsChange = { readonly [K in Exclude<keyof Settings, ListName | 'layout'>]?: Settings[K] | null } & {
+  readonly [K in ListName]?: Settings[K] | Readonly<Record<string, true | null>> | null
+} & { readonly layout?: Readonly<Record<string, number | boolean | string | null>> | null }
+
+export const isListName = (key: string): key is ListName => key === 'allowedDownloads' || key === 'expectedDenials'
+
+/** Any value but false closes it, so that a mistake leaves the port closed. */
+export const closesPort = (settings: Settings): boolean => (settings.labCredentialsOnly ?? false) !== false
+
+export function changedSettings(settings: Settings, change: SettingsChange): Settings {
+  return merged(settings, change, (key, old, value) => {
+    if (!isRecord(value)) return value
+    if (key === 'layout') return merged(isRecord(old) ? old : {}, value)
+    if (!isListName(key)) return value
+    const kept = [old ?? []].flat().filter((entry) => typeof entry !== 'string' || !Object.hasOwn(value, entry))
+    return [...kept, ...Object.keys(value).filter((entry) => value[entry])]
+  })
+}
+
+/** One change that has the effect of both. */
+export function combinedChange(first: SettingsChange, second: SettingsChange): SettingsChange {
+  const both: Record<string, unknown> = { ...first }
+  for (const [key, value] of Object.entries<unknown>(second)) {
+    const old = both[key]
+    both[key] = isRecord(old) && isRecord(value) ? { ...old, ...value } : value
+  }
+  return both
+}
+
+function merged(
+  before: object,
+  change: object,
+  valueOf = (_key: string, _old: unknown, value: unknown): unknown => value,
+): Record<string, unknown> {
+  const after: Record<string, unknown> = { ...before }
+  for (const [key, value] of Object.entries(change)) {
+    if (value === null) delete after[key]
+    else if (key !== '__proto__') after[key] = valueOf(key, after[key], value)
+  }
+  return after
+}
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
 export interface SettingsCalls {
-  /** Merges the changes (null removes a key), saves them, and returns all settings. */
+  /** Saves the change, and returns all settings. */
   'settings.set': {
-    readonly argument: { readonly [K in keyof Settings]: Settings[K] | null }
+    readonly argument: SettingsChange
     readonly result: Settings
   }
 }

@@ -5,7 +5,7 @@ import type { LabState } from '../../preload/contract/lab.ts'
 import type { MachineryView, MessageBatch, MessageFlow, PathEnd } from '../../preload/contract/observe.ts'
 import { serveWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
-import type { Settings } from '../../preload/contract/settings.ts'
+import { changedSettings, type Settings } from '../../preload/contract/settings.ts'
 import type { TerminalEvent, TerminalSession } from '../../preload/contract/terminal.ts'
 import type { TimeState } from '../../preload/contract/time.ts'
 import type { FakeCluster } from './fake-cluster.ts'
@@ -329,7 +329,7 @@ export function fakeLab(
         moreOthers: 0,
       }),
       'settings.set': (change) => {
-        settings = { ...settings, ...(change as Settings) }
+        settings = changedSettings(settings, change)
         for (const listener of settingsListeners) listener(settings)
         return settings
       },

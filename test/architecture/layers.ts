@@ -407,6 +407,7 @@ export const layers: readonly Layer[] = [
       'main/cluster-thread/thread.ts',
       'main/cluster-thread/storage-layout.ts',
       'main/cluster-thread/port-access-file.node.ts',
+      'main/cluster-thread/stored-settings.node.ts',
       'main/console/console-services.ts',
       'main/console/console-sessions.ts',
       'main/console/headless-cluster.node.ts',

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto'
-import { existsSync, mkdirSync, promises as fs, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, promises as fs, readFileSync, statSync } from 'node:fs'
 import { delimiter, dirname, join, resolve, sep } from 'node:path'
 import type { KubectlConnector } from './connector.ts'
-import { renamePathSync } from '../../kernel/busy-files.node.ts'
+import { followLinks, replaceFile } from '../../kernel/replace-file.node.ts'
 import type { Environment } from '../streams.ts'
 import { processEnvironment, processStreams } from '../process-streams.node.ts'
 import { CliError } from '../common/cli-error.ts'
@@ -36,11 +36,9 @@ const configFiles: ConfigFiles = {
   exists: existsSync,
   read: (path) => readFileSync(path),
   replace(given, text) {
-    // Renaming over a symbolic link would replace the link.
-    const path = existsSync(given) ? realpathSync(given) : given
+    const path = followLinks(given)
     mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(`${path}.new`, text, { mode: 0o600 })
-    renamePathSync(`${path}.new`, path)
+    replaceFile(path, text)
   },
   resolve: lookupPath,
   folderOf: dirname,

@@ -4,8 +4,9 @@ import type {
   DownloadRule,
   DownloadsState,
 } from '../../../preload/contract/downloads.ts'
+import type { Settings } from '../../../preload/contract/settings.ts'
 import type { DownloadRequest } from '../../kernel/downloads.ts'
-import { SettingsFile } from '../store/settings-file.ts'
+import type { SettingsFile } from '../store/settings-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { coversRedirect, parseOrigin, redirectHostsOf, webUrl } from './origins.ts'
 import { Refusal } from './refusal.ts'
@@ -14,7 +15,7 @@ export interface ConsentOptions {
   readonly allow: readonly string[]
   readonly mirrors: ReadonlyMap<string, string>
   /** The settings file that keeps "always" rules. */
-  readonly settingsPath?: string
+  readonly settings?: SettingsFile
   readonly isUntrusted: () => boolean
 }
 
@@ -105,8 +106,8 @@ export class Consent {
 
   allow(texts: readonly string[], scope: 'session' | 'always'): void {
     const origins = texts.map(parseOrigin)
-    const isSaved = scope === 'always' && this.#options.settingsPath !== undefined
-    if (isSaved) this.#save([...new Set([...this.#saved(), ...origins])])
+    const isSaved = scope === 'always' && this.#options.settings !== undefined
+    if (isSaved) this.#save((saved) => [...new Set([...saved, ...origins])])
     for (const origin of origins) {
       if (!isSaved || this.#options.isUntrusted()) this.#session.add(origin)
       this.#denied.delete(origin)
@@ -116,8 +117,7 @@ export class Consent {
   }
 
   revoke(origin: string): void {
-    const saved = this.#saved()
-    if (saved.includes(origin)) this.#save(saved.filter((each) => each !== origin))
+    if (this.#saved().includes(origin)) this.#save((saved) => saved.filter((each) => each !== origin))
     this.#session.delete(origin)
     this.#denied.delete(origin)
     for (const origins of this.#byCommand.values()) origins.delete(origin)
@@ -177,14 +177,11 @@ export class Consent {
 
   /** Read each time: the processes of other labs share the file. */
   #saved(): string[] {
-    const { settingsPath } = this.#options
-    const saved: unknown = settingsPath && new SettingsFile(settingsPath).get().allowedDownloads
-    const isOrigin = (each: unknown): each is string => typeof each === 'string' && webUrl(each)?.origin === each
-    return Array.isArray(saved) ? saved.filter(isOrigin) : []
+    return originsIn(this.#options.settings?.get() ?? {})
   }
 
-  #save(allowedDownloads: readonly string[]): void {
-    new SettingsFile(this.#options.settingsPath!).set({ allowedDownloads })
+  #save(change: (saved: readonly string[]) => string[]): void {
+    this.#options.settings?.update((saved) => ({ allowedDownloads: change(originsIn(saved)) }))
   }
 
   #changed(): void {
@@ -192,4 +189,9 @@ export class Consent {
     const { state } = this
     for (const listener of this.#windows) listener(state)
   }
+}
+
+function originsIn({ allowedDownloads }: Settings): string[] {
+  const isOrigin = (each: unknown): each is string => typeof each === 'string' && webUrl(each)?.origin === each
+  return Array.isArray(allowedDownloads) ? allowedDownloads.filter(isOrigin) : []
 }

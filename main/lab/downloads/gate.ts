@@ -1,5 +1,6 @@
 import type { Downloader, DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
 import { DownloadCache } from './cache.ts'
+import { SettingsFile } from '../store/settings-file.ts'
 import { Consent } from './consent.ts'
 import type { Fetcher, FetcherOptions } from './fetcher.ts'
 import { parseMirrorUrl, parseOrigin } from './origins.ts'
@@ -15,6 +16,8 @@ export interface DownloadFlags {
 export interface GateOptions extends DownloadFlags, Pick<FetcherOptions, 'transport' | 'limits'> {
   readonly cacheFolder?: string
   readonly settingsPath?: string
+  /** Told when saving a rule replaces a damaged settings file. */
+  readonly warn?: (message: string) => void
   readonly isUntrusted?: () => boolean
 }
 
@@ -31,7 +34,8 @@ export class DownloadGate {
     const mirrors = new Map(
       Object.entries(options.mirrors ?? {}).map(([origin, url]) => [parseOrigin(origin), parseMirrorUrl(url)]),
     )
-    this.consent = new Consent({ allow: (options.allow ?? []).map(parseOrigin), mirrors, settingsPath, isUntrusted })
+    const settings = settingsPath === undefined ? undefined : new SettingsFile(settingsPath, options.warn)
+    this.consent = new Consent({ allow: (options.allow ?? []).map(parseOrigin), mirrors, settings, isUntrusted })
     this.cache = cacheFolder === undefined ? undefined : new DownloadCache(cacheFolder)
     this.#fetcherOptions = { consent: this.consent, cache: this.cache, mirrors, transport, limits }
   }

@@ -1,7 +1,6 @@
-import { randomUUID } from 'node:crypto'
 import * as fs from 'node:fs'
-import { dirname, resolve } from 'node:path'
-import { renamePathSync } from '../../kernel/busy-files.node.ts'
+import { dirname } from 'node:path'
+import { followLinks, replaceFile } from '../../kernel/replace-file.node.ts'
 import { mergeKubeconfig } from './kubeconfig-merge.ts'
 import { readTextFile } from '../host/read-text-file.ts'
 
@@ -19,7 +18,7 @@ export function mergeKubeconfigFile(path: string, labKubeconfig: string, lab: st
     withLock(`${path}.lock`, () => {
       const existing = fs.existsSync(target) ? readTextFile(target) : ''
       if (/[\0\ufffd]/.test(existing)) throw new Error('the file is not UTF-8 or UTF-16 text')
-      replaceFile(target, mergeKubeconfig(existing, labKubeconfig, lab), stats)
+      replaceFile(target, mergeKubeconfig(existing, labKubeconfig, lab), { flush: true, like: stats })
     })
   } catch (error) {
     throw new Error(`cannot update the kubeconfig ${path}: ${(error as Error).message}`, { cause: error })
@@ -32,13 +31,6 @@ function checkWritable(path: string, stats: fs.Stats): void {
   // A rename would replace a read-only file without complaint.
   if ((stats.mode & 0o222) === 0) throw new Error('the file is read-only')
   fs.accessSync(path, fs.constants.W_OK)
-}
-
-/** Like realpath, but the last target need not exist yet. */
-function followLinks(path: string): string {
-  if (fs.existsSync(path)) return fs.realpathSync.native(path)
-  if (!fs.lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return path
-  return followLinks(resolve(fs.realpathSync(dirname(path)), fs.readlinkSync(path)))
 }
 
 /** kubectl and kind take the same lock file. */
@@ -59,20 +51,5 @@ function withLock(lock: string, action: () => void): void {
     action()
   } finally {
     fs.rmSync(lock, { force: true })
-  }
-}
-
-function replaceFile(path: string, text: string, previous: fs.Stats | undefined): void {
-  const temporary = `${path}.${randomUUID()}.tmp`
-  try {
-    fs.writeFileSync(temporary, text, { flag: 'wx', mode: 0o600, flush: true })
-    if (previous) {
-      // Under sudo, the file must still belong to its user.
-      if (process.getuid?.() === 0) fs.chownSync(temporary, previous.uid, previous.gid)
-      fs.chmodSync(temporary, previous.mode & 0o777)
-    }
-    renamePathSync(temporary, path)
-  } finally {
-    fs.rmSync(temporary, { force: true })
   }
 }

@@ -22,8 +22,9 @@ import { prepareFolder } from '../store/prepare-folder.ts'
 import { addSamples, declineSamples } from '../store/samples.ts'
 import { removeLeftovers } from '../store/leftovers.ts'
 import { createTemporaryFolder, removeAbandonedFolders, removeTemporaryFolder } from '../store/temporary-folder.ts'
-import { settingsPathIn, settingsWarning } from '../store/settings-file.ts'
+import { settingsPathIn } from '../store/settings-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
+import { fileWarnings, watchEditableFiles, type EditableFiles } from './file-warnings.ts'
 import { Watchdog } from './watchdog.ts'
 import { initCommand } from '../specs/templates.ts'
 
@@ -94,6 +95,8 @@ export class Lab {
   #bridge: Bridge | undefined
   #stopping: Promise<void> | undefined
   #terminated: Promise<unknown> | undefined
+  #fileWarnings: readonly string[] = []
+  #unwatchFiles: (() => void) | undefined
   #unlock: (() => void) | undefined
   #error: Error | undefined
   #origin: Lab['origin']
@@ -110,6 +113,7 @@ export class Lab {
       ...options.downloads,
       cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
       settingsPath: settingsPathIn(options.home),
+      warn: (message) => this.warn(message),
       isUntrusted: () =>
         options.untrustedLesson === true || options.replay === true || existsSync(join(this.folder, untrustedFile)),
     })
@@ -189,6 +193,7 @@ export class Lab {
   release(): void {
     this.#unlock?.()
     this.#unlock = undefined
+    this.#unwatchFiles?.()
   }
 
   /** Starts the cluster. Resolves when it is ready or degraded; rejects with LabUsageError or what broke. */
@@ -196,14 +201,12 @@ export class Lab {
     if (this.origin) return Promise.resolve(this.#state)
     this.#error = this.#origin = undefined
     this.#state = { ...this.#state, warnings: undefined, crashed: undefined }
+    this.#fileWarnings = []
     try {
       removeAbandonedFolders()
       this.acquire()
-      const warnings = [
-        this.#inFolder(() => prepareFolder(this.folder)),
-        this.#settingsPath && settingsWarning(this.#settingsPath),
-      ]
-      for (const warning of warnings) if (warning) this.warn(warning)
+      const warning = this.#inFolder(() => prepareFolder(this.folder))
+      if (warning) this.warn(warning)
       if (this.options.exam) this.#inFolder(() => mkdirSync(this.workspace, { recursive: true }))
       else this.#inFolder(() => addSamples(this.folder, this.options.product))
       return this.#startThread(launchedAt, true)
@@ -239,6 +242,7 @@ export class Lab {
   }
 
   #startThread(launchedAt: number, reusePort: boolean, branch?: FastForward): Promise<LabState> {
+    this.#watchFiles()
     const kept = readLabFile(this.folder)
     const spec = kept?.spec ?? this.options.spec
     const options: ThreadOptions = {
@@ -399,8 +403,32 @@ export class Lab {
 
   /** Shows a problem that does not stop the lab, once. */
   warn(message: string): void {
+    // The message may be that a damaged file was replaced.
+    this.#checkFiles()
     const { warnings = [] } = this.#state
     if (!warnings.includes(message)) this.#update({ warnings: [...warnings, message].slice(-warningsMax) })
+  }
+
+  #watchFiles(): void {
+    const files = this.#editableFiles
+    this.#unwatchFiles?.()
+    this.#unwatchFiles = files && watchEditableFiles(files, () => this.#checkFiles())
+    this.#checkFiles()
+  }
+
+  /** A warning about a damaged file is shown for as long as it is true. */
+  #checkFiles(): void {
+    const files = this.#editableFiles
+    const [before, now] = [this.#fileWarnings, files ? fileWarnings(files) : []]
+    if (before.join() === now.join()) return
+    this.#fileWarnings = now
+    const others = (this.#state.warnings ?? []).filter((warning) => !before.includes(warning))
+    this.#update({ warnings: [...others, ...now].slice(-warningsMax) })
+  }
+
+  get #editableFiles(): EditableFiles | undefined {
+    const [settingsPath, { name, ephemeral }] = [this.#settingsPath, this.options]
+    return settingsPath ? { settingsPath, folder: this.folder, labName: ephemeral ? undefined : name } : undefined
   }
 
   /** Lessons and replays do not depend on the user's settings. */

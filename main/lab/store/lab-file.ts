@@ -1,7 +1,6 @@
-import { existsSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { renamePathSync } from '../../kernel/busy-files.node.ts'
-import { syncDirectorySync } from '../../kernel/disk.node.ts'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFile } from '../../kernel/replace-file.node.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { versionNamed } from '../../cluster/spec/version-spec.ts'
 import type { Pki } from '../../cluster-thread/thread.ts'
@@ -71,9 +70,7 @@ export function writeLabFile(folder: string, file: LabFile): void {
   )
 }
 
-/** Replaces a file atomically; only the user can read it. */
+/** Replaces a file that only this process writes, such as a locked lab's. For others, use `updateSharedFile`. */
 export function writePrivate(path: string, text: string, flush = false): void {
-  writeFileSync(`${path}.new`, text, { mode: 0o600, flush })
-  renamePathSync(`${path}.new`, path)
-  if (flush) syncDirectorySync(dirname(path))
+  replaceFile(path, text, { flush })
 }

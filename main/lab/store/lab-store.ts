@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
-import { readPortAccess, writePortAccess } from '../../cluster-thread/port-access-file.node.ts'
+import { readPortAccess, updatePortAccess } from '../../cluster-thread/port-access-file.node.ts'
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -75,7 +75,7 @@ export class LabStore {
   /** Allows outside calls, and the cluster's credentials at the port. Needs no lock: a running lab checks each time. */
   async trust(name: string): Promise<void> {
     const folder = this.folderOf(name)
-    writePortAccess(folder, { ...readPortAccess(folder), clusterCredentials: true })
+    updatePortAccess(folder, (access) => ({ ...access, clusterCredentials: true }))
     await rm(join(folder, untrustedFile), { force: true })
   }
 

@@ -1,14 +1,7 @@
-import { closeSync, constants, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
-import { uptime } from 'node:os'
+import { closeSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { isLive, openClaimFile, type OpenClaim } from '../../kernel/claim-file.node.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-
-/** Allows for clock adjustments when the boot time is derived from the uptime. */
-const bootToleranceMs = 60_000
-/** libuv's UV_FS_O_EXLOCK: on Windows, the file cannot be opened again until it is closed. */
-const denySharing = 0x1000_0000
-/** Replaces the start time on Windows, where Fast Startup keeps the uptime across a shutdown. */
-const heldOpen = 'held'
 
 const releases = new Set<() => void>()
 
@@ -43,12 +36,9 @@ export function lockLab(home: string, name: string): () => void {
 }
 
 /** Writes this process's claim file, and leaves it open. */
-export function openClaim(home: string, name: string): { readonly path: string; readonly file: number } {
-  const isWindows = process.platform === 'win32'
-  const identity = isWindows ? heldOpen : (startTimeOf(process.pid) ?? 'unknown')
-  const path = join(home, 'locks', `${name}.${process.pid}.${identity}`)
+export function openClaim(home: string, name: string): OpenClaim {
   mkdirSync(join(home, 'locks'), { recursive: true })
-  return { path, file: openSync(path, constants.O_CREAT | constants.O_WRONLY | (isWindows ? denySharing : 0)) }
+  return openClaimFile(join(home, 'locks', name))
 }
 
 /** Whether there are claims, and all their processes have ended. */
@@ -75,38 +65,4 @@ function claimsOn(home: string, name: string): Claim[] {
     const path = join(folder, file)
     return lab === name ? [{ pid: Number(pid), path, live: isLive(Number(pid), startTime!, path) }] : []
   })
-}
-
-function isLive(pid: number, startTime: string, path: string): boolean {
-  try {
-    process.kill(pid, 0)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EPERM') return false
-  }
-  if (startTime === heldOpen) return isHeldOpen(path)
-  // Process IDs are reused: compare start times, or at least rule out a claim from before the last boot.
-  const actual = startTimeOf(pid)
-  if (actual !== undefined) return actual === startTime
-  const claimedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
-  return claimedAt > Date.now() - uptime() * 1000 - bootToleranceMs
-}
-
-function isHeldOpen(path: string): boolean {
-  try {
-    closeSync(openSync(path, 'r'))
-    return false
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code !== 'ENOENT'
-  }
-}
-
-/** Linux only: `starttime` of proc_pid_stat(5). */
-function startTimeOf(pid: number): string | undefined {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-    return fields[0] === 'Z' ? 'exited' : fields[19]
-  } catch {
-    return undefined
-  }
 }

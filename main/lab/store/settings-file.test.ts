@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -49,4 +49,44 @@ test('a file in Windows-1252 is used, and a change keeps a copy of it', () => {
   const warnings: string[] = []
   expect(new SettingsFile(path, (message) => warnings.push(message)).set({ speed: 2 }).theme).toBe('dark')
   expect(readFileSync(/not UTF-8 \(moved to (.*)\)/.exec(warnings[0]!)![1]!)).toEqual(bytes)
+})
+
+test("a save keeps another process's changes, removals and entries", () => {
+  new SettingsFile(path).set({ theme: 'dark', layout: { a: 1, b: 1 }, expectedDenials: ['x', 'y'] })
+  const [one, two] = [new SettingsFile(path), new SettingsFile(path)]
+  one.set({ theme: null, layout: { a: 2, b: null }, expectedDenials: { x: null, one: true } })
+  expect(two.set({ layout: { c: 3 }, expectedDenials: ['x', 'two'] })).toEqual({
+    layout: { a: 2, c: 3 },
+    expectedDenials: ['one', 'two'],
+  })
+  expect(one.get()).toEqual(two.get())
+})
+
+test.each([
+  ['a stray comma', Buffer.from('{"labCredentialsOnly": true,}')],
+  ['a list', Buffer.from('[{"labCredentialsOnly": true}]')],
+  ['UTF-16 without a mark', Buffer.from('{"labCredentialsOnly": true}', 'utf16le')],
+])('%s keeps the port closed after a save, and the warnings say so', (_, bytes) => {
+  const warnings: string[] = []
+  const file = new SettingsFile(path, (message) => warnings.push(message))
+  file.set({ labCredentialsOnly: false })
+  writeFileSync(path, bytes)
+  expect(settingsWarning(path)).toContain('except that the port stays closed')
+  expect(new SettingsFile(path).get()).toEqual({ labCredentialsOnly: true })
+  file.set({ welcomed: true })
+  expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ labCredentialsOnly: true, welcomed: true })
+  expect(readFileSync(/moved to (.*)\).*the port stays closed/.exec(warnings[0]!)![1]!)).toEqual(bytes)
+  expect(file.set({ labCredentialsOnly: false }).labCredentialsOnly).toBe(false)
+})
+
+test('a file that is damaged while Orrery runs gets its settings back, but not its permissions', () => {
+  const file = new SettingsFile(path)
+  file.set({ theme: 'dark', allowedDownloads: ['https://example.com'] })
+  writeFileSync(path, '{"theme": "dark",}')
+  expect(file.set({ speed: 2 })).toEqual({ theme: 'dark', speed: 2 })
+})
+
+test('a file that cannot be read at all closes the port', () => {
+  mkdirSync(path, { recursive: true })
+  expect(settingsWarning(path)).toMatch(/cannot be read \(EISDIR.*the port stays closed/)
 })

@@ -1,71 +1,104 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { renamePathSync } from '../../kernel/busy-files.node.ts'
-import type { Settings } from '../../../preload/contract/settings.ts'
-import { decodeText, decodeTextStrictly } from '../../kernel/text-file.ts'
-import { writePrivate } from './lab-file.ts'
+import { join } from 'node:path'
+import { changedSettings, closesPort, isListName, type Settings } from '../../../preload/contract/settings.ts'
+import { parseSettings, portSetting, readSettings } from '../../cluster-thread/stored-settings.node.ts'
+import { updateSharedFile } from '../../kernel/shared-file.node.ts'
+import { decodeTextStrictly } from '../../kernel/text-file.ts'
 
 const bytesMax = 64 * 1024
+const portStaysClosed = "the port stays closed to the cluster's credentials"
+
+type Changes = Readonly<Record<string, unknown>>
 
 export const settingsPathIn = (home: string): string => join(home, 'settings.json')
 
-/** The user's settings, kept as JSON. A damaged file counts as empty and is moved aside at the next change. */
+/** The user's settings, which the processes of all labs share. A damaged file is set aside at the next change. */
 export class SettingsFile {
   readonly #path: string
   readonly #listeners = new Set<(settings: Settings) => void>()
-  #settings: Settings
   readonly #warn: ((message: string) => void) | undefined
+  /** What callers were told last. */
+  #reported: Settings = {}
+  #lastSound: Settings = {}
 
   constructor(path: string, warn?: (message: string) => void) {
     this.#warn = warn
     this.#path = path
-    this.#settings = read(path) ?? {}
+    this.get()
   }
 
   get(): Settings {
-    return this.#settings
+    const { settings, problem } = readSettings(this.#path)
+    if (!problem) this.#lastSound = settings
+    if (JSON.stringify(settings) !== JSON.stringify(this.#reported)) this.#report(settings)
+    return settings
   }
 
-  /** Merges; a key set to null is removed. Throws when the result is too large to keep. */
-  set(changes: Readonly<Record<string, unknown>>): Settings {
-    // Read again: the processes of other labs share the file.
-    const merged: Record<string, unknown> = { ...this.#settings, ...read(this.#path) }
-    for (const [key, value] of Object.entries(changes)) {
-      if (value === null) delete merged[key]
-      else if (key !== '__proto__') merged[key] = value
+  /** Saves a `SettingsChange`. Throws when the result is too large to keep. */
+  set(changes: Changes): Settings {
+    // A whole list stands for what the caller added and removed, so that another process's entries stay.
+    const edits = Object.entries(changes).map(([key, value]): [string, unknown] =>
+      isListName(key) && Array.isArray(value)
+        ? [key, listEdit([this.#reported[key] ?? []].flat(), value as string[])]
+        : [key, value],
+    )
+    return this.update(() => Object.fromEntries(edits))
+  }
+
+  /** Like `set`, for changes that depend on what is saved. No other process writes in between. */
+  update(changesTo: (saved: Settings) => Changes): Settings {
+    let result: Settings = {}
+    let aside: string | undefined
+    updateSharedFile(this.#path, ({ bytes, setAside }) => {
+      const { settings, problem } = parseSettings(this.#path, bytes)
+      // The damage may come from an edit that took a permission back.
+      const saved = problem
+        ? { ...changedSettings(this.#lastSound, { allowedDownloads: null }), ...settings }
+        : settings
+      result = changedSettings(saved, changesTo(saved))
+      const text = `${JSON.stringify(result, null, 2)}\n`
+      if (text.length > bytesMax)
+        throw new Error(`the settings take ${text.length} bytes, over the limit of ${bytesMax}`)
+      // A file that is not UTF-8 is used, but cannot be written back without loss.
+      if (bytes && (problem || !isUnicode(bytes))) aside = setAside()
+      return text
+    })
+    this.#report((this.#lastSound = result))
+    if (aside) {
+      const port = closesPort(result) ? `; ${portStaysClosed}, because "${portSetting}" is set` : ''
+      this.#warn?.(`the settings file was damaged or not UTF-8 (moved to ${aside}), and a new one was saved${port}`)
     }
-    const text = `${JSON.stringify(merged, null, 2)}\n`
-    if (text.length > bytesMax) throw new Error(`the settings take ${text.length} bytes, over the limit of ${bytesMax}`)
-    mkdirSync(dirname(this.#path), { recursive: true })
-    // A file that is not UTF-8 is used, but cannot be written back without loss.
-    if (existsSync(this.#path) && !read(this.#path, decodeTextStrictly)) {
-      const aside = `${this.#path}.damaged-${Date.now()}`
-      renamePathSync(this.#path, aside)
-      this.#warn?.(`the settings file was damaged or not UTF-8 (moved to ${aside})`)
-    }
-    writePrivate(this.#path, text)
-    this.#settings = merged as Settings
-    for (const listener of this.#listeners) listener(this.#settings)
-    return this.#settings
+    return result
   }
 
   onChange(listener: (settings: Settings) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
+
+  #report(settings: Settings): void {
+    this.#reported = settings
+    for (const listener of this.#listeners) listener(settings)
+  }
 }
 
-/** For a file that exists and cannot be used. It quotes nothing, because the file may hold secrets. */
+/** For a file that exists and cannot be used. */
 export function settingsWarning(path: string): string | undefined {
-  if (!existsSync(path) || read(path)) return undefined
-  return `${path} cannot be read as a JSON object, so the default settings apply; repair or delete it`
+  const { settings, problem } = readSettings(path)
+  const port = closesPort(settings) ? `, except that ${portStaysClosed}` : ''
+  return problem && `${problem}, so the default settings apply${port}; repair or delete it`
 }
 
-function read(path: string, decode: (bytes: Uint8Array) => string = decodeText): Settings | undefined {
+function listEdit(before: readonly string[], after: readonly string[]): Changes {
+  const removed = before.filter((entry) => !after.includes(entry)).map((entry) => [entry, null] as const)
+  const added = after.filter((entry) => !before.includes(entry)).map((entry) => [entry, true] as const)
+  return Object.fromEntries<true | null>([...removed, ...added])
+}
+
+function isUnicode(bytes: Uint8Array): boolean {
   try {
-    const value: unknown = JSON.parse(decode(readFileSync(path)))
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Settings) : undefined
+    decodeTextStrictly(bytes)
+    return true
   } catch {
-    return undefined
+    return false
   }
 }

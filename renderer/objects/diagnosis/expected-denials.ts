@@ -20,7 +20,11 @@ export function useExpectedDenials(): ExpectedDenials {
     set(denials, isExpected) {
       const entries = [...new Set(denials.map(entryOf))]
       const others = all().filter((entry) => !entries.includes(entry))
-      settings.set({ expectedDenials: [...others, ...(isExpected ? entries : [])].slice(-expectedMax) })
+      const oldest = isExpected ? [...others, ...entries].slice(0, -expectedMax) : []
+      const edit: Record<string, true | null> = {}
+      for (const entry of entries) edit[entry] = isExpected || null
+      for (const entry of oldest) edit[entry] = null
+      settings.set({ expectedDenials: edit })
     },
   }
 }

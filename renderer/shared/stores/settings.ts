@@ -1,6 +1,11 @@
 import { defineStore } from 'pinia'
-import { computed, ref, watch, watchEffect } from 'vue'
-import type { Settings } from '../../../preload/contract/settings.ts'
+import { computed, onScopeDispose, ref, shallowRef, watch, watchEffect } from 'vue'
+import {
+  changedSettings,
+  combinedChange,
+  type Settings,
+  type SettingsChange,
+} from '../../../preload/contract/settings.ts'
 import { call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { reportFailure } from './report-failure.ts'
@@ -11,15 +16,16 @@ export const defaultHeights = { traffic: 172, terminal: 228 } as const
 /** The user's settings. Changes apply immediately, and the lab saves them shortly after. */
 export const useSettings = defineStore('settings', () => {
   const { value: saved } = useLatest('settings.state', () => null)
-  const changes = ref<{ [K in keyof Settings]: Settings[K] | null }>({})
-  const all = computed<Settings>(() => ({ ...saved.value, ...(changes.value as Settings) }))
+  const changes = shallowRef<SettingsChange>({})
+  const all = computed<Settings>(() => changedSettings(saved.value ?? {}, changes.value))
   const systemDark = useMedia('(prefers-color-scheme: dark)')
   const systemReduced = useMedia('(prefers-reduced-motion: reduce)')
   const notSaved = reportFailure('Settings were not saved')
   let timer: ReturnType<typeof setTimeout> | undefined
+  onScopeDispose(() => clearTimeout(timer))
 
-  const set = (change: { [K in keyof Settings]: Settings[K] | null }): void => {
-    changes.value = { ...changes.value, ...change }
+  const set = (change: SettingsChange): void => {
+    changes.value = combinedChange(changes.value, change)
     clearTimeout(timer)
     // Only layout changes are debounced, because dragging produces many. Others are saved immediately, in case the user
     // quits.
@@ -58,7 +64,7 @@ export const useSettings = defineStore('settings', () => {
       get: () => value.value,
       set: (next) => {
         value.value = next
-        set({ layout: { ...saved.value?.layout, ...changes.value.layout, [key]: next } })
+        set({ layout: { [key]: next } })
       },
     })
   }

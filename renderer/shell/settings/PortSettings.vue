@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { closesPort } from '../../../preload/contract/settings.ts'
 import Panel from '../../shared/design/Panel.vue'
 import { useSettings } from '../../shared/stores/settings.ts'
 
@@ -15,7 +16,7 @@ const settings = useSettings()
       <label>
         <input
           type="checkbox"
-          :checked="Boolean(settings.all.labCredentialsOnly)"
+          :checked="closesPort(settings.all)"
           @change="settings.set({ labCredentialsOnly: ($event.target as HTMLInputElement).checked })"
         />
         In every lab, accept only the credentials that the lab's own keys signed

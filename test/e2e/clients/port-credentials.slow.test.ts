@@ -65,6 +65,26 @@ test('a new lab accepts them, says so once, and refuses them while the setting i
   expect(lab!.stderr()).not.toMatch(warning)
 })
 
+test('damaged files keep the port closed, and the warnings follow what applies', async () => {
+  await start('new')
+  const bridge = await connectBridge(lab!.facts.window!)
+  const warnings = () => expect.poll(async () => (await stateOf(bridge)).warnings ?? [], { timeout: 30_000 })
+  writeFileSync(join(home, 'settings.json'), '{"labCredentialsOnly": true,}')
+  await warnings().toEqual([expect.stringMatching(/the port stays closed.*repair or delete it/)])
+  await bridge.call('settings.set', { welcomed: true })
+  const moved = expect.stringMatching(/moved to .*the port stays closed/) as string
+  expect((await stateOf(bridge)).warnings).toEqual([moved])
+  expect(await credentials()).toEqual(closedPort)
+  await bridge.call('settings.set', { labCredentialsOnly: null })
+  const [access, sound] = [join(home, 'labs/new/port-access.json'), '{"clusterCredentials":true,"warned":true}']
+  writeFileSync(access, sound.slice(1))
+  await warnings().toEqual([moved, expect.stringContaining('port-access.json is damaged')])
+  expect(await credentials()).toEqual(closedPort)
+  writeFileSync(access, sound)
+  await warnings().toEqual([moved])
+  expect(await credentials()).toEqual(openPort)
+})
+
 test('a branch replays admitted and refused requests, and keeps the policy', async () => {
   await start('new')
   const printed = await onNode(readScript)

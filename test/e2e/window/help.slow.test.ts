@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -85,9 +85,12 @@ describe('Help in the browser', () => {
   })
 
   test('diagnostics contain versions and the log, and no credentials', async () => {
-    // The failed save logs the file's name, and the damaged file contains a secret.
-    mkdirSync(join(lab.home, 'settings.json.new'))
-    writeFileSync(join(lab.home, 'settings.json'), '{"token": "PLANTED')
+    // The warning and the failed save log the file's name, and the damaged file contains a secret.
+    const settings = join(lab.home, 'settings.json')
+    writeFileSync(settings, '{"token": "PLANTED')
+    await page.getByText('cannot be read as a JSON object').waitFor()
+    rmSync(settings)
+    mkdirSync(settings)
     await page.getByRole('button', { name: 'Collapse the sidebar' }).click()
     await page.getByText('Settings were not saved').waitFor()
     await fromPalette('Copy diagnostics')

@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import * as v from 'valibot'
-import { writePrivate } from '../../store/lab-file.ts'
+import { updateSharedFile } from '../../../kernel/shared-file.node.ts'
 import { readProgress } from '../progress/read-progress.ts'
 
 const version = 1
@@ -49,25 +49,29 @@ export class CardProgressFile {
     return readProgress(this.#path, schema, version)
   }
 
-  /** Reads the file again first, because other Orrery processes share it. */
   recordCard(id: string, update: (previous: CardRecord | undefined) => CardRecord): CardRecord {
-    const progress = this.read()
-    const record = update(progress.cards[id])
-    progress.cards[id] = { ...progress.cards[id], ...record }
-    this.#write(progress)
+    let record!: CardRecord
+    this.#change(({ cards }) => {
+      record = update(cards[id])
+      cards[id] = { ...cards[id], ...record }
+    })
     return record
   }
 
   recordCommands(commands: readonly string[], now: number): void {
     if (commands.length === 0) return
-    const progress = this.read()
-    const unseen = commands.filter((command) => !(command in progress.commands))
-    for (const command of unseen) progress.commands[command] = now
-    if (unseen.length > 0) this.#write(progress)
+    const seen = this.read().commands
+    if (commands.every((command) => command in seen)) return
+    this.#change((progress) => {
+      for (const command of commands) progress.commands[command] ??= now
+    })
   }
 
-  #write(progress: CardProgress): void {
-    mkdirSync(dirname(this.#path), { recursive: true })
-    writePrivate(this.#path, `${JSON.stringify(progress, null, 2)}\n`, true)
+  #change(change: (progress: CardProgress) => void): void {
+    updateSharedFile(this.#path, () => {
+      const progress = this.read()
+      change(progress)
+      return `${JSON.stringify(progress, null, 2)}\n`
+    })
   }
 }

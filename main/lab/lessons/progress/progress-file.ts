@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync, statSync } from 'node:fs'
-import { dirname, sep } from 'node:path'
+import { existsSync, statSync } from 'node:fs'
+import { sep } from 'node:path'
 import * as v from 'valibot'
 import { questionsPath } from '../../../../preload/contract/study.ts'
-import { writePrivate } from '../../store/lab-file.ts'
+import { updateSharedFile } from '../../../kernel/shared-file.node.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { readProgress } from './read-progress.ts'
 
@@ -119,11 +119,11 @@ export class ProgressFile {
   }
 
   #change(change: (progress: Progress) => void): void {
-    // Read again: other Orrery processes share the file.
-    const progress = this.read()
-    change(progress)
-    mkdirSync(dirname(this.#path), { recursive: true })
-    writePrivate(this.#path, `${JSON.stringify(progress, null, 2)}\n`, true)
+    updateSharedFile(this.#path, () => {
+      const progress = this.read()
+      change(progress)
+      return `${JSON.stringify(progress, null, 2)}\n`
+    })
   }
 }
 

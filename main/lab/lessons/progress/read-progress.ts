@@ -1,11 +1,12 @@
+import { readFileSync } from 'node:fs'
 import * as v from 'valibot'
-import { readTextFile } from '../../host/read-text-file.ts'
+import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 
 /** Reads a JSON file that has a `version`. The error for a damaged or newer file tells the user what to do. */
 export function readProgress<T>(path: string, schema: v.GenericSchema<unknown, T>, newestVersion: number): T {
   let json: { version?: unknown } | null = null
   try {
-    json = JSON.parse(readTextFile(path)) as { version?: unknown } | null
+    json = JSON.parse(decodeTextStrictly(readFileSync(path))) as { version?: unknown } | null
     const { success, output, issues } = v.safeParse(schema, json)
     if (!success) throw new Error([v.getDotPath(issues[0]), issues[0].message].filter(Boolean).join(': '))
     return output
