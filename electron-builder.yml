@@ -1,7 +1,7 @@
 appId: app.orrery.desktop
 copyright: Apache License 2.0
 artifactName: ${name}-${version}-${os}-${arch}.${ext}
-files: [out/**, resources/**, docs/**, README.md, CHANGELOG.md, LICENSE, NOTICE]
+files: [out/**, resources/**, '!resources/installers', docs/**, README.md, CHANGELOG.md, LICENSE, NOTICE]
 icon: resources/icons/icon.png
 publish: null
 # Host shells read the start-up files and run the shims, and they cannot see into an archive.
@@ -15,6 +15,20 @@ electronFuses:
   grantFileProtocolExtraPrivileges: true
   enableNodeCliInspectArguments: false
   resetAdHocDarwinSignature: true
+# Only our own types: YAML belongs to the user's editor.
+fileAssociations:
+  - ext: orrery
+    name: Orrery lab
+    description: Orrery lab
+    mimeType: application/x-orrery-lab
+    role: Viewer
+    rank: Owner
+  - ext: orrery-replay
+    name: Orrery replay
+    description: Orrery replay
+    mimeType: application/x-orrery-replay
+    role: Viewer
+    rank: Owner
 extraMetadata:
   # The deb target requires a homepage.
   homepage: file:///opt/Orrery/resources/app/README.md
@@ -23,7 +37,7 @@ toolsets:
   appimage: 1.0.3
 linux:
   target: [AppImage, deb]
-  # `orrery` is the npm package's command.
+  # `orrery` is the command.
   executableName: orrery-desktop
   syncDesktopName: true
   icon: resources/icons/icon.svg
@@ -36,6 +50,8 @@ linux:
       GenericName: Kubernetes Simulator
       Keywords: kubernetes;kubectl;k8s;cluster;
 deb:
+  # A file of the package, so dpkg removes it again.
+  fpm: [resources/installers/deb/orrery=/usr/bin/orrery]
   # Replaces electron-builder's list, which lacks the last two.
   depends:
     - libgtk-3-0
@@ -61,6 +77,10 @@ mac:
     NSLocalNetworkUsageDescription: Orrery connects to the clusters, mirrors and proxies that you name on your local network.
 win:
   target: nsis
+  extraFiles:
+    - from: resources/installers/nsis/orrery.cmd
+      to: bin/orrery.cmd
 nsis:
   oneClick: false
+  include: resources/installers/nsis/path.nsh
   allowToChangeInstallationDirectory: true

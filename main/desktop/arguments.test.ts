@@ -12,6 +12,13 @@ test('keeps every flag of serve', () => {
   expect(appArguments(['Orrery', ...flags], true)).toEqual(flags)
 })
 
+test("keeps every argument of a terminal's command", () => {
+  const command = ['kubectl', 'apply', '--force-conflicts', '--v=6', '--', '--no-sandbox']
+  expect(appArguments(['Orrery', '--no-sandbox', ...command], true)).toEqual(command)
+  expect(appArguments(['electron', '.', '--', ...command], false)).toEqual(command)
+  expect(appArguments(['Orrery', 'rehearse', 'kubectl', '--no-sandbox'], true)).toEqual(['rehearse', 'kubectl'])
+})
+
 test('drops a leading --, and keeps a later one', () => {
   expect(appArguments(['Orrery', '--', 'rehearse', '--', '-a'], true)).toEqual(['rehearse', '--', '-a'])
   expect(appArguments(['electron', '.', '--', '--cloud'], false)).toEqual(['--cloud'])

@@ -1,3 +1,5 @@
+import { isTerminalCommand } from '../lab/subcommands.ts'
+
 /** Switches for Chromium, Node or the installer. Electron leaves them in `process.argv`; values follow an `=`. */
 const runtimeSwitches = [
   /^--(enable|disable|force|use|ozone|proxy|remote-debugging|log|gtk)-/,
@@ -13,9 +15,11 @@ const exclusiveSwitch = /^--(inspect|remote-debugging-|user-data-dir|log-)/
 
 /** The arguments meant for Orrery. An unpackaged app also has its own path among them. */
 export function appArguments(argv: readonly string[], packaged: boolean): string[] {
-  const words = argv.filter((word) => !isRuntimeSwitch(word)).slice(packaged ? 1 : 2)
+  const positions = [...argv.keys()].filter((at) => !isRuntimeSwitch(argv[at]!)).slice(packaged ? 1 : 2)
   // On Windows, Electron exits if an argument follows a URL, unless `--` comes first.
-  return words[0] === '--' ? words.slice(1) : words
+  if (argv[positions[0]!] === '--') positions.shift()
+  // Some of kubectl's flags look like the runtime's, such as --force-conflicts.
+  return isTerminalCommand(argv[positions[0]!]) ? argv.slice(positions[0]) : positions.map((at) => argv[at]!)
 }
 
 /** The arguments that start a second process of this app, with its switches, such as `--no-sandbox`. */

@@ -1,17 +1,18 @@
 import { app, dialog } from 'electron'
-import { spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseServeFlags, UsageError } from '../lab/flags.ts'
-import { homeFolder, productFolder } from '../lab/host/paths.ts'
+import { homeFolder } from '../lab/host/paths.ts'
+import { rememberUserEnvironment } from '../lab/host/user-environment.ts'
+import { isSubcommand } from '../lab/subcommands.ts'
 import { checkProcessFolder, selfTestFlag, selfTestUsageError } from '../self-test/command-line.ts'
 import { appArguments } from './arguments.ts'
 import { launchDesktop } from './desktop.ts'
+import { runCommand } from './run-command.ts'
 import { printSelfTest, runChecks } from './self-test.ts'
 
 /** Electron's entry: chooses between the window, the self-test and the command line. */
 const launchedAt = Date.now()
-const product = productFolder()
 const home = homeFolder()
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 const launchMarker = process.env.ORRERY_LAUNCH_MARKER
@@ -21,14 +22,16 @@ async function main(): Promise<void> {
   const argv = appArguments(process.argv, app.isPackaged)
   const checksFolder = checkProcessFolder(argv)
   if (checksFolder) return runChecks(checksFolder)
+  rememberUserEnvironment()
+  if (isSubcommand(argv[0]) || argv[0] === '--version') return handOver(argv)
   if (argv.includes(selfTestFlag)) {
     if (argv.length > 1) throw new UsageError(selfTestUsageError)
-    return printSelfTest(markLaunched)
+    return hasDisplay() ? printSelfTest(markLaunched) : handOver(argv)
   }
-  if (process.env.ORRERY_HOME) useProfileInHome()
-  if (argv[0] === 'rehearse') return runCommand(argv)
+  if (home !== homeFolder({})) useProfileInHome()
   const flags = await parseServeFlags(['--resume', ...argv])
-  if (flags === 'help' || flags.headless || !flags.open || flags.windowPort !== 0) return runCommand(['serve', ...argv])
+  if (flags === 'help' || flags.headless || !flags.open || flags.windowPort !== 0) return handOver(['serve', ...argv])
+  if (!hasDisplay()) throw new UsageError('there is no display for the window; use --headless or --no-open')
   return launchDesktop({ argv, flags, launchedAt, markLaunched })
 }
 
@@ -48,16 +51,17 @@ function useProfileInHome(): void {
 }
 
 /** What needs no native window is handled by the `orrery` command. */
-function runCommand(argv: readonly string[]): void {
-  const child = spawn(process.execPath, [join(product, 'out', 'main', 'orrery.js'), ...argv], {
-    stdio: 'inherit',
-    env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-  })
-  child.on('error', fail).on('exit', (code) => app.exit(code ?? 1))
-  app.on('before-quit', (event) => {
-    event.preventDefault()
-    child.kill()
-  })
+function handOver(argv: readonly string[]): Promise<void> {
+  markLaunched()
+  return runCommand(argv)
+}
+
+function hasDisplay(): boolean {
+  const { DISPLAY, WAYLAND_DISPLAY, XDG_SESSION_TYPE } = process.env
+  const isChosen = process.argv.some((word) => word.startsWith('--ozone-platform'))
+  return (
+    process.platform !== 'linux' || Boolean(DISPLAY || WAYLAND_DISPLAY) || XDG_SESSION_TYPE === 'wayland' || isChosen
+  )
 }
 
 function fail(error: Error): void {

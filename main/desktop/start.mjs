@@ -4,11 +4,14 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { findElectron } from './find-electron.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const node = process.execPath
+const parent = process.ppid
+const isNpmStart = process.env.npm_lifecycle_event === 'start'
 
 function newest(path) {
   const stat = statSync(path, { throwIfNoEntry: false })
@@ -32,15 +35,13 @@ function runStep(command) {
   if (status !== 0) process.exit(status ?? 1)
 }
 
-/** Path of Electron's executable, or the reason why there is none. Fetches the runtime once if it is not there yet. */
-function findElectron() {
+/** Electron's executable and switches, or the reason why there is none. Fetches the runtime once if it is not there yet. */
+function getElectron() {
   if (process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY) return { reason: 'there is no display' }
   const folder = join(root, 'node_modules', 'electron')
-  if (!existsSync(folder)) return { reason: 'the electron package is not installed' }
-  const pathFile = join(folder, 'path.txt')
-  const executable = () => (existsSync(pathFile) ? join(folder, 'dist', readFileSync(pathFile, 'utf8').trim()) : undefined)
-  let path = executable()
-  if (!path || !existsSync(path)) {
+  if (!findElectron(root)) {
+    if (process.env.ELECTRON) return { reason: `ELECTRON names no file: ${process.env.ELECTRON}` }
+    if (!existsSync(folder)) return { reason: 'the electron package is not installed' }
     const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
     const installer = join(folder, Object.values(manifest.bin ?? {}).find((file) => /install/.test(file)) ?? 'install.js')
     console.log('Fetching Electron’s runtime, once…')
@@ -49,9 +50,8 @@ function findElectron() {
     const { status, stderr } = spawnSync(node, [fetcher, installer], { cwd: folder, env, stdio: ['ignore', 2, 'pipe'], encoding: 'utf8' })
     const cause = (/^\w*Error\b.*?: (.*)/m.exec(stderr)?.[1] ?? stderr?.trim().split('\n')[0])?.replace(/\/\/[^\s/]*@/g, '//')
     if (status !== 0 && cause) return { reason: `its runtime could not be downloaded: ${cause}` }
-    path = executable()
   }
-  return path && existsSync(path) ? { path } : { reason: 'its runtime could not be downloaded' }
+  return findElectron(root) ?? { reason: 'its runtime could not be downloaded' }
 }
 
 /** npm's `prepare` step. npx runs it too, and must not rebuild under a running lab. */
@@ -68,13 +68,19 @@ function prepare() {
 function run(program, args, env) {
   return new Promise((resolve) => {
     let interrupted = false
-    const child = spawn(program, args, { cwd: root, stdio: 'inherit', env })
+    const child = spawn(program, args, { stdio: 'inherit', env })
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
       process.on(signal, () => {
         interrupted = true
         child.kill(signal)
       })
     }
+    // npm passes a signal only to its shell, and Debian's sh then dies without passing it on.
+    const orphanCheck = setInterval(() => {
+      if (!isNpmStart || process.ppid === parent) return
+      clearInterval(orphanCheck)
+      if (!interrupted) process.emit('SIGTERM')
+    }, 100).unref()
     child.on('error', (error) => resolve({ code: 1, cause: error.code, interrupted }))
     child.on('exit', (code, signal) => {
       resolve({ code: code ?? (interrupted ? 0 : 1), cause: signal ?? `exit code ${code}`, interrupted })
@@ -92,12 +98,12 @@ function joinUrlValues(args) {
   return words
 }
 
-const sandboxFailure = {
+const sandboxFailure = (helper) => ({
   reason: 'Chromium’s sandbox may not create user namespaces, which AppArmor restricts since Ubuntu 24.04',
   remedy: `To use the desktop app with its sandbox on, install the deb (docs/getting-started.md), or run this in the clone and start again:
-  sudo chown root:root node_modules/electron/dist/chrome-sandbox
-  sudo chmod 4755 node_modules/electron/dist/chrome-sandbox`,
-}
+  sudo chown root:root ${helper}
+  sudo chmod 4755 ${helper}`,
+})
 
 /** Starts Electron again to read its error, because the app's own stderr has to stay a terminal. */
 function lacksSandbox(path, extra, env) {
@@ -109,10 +115,8 @@ function lacksSandbox(path, extra, env) {
 /** Exits with the app, or returns the reason why it did not launch. `crashed` says that it was started. */
 async function runElectron(args) {
   if (process.env.ORRERY_SHELL === 'node') return { reason: 'ORRERY_SHELL=node asks for the Node shell' }
-  const { path, reason } = findElectron()
+  const { path, switches: extra, reason } = getElectron()
   if (!path) return { reason }
-  // Chromium's own sandbox cannot start as root, and Electron then refuses to run at all.
-  const extra = process.platform === 'linux' && process.getuid() === 0 ? ['--no-sandbox'] : []
   const folder = mkdtempSync(join(tmpdir(), 'orrery-launch-'))
   const env = { ...process.env, ORRERY_LAUNCH_MARKER: join(folder, 'launched') }
   // Editors built on Electron pass this on, and it would turn the app into plain Node.
@@ -122,11 +126,14 @@ async function runElectron(args) {
   rmSync(folder, { recursive: true, force: true })
   // 2 is a usage error, which the app has printed.
   if (launched || interrupted || code === 0 || code === 2) process.exit(code)
-  if (lacksSandbox(path, extra, env)) return { ...sandboxFailure, crashed: true }
+  if (lacksSandbox(path, extra, env)) return { ...sandboxFailure(join(dirname(path), 'chrome-sandbox').replace(root, '')), crashed: true }
   return { reason: `it failed at launch with ${cause}`, crashed: true }
 }
 
 async function start(args) {
+  // npm runs scripts in the project's folder, but paths are relative to where the user typed them.
+  if (isNpmStart && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
+  runStep(['main/loader/install.mjs'])
   build()
   let failedSelfTest = false
   if (!args.some((word) => /^(-h|--help|--headless|--no-open|--window-port(=.*)?)$/.test(word))) {

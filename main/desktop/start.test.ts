@@ -1,15 +1,29 @@
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import manifest from '../../package.json'
 
-/** Runs `npm start`'s script in a built project whose Electron is the given shell script. */
-function start(electron: string, flags = ['--cloud'], mode = 0o755) {
-  const root = mkdtempSync(join(tmpdir(), 'orrery-start-'))
+/** A built project whose Electron is the given shell script. */
+function project(electron: string, mode = 0o755): string {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-start-')))
   onTestFinished(() => rmSync(root, { recursive: true }))
   const files = {
     'main/desktop/start.mjs': readFileSync(new URL('./start.mjs', import.meta.url)),
+    'main/desktop/find-electron.mjs': readFileSync(new URL('./find-electron.mjs', import.meta.url)),
+    'main/loader/install.mjs': '',
+    'package.json': JSON.stringify({ scripts: { start: manifest.scripts.start } }),
     'node_modules/electron/path.txt': 'electron',
     'node_modules/electron/dist/electron': `#!/bin/sh\n${electron}\n`,
     'out/renderer/index.html': '',
@@ -18,10 +32,19 @@ function start(electron: string, flags = ['--cloud'], mode = 0o755) {
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(root, name)), { recursive: true })
     writeFileSync(join(root, name), content, { mode })
+    if (!name.startsWith('out/')) utimesSync(join(root, name), 1, 1)
   }
+  return root
+}
+
+/** Runs `npm start`'s script. */
+function start(electron: string, flags = ['--cloud'], mode = 0o755) {
+  return startIn(project(electron, mode), flags)
+}
+
+function startIn(root: string, flags: string[], variables = {}) {
   const script = join(root, 'main/desktop/start.mjs')
-  utimesSync(script, 1, 1)
-  const env = { DISPLAY: 'unused', ELECTRON_RUN_AS_NODE: '1' }
+  const env = { DISPLAY: 'unused', ELECTRON_RUN_AS_NODE: '1', ...variables }
   const { status, stdout } = spawnSync(process.execPath, [script, ...flags], { env, encoding: 'utf8' })
   return { status, stdout }
 }
@@ -45,6 +68,35 @@ test.each([
 
 test('passes flags to Electron, but not ELECTRON_RUN_AS_NODE', () => {
   expect(start('echo "[$ELECTRON_RUN_AS_NODE] $*"').stdout).toMatch(/^\[\] .* --cloud\n$/)
+})
+
+test('takes the Electron that ELECTRON names, and says if there is none', () => {
+  const ELECTRON = join(project('echo named'), 'node_modules/electron/dist/electron')
+  expect(startIn(project('echo own'), [], { ELECTRON }).stdout).toBe('named\n')
+  expect(startIn(project('echo own'), [], { ELECTRON: '/none' }).stdout).toContain('(ELECTRON names no file: /none)')
+})
+
+test.runIf(process.platform === 'linux')('takes the cached runtime, which has no GL libraries', () => {
+  const root = project('echo "$*"')
+  const cached = join(root, 'orrery-ci/electron')
+  mkdirSync(dirname(cached))
+  renameSync(join(root, 'node_modules/electron/dist'), cached)
+  writeFileSync(join(cached, 'resources.pak'), '')
+  expect(startIn(root, [], { XDG_CACHE_HOME: root }).stdout).toContain(`--disable-gpu ${root}`)
+  writeFileSync(join(cached, 'libEGL.so'), '')
+  expect(startIn(root, [], { XDG_CACHE_HOME: root }).stdout).not.toContain('--disable-gpu')
+})
+
+test('npm start runs the app in the folder where it was typed, and SIGTERM to npm stops the app', async () => {
+  const root = project(`trap 'echo stopped; exit' TERM; pwd; for _ in $(seq 500); do sleep 0.1; done`)
+  const cwd = join(root, 'out')
+  const npm = spawn('npm', ['start', '--silent'], { cwd, env: { PATH: process.env.PATH, DISPLAY: 'unused' } })
+  let output = ''
+  npm.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))
+  await once(npm.stdout, 'data')
+  npm.kill()
+  await once(npm.stdout, 'end')
+  expect(output).toBe(`${cwd}\nstopped\n`)
 })
 
 test('--headless needs no Electron', () => {

@@ -1,5 +1,6 @@
 # Points the shell at the lab, after the user's start-up files.
 set -gx KUBECONFIG $ORRERY_KUBECONFIG
+set -gx ORRERY_HOME $ORRERY_APP_HOME
 set -gx PATH $ORRERY_BIN $PATH
 # Any of these could send a command to another cluster. Empty globals hide universal variables without erasing them.
 for name in (set --names | string match 'HELM_KUBE*')

@@ -1,5 +1,6 @@
 # Points the shell at the lab, after the user's profile.
 $env:KUBECONFIG = $env:ORRERY_KUBECONFIG
+$env:ORRERY_HOME = $env:ORRERY_APP_HOME
 $env:PATH = $env:ORRERY_BIN + [IO.Path]::PathSeparator + $env:PATH
 # Any of these could send a command to another cluster.
 Remove-Item Env:HELM_KUBE*, Alias:kubectl, Alias:helm, Function:kubectl, Function:helm -Force -ErrorAction Ignore

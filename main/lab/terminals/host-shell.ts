@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
-import { unpacked } from '../host/paths.ts'
+import { homeFolder, unpacked } from '../host/paths.ts'
+import { userEnvironment } from '../host/user-environment.ts'
 
 /** The lab that a host terminal points at. */
 export interface TerminalPlace {
@@ -26,10 +27,14 @@ export interface HostSystem {
   exists(path: string): boolean
 }
 
-const thisComputer: HostSystem = { platform: process.platform, variables: process.env, exists: existsSync }
+const thisComputer = (): HostSystem => ({
+  platform: process.platform,
+  variables: userEnvironment(),
+  exists: existsSync,
+})
 
 /** How to start the user's shell so that their start-up files run first, and ours then points it at the lab. */
-export function hostShell(place: TerminalPlace, system: HostSystem = thisComputer): HostShell {
+export function hostShell(place: TerminalPlace, system: HostSystem = thisComputer()): HostShell {
   const path = system.platform === 'win32' ? win32 : posix
   const resources = unpacked(path.join(place.product, 'resources'))
   const startup = (name: string): string => path.join(resources, 'shell', name)
@@ -72,11 +77,15 @@ export function hostShell(place: TerminalPlace, system: HostSystem = thisCompute
 
 function labEnvironment(place: TerminalPlace, system: HostSystem, shims: string): Record<string, string> {
   const windows = system.platform === 'win32'
+  // Absolute, because the shell starts in another folder.
+  const home = homeFolder(system.variables)
   const own: Record<string, string> = {
     ...place.environment,
     PATH: [shims, searchPath(system)].join(windows ? ';' : ':'),
     KUBECONFIG: place.kubeconfig,
     ORRERY_KUBECONFIG: place.kubeconfig,
+    ORRERY_HOME: home,
+    ORRERY_APP_HOME: home,
     ORRERY_BIN: shims,
     ORRERY_LAB: place.labName,
     ORRERY_NODE: process.execPath,

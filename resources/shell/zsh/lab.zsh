@@ -1,5 +1,5 @@
 # Points the shell at the lab, after the user's start-up files.
-export KUBECONFIG="$ORRERY_KUBECONFIG" PATH="$ORRERY_BIN:$PATH"
+export KUBECONFIG="$ORRERY_KUBECONFIG" ORRERY_HOME="$ORRERY_APP_HOME" PATH="$ORRERY_BIN:$PATH"
 # Any of these could send a command to another cluster.
 unset -m 'HELM_KUBE*'
 unalias kubectl helm 2>/dev/null

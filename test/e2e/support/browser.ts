@@ -3,7 +3,10 @@ import { findBrowser } from '../../support/find-browser.mjs'
 
 export const chromiumPath: string | undefined = findBrowser()
 
-export function launchBrowser(): Promise<Browser> {
+/** Chromium, or Electron if ORRERY_TEST_WINDOW=electron. */
+export async function launchBrowser(): Promise<Browser> {
+  if (process.env.ORRERY_TEST_WINDOW === 'electron')
+    return (await import('./electron-browser.ts')).launchElectronBrowser()
   return chromium.launch({
     executablePath: chromiumPath!,
     args: [

@@ -69,7 +69,7 @@ export class ElectronProcess {
   }
 
   /** Playwright's defaults would take over downloads, the focus and the colour scheme. */
-  async attach(noDefaults = true): Promise<Browser> {
+  async attach({ noDefaults } = { noDefaults: true }): Promise<Browser> {
     return chromium.connectOverCDP(await this.#address('DevTools'), { noDefaults, timeout: 90_000 })
   }
 

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, dirname, join, relative } from 'node:path'
 import { spawn } from 'node-pty'
 import { afterAll, describe, expect, test } from 'vitest'
 import { hostShell } from '../../../main/lab/terminals/host-shell.ts'
@@ -26,15 +26,22 @@ const place = {
   environment: { ORRERY_CONSOLE: join(home, 'lab/console.json') },
 }
 
-const posix = 'export KUBECONFIG=/real PATH="$HOME/bin:$PATH" MINE=kept; alias kubectl=false; PS1="own> "\n'
+const posix =
+  'export KUBECONFIG=/real ORRERY_HOME=/other PATH="$HOME/bin:$PATH" MINE=kept; alias kubectl=false; PS1="own> "\n'
 write('.bashrc', `${posix}PROMPT_COMMAND='PS1="own> ";'\n`)
 write('.bash_profile', '. ~/.bashrc; MINE=login\n')
 write('.zshrc', `${posix}precmd_functions=()\n`)
 write('.zlogin', 'export KUBECONFIG=/real MINE=login\n')
-write('.config/fish/config.fish', 'set -gx KUBECONFIG /real; set -gx PATH ~/bin $PATH; set -gx MINE kept\n')
+write(
+  '.config/fish/config.fish',
+  'set -gx KUBECONFIG /real; set -gx ORRERY_HOME /other; set -gx PATH ~/bin $PATH; set -gx MINE kept\n',
+)
 // Without this folder fish parses every man page in the background.
 mkdirSync(join(home, '.local/share/fish/generated_completions'), { recursive: true })
-write('.config/powershell/profile.ps1', '$env:KUBECONFIG="/real"; $env:PATH="$HOME/bin:$env:PATH"; $env:MINE="kept"\n')
+write(
+  '.config/powershell/profile.ps1',
+  '$env:KUBECONFIG="/real"; $env:ORRERY_HOME="/other"; $env:PATH="$HOME/bin:$env:PATH"; $env:MINE="kept"\n',
+)
 write('bin/kubectl', '#!/bin/sh\necho wrong-kubectl\n')
 write('bin/ssh', '#!/bin/sh\necho "$@" >>"$HOME/ssh-calls"\nexit 3\n')
 write('lab/kubeconfig', 'apiVersion: v1\nkind: Config\ncurrent-context: the-lab\n')
@@ -49,7 +56,7 @@ describe.each([
   ['pwsh', 'linux', 'kept'],
 ] as const)('%s as started on %s', (name, platform, mine) => {
   test.skipIf(!find(name))(
-    'runs the start-up files, then points kubectl at the lab and labels the prompt',
+    'runs the start-up files, then points kubectl and orrery at the lab and labels the prompt',
     async () => {
       const quiet = { POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' }
       const variables = {
@@ -58,6 +65,7 @@ describe.each([
         XDG_CONFIG_HOME: undefined,
         ZDOTDIR: undefined,
         HOME: home,
+        ORRERY_HOME: relative('.', join(home, 'data')),
         SHELL: find(name),
       }
       const shell = hostShell(place, { platform, variables, exists: existsSync })
@@ -71,9 +79,11 @@ describe.each([
       const shows = (text) => expect.poll(() => screen, { timeout: 60_000 }).toContain(text)
       try {
         await shows('[this computer]')
-        pty.write('printenv MINE; k config current-context\r')
+        pty.write('printenv MINE ORRERY_HOME; orrery version; k config current-context\r')
         await shows('the-lab')
         expect(screen).toContain(`${mine}\r\n`)
+        expect(screen).toContain(`${join(home, 'data')}\r\n`)
+        expect(screen).toMatch(/orrery \d+\.\d+\.\d+/)
       } finally {
         pty.kill()
         await exited

@@ -207,6 +207,7 @@ describe.runIf(hasWine)('Node for Windows, under Wine', { timeout: 180_000 }, ()
         ['journalctl', '-u kubelet -n 1', 'kubelet'],
         ['crictl', 'ps', 'kube-apiserver'],
         ['ssh', 'controlplane hostname', 'controlplane'],
+        ['orrery', 'lab list', 'standard'],
       ] as const
       const shims = readdirSync(wine.hostPath(`${product}\\resources\\bin\\windows`))
       expect(lines.map(([name]) => `${name}.cmd`).sort()).toEqual(shims.sort())

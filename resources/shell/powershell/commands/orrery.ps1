@@ -1,0 +1,2 @@
+& "$PSScriptRoot/../Invoke-LabCommand.ps1" $MyInvocation $args @($input)
+exit $LASTEXITCODE
