@@ -3,7 +3,6 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseServeFlags, UsageError } from '../lab/flags.ts'
 import { homeFolder } from '../lab/host/paths.ts'
-import { rememberUserEnvironment } from '../lab/host/user-environment.ts'
 import { isSubcommand } from '../lab/subcommands.ts'
 import { checkProcessFolder, selfTestFlag, selfTestUsageError } from '../self-test/command-line.ts'
 import { appArguments } from './arguments.ts'
@@ -22,7 +21,6 @@ async function main(): Promise<void> {
   const argv = appArguments(process.argv, app.isPackaged)
   const checksFolder = checkProcessFolder(argv)
   if (checksFolder) return runChecks(checksFolder)
-  rememberUserEnvironment()
   if (isSubcommand(argv[0]) || argv[0] === '--version') return handOver(argv)
   if (argv.includes(selfTestFlag)) {
     if (argv.length > 1) throw new UsageError(selfTestUsageError)

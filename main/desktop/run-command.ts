@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { join } from 'node:path'
 import { productFolder } from '../lab/host/paths.ts'
-import { userEnvironment } from '../lab/host/user-environment.ts'
 
 /** Electron's Node has it, except on Windows. */
 const { execve } = process as { execve?: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => never }
@@ -14,7 +13,7 @@ const { execve } = process as { execve?: (file: string, args: readonly string[],
  */
 export async function runCommand(argv: readonly string[]): Promise<void> {
   const args = [join(productFolder(), 'out', 'main', 'orrery.cjs'), ...argv]
-  const env = { ...userEnvironment(), ELECTRON_RUN_AS_NODE: '1' }
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' }
   if (process.platform !== 'win32') execve?.(process.execPath, [process.execPath, ...args], env)
 
   const child = spawn(process.execPath, args, { stdio: 'inherit', env })

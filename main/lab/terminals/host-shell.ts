@@ -1,7 +1,6 @@
 import { chmodSync, existsSync, readdirSync } from 'node:fs'
 import { posix, win32 } from 'node:path'
 import { homeFolder, unpacked } from '../host/paths.ts'
-import { userEnvironment } from '../host/user-environment.ts'
 
 /** The lab that a host terminal points at. */
 export interface TerminalPlace {
@@ -27,14 +26,10 @@ export interface HostSystem {
   exists(path: string): boolean
 }
 
-const thisComputer = (): HostSystem => ({
-  platform: process.platform,
-  variables: userEnvironment(),
-  exists: existsSync,
-})
+const thisComputer: HostSystem = { platform: process.platform, variables: process.env, exists: existsSync }
 
 /** How to start the user's shell so that their start-up files run first, and ours then points it at the lab. */
-export function hostShell(place: TerminalPlace, system: HostSystem = thisComputer()): HostShell {
+export function hostShell(place: TerminalPlace, system: HostSystem = thisComputer): HostShell {
   const path = system.platform === 'win32' ? win32 : posix
   const resources = unpacked(path.join(place.product, 'resources'))
   const startup = (name: string): string => path.join(resources, 'shell', name)
