@@ -1,13 +1,15 @@
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { basename } from 'node:path'
+import { closingDescriptors } from './close-descriptors.ts'
+import { userEnvironment } from './user-environment.ts'
 
 const timeoutMs = 10_000
 const outputMax = 4 * 2 ** 20
 /** Set by the shell for itself. */
 const shellVariables = new Set(['_', 'PWD', 'OLDPWD', 'SHLVL', 'ORRERY_READING_ENVIRONMENT'])
 
-let source = (): Promise<NodeJS.ProcessEnv> => Promise.resolve(process.env)
+let source = (): Promise<NodeJS.ProcessEnv> => Promise.resolve(userEnvironment())
 
 /** The variables that the user has in a terminal, such as PATH, KUBECONFIG and HTTPS_PROXY. Never rejects. */
 export function loginEnvironment(): Promise<NodeJS.ProcessEnv> {
@@ -19,9 +21,9 @@ export function useLoginShell(onFailure: (message: string) => void): void {
   if (process.platform === 'win32' || startedFromTerminal(process.env)) return
   let read: Promise<NodeJS.ProcessEnv> | undefined
   source = () =>
-    (read ??= readLoginShell(process.env).catch((error: Error) => {
+    (read ??= readLoginShell(userEnvironment()).catch((error: Error) => {
       onFailure(`The login shell's environment could not be read: ${error.message}`)
-      return process.env
+      return userEnvironment()
     }))
 }
 
@@ -38,7 +40,7 @@ export function readLoginShell(inherited: NodeJS.ProcessEnv, limitMs = timeoutMs
   const command = `echo ${marker}; /usr/bin/env -0; echo ${marker}`
   const block = new RegExp(`${marker}\\r?\\n(.*\\0)\\s*${marker}`, 's')
   return new Promise((resolve, reject) => {
-    const child = spawn(shell, [...loginFlags(basename(shell)), command], {
+    const child = spawn(...closingDescriptors(shell, [...loginFlags(basename(shell)), command], inherited), {
       env: { ...inherited, ORRERY_READING_ENVIRONMENT: '1' },
       stdio: ['ignore', 'pipe', 'ignore'],
       // An interactive shell would otherwise take over the controlling terminal.

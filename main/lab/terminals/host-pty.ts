@@ -1,5 +1,7 @@
-import { mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
+import { closingDescriptors } from '../host/close-descriptors.ts'
+import { userEnvironment } from '../host/user-environment.ts'
 import type { Backend, BackendListener, TerminalSize } from './backend.ts'
 import { hostShell, type TerminalPlace } from './host-shell.ts'
 
@@ -16,9 +18,10 @@ export async function openHostPty(
     const message = `node-pty could not be loaded: ${error.message.split('\n')[0]}`
     throw new BridgeError({ code: 'unavailable', message })
   })
-  const { file, args, environment } = hostShell(place)
+  const system = { platform: process.platform, variables: userEnvironment(), exists: existsSync }
+  const { file, args, environment } = hostShell(place, system)
   mkdirSync(place.workspace, { recursive: true })
-  const pty = spawn(file, args, {
+  const pty = spawn(...closingDescriptors(file, args, environment), {
     name: 'xterm-256color',
     cols: size.columns,
     rows: size.rows,

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
@@ -41,3 +41,16 @@ test('closing waits for a shell that ignores the hang-up', async () => {
   await terminals.closeAll()
   expect(() => process.kill(hostPid!, 0)).toThrow('ESRCH')
 })
+
+test.runIf(process.platform === 'linux').each(['/bin/bash', '/bin/zsh'].filter(existsSync))(
+  "%s does not inherit another tab's terminal",
+  async (shell) => {
+    vi.stubEnv('SHELL', shell)
+    await terminals.open({ kind: 'shell' }, 80, 24)
+    writeFileSync(join(workspace, '.zshrc'), '')
+    const { id, hostPid } = await terminals.open({ kind: 'shell' }, 80, 24)
+    terminals.write(id, 'exec sleep 600\r')
+    await expect.poll(() => readlinkSync(`/proc/${hostPid}/exe`), { timeout: 20_000 }).toMatch(/sleep$/)
+    await expect.poll(() => readdirSync(`/proc/${hostPid}/fd`), { timeout: 20_000 }).toEqual(['0', '1', '2'])
+  },
+)

@@ -4,6 +4,7 @@ import { isAbsolute } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { ExecAuth, type CredentialStatus } from 'client-node-1/dist/exec_auth.js'
 import spawn from 'cross-spawn'
+import { closingDescriptors } from '../../host/close-descriptors.ts'
 import { findExecutable } from '../../host/find-executable.ts'
 import { redactText } from '../../errors/redact-text.ts'
 import { ConnectionError } from './connection-error.ts'
@@ -64,7 +65,11 @@ export async function runExecPlugin(
   const auth = new ExecAuth()
   auth['execFn'] = (): ChildProcess => {
     // Node's own spawn refuses .cmd and .bat files.
-    child = spawn(program, exec.args, { env, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true })
+    child = spawn(...closingDescriptors(program, exec.args, env), {
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      windowsHide: true,
+    })
     let printed = 0
     for (const stream of [child.stdout, child.stderr])
       stream?.on('data', (chunk: string) => (printed += chunk.length) > outputMax && stop('printed more than 1 MiB.'))
