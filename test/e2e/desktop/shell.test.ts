@@ -74,11 +74,11 @@ describe.runIf(hasDesktop)('the desktop app', () => {
   test('a setting that cannot be saved is reported', async () => {
     const [file, aside] = [join(home, 'settings.json'), join(home, 'settings.aside')]
     renameSync(file, aside)
-    mkdirSync(`${file}.new`)
+    mkdirSync(file)
     await app.page.getByRole('button', { name: 'Expand the sidebar' }).click()
     await app.page.getByText('Settings were not saved').waitFor()
     expect(log()).toContain('settings.set failed')
-    rmSync(`${file}.new`, { recursive: true })
+    rmSync(file, { recursive: true })
     renameSync(aside, file)
   })
 
