@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { cachedDataVersionTag } from 'node:v8'
 import { Script } from 'node:vm'
 import { cacheFolder, CodeCache } from './code-cache.ts'
+import { enableSignatureSchemes } from './signature-schemes.ts'
 
 /** Bytecode is saved this long after loading, so that it includes the functions that ran. */
 const saveDelayMs = 3_000
@@ -68,6 +69,7 @@ export function loadEntry(entry: string, externals: Externals, scope = ''): Expo
     return module.exports
   }
 
+  enableSignatureSchemes()
   const exports = load(entry)
   process.once('exit', save)
   starting = exports.started !== undefined

@@ -1,6 +1,5 @@
 import { request as httpRequest, Agent as HttpAgent, type IncomingMessage } from 'node:http'
 import { Agent, request as httpsRequest } from 'node:https'
-import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, RequestOptions } from '../../../kernel/http.ts'
 import type { ServerAccess } from '../config/kubeconfig.ts'
 import { ConnectionError, connectionErrorText } from './connection-error.ts'
@@ -107,7 +106,6 @@ export function tlsOptions(access: ServerAccess): {
   key?: string
   rejectUnauthorized: boolean
   servername?: string
-  sigalgs: string
   allowPartialTrustChain: boolean
 } {
   return {
@@ -116,7 +114,6 @@ export function tlsOptions(access: ServerAccess): {
     ...(access.clientKey ? { key: access.clientKey } : {}),
     ...(access.serverName ? { servername: access.serverName } : {}),
     rejectUnauthorized: !access.insecure,
-    sigalgs: signatureSchemes,
     // As in Go, an intermediate CA can be the trust anchor.
     allowPartialTrustChain: true,
   }

@@ -6,7 +6,6 @@ import type { IncomingHttpHeaders as Http2Headers, ServerHttp2Session, ServerHtt
 import type { AddressInfo, Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
 import type { SecureContextOptions, TLSSocket } from 'node:tls'
-import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { OutputGate } from '../../../kernel/output-gate.ts'
 import { joinedValues } from '../authn/impersonation.ts'
@@ -175,7 +174,6 @@ export async function listenHttps(options: HttpsOptions): Promise<HttpsListener>
     cert: intermediates === '' ? tls.cert : `${tls.cert.trim()}\n${intermediates}`,
     ca: tls.ca,
     minVersion: 'TLSv1.2',
-    sigalgs: signatureSchemes,
     // A resumed session would not present its client certificate again.
     secureOptions: cryptoConstants.SSL_OP_NO_TICKET,
   })

@@ -1,6 +1,5 @@
 import type { Duplex } from 'node:stream'
 import { createSecureContext, TLSSocket, type SecureContext } from 'node:tls'
-import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import { isServerHello, type ClientFinished, type ClientHello, type ServerHello } from '../../../kernel/tls.ts'
 import { chainOf } from './peer-certificate.node.ts'
 
@@ -95,4 +94,4 @@ export class TlsEnd {
 }
 
 const contextOf = ({ certificate: { certificate, key } }: ServerHello): SecureContext =>
-  createSecureContext({ cert: certificate, key, sigalgs: signatureSchemes })
+  createSecureContext({ cert: certificate, key })

@@ -2,7 +2,6 @@
 import { request as requestPlain } from 'node:http'
 import { Agent, request } from 'node:https'
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http'
-import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import type { OutboundResponse, OutboundCall, OutboundTransport } from './egress.ts'
 
 /** A response contains a patch or a few converted objects, so this allows for twice the largest request. */
@@ -20,7 +19,7 @@ export function httpsTransport(): { readonly perform: OutboundTransport; close()
       for (const old of agents.values()) old.destroy()
       agents.clear()
     }
-    agent = new Agent({ keepAlive: true, timeout: idleMs, scheduling: 'lifo', sigalgs: signatureSchemes })
+    agent = new Agent({ keepAlive: true, timeout: idleMs, scheduling: 'lifo' })
     agents.set(authorities, agent)
     return agent
   }

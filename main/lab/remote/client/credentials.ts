@@ -4,7 +4,6 @@ import type { Agent as HttpsAgent, RequestOptions } from 'node:https'
 import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls'
 // Release 2 of @kubernetes/client-node does not load on Node 20.
 import { KubeConfig } from 'client-node-1/dist/config.js'
-import { signatureSchemes } from '../../../api/machinery/x509/signature-schemes.ts'
 import { proxyFor } from '../../host/proxy.ts'
 import { currentCertificates, systemCertificates } from '../../host/system-certificates.ts'
 import { readTextFile } from '../../host/read-text-file.ts'
@@ -77,7 +76,7 @@ export async function loadCredentials(context: KubeContext, host: PluginHost): P
   }
 }
 
-/** Node's defaults differ from Go's in which authorities and signatures they accept. */
+/** Node's defaults differ from Go's in which authorities they accept. */
 async function tlsOptions({ cluster, summary }: KubeContext, given: RequestOptions, environment: NodeJS.ProcessEnv) {
   const name = cluster['tls-server-name'] || new URL(summary.server).hostname.replace(/^\[|\]$/g, '')
   const settings = {
@@ -86,7 +85,6 @@ async function tlsOptions({ cluster, summary }: KubeContext, given: RequestOptio
     key: given.key,
     // Any listed certificate is a trust anchor, not only a self-signed root.
     allowPartialTrustChain: true,
-    sigalgs: signatureSchemes,
   }
   return {
     secureContext: createSecureContext(settings),
