@@ -1,21 +1,87 @@
 /** Hides secret values from a screen that others may see. The window shows them on request. */
+import { editDistance } from '../../main/api/machinery/edit-distance.ts'
+import type { ShellCommand } from './finding.ts'
 
 export const mask = '••••••'
 
-const secretFlags = /^--(token|kube-token|password|docker-password|creds|auth)$/
+const credentialFlags = ['--token', '--kube-token', '--password', '--docker-password', '--creds', '--auth']
+/** The flags of `create secret` that are known to take no secret value, and those that take none at all. */
+const plainFlags =
+  /^(-[nov]|--(from-file|from-env-file|type|cert|key|docker-(server|username|email)|namespace|output|template|dry-run|validate|field-manager|context|cluster|user|server|kubeconfig|as|as-group|request-timeout))$/
+const switches = /^(-h|--(help|save-config|append-hash|dry-run|validate|show-managed-fields|local)|-[nov].+)$/
 
-/** The same words, with the values of credentials and of a Secret's literals masked. */
+/** A command that fails for a typing mistake holds the same secret. */
+const isLike = (word: string | undefined, meant: string): boolean =>
+  word !== undefined &&
+  word.length < 30 &&
+  editDistance(word.toLowerCase(), meant) <= (meant.length > 7 || meant[0] !== '-' ? 2 : 1)
+
+/** The same words, with the values of credentials, and of a Secret's literals and patches, masked. */
 export function maskedArguments(argv: readonly string[]): string[] {
+  const operands = argv.filter((word, index) => word[0] !== '-' && !takesNext(argv[index - 1]))
+  const createsSecret = operands.some((word, index) =>
+    isLike(word, 'secret')
+      ? isLike(operands[index - 1], 'create') || ['generic', 'docker-registry'].includes(operands[index + 1] ?? '')
+      : ['generic', 'docker-registry'].includes(word) && operands[index - 1] === 'create',
+  )
+  const patchAt = operands.findIndex((word) => isLike(word, 'patch'))
+  const types = [operands[patchAt + 1] ?? '', ...operands.filter((word) => /^\w+\//.test(word))]
+  const namesSecret = types.some((type) => isLike(type.split(/[./,]/)[0], 'secret'))
+  // The kind in a file is not known here.
+  const namesFile = argv.some((word) => /^(-f|--filename|-k|--kustomize)/.test(word))
+
   const masked = (flag: string, value: string): string => {
-    if (secretFlags.test(flag)) return mask
-    if (flag !== '--from-literal' || !argv.includes('secret')) return value
-    return value.slice(0, value.indexOf('=') + 1) + mask
+    if (credentialFlags.some((each) => isLike(flag, each))) return mask
+    const isLiteral = createsSecret ? !plainFlags.test(flag) : argv.includes('secret') && isLike(flag, '--from-literal')
+    if (isLiteral && flag !== '')
+      return /^[\w.-]+=[^=]/.test(value) ? value.slice(0, value.indexOf('=') + 1) + mask : mask
+    // An operand: a second literal after one flag.
+    if (isLiteral) return value.replace(/=.*/s, `=${mask}`)
+    const isOfSecret = namesSecret || value.includes('stringData') || (namesFile && /\bdata\b/.test(value))
+    const isPatch =
+      patchAt >= 0 && (flag === '-p' || flag === '--patch' || (/[:{]/.test(value) && !plainFlags.test(flag)))
+    return isPatch && isOfSecret ? maskedPatch(value) : value
   }
   return argv.map((word, index) => {
-    const [, flag, value = ''] = /^['"]?(--[\w-]+)=(.*)$/s.exec(word) ?? []
-    const whole = masked(argv[index - 1] ?? '', word)
-    return flag && masked(flag, value) !== value ? `${flag}=${masked(flag, value)}` : whole
+    const [, flag, equals = '', value = ''] = /^['"]?(--?[\w-]+(?==)|-p(?=.))(=?)(.*)$/s.exec(word) ?? []
+    const previous = argv[index - 1]
+    const owner = takesNext(previous) ? previous! : ''
+    if (flag && !credentialFlags.includes(owner))
+      return masked(flag, value) === value ? word : flag + equals + masked(flag, value)
+    return word[0] === '-' && !credentialFlags.includes(owner) ? word : masked(owner, word)
   })
+}
+
+const takesNext = (word = ''): boolean => /^--?[\w-]+$/.test(word) && word !== '--' && !switches.test(word)
+
+/** Keeps the keys of a JSON patch. Any other is masked whole. */
+function maskedPatch(text: string): string {
+  try {
+    const patch: unknown = JSON.parse(text)
+    const operations: unknown[] = Array.isArray(patch) ? patch : []
+    return JSON.stringify(patch, function (this: unknown, key: string, value: unknown) {
+      const isAddress = operations.includes(this) && ['op', 'path', 'from'].includes(key)
+      return typeof value === 'object' || isAddress ? value : mask
+    })
+  } catch {
+    return mask
+  }
+}
+
+/** The same for a suggested command, and for the object that it reads. */
+export function maskedCommand(command: ShellCommand): ShellCommand {
+  if ('script' in command) return command
+  const { words, input } = command
+  return { ...command, words: maskedArguments(words), input: input && maskedInput(input) }
+}
+
+function maskedInput(input: string): string {
+  try {
+    const object: unknown = JSON.parse(input)
+    return maskedObject(object) === object ? input : JSON.stringify(maskedObject(object))
+  } catch {
+    return input
+  }
 }
 
 /** The same for a line of quoted words. */

@@ -120,6 +120,18 @@ describe('the manifest', () => {
     expect(parts.at(-1)?.maskedWords).toEqual(['--from-literal', 'pin=••••••'])
   })
 
+  test.each([
+    `kubectl patch secret hidden -p '{"stringData":{"pin":"5678"}}'`,
+    'kubectl create secret generic typo --from-litteral=pin=5678',
+    'kubectl create secret generic typo --from-litteral pin=5678',
+  ])('hides the value in %s', async (line) => {
+    const { manifest, parts, requests } = await anatomy(line)
+    const shown = parts.map((part) => ({ ...part, words: part.maskedWords ?? part.words }))
+    expect(JSON.stringify(parts)).toContain('5678')
+    const notes = requests.map(({ note }) => note)
+    expect(JSON.stringify([shown, notes, manifest?.maskedText ?? manifest?.text])).not.toMatch(/5678|NTY3OA/)
+  })
+
   /** What differs between any two creations of the same object. */
   const generated =
     /^(uid|resourceVersion|creationTimestamp|generation|status|clusterIPs?|nodePort|nodeName|.*(controller-uid|last-applied-configuration|\/revision))$/
