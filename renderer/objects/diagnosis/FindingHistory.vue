@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { History } from '../../../preload/contract/finding.ts'
+import { maskedCommand } from '../../../preload/contract/secret-values.ts'
 import { commandText } from '../../shared/commands/shell-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import { clockText } from '../../shared/format/time.ts'
@@ -13,6 +14,14 @@ const props = defineProps<{ history: History }>()
 const change = computed(() => (props.history.worked ? props.history.change : undefined))
 const open = ref<'diff' | 'undo'>()
 const toggle = (part: 'diff' | 'undo'): void => void (open.value = open.value === part ? undefined : part)
+
+const showsSecrets = ref(false)
+const undo = computed(() =>
+  (change.value?.undo ?? []).map((each) => ({ command: commandText(each), masked: commandText(maskedCommand(each)) })),
+)
+const hasSecrets = computed(() => undo.value.some(({ command, masked }) => command !== masked))
+// The panel can be reused for another finding.
+watch([open, () => undo.value[0]?.command], () => (showsSecrets.value = false))
 
 const verdict = computed(() => {
   const { history } = props
@@ -53,7 +62,16 @@ const diffs = computed(() =>
       </template>
     </div>
     <div v-if="open === 'undo' && change?.undo" class="panel" role="group" aria-label="Commands that undo the change">
-      <CommandHint v-for="(command, index) in change.undo" :key="index" :command="commandText(command)" wrap />
+      <CommandHint
+        v-for="({ command, masked }, index) in undo"
+        :key="index"
+        :command="command"
+        :masked="showsSecrets ? undefined : masked"
+        wrap
+      />
+      <button v-if="hasSecrets" class="link" @click="showsSecrets = !showsSecrets">
+        {{ showsSecrets ? 'Hide' : 'Show' }} secret values
+      </button>
     </div>
   </div>
 </template>

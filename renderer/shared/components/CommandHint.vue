@@ -10,6 +10,8 @@ import { withContext, withElidedContext } from '../commands/with-context.ts'
 const props = defineProps<{
   /** Fixed text, or the result of `buildCommand`. */
   command: string
+  /** Shown in place of a command with secret values. Copying and typing use the real one. */
+  masked?: string
   /** Wrap the command instead of truncating it. */
   wrap?: boolean
   /** Hides the type button. For host commands, because the window never types into the host shell. */
@@ -17,13 +19,14 @@ const props = defineProps<{
 }>()
 const lab = useLab()
 const text = computed(() => withContext(props.command, lab.state))
-const parts = computed(() => withElidedContext(props.command, lab.state).split(/(\s+)/))
+const shown = computed(() => withContext(props.masked ?? props.command, lab.state))
+const parts = computed(() => withElidedContext(props.masked ?? props.command, lab.state).split(/(\s+)/))
 const terminals = useTerminals()
 const toasts = useToasts()
 
 function copy(): void {
   navigator.clipboard.writeText(text.value).then(
-    () => toasts.note('Copied', text.value),
+    () => toasts.note('Copied', shown.value),
     (error: unknown) => toasts.failure('Copy failed', error),
   )
 }
@@ -31,7 +34,7 @@ function copy(): void {
 
 <template>
   <div class="hint" :class="{ wrap }">
-    <code class="fact selectable" :class="{ clip: !wrap }" :title="text"
+    <code class="fact selectable" :class="{ clip: !wrap }" :title="shown"
       ><span class="third">$ </span
       ><template v-for="(part, index) in parts" :key="index"
         ><span v-if="wrap && part.includes('-')" class="word">{{ part }}</span

@@ -1,6 +1,7 @@
 import { isObject } from '../../../../main/api/machinery/json-value.ts'
 import type { JsonPatchOperation } from '../../../../main/api/machinery/json-patch.ts'
-import { fieldAt, pathText, type FieldPath } from '../../../shared/api/field-path.ts'
+import { fieldAt, type FieldPath } from '../../../shared/api/field-path.ts'
+import { holdsJobLabels, isGenerated, jobUidLabels } from './generated-fields.ts'
 
 /** One field that differs. A side is undefined where the field or list item is absent. */
 export interface Edit {
@@ -9,20 +10,22 @@ export interface Edit {
   readonly after: unknown
 }
 
-const bookkeeping =
-  /^(status|metadata\.(uid|resourceVersion|generation|creationTimestamp|managedFields))$|last-applied-configuration|deployment\.kubernetes\.io\/|deprecated\.daemonset|controller-uid/
+/** A Job that is created again gets another UID. */
+const isBookkeeping = (path: FieldPath): boolean =>
+  isGenerated(path) || (jobUidLabels.includes(String(path.at(-1))) && holdsJobLabels(path.slice(0, -1)))
 
-export const isSame = (a: unknown, b: unknown): boolean => editsBetween(a, b).length === 0
+/** For values inside an object, where no field is bookkeeping. */
+export const isSame = (a: unknown, b: unknown): boolean => editsBetween(a, b, ['value']).length === 0
 
 export function editsBetween(before: unknown, after: unknown, path: FieldPath = []): Edit[] {
-  if (before === after || (before ?? after ?? null) === null || bookkeeping.test(pathText(path))) return []
+  if (before === after || (before ?? after ?? null) === null || isBookkeeping(path)) return []
   if (Array.isArray(before) && Array.isArray(after)) return listEdits(before, after, path)
   // A map that comes or goes is compared key by key, so that bookkeeping and other users' keys stay out of it.
   const isMap = ['labels', 'annotations', 'data'].includes(String(path.at(-1)))
   const [left, right] = isMap ? [before ?? {}, after ?? {}] : [before, after]
   if (!isObject(left) || !isObject(right)) return [{ path, before: before ?? undefined, after: after ?? undefined }]
   const keys = new Set([...Object.keys(left), ...Object.keys(right)])
-  return [...keys].flatMap((key) => editsBetween(left[key], right[key], [...path, key]))
+  return [...keys].flatMap((key) => editsBetween(fieldAt(left, [key]), fieldAt(right, [key]), [...path, key]))
 }
 
 function listEdits(before: readonly unknown[], after: readonly unknown[], path: FieldPath): Edit[] {

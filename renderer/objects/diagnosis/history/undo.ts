@@ -1,17 +1,17 @@
 import type { ShellCommand } from '../../../../preload/contract/finding.ts'
+import { isObject } from '../../../../main/api/machinery/json-value.ts'
+import { fieldAt, type FieldPath } from '../../../shared/api/field-path.ts'
 import { groupOf, type ApiObject } from '../../../shared/api/object.ts'
 import { dependenciesOf } from '../../relations/references.ts'
 import { condition } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { workloadOf } from '../suspects.ts'
+import { holdsJobLabels, isGenerated, jobNameLabels, jobUidLabels } from './generated-fields.ts'
 import type { Revision } from './revisions.ts'
 
 /** A new object of the same name would not bring back what these held. */
 const irreplaceable = ['Namespace', 'Node', 'PersistentVolume', 'PersistentVolumeClaim', 'CustomResourceDefinition']
 const restartable = ['Deployment', 'StatefulSet', 'DaemonSet']
-const generatedKeys =
-  /^(status|uid|resourceVersion|generation|creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds)$/
-const generatedMetadata = /last-applied-configuration|deployment\.kubernetes\.io\/|controller-uid|job-name$/
 
 function onObject(verb: string, { apiVersion, kind, metadata }: ApiObject, ...rest: string[]): ShellCommand {
   const group = groupOf(apiVersion)
@@ -21,16 +21,20 @@ function onObject(verb: string, { apiVersion, kind, metadata }: ApiObject, ...re
 }
 
 function manifestOf(object: ApiObject): string {
-  const own = (source: object): object =>
-    Object.fromEntries(Object.entries(source).filter(([key]) => !generatedKeys.test(key)))
-  // The API server gives a Job its selector, and the scheduler a pod its node.
-  const assigned = { Job: { selector: undefined }, Pod: { nodeName: undefined } }[object.kind]
-  const manifest = {
-    ...own(object),
-    metadata: own(object.metadata),
-    ...(assigned && { spec: { ...(object.spec as object), ...assigned } }),
+  const isOwnJob =
+    object.apiVersion === 'batch/v1' && object.kind === 'Job' && !fieldAt(object, ['spec', 'manualSelector'])
+  // The API server gives a Job its selector and labels, and the scheduler a pod its node.
+  const isAssigned = (path: FieldPath): boolean => {
+    if (!isOwnJob) return object.kind === 'Pod' && path.join('/') === 'spec/nodeName'
+    const isLabel = [...jobUidLabels, ...jobNameLabels].includes(String(path.at(-1)))
+    return path.join('/') === 'spec/selector' || (isLabel && holdsJobLabels(path.slice(0, -1)))
   }
-  return JSON.stringify(manifest, (key, value: unknown) => (generatedMetadata.test(key) ? undefined : value))
+  const declared = (value: unknown, path: FieldPath): unknown => {
+    if (!isObject(value)) return value
+    const kept = Object.entries(value).filter(([key]) => !isGenerated([...path, key]) && !isAssigned([...path, key]))
+    return Object.fromEntries(kept.map(([key, child]) => [key, declared(child, [...path, key])]))
+  }
+  return JSON.stringify(declared(object, []))
 }
 
 /** The pods that have read the object, or that hold a token of it. */
