@@ -27,6 +27,7 @@ export default defineConfig({
         input: {
           index: at('main/desktop/index.ts'),
           orrery: at('main/server/orrery.ts'),
+          'file-reader': at('main/lab/files/reader-entry.ts'),
           library: at('main/lab/library.ts'),
           loader: at('main/loader/loader.ts'),
           rehearsal: at('main/rehearsal/run/worker.node.ts'),

@@ -1,4 +1,4 @@
-import { contextBridge, ipcRenderer } from 'electron'
+import { contextBridge, ipcRenderer, webUtils } from 'electron'
 import type { FramePort, LabFrame, WindowFrame } from './contract/frames.ts'
 import { parseFrame } from './contract/json-frames.ts'
 
@@ -23,6 +23,7 @@ const port: FramePort = {
     for (const frame of early.splice(0)) next(frame)
   },
   onState: (tell) => tell('open'),
+  pathOf: (file) => webUtils.getPathForFile(file as File),
 }
 
 contextBridge.exposeInMainWorld('orrery', port)

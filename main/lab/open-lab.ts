@@ -20,8 +20,7 @@ export interface OpenLab {
   readonly services: LabServices
   readonly terminals: Terminals
   readonly help: Pick<Help, 'show' | 'diagnostics'>
-  /** Opens a replay file. The window shows the progress, and a failure. Resolves with whether the replay is shown. */
-  openReplay(path: string): Promise<boolean>
+  openReplay(path: string): void
   /** Opens files or a folder. The window shows them, or why not, and need not exist yet. */
   openFiles(paths: readonly string[]): void
   /** Follows the user's lab across switches, but not into lessons. */
@@ -60,11 +59,11 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell
   const help = helpServices(current, remotes.connection, log)
-  const openReplay = async (path: string): Promise<boolean> => {
-    if (remotes.connection()) throw new Error('disconnect from the real cluster to open a replay')
-    return rehearsals.openFile(path)
-  }
-  const files = fileServices(shell, openReplay)
+  const files = fileServices(current, shell, {
+    showsRealCluster: () => remotes.connection() !== undefined,
+    openReplay: (file) => void rehearsals.openFile(file),
+    lessons: simulation.calls,
+  })
   return {
     get lab() {
       return current.own
@@ -76,11 +75,12 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     },
     help,
     terminals,
-    openReplay,
-    openFiles: (paths) => files.open(paths),
+    openReplay: (path) => files.opener.open({ paths: [path] }),
+    openFiles: (paths) => files.opener.open({ paths }),
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
       closeControl()
+      files.opener.closeAll()
       await Promise.all([branches.cancel(), branches.trails.close(), rehearsals.cancel()])
       await remotes.close()
       await terminals.closeAll()

@@ -41,10 +41,6 @@ export interface CheckpointCalls {
   /** Packs a checkpoint, or the current state, where the desktop app's dialog says or else for download. Null after Cancel. */
   'checkpoint.export': Call<{ name?: string }, ExportedLab | null>
   'checkpoint.download': Call<{ id: string; offset: number }, { data: string }>
-  /** Without `id`, starts a new upload. */
-  'checkpoint.upload': Call<{ id?: string | undefined; data: string }, { id: string }>
-  /** Creates a lab from an upload. */
-  'checkpoint.import': Call<{ id: string; lab: string }>
   /** Lets an imported lab call webhooks outside the simulation. */
   'checkpoint.trust': Call<{ lab: string }>
 }

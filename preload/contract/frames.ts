@@ -38,6 +38,8 @@ export interface FramePort {
    * reopen (after a server restart); the window must then repeat its calls and subscriptions.
    */
   onState(handler: (state: PortState) => void): void
+  /** Only in Electron: the path of a dropped `File`, or '' if it is not on disk. */
+  pathOf?(file: object): string
 }
 
 export type PortState = 'connecting' | 'open' | 'closed'

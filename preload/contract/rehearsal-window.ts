@@ -88,9 +88,6 @@ export interface ReplayState {
   readonly failure?: string
 }
 
-/** The most bytes of a file in one `replay.upload`. */
-export const replayChunkBytes = 1_048_576
-
 /** Rehearsals are refused during an exam, and replays also in a lesson. */
 export interface RehearsalCalls {
   'rehearsal.preview': { readonly argument: RehearsalTarget; readonly result: RehearsalPreview }
@@ -103,10 +100,6 @@ export interface RehearsalCalls {
   }
   /** Resolves with whether the replay is shown. If not, `replay.state` has the reason, unless it was cancelled. */
   'replay.open': { readonly argument: ReplayChoice; readonly result: boolean }
-  /** Sends a part of a file, in base64. Offset 0 starts a file. */
-  'replay.upload': { readonly argument: { readonly offset: number; readonly data: string }; readonly result: null }
-  /** Like `replay.open`, for the uploaded file. */
-  'replay.openUploaded': { readonly argument: { readonly fileName: string }; readonly result: boolean }
   /** Stops opening a replay, and clears the failure. */
   'replay.cancel': { readonly argument: null; readonly result: null }
   /** Shows the replay or the user's lab. Both keep their state. */

@@ -28,6 +28,7 @@ const ordered: readonly string[] = [
   'learning/lesson-text',
   'shell/settings',
   'objects/editor',
+  'shell/file-review',
   'objects/relations',
   'objects/diagnosis',
   'objects/parts',

@@ -34,6 +34,7 @@ export interface OfflineRequest {
 
 export interface OfflineChart extends Rendered {
   readonly chart: Chart
+  readonly releaseName: string
 }
 
 /** Renders a local chart for a first install. It has no kubeconfig, cluster or network, and writes nothing. */
@@ -55,7 +56,7 @@ export async function renderOffline(request: OfflineRequest): Promise<OfflineCha
     isUpgrade: false,
     online: false,
   })
-  return { ...rendered, chart }
+  return { ...rendered, chart, releaseName: name }
 }
 
 function unavailable(): never {

@@ -6,11 +6,12 @@ import { nearestRelease } from '../../api/machinery/releases.ts'
 import { useNativeCrypto } from '../../api/machinery/x509/native-crypto.node.ts'
 import type { Note } from '../../kernel/not-simulated.ts'
 import { RandomSource } from '../../kernel/random.ts'
+import { writeArchive } from '../helm/chart/archive.ts'
 import type { Capabilities } from '../helm/chart/built-in-objects.ts'
 import { crdsOf, type Chart } from '../helm/chart/chart.ts'
 import { renderOffline, type OfflineChart } from '../helm/offline.ts'
 import { documentsIn, renderedManifests, textOf } from './documents.ts'
-import { kindOfPath, listFolder, readFile } from './files.node.ts'
+import { hostFiles, kindOfPath, type LocalFiles } from './files.node.ts'
 import { definedKinds, InputError, type Manifest } from './manifest.ts'
 
 export interface ChartOptions {
@@ -28,11 +29,18 @@ export interface ChartOptions {
   readonly seed: number
   /** The templates' `now`. */
   readonly now: number
+  /** Default: any file of the host. */
+  readonly files?: LocalFiles
 }
 
 export interface ChartContents {
   readonly manifests: Manifest[]
   readonly notes: Note[]
+  readonly name: string
+  readonly version: string
+  readonly releaseName: string
+  /** The files that were rendered, as a chart archive. */
+  readonly pack: () => Uint8Array
 }
 
 /** Renders a chart's folder or archive as a first install would. Throws InputError. */
@@ -40,6 +48,7 @@ export async function readChart(path: string, options: ChartOptions): Promise<Ch
   // Templates may generate keys.
   useNativeCrypto()
   const isFolder = kindOfPath(path) === 'folder'
+  const { read, kindOf, list } = options.files ?? hostFiles
   const notes: Note[] = []
   let rendered: OfflineChart
   try {
@@ -49,12 +58,13 @@ export async function readChart(path: string, options: ChartOptions): Promise<Ch
       capabilities: (chart) => capabilitiesFor(chart, options),
       random: new RandomSource(options.seed).stream('helm'),
       note: (feature, instead) => void notes.push({ feature, instead }),
-      files: { read: readFile, kindOf: kindOfPath, list: listFolder, gunzip },
+      files: { read, kindOf, list, gunzip },
     })
   } catch (error) {
     throw explain(error as Error, path, options)
   }
-  const { chart, manifests, hooks } = rendered
+  const { chart, releaseName, manifests, hooks } = rendered
+  const { name, version } = chart.metadata
   const documents = [
     ...crdsOf(chart),
     ...hooks.map(({ path, manifest }) => ({ path, content: manifest })),
@@ -62,10 +72,11 @@ export async function readChart(path: string, options: ChartOptions): Promise<Ch
   ]
   return {
     manifests: documents.flatMap(({ path: template, content }) => {
-      const inside = template.slice(chart.metadata.name.length + 1)
+      const inside = template.slice(name.length + 1)
       return [...renderedManifests(content, isFolder ? join(path, inside) : `${path} (${inside})`)]
     }),
-    notes,
+    ...{ notes, name, version, releaseName },
+    pack: () => writeArchive(name, chart.raw, options.now),
   }
 }
 
@@ -91,7 +102,7 @@ function gunzip(bytes: Uint8Array, maxOutputLength: number): Uint8Array | undefi
   }
 }
 
-function explain(error: Error, path: string, { values }: ChartOptions): InputError {
+function explain(error: Error, path: string, { values, files = hostFiles }: ChartOptions): InputError {
   if (error instanceof InputError) return error
   const { message } = error
   const missing = /missing in charts\/ directory: (.*)/.exec(message)?.[1]
@@ -103,7 +114,7 @@ function explain(error: Error, path: string, { values }: ChartOptions): InputErr
   const own = /^cannot load (\S+): /.exec(message)?.[1]
   const file = own ? join(path, own) : values.find((each) => message.startsWith(`failed to parse ${each}: `))
   // Helm names the line before some syntax errors, so let our reader name it.
-  if (file && kindOfPath(file) === 'file') Array.from(documentsIn(textOf(readFile(file), file), file))
+  if (file && files.kindOf(file) === 'file') Array.from(documentsIn(textOf(files.read(file), file), file))
   if (file && message.includes('cannot unmarshal'))
     return new InputError(`${file}: values must be a map, such as "replicaCount: 2"`)
   return new InputError(...(file && !own ? message : `${path}: ${message}`).trimEnd().split('\n'))

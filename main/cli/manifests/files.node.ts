@@ -62,4 +62,13 @@ export function kindOfPath(path: string): 'file' | 'folder' | undefined {
 }
 
 /** Sorted, since file systems differ in their order. */
-export const listFolder = (path: string): string[] => onPath(path, () => readdirSync(path).sort())
+const listFolder = (path: string): string[] => onPath(path, () => readdirSync(path).sort())
+
+/** How the readers get at files. Each function may throw InputError. */
+export interface LocalFiles {
+  readonly read: (path: string) => Uint8Array
+  readonly kindOf: (path: string) => 'file' | 'folder' | undefined
+  readonly list: (path: string) => string[]
+}
+
+export const hostFiles: LocalFiles = { read: readFile, kindOf: kindOfPath, list: listFolder }

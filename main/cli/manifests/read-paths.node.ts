@@ -3,15 +3,17 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import type { Note } from '../../kernel/not-simulated.ts'
 import type { ChartOptions } from './chart.node.ts'
 import { manifestsIn, textOf } from './documents.ts'
-import { kindOfPath, listFolder, readFile } from './files.node.ts'
+import { hostFiles, kindOfPath, type LocalFiles } from './files.node.ts'
+import type { KustomizationOptions } from './kustomization.node.ts'
 import { definedKinds, InputError, type Manifest } from './manifest.ts'
 
-const objectsMax = 2_000
 const entriesMax = 10_000
 const totalMiBMax = 32
-const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+/** The files that make a folder a chart or a kustomization. */
+export const entryNames: readonly string[] = ['Chart.yaml', 'kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
-export interface ReadOptions extends ChartOptions {
+export interface ReadOptions extends ChartOptions, KustomizationOptions {
+  readonly objectsMax?: number
   /** Reads the path `-`. */
   readonly standardInput?: () => Promise<Uint8Array>
   /** Files that are not manifests, although they may lie in a folder of them. */
@@ -31,6 +33,7 @@ export interface Contents {
 
 /** Reads manifest files and folders, kustomizations and charts, in order. Throws InputError. */
 export async function readPaths(paths: readonly string[], options: ReadOptions): Promise<Contents> {
+  const { files = hostFiles, objectsMax = 2_000 } = options
   const manifests: ReadManifest[] = []
   const notes: Note[] = []
   let [hasChart, bytesRead] = [false, 0]
@@ -41,7 +44,7 @@ export async function readPaths(paths: readonly string[], options: ReadOptions):
   }
   for (const given of paths) {
     refuseUrl(given)
-    const namesFolder = ['Chart.yaml', ...kustomizationNames].includes(basename(given)) && kindOfPath(given) === 'file'
+    const namesFolder = entryNames.includes(basename(given)) && kindOfPath(given) === 'file'
     const path = namesFolder ? dirname(given) : given
     const isFolder = kindOfPath(path) === 'folder'
     const add = (found: Iterable<Manifest>): void => {
@@ -60,8 +63,10 @@ export async function readPaths(paths: readonly string[], options: ReadOptions):
       hasChart = true
       add(chart.manifests)
       notes.push(...chart.notes)
-    } else if (entry) add(await (await import('./kustomization.node.ts')).readKustomization(path, entry))
-    else for (const file of isFolder ? manifestFiles(path, options.ignored) : [path]) add(parse(readFile(file), file))
+    } else if (entry) add(await (await import('./kustomization.node.ts')).readKustomization(path, entry, options))
+    else
+      for (const file of isFolder ? manifestFiles(path, options.ignored, files) : [path])
+        add(parse(files.read(file), file))
   }
   return { manifests, notes, hasChart }
 }
@@ -70,11 +75,10 @@ function refuseUrl(path: string): void {
   if (path.includes('://')) throw new InputError(`${path}: nothing is downloaded; save it and name the local copy`)
 }
 
-/** The file that makes a folder a chart or a kustomization. */
-const entryFile = (folder: string): string | undefined =>
-  ['Chart.yaml', ...kustomizationNames].find((name) => kindOfPath(join(folder, name)) === 'file')
+export const entryFile = (folder: string): string | undefined =>
+  entryNames.find((name) => kindOfPath(join(folder, name)) === 'file')
 
-function manifestFiles(root: string, ignored: readonly string[]): string[] {
+function manifestFiles(root: string, ignored: readonly string[], local: LocalFiles): string[] {
   const skipped = new Set(ignored.map((path) => resolve(path)))
   const visited = new Set<string>()
   const files: string[] = []
@@ -90,7 +94,7 @@ function manifestFiles(root: string, ignored: readonly string[]): string[] {
         `${root}: contains the ${entry === 'Chart.yaml' ? 'chart' : 'kustomization'} ${folder}; ` +
           'name that folder itself, or the manifest files that you want',
       )
-    for (const name of listFolder(folder)) {
+    for (const name of local.list(folder)) {
       const path = join(folder, name)
       if (++entries > entriesMax) throw new InputError(`${root}: has more than ${entriesMax} files, which is the limit`)
       if (name.startsWith('.') || name === 'node_modules' || skipped.has(resolve(path))) continue

@@ -29,6 +29,8 @@ function isAllowed(path: string, isFile: boolean): boolean {
   return (isFile && names.length === 1 ? topFiles : topFolders).includes(names[0]!)
 }
 
+export const isLabEntry = (name: string): boolean => isAllowed(name.replace(/\/$/, ''), !name.endsWith('/'))
+
 function checkSize(bytes: number, entries: number): void {
   if (bytes <= archiveLimits.bytes && entries <= archiveLimits.entries) return
   throw new LabUsageError(

@@ -47,13 +47,6 @@ export function checkpointCalls(
     'checkpoint.delete': ({ name }) => done(perform({ action: 'delete', name })),
     'checkpoint.export': ({ name }) => exportLab(name).catch(rethrow),
     'checkpoint.download': ({ id, offset }) => transfers.read(id, offset).then((data) => ({ data }), rethrow),
-    'checkpoint.upload': ({ id = transfers.begin(), data }) => transfers.append(id, data).then(() => ({ id }), rethrow),
-    'checkpoint.import': ({ id, lab }) =>
-      done(
-        import('./import-lab.ts').then(({ importLab }) =>
-          importLab(store, transfers.path(id), lab).finally(transfers.end),
-        ),
-      ),
     'checkpoint.trust': ({ lab }) => done(store.trust(lab)),
   }
 }

@@ -1,61 +1,117 @@
-import { basename } from 'node:path'
+import { isAbsolute } from 'node:path'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
-import type { FileCalls, FileStreams, OpenedFile } from '../../../preload/contract/files.ts'
+import { labExtension } from '../../../preload/contract/checkpoints.ts'
+import type { FileCalls, FileStreams, FileType } from '../../../preload/contract/files.ts'
+import { replayExtension, type ReplayFile } from '../../../preload/contract/replay-file.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { rethrow } from '../errors/rethrow.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import type { FileDialogs } from '../host/file-dialogs.ts'
 import { saveFile } from '../host/save-file.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { LabStore } from '../store/lab-store.ts'
+import { installChart } from './install-chart.ts'
+import { keepUploadedLesson } from './keep-lesson.ts'
+import { Opener } from './opener.ts'
+import { readInThread } from './reader-thread.ts'
 
 export interface FileServices {
   readonly calls: Pick<LabServices['calls'], keyof FileCalls>
   readonly streams: Pick<LabServices['streams'], keyof FileStreams>
-  open(paths: readonly string[]): void
+  readonly opener: Opener
 }
 
+/** The other services, which take over once a file is known. */
+export interface FileTargets {
+  readonly showsRealCluster: () => boolean
+  readonly openReplay: (file: ReplayFile) => void
+  readonly lessons: Pick<LabServices['calls'], 'lesson.open' | 'lesson.addCourse'>
+}
+
+const openable: FileType = {
+  name: 'Manifests, charts, labs, replays and lessons',
+  extensions: ['yaml', 'yml', 'json', 'tgz', 'gz', labExtension.slice(1), replayExtension.slice(1)],
+}
+
+const ask = <T>(question: () => T | Promise<T>): Promise<T> => Promise.resolve().then(question).catch(rethrow)
+const act = (action: () => Promise<void> | void): Promise<null> => ask(action).then(() => null)
+
+/** Opens and saves the user's files, whichever cluster the window shows. */
 export function fileServices(
+  current: CurrentLab<Lab>,
   dialogs: Partial<FileDialogs>,
-  openReplay: (path: string) => Promise<boolean>,
+  targets: FileTargets,
 ): FileServices {
-  const listeners = new Set<(file: OpenedFile | null) => void>()
-  let opened: OpenedFile | null = null
-  let lastId = 0
-  const show = (file: OpenedFile | null): void => {
-    opened = file
-    for (const listener of listeners) listener(file)
+  const { home, product } = current.own.options
+  const refusal = (): string | undefined =>
+    (current.lab.options.exam && 'Files cannot be opened during an exam. Leave the exam first') || undefined
+  const requireLab = (action: string): void => {
+    const reason = targets.showsRealCluster() ? `Disconnect from the real cluster to ${action}` : refusal()
+    if (reason) throw new LabUsageError(reason)
   }
-  const open = ([path]: readonly string[]): void => {
-    if (path === undefined) return
-    openReplay(path).catch(({ message }: Error) =>
-      show({ id: ++lastId, name: basename(path), type: 'refused', problems: [message] }),
-    )
+  const dialog = <K extends keyof FileDialogs>(name: K): FileDialogs[K] => {
+    const show: FileDialogs[K] | undefined = dialogs[name]
+    if (!show) throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
+    return show
   }
+  const opener = new Opener({
+    refusal,
+    read: (source, signal) =>
+      readInThread(product, { source, kubernetesVersion: current.state.kubernetesVersion }, signal),
+    openReplay(file) {
+      requireLab('open a replay')
+      targets.openReplay(file)
+    },
+  })
   return {
+    opener,
     calls: {
       'files.choose': async ({ what }) => {
-        const { chooseFiles, chooseFolder } = dialogs
-        if (!chooseFiles || !chooseFolder)
-          throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
-        open(
-          what === 'folder' ? [(await chooseFolder('Open folder')) ?? []].flat() : await chooseFiles('Open file', []),
-        )
+        const folders = async (): Promise<string[]> => [(await dialog('chooseFolder')('Open folder')) ?? []].flat()
+        opener.open({ paths: await (what === 'folder' ? folders() : dialog('chooseFiles')('Open file', [openable])) })
         return null
       },
-      'files.save': async ({ data, isPrivate, ...dialog }) => {
-        if (!dialogs.chooseSavePath)
-          throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
-        const path = await dialogs.chooseSavePath(dialog)
+      'files.open': ({ paths }) =>
+        act(() => {
+          if (!paths.every((path) => isAbsolute(path))) throw new LabUsageError('the paths must be absolute')
+          opener.open({ paths })
+        }),
+      'files.openText': ({ text, name }) => act(() => opener.open({ text: String(text), name: String(name) })),
+      'files.beginUpload': ({ files }) => opener.beginUpload(files),
+      'files.upload': ({ id, index, data }) => opener.upload(id, index, Buffer.from(data, 'base64')),
+      'files.finishUpload': ({ id }) => act(() => opener.finishUpload(id)),
+      'files.allowOutside': ({ id }) => act(() => opener.allowOutside(id)),
+      'files.importLab': ({ id, lab }) =>
+        act(async () => {
+          const { importLab } = await import('../checkpoints/import-lab.ts')
+          const [file] = opener.opened(id, 'lab')
+          await opener.use(file, importLab(new LabStore(home), file.path!, lab, file.name))
+        }),
+      'files.installChart': ({ id, upgrade }) =>
+        act(async () => {
+          requireLab('install a chart')
+          const [file, { chart }] = opener.opened(id, 'manifests')
+          if (!chart || !file.archive) throw new LabUsageError('this file is not a chart')
+          await opener.use(file, installChart(current.lab, { ...chart, archive: file.archive, upgrade }))
+        }),
+      'files.openLesson': ({ id }) =>
+        ask(() => {
+          requireLab('open a lesson')
+          const [file, { type, title }] = opener.opened(id, 'lesson', 'course')
+          const open = async (): Promise<string | null> => {
+            const folder = file.upload ? await keepUploadedLesson(home, file.path!, title) : file.path!
+            return targets.lessons[type === 'course' ? 'lesson.addCourse' : 'lesson.open']({ folder })
+          }
+          return opener.use(file, open())
+        }),
+      'files.close': ({ id }) => act(() => opener.close(id)),
+      'files.save': async ({ data, isPrivate, ...request }) => {
+        const path = await dialog('chooseSavePath')(request)
         if (path !== null) await saveFile(path, Buffer.from(data, 'base64'), { isPrivate }).catch(rethrow)
         return path
       },
-      'files.close': ({ id }) => (opened?.id === id && show(null), null),
     },
-    streams: {
-      'files.state': (_, emit) => {
-        emit(opened)
-        listeners.add(emit)
-        return () => listeners.delete(emit)
-      },
-    },
-    open,
+    streams: { 'files.state': (_, emit) => opener.listen(emit) },
   }
 }

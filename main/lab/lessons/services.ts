@@ -77,7 +77,7 @@ export function lessonServices(
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),
       'lesson.chooseFolder': () => {
         if (!chooseFolder) throw new BridgeError({ code: 'unsupported', message: 'only the desktop app has dialogs' })
-        return chooseFolder('Open lesson folder')
+        return chooseFolder('Locate course')
       },
       'lesson.restart': () => act((lessons) => lessons.restart()),
       'lesson.close': () => act((lessons) => lessons.close()),

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { BranchController } from '../branches/controller.ts'
 import { CurrentLab } from '../lifecycle/current-lab.ts'
+import { readReplayFile } from './replay-file.ts'
 import { rehearsalServices } from './services.ts'
 
 const stoppedLab = (options = {}) => ({ options, state: { phase: 'stopped' }, onChange: () => () => {} })
@@ -24,6 +25,6 @@ test('an exam has no rehearsals', async () => {
 
 test.each([{ exam: true }, {}])('a replay does not replace the lab of an exam or a lesson: %j', async (options) => {
   const { openFile, replayStates } = await windowShowing(options)
-  expect(await openFile(join(import.meta.dirname, 'testing/format-1.orrery-replay'))).toBe(false)
+  expect(await openFile(readReplayFile(join(import.meta.dirname, 'testing/format-1.orrery-replay')))).toBe(false)
   expect(replayStates.at(-1)).toEqual({ failure: 'replays are not available in a lesson or an exam' })
 })

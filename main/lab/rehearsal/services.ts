@@ -1,5 +1,5 @@
 import type { RehearsalCalls, RehearsalStreams } from '../../../preload/contract/rehearsal-window.ts'
-import { replayExtension, replayLimits } from '../../../preload/contract/replay-file.ts'
+import { replayExtension, type ReplayFile } from '../../../preload/contract/replay-file.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { BranchController } from '../branches/controller.ts'
 import { rethrow } from '../errors/rethrow.ts'
@@ -13,21 +13,19 @@ export interface RehearsalServices {
   readonly calls: Pick<LabServices['calls'], keyof RehearsalCalls>
   readonly streams: Pick<LabServices['streams'], keyof RehearsalStreams>
   /** Opens a replay file in the window, which also shows a failure. Resolves with whether it is shown. */
-  openFile(path: string): Promise<boolean>
+  openFile(file: ReplayFile): Promise<boolean>
   /** Ends the rehearsal and the replay that are under way. */
   cancel(): Promise<void>
 }
 
 const ask = <T>(question: () => T | Promise<T>): Promise<T> => Promise.resolve().then(question).catch(rethrow)
 const act = (action: () => Promise<void> | void): Promise<null> => ask(action).then(() => null)
-const loadReader = () => import('./replay-file.ts')
 
 /** Serves rehearsals and replays. Their code loads at first use, so that a lab starts no slower. */
 export function rehearsalServices(current: CurrentLab<Lab>, branches: BranchController): RehearsalServices {
   const replays = new ReplayController(current, branches)
   const listeners = new Set<() => void>()
   let rehearsal: WindowRehearsal | undefined
-  let upload = Buffer.alloc(0)
   const loaded = async (): Promise<WindowRehearsal> => {
     const { WindowRehearsal } = await import('./window-rehearsal.ts')
     if (current.lab.options.exam) throw new LabUsageError('rehearsals are not available during an exam')
@@ -42,20 +40,12 @@ export function rehearsalServices(current: CurrentLab<Lab>, branches: BranchCont
       'replay.export': (choice) =>
         ask(async () => {
           const { file, name } = (await loaded()).replayOf(choice, release())
-          return { fileName: name + replayExtension, content: (await loadReader()).formatReplayFile(file) }
+          return {
+            fileName: name + replayExtension,
+            content: (await import('./replay-file.ts')).formatReplayFile(file),
+          }
         }),
       'replay.open': (choice) => replays.open(async () => (await loaded()).replayOf(choice, release())),
-      'replay.upload': ({ offset, data }) =>
-        act(() => {
-          if (offset !== 0 && offset !== upload.length) throw new LabUsageError('another upload has started')
-          if (offset > replayLimits.bytesMax) throw new LabUsageError('the file is too large')
-          upload = Buffer.concat([upload.subarray(0, offset), Buffer.from(String(data), 'base64')])
-        }),
-      'replay.openUploaded': ({ fileName }) => {
-        const bytes = upload
-        upload = Buffer.alloc(0)
-        return replays.open(async () => ({ file: (await loadReader()).parseReplayFile(bytes, String(fileName)) }))
-      },
       'replay.cancel': () => act(() => replays.cancel()),
       'replay.show': ({ shown }) => act(() => replays.show(shown === true)),
       'replay.close': () => act(() => replays.close()),
@@ -72,7 +62,7 @@ export function rehearsalServices(current: CurrentLab<Lab>, branches: BranchCont
         return replays.onChange(() => emit(replays.state))
       },
     },
-    openFile: (path) => replays.open(async () => ({ file: (await loadReader()).readReplayFile(path) })),
+    openFile: (file) => replays.open(() => ({ file })),
     cancel: async () => void (await Promise.all([rehearsal?.cancel(), replays.cancel()])),
   }
 }

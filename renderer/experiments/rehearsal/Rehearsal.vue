@@ -12,7 +12,7 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 import CellDetail from './CellDetail.vue'
 import { chosenCell, lastRequest } from './memory.ts'
 import RehearsalGrid from './RehearsalGrid.vue'
-import { chooseReplayFile } from './replay-actions.ts'
+import { chooseAndOpen } from '../../shell/files/open.ts'
 import ReportAssumptions from './ReportAssumptions.vue'
 
 const branches = useBranches()
@@ -68,7 +68,7 @@ const cancel = (): void => void call('rehearsal.cancel', null).catch(reportFailu
       >
         Assumptions{{ result.report.notes.length > 0 ? ` and ${counted(result.report.notes.length, 'note')}` : '' }}
       </button>
-      <button v-if="branches.allowsReplays" class="button" title="orrery replay FILE" @click="chooseReplayFile">
+      <button v-if="branches.allowsReplays" class="button" title="orrery replay FILE" @click="chooseAndOpen('file')">
         Open a replay file…
       </button>
       <button

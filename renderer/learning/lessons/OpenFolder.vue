@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { call } from '../../shared/bridge/bridge.ts'
+import { chooseAndOpen } from '../../shell/files/open.ts'
 import { vFocus } from '../../shell/labs/labs.ts'
 import { useStudyPlan } from './plan.ts'
 
@@ -49,10 +50,10 @@ async function open(path: Promise<string | null> | string): Promise<void> {
       required
     />
     <button
-      v-if="lab.state?.host === 'desktop'"
+      v-if="!movedFrom || lab.state?.host === 'desktop'"
       type="button"
       class="button"
-      @click="open(call('lesson.chooseFolder', null))"
+      @click="movedFrom ? open(call('lesson.chooseFolder', null)) : chooseAndOpen('folder')"
     >
       Browse…
     </button>

@@ -143,6 +143,15 @@ async function dryRunOne({ method, path, body, type, live }: Write): Promise<Cha
 /** Runs a server-side dry run. `base` is the original text when a live object is being edited. */
 export async function dryRun(text: string, base: string | undefined, signal: AbortSignal): Promise<Change[]> {
   const { objects, original } = parse(text, base)
+  return dryRunObjects(objects, original, signal)
+}
+
+/** Gives one change for each object. */
+export async function dryRunObjects(
+  objects: readonly Manifest[],
+  original: Manifest | undefined,
+  signal: AbortSignal,
+): Promise<Change[]> {
   const changes: Change[] = []
   for (const object of objects) {
     signal.throwIfAborted()
@@ -177,6 +186,14 @@ async function planWhenServed(object: Manifest, original: Manifest | undefined):
 /** Applies the objects in order, and stops at the first failure. */
 export async function apply(text: string, base: string | undefined, signal: AbortSignal): Promise<Manifest[]> {
   const { objects, original } = parse(text, base)
+  return applyObjects(objects, original, signal)
+}
+
+export async function applyObjects(
+  objects: readonly Manifest[],
+  original: Manifest | undefined,
+  signal: AbortSignal,
+): Promise<Manifest[]> {
   const applied: Manifest[] = []
   for (const object of objects) {
     try {

@@ -13,4 +13,5 @@ export const overlay = ref<
   | 'notes'
   | 'rehearse'
   | 'breakpoints'
+  | 'file'
 >()

@@ -1,7 +1,43 @@
 import { call } from '../../shared/bridge/bridge.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+
+const notOpened = 'Nothing was opened'
+const loadUpload = () => import('./upload.ts')
 
 /** Asks for files or a folder, and opens them. Call while handling a click or a key, or a browser shows no picker. */
 export function chooseAndOpen(what: 'file' | 'folder'): void {
-  call('files.choose', { what }).catch(reportFailure('Nothing was opened'))
+  const report = reportFailure(notOpened)
+  if (useLab().state?.host === 'desktop') return void call('files.choose', { what }).catch(report)
+  const picker = document.createElement('input')
+  Object.assign(picker, { type: 'file', multiple: true, webkitdirectory: what === 'folder' })
+  picker.addEventListener('change', () => {
+    const files = [...(picker.files ?? [])]
+    if (files.length > 0)
+      loadUpload()
+        .then(({ uploadFiles }) => uploadFiles(files))
+        .catch(report)
+  })
+  picker.click()
+}
+
+/** Call while handling the drop, after which the browser empties `transfer`. */
+export function openDropped(transfer: DataTransfer): void {
+  const report = reportFailure(notOpened)
+  const files = [...transfer.files]
+  if (files.length === 0) return
+  const paths = files.map((file) => window.orrery?.pathOf?.(file) ?? '')
+  if (paths.every(Boolean)) return void call('files.open', { paths }).catch(report)
+  // Only entries give a folder's contents, and a file that is not on disk has none.
+  const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])
+  loadUpload()
+    .then(({ uploadEntries, uploadFiles }) =>
+      entries.length === files.length ? uploadEntries(entries) : uploadFiles(files),
+    )
+    .catch(report)
+}
+
+/** Opens manifests for review. Messages call them `name`. */
+export function openText(text: string, name: string): void {
+  call('files.openText', { text, name }).catch(reportFailure(notOpened))
 }

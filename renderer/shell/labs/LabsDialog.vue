@@ -16,11 +16,10 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import ImportLabForm from './ImportLabForm.vue'
+import { chooseAndOpen } from '../files/open.ts'
 import LabRow from './LabRow.vue'
 import { creating } from './labs.ts'
 import NewLabForm from './NewLabForm.vue'
-import { uploadLab } from './transfer.ts'
 
 /** The list is polled, because other processes also create, open and delete labs. */
 const refreshMs = 2_000
@@ -30,8 +29,6 @@ const lab = useLab()
 const branches = useBranches()
 const labs = ref<readonly LabSummary[]>([])
 const busy = ref(false)
-const picker = ref<HTMLInputElement>()
-const importing = ref<File>()
 const error = ref('')
 
 function showError({ message }: Error): false {
@@ -57,17 +54,6 @@ function showForm(shown: boolean): void {
   creating.value = shown ? 'standard' : undefined
 }
 
-function showImport(file?: File): void {
-  error.value = ''
-  importing.value = file
-  // Clears the input, or choosing the same file again would fire no event.
-  picker.value!.value = ''
-}
-
-async function importAs(name: string): Promise<void> {
-  if (await run(() => uploadLab(importing.value!, name))) importing.value = undefined
-}
-
 void refresh()
 const timer = setInterval(() => void refresh(), refreshMs)
 onBeforeUnmount(() => clearInterval(timer))
@@ -79,14 +65,13 @@ onBeforeUnmount(() => clearInterval(timer))
       <DialogOverlay class="labs-shade" />
       <DialogContent class="labs-dialog">
         <div class="heading">
-          <DialogTitle as="h1">{{ creating ? 'New lab' : importing ? 'Import lab' : 'Labs' }}</DialogTitle>
+          <DialogTitle as="h1">{{ creating ? 'New lab' : 'Labs' }}</DialogTitle>
           <span class="second" role="status">{{ busy ? 'Working…' : '' }}</span>
-          <template v-if="!creating && !importing">
+          <template v-if="!creating">
             <button class="button" title="orrery connect" @click="overlay = 'connect'">Connect to a cluster…</button>
-            <button class="button" title="orrery lab import NAME FILE" @click="picker?.click()">Import…</button>
+            <button class="button" title="orrery lab import NAME FILE" @click="chooseAndOpen('file')">Import…</button>
             <button class="button primary" @click="showForm(true)">New lab</button>
           </template>
-          <input ref="picker" type="file" hidden @change="showImport(picker?.files?.[0])" />
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </div>
         <DialogDescription v-if="branches.branch && !branches.inLesson" class="second">
@@ -107,13 +92,6 @@ onBeforeUnmount(() => clearInterval(timer))
             :labs="labs"
             @create="(request) => run(() => call('lab.create', request))"
             @cancel="showForm(false)"
-          />
-          <ImportLabForm
-            v-else-if="importing"
-            :file="importing"
-            :labs="labs"
-            @import="importAs"
-            @cancel="showImport()"
           />
           <ul v-else-if="labs.length > 0">
             <LabRow

@@ -1,0 +1,90 @@
+<script setup lang="ts">
+import { DialogContent, DialogOverlay, DialogPortal, DialogRoot } from 'reka-ui'
+import { onBeforeUnmount, watch } from 'vue'
+import type { OpenedFile } from '../../../preload/contract/files.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import LabImport from './LabImport.vue'
+import LessonOffer from './LessonOffer.vue'
+import ManifestReview from './ManifestReview.vue'
+import UnreadFile from './UnreadFile.vue'
+
+const props = defineProps<{ file: OpenedFile }>()
+const notClosed = reportFailure('The file was not closed')
+const close = (): void => void call('files.close', { id: props.file.id }).catch(notClosed)
+
+// A dialog that is open stays underneath, with what the user typed. One that they open later replaces this one.
+if (!overlay.value || overlay.value === 'palette') overlay.value = 'file'
+watch(overlay, (next) => {
+  if (next === undefined) overlay.value = 'file'
+  else if (next !== 'file') close()
+})
+onBeforeUnmount(() => overlay.value === 'file' && (overlay.value = undefined))
+
+/** A file can arrive while the user is typing, so no button takes the focus: Enter must not apply it. */
+function focusDialog(event: Event): void {
+  event.preventDefault()
+  ;(event.target as HTMLElement).focus()
+}
+</script>
+
+<template>
+  <DialogRoot :key="file.id" open @update:open="close">
+    <DialogPortal>
+      <DialogOverlay class="file-shade" />
+      <DialogContent class="file-dialog" @open-auto-focus="focusDialog" @interact-outside.prevent>
+        <ManifestReview v-if="file.type === 'manifests'" :file="file" />
+        <LabImport v-else-if="file.type === 'lab'" :file="file" />
+        <LessonOffer v-else-if="file.type === 'lesson' || file.type === 'course'" :file="file" />
+        <UnreadFile v-else :file="file" />
+      </DialogContent>
+    </DialogPortal>
+  </DialogRoot>
+</template>
+
+<style>
+.file-shade {
+  position: fixed;
+  z-index: 32;
+  inset: 0;
+  background: rgb(0 0 0 / 45%);
+}
+.file-dialog {
+  position: fixed;
+  z-index: 33;
+  top: 12vh;
+  left: 50%;
+  display: flex;
+  flex-direction: column;
+  gap: var(--space-4);
+  width: min(620px, calc(100vw - 32px));
+  max-height: 80vh;
+  padding: var(--space-5);
+  border: 1px solid var(--hairline-strong);
+  border-radius: 12px;
+  background: var(--depth-2);
+  box-shadow: var(--shadow-float);
+  font-size: 14px;
+  transform: translateX(-50%);
+  overflow: auto;
+  overflow-wrap: anywhere;
+}
+.file-dialog:focus-visible {
+  border-radius: 12px;
+  outline: none;
+}
+.file-dialog :is(.button, .field) {
+  min-height: 30px;
+  font-size: var(--size-3);
+}
+.file-dialog .button {
+  padding: 0 14px;
+}
+.file-dialog .button.primary:disabled {
+  opacity: 0.5;
+}
+.file-dialog .fact {
+  font-size: var(--size-3);
+}
+</style>

@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { computed, ref, useId } from 'vue'
+import type { OpenedFile } from '../../../preload/contract/files.ts'
+import type { LabSummary } from '../../../preload/contract/lab.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { freeName, nameInput, showLabs } from '../labs/labs.ts'
+import ReviewFrame from './ReviewFrame.vue'
+import { useAttempt } from './use-attempt.ts'
+
+const props = defineProps<{ file: OpenedFile }>()
+const lab = useLab()
+const form = useId()
+const { busy, error, attempt } = useAttempt()
+const notOpened = reportFailure('The lab was imported, but not opened')
+
+const labs = ref<readonly LabSummary[]>([])
+call('lab.list', null).then((list) => (labs.value = list), reportFailure('The labs were not listed'))
+const words = props.file.name
+  .toLowerCase()
+  .replace(/\.orrery$/, '')
+  .slice(0, 32)
+  .match(/[a-z0-9]+/g)
+const typed = ref<string>()
+const name = computed({
+  get: () => typed.value ?? freeName(words?.join('-') ?? 'imported', labs.value),
+  set: (value: string) => (typed.value = value),
+})
+
+const effect = computed(() => {
+  if (lab.remote) return 'Opening it disconnects from the real cluster.'
+  const present = lab.state?.ephemeral
+    ? 'discards the present lab if it is ephemeral'
+    : 'saves and stops the present lab'
+  return `Opening it ${present}, and closes its “This computer” tabs.`
+})
+
+async function submit({ submitter }: SubmitEvent): Promise<void> {
+  const [chosen, opens] = [name.value, submitter?.dataset['only'] === undefined]
+  if (!(await attempt('The lab was not imported', () => call('files.importLab', { id: props.file.id, lab: chosen }))))
+    return
+  if (!opens) return showLabs()
+  await (lab.remote ? call('remote.disconnect', { lab: chosen }) : call('lab.switch', { name: chosen })).catch(
+    notOpened,
+  )
+}
+</script>
+
+<template>
+  <ReviewFrame :title="`Import ${file.name}`" :error="error">
+    <template #description>
+      Creates a new lab. Its webhooks cannot reach this computer or your network until you allow that. {{ effect }}
+    </template>
+    <form :id="form" @submit.prevent="submit">
+      <label>Name <input v-model="name" class="field fact" v-bind="nameInput" /></label>
+    </form>
+    <template #status>{{ busy ? 'Importing…' : '' }}</template>
+    <template #actions>
+      <button class="button" :form="form" data-only :disabled="busy" title="orrery lab import NAME FILE">Import</button>
+      <button class="button primary" :form="form" :disabled="busy">Import and open</button>
+    </template>
+  </ReviewFrame>
+</template>
+
+<style scoped>
+label {
+  display: flex;
+  align-items: baseline;
+  gap: var(--space-3);
+}
+input {
+  width: 42ch;
+  max-width: 80%;
+}
+</style>

@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue'
+import { hookAnnotation, type OpenedFile } from '../../../preload/contract/files.ts'
+import { applyObjects, dryRunObjects, type Change } from '../../objects/editor/apply.ts'
+import type { Manifest } from '../../objects/editor/manifest.ts'
+import { readJson } from '../../shared/api/client.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { counted } from '../../shared/format/number.ts'
+import { useLabSignal } from '../../shared/stores/lab-signal.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import ObjectRow from './ObjectRow.vue'
+import ReviewFrame from './ReviewFrame.vue'
+import { useShowApplied } from './show-applied.ts'
+import { useAttempt } from './use-attempt.ts'
+import { useTarget } from './use-target.ts'
+
+/** Use the file's id as the Vue `key`. */
+const props = defineProps<{ file: OpenedFile & { type: 'manifests' } }>()
+const { id, name, chart } = props.file
+const objects = props.file.objects as readonly Manifest[]
+const [lab, labSignal, showApplied] = [useLab(), useLabSignal(), useShowApplied()]
+const target = useTarget(chart !== undefined)
+const { obstacle } = target
+const { busy, error, attempt } = useAttempt()
+
+// Helm deletes a hook before it creates it again, so a dry run against the old one would mislead.
+const isHook = (object: Manifest): boolean =>
+  chart !== undefined && Boolean(object.metadata.annotations?.[hookAnnotation])
+const checked = objects.filter((object) => !isHook(object))
+const changes = shallowRef<ReadonlyMap<Manifest, Change>>()
+const isUpgrade = ref(false)
+const checks = ref(0)
+
+async function releaseExists(release: string): Promise<boolean> {
+  const selector = encodeURIComponent(`owner=helm,name=${release}`)
+  const path = `/api/v1/namespaces/default/secrets?labelSelector=${selector}`
+  // If the API server fails, the dry run says why.
+  const list = await readJson<{ items: readonly unknown[] }>(path).catch(() => undefined)
+  return Boolean(list?.items.length)
+}
+
+watch(
+  [() => obstacle.value === undefined, checks],
+  async ([isFree], _, onCleanup) => {
+    changes.value = undefined
+    if (!isFree) return
+    const stale = new AbortController()
+    onCleanup(() => stale.abort())
+    const results = await dryRunObjects(checked, undefined, stale.signal).catch(() => undefined)
+    const exists = chart !== undefined && (await releaseExists(chart.releaseName))
+    if (!results || stale.signal.aborted) return
+    isUpgrade.value = exists
+    changes.value = new Map(checked.map((object, index) => [object, results[index]!]))
+  },
+  { immediate: true },
+)
+
+const isRejected = (object: Manifest): boolean => changes.value?.get(object)?.outcome === 'Rejected'
+const accepted = computed(() => checked.filter((object) => !isRejected(object)))
+const rejectedCount = computed(() => checked.length - accepted.value.length)
+/** Rejected objects come first, so that none hides below the fold. */
+const listed = computed(() => [...objects.filter(isRejected), ...objects.filter((object) => !isRejected(object))])
+/** Like kubectl, a review applies what it can. Helm installs all or fails. */
+const canApply = computed(() => changes.value && (chart ? rejectedCount.value === 0 : accepted.value.length > 0))
+const verb = computed(() => (!chart ? 'Apply' : isUpgrade.value ? 'Upgrade' : 'Install'))
+const action = computed(() =>
+  canApply.value && rejectedCount.value > 0 ? `Apply the other ${accepted.value.length}` : verb.value,
+)
+const status = computed(() => {
+  if (obstacle.value) return obstacle.value.text
+  if (busy.value) return chart ? 'Helm is running…' : 'Applying…'
+  if (!changes.value) return 'Checking with the API server…'
+  return rejectedCount.value > 0 ? `The API server rejects ${counted(rejectedCount.value, 'object')}.` : ''
+})
+
+async function submit(): Promise<void> {
+  const succeeded = await attempt(chart ? 'Helm failed' : `${name} was not fully applied`, async () => {
+    if (chart) {
+      const [upgrade, made] = [isUpgrade.value, accepted.value]
+      await call('files.installChart', { id, upgrade })
+      return showApplied(`${upgrade ? 'Upgraded' : 'Installed'} the release ${chart.releaseName}`, made)
+    }
+    const made = await applyObjects(accepted.value, undefined, labSignal)
+    await call('files.close', { id })
+    await showApplied(`Applied ${name}`, made)
+  })
+  if (!succeeded) checks.value++
+}
+</script>
+
+<template>
+  <ReviewFrame :title="`Review ${name}`" :error="error" :close-label="busy ? 'Hide' : 'Cancel'">
+    <template #description>
+      <template v-if="chart">
+        {{ isUpgrade ? 'Upgrades' : 'Installs' }} the Helm release <b>{{ chart.releaseName }}</b> in
+        <b :class="{ real: lab.remote }">{{ target.name.value }}</b>, with chart version {{ chart.version }} and its
+        default values.
+      </template>
+      <template v-else>
+        Applies {{ counted(objects.length, 'object') }} to <b :class="{ real: lab.remote }">{{ target.name.value }}</b>.
+        {{ lab.remote ? 'Objects that name no namespace go to “default”.' : '' }}
+      </template>
+    </template>
+    <ul aria-label="Objects">
+      <ObjectRow
+        v-for="object in listed"
+        :key="objects.indexOf(object)"
+        :object="object"
+        :change="changes?.get(object)"
+        :is-hook="isHook(object)"
+      />
+    </ul>
+    <p v-for="note in chart?.notes" :key="note" class="second">{{ note }}</p>
+    <template #status>{{ status }}</template>
+    <template #actions>
+      <button v-if="obstacle?.remedy" class="button" @click="obstacle.remedy.run">{{ obstacle.remedy.label }}</button>
+      <button v-else-if="changes && !canApply" class="button" @click="checks++">Check again</button>
+      <button class="button primary" :disabled="!canApply || busy" @click="submit">{{ action }}</button>
+    </template>
+  </ReviewFrame>
+</template>
+
+<style scoped>
+ul {
+  min-height: 36px;
+  border: 1px solid var(--hairline-strong);
+  border-radius: var(--radius);
+  overflow: auto;
+}
+b {
+  color: var(--text);
+  font-weight: 600;
+}
+.real {
+  color: var(--danger);
+}
+</style>

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { ChevronRight } from '@lucide/vue'
+import { computed, ref } from 'vue'
+import type { Change } from '../../objects/editor/apply.ts'
+import DiffLines from '../../objects/editor/DiffLines.vue'
+import { yamlOf, type Manifest } from '../../objects/editor/manifest.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+
+const props = defineProps<{ object: Manifest; change: Change | undefined; isHook: boolean }>()
+const isOpen = ref(false)
+const name = computed(() => {
+  const { namespace, name, generateName } = props.object.metadata as Manifest['metadata'] & { generateName?: string }
+  return `${namespace && namespace !== 'default' ? `${namespace}/` : ''}${name ?? `${generateName}…`}`
+})
+const isRejected = computed(() => props.change?.outcome === 'Rejected')
+// An object that waits for its namespace or its definition will be created too, so that needs no explanation here.
+const outcome = computed(() => {
+  if (props.isHook) return 'Hook'
+  return props.change?.outcome === 'Not checked' ? 'Create' : props.change?.outcome
+})
+</script>
+
+<template>
+  <li>
+    <button class="head" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+      <span class="second">{{ object.kind }}</span>
+      <span class="fact name">{{ name }}</span>
+      <span class="outcome" :class="{ rejected: isRejected }">
+        <StateMark v-if="isRejected" mark="failed" />{{ outcome }}
+      </span>
+      <span class="toggle">YAML<ChevronRight :size="14" aria-hidden="true" /></span>
+    </button>
+    <p
+      v-if="change?.message && change.outcome !== 'Not checked'"
+      class="message selectable"
+      :class="{ rejected: isRejected }"
+    >
+      {{ change.message.length > 1_000 ? `${change.message.slice(0, 1_000)}…` : change.message }}
+    </p>
+    <div v-if="isOpen" class="yaml selectable">
+      <template v-if="change?.outcome === 'Update'">
+        <p class="second">Changes to the live object</p>
+        <DiffLines :lines="change.lines" />
+        <p class="second">In the file</p>
+      </template>
+      <pre class="fact">{{ yamlOf(object) }}</pre>
+    </div>
+  </li>
+</template>
+
+<style scoped>
+li + li {
+  border-top: 1px solid var(--hairline);
+}
+.head {
+  display: flex;
+  align-items: baseline;
+  gap: var(--space-2);
+  width: 100%;
+  padding: 7px var(--space-3);
+  outline-offset: -2px;
+}
+.head:hover {
+  background: var(--depth-hover);
+}
+.head > :not(.name) {
+  flex: none;
+  max-width: 45%;
+}
+.name {
+  flex: 1;
+}
+.outcome,
+.toggle {
+  display: flex;
+  align-items: center;
+  align-self: center;
+  gap: 4px;
+  font-size: var(--size-3);
+}
+.toggle {
+  margin-left: var(--space-2);
+  color: var(--text-second);
+}
+[aria-expanded='true'] .toggle svg {
+  transform: rotate(90deg);
+}
+.message {
+  padding: 0 var(--space-3) var(--space-2);
+  color: var(--warning);
+  font-size: var(--size-3);
+}
+.rejected {
+  color: var(--danger);
+}
+.yaml {
+  padding: var(--space-2) 0;
+  background: var(--depth-0);
+}
+.yaml :deep(.line.fact) {
+  font-size: var(--size-3);
+}
+.yaml p,
+pre {
+  margin: 0;
+  padding: var(--space-1) var(--space-4);
+  white-space: pre-wrap;
+}
+</style>
