@@ -15,6 +15,8 @@ export const fileLimits = {
   heapMiB: 1_024,
 } as const
 
+export const examRefusal = 'Files cannot be opened during an exam'
+
 /** Marks an object that Helm creates at a step of a release, and not as part of it. */
 export const hookAnnotation = 'helm.sh/hook'
 

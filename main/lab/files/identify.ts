@@ -99,8 +99,7 @@ const isManifest = (path: string): boolean =>
 
 /** Throws for text that is plainly something else. For the rest, the manifest's reader names the line at fault. */
 export function refuseOtherText(text: string, isNamedManifest: boolean): void {
-  if (/^(\s|#.*|---)*$/.test(text.slice(0, 200)) && text.split('\n').every((line) => /^\s*(#|---|$)/.test(line)))
-    throw new Error('it has no objects')
+  if (!/^(?![ \t\r]*(?:#|---[ \t\r]*$|$))/m.test(text)) throw new Error('it has no objects')
   if (/\bkind"?\s*:\s*"?Config\b/.test(text) && /^\s{0,4}"?clusters"?\s*:/m.test(text) && !hasField(text, 'metadata'))
     throw new Error('it is a kubeconfig. To see its cluster, choose "Connect to a cluster" under Labs')
   if (namesKind(text)) return

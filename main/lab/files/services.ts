@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import { labExtension } from '../../../preload/contract/checkpoints.ts'
-import type { FileCalls, FileStreams, FileType } from '../../../preload/contract/files.ts'
+import { examRefusal, type FileCalls, type FileStreams, type FileType } from '../../../preload/contract/files.ts'
 import { replayExtension, type ReplayFile } from '../../../preload/contract/replay-file.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { rethrow } from '../errors/rethrow.ts'
@@ -44,8 +44,7 @@ export function fileServices(
   targets: FileTargets,
 ): FileServices {
   const { home, product } = current.own.options
-  const refusal = (): string | undefined =>
-    (current.lab.options.exam && 'Files cannot be opened during an exam. Leave the exam first') || undefined
+  const refusal = (): string | undefined => (current.lab.options.exam ? examRefusal : undefined)
   const requireLab = (action: string): void => {
     const reason = targets.showsRealCluster() ? `Disconnect from the real cluster to ${action}` : refusal()
     if (reason) throw new LabUsageError(reason)

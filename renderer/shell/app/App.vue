@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
+import { examRefusal, type OpenedFile } from '../../../preload/contract/files.ts'
 import { useExam } from '../../learning/exam/store.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { useFileDrop } from '../files/drop.ts'
@@ -10,13 +11,17 @@ const DropOverlay = defineAsyncComponent(() => import('../files/DropOverlay.vue'
 const FileDialog = defineAsyncComponent(() => import('../file-review/FileDialog.vue'))
 const exam = useExam()
 const isDragging = useFileDrop()
-const { value: file } = useLatest('files.state', () => null)
+const { value: opened } = useLatest('files.state', () => null)
+// Also covers a file that was open when the exam began.
+const file = computed((): OpenedFile | null | undefined =>
+  opened.value && exam.session ? { ...opened.value, type: 'refused', problems: [examRefusal] } : opened.value,
+)
 </script>
 
 <template>
   <!-- An exam replaces the whole window, so that no view, badge or shortcut can give an answer away. -->
   <ExamWindow v-if="exam.session" :session="exam.session" />
   <Window v-else />
-  <FileDialog v-if="file && (!exam.session || file.type === 'refused')" :file="file" />
+  <FileDialog v-if="file" :file="file" />
   <DropOverlay v-if="isDragging" :in-exam="Boolean(exam.session)" />
 </template>

@@ -59,7 +59,7 @@ const isRejected = (object: Manifest): boolean => changes.value?.get(object)?.ou
 const accepted = computed(() => checked.filter((object) => !isRejected(object)))
 const rejectedCount = computed(() => checked.length - accepted.value.length)
 /** Rejected objects come first, so that none hides below the fold. */
-const listed = computed(() => [...objects.filter(isRejected), ...objects.filter((object) => !isRejected(object))])
+const listed = computed(() => [...checked.filter(isRejected), ...accepted.value, ...objects.filter(isHook)])
 /** Like kubectl, a review applies what it can. Helm installs all or fails. */
 const canApply = computed(() => changes.value && (chart ? rejectedCount.value === 0 : accepted.value.length > 0))
 const verb = computed(() => (!chart ? 'Apply' : isUpgrade.value ? 'Upgrade' : 'Install'))

@@ -13,9 +13,8 @@ const allow = () => attempt('It was not read', () => call('files.allowOutside', 
 /** The title names the file already. */
 function reasonOf(problem: string): string {
   const prefix = `${props.file.name}: `
-  const reason = problem.slice(prefix.length)
-  if (!problem.startsWith(prefix)) return problem
-  return /^[a-z]+ /.test(reason) ? capitalized(reason) : reason
+  const reason = problem.startsWith(prefix) ? problem.slice(prefix.length).replace(/^[a-z]+ /, capitalized) : problem
+  return /[a-z]$/.test(reason) ? `${reason}.` : reason
 }
 </script>
 

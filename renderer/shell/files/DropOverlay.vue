@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { FileInput } from '@lucide/vue'
+import { examRefusal } from '../../../preload/contract/files.ts'
 
 defineProps<{ inExam: boolean }>()
 </script>
@@ -8,7 +9,7 @@ defineProps<{ inExam: boolean }>()
   <div class="drop-overlay">
     <div role="status">
       <FileInput :size="28" aria-hidden="true" />
-      <p class="title">{{ inExam ? 'Files cannot be opened during an exam' : 'Drop to open' }}</p>
+      <p class="title">{{ inExam ? examRefusal : 'Drop to open' }}</p>
       <p v-if="!inExam" class="second">Manifests, charts and kustomizations open for review first.</p>
     </div>
   </div>

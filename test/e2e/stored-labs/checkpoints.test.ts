@@ -57,17 +57,18 @@ describe('checkpoints of a running lab', { timeout: 180_000 }, () => {
     await page.getByText('Restored “before-restore”').waitFor()
 
     const file = join(lab.home, 'My Lab.orrery')
-    const importFile = async () => {
-      await page.getByRole('dialog').locator('input[type=file]').setInputFiles(file)
-      await click('Import')
+    const chooseFile = async () => {
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Import…')])
+      await chooser.setFiles(file)
     }
     writeFileSync(file, 'not a lab')
-    await importFile()
+    await chooseFile()
     await page.getByText('is not an exported lab').waitFor()
-    await click('Cancel')
+    await page.getByRole('dialog', { name: 'Cannot open My Lab.orrery' }).getByRole('button', { name: 'Close' }).click()
     const [download] = await Promise.all([page.waitForEvent('download'), click('Export lab')])
     await download.saveAs(file)
-    await importFile()
+    await chooseFile()
+    await click('Import')
     await click('Trust this lab')
     await click('Open')
     await expect

@@ -122,7 +122,9 @@ test("another release's file opens in an untrusted lab, with its texts as text",
   const content = JSON.stringify({ ...file, release: '0.0.1', finding: { ...file.finding, title: '<b>Lost</b>' } })
   writeFileSync(path, content.slice(0, 300))
   await openFile(path)
-  await page.getByText('Cannot open shared.orrery-replay: it is truncated').waitFor()
+  const refusal = page.getByRole('dialog', { name: 'Cannot open shared.orrery-replay' })
+  await refusal.getByText('It is truncated').waitFor()
+  await button(refusal, 'Close').click()
   expect(await orrery(['replay', path])).toMatchObject({ code: 2, stderr: expect.stringContaining('it is truncated') })
 
   writeFileSync(path, content)
