@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
-import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
+import { onResize } from '../../shared/design/on-resize.ts'
 import type { MetricSample } from '../../../preload/contract/dashboards.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { bytesText, rateText, shortCount } from '../../shared/format/number.ts'
@@ -89,13 +90,9 @@ function resize(): void {
   )
 }
 
-const observer = new ResizeObserver(resize)
-onMounted(() => observer.observe(host.value!))
+onResize(() => [host.value], resize)
 watch([data, () => settings.theme], () => plot?.setData(data.value), { flush: 'post' })
-onBeforeUnmount(() => {
-  observer.disconnect()
-  plot?.destroy()
-})
+onBeforeUnmount(() => plot?.destroy())
 </script>
 
 <template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
+import { onResize } from '../../shared/design/on-resize.ts'
 import { wireShape, type Box, type Wire, type WireShape } from './wire.ts'
 
 /** Draws wires between the anchors in its parent, so that CSS can lay a picture out. */
@@ -33,19 +34,17 @@ function measure(): void {
 }
 
 const schedule = (): void => void (frame ||= requestAnimationFrame(measure))
-const resizes = new ResizeObserver(schedule)
+onResize(() => [layer.value?.parentElement], measure)
 const mutations = new MutationObserver((records) => {
   if (records.some(({ target }) => !layer.value?.contains(target))) schedule()
 })
 watch(() => JSON.stringify(props.wires), schedule)
 onMounted(() => {
   const parent = layer.value!.parentElement!
-  resizes.observe(parent)
   mutations.observe(parent, { subtree: true, childList: true, attributeFilter: ['data-anchor', 'class'] })
   parent.addEventListener('scroll', schedule, { capture: true, passive: true })
 })
 onBeforeUnmount(() => {
-  resizes.disconnect()
   mutations.disconnect()
   cancelAnimationFrame(frame)
 })

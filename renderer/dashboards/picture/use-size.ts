@@ -1,4 +1,5 @@
-import { onBeforeUnmount, onMounted, reactive, type Ref } from 'vue'
+import { reactive, type Ref } from 'vue'
+import { onResize } from '../../shared/design/on-resize.ts'
 
 export interface Size {
   readonly width: number
@@ -12,12 +13,7 @@ export function useSize(element: Readonly<Ref<HTMLElement | null>>): Size {
     const { offsetWidth: width, offsetHeight: height } = element.value ?? {}
     if (width && height) Object.assign(size, { width, height })
   }
-  const observer = new ResizeObserver(() => requestAnimationFrame(measure))
-  onMounted(() => {
-    measure()
-    observer.observe(element.value!)
-  })
-  onBeforeUnmount(() => observer.disconnect())
+  onResize(() => [element.value], measure)
   return size
 }
 

@@ -11,6 +11,7 @@ import {
   useTemplateRef,
   watch,
 } from 'vue'
+import { onResize } from '../../shared/design/on-resize.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { ExplainStep } from '../../../preload/contract/explain.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
@@ -75,6 +76,16 @@ const pageHidden = usePageHidden()
 const scroller = useTemplateRef('scroller')
 const canvas = useTemplateRef('canvas')
 const visible = reactive({ width: 0, height: 0 })
+onResize(
+  () => [scroller.value],
+  () => {
+    const element = scroller.value!
+    const { width, height } = element.getBoundingClientRect()
+    // Rounded down, and without the scrollbars, so that a map that fits gets none.
+    visible.width = Math.floor(width) - (element.offsetWidth - element.clientWidth)
+    visible.height = Math.floor(height) - (element.offsetHeight - element.clientHeight)
+  },
+)
 const zoom = ref(1)
 const scrolled = reactive({ x: 0, y: 0 })
 const pointed = ref<string>()
@@ -193,14 +204,8 @@ onMounted(() => {
     if (time.paused || (time.speed > 0 && time.speed < 1)) routine.stayLive()
     routine.add(flows)
   })
-  const observer = new ResizeObserver(([entry]) => {
-    visible.width = Math.floor(entry!.contentRect.width)
-    visible.height = Math.floor(entry!.contentRect.height)
-  })
-  observer.observe(element)
   onBeforeUnmount(() => {
     leave()
-    observer.disconnect()
     routine.clear()
     painter?.stop()
   })

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
+import { onResize } from '../../shared/design/on-resize.ts'
 import { useCollection } from '../../shared/api/collection.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -96,9 +97,10 @@ watch(
   { flush: 'post' },
 )
 const width = ref(1_000)
-const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => (width.value = entry!.contentRect.width)))
-onMounted(() => observer.observe(area.value!))
-onBeforeUnmount(() => observer.disconnect())
+onResize(
+  () => [area.value],
+  () => (width.value = area.value?.clientWidth || width.value),
+)
 </script>
 
 <template>

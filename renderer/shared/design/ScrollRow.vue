@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight } from '@lucide/vue'
-import { onBeforeUnmount, onMounted, reactive, useTemplateRef } from 'vue'
+import { reactive, useTemplateRef } from 'vue'
+import { onResize } from './on-resize.ts'
 
 /** A single row that fades out and offers scroll buttons when its content does not fit. */
 const frame = useTemplateRef('frame')
@@ -21,12 +22,7 @@ function scroll(direction: -1 | 1): void {
   viewport.value?.scrollBy({ left: direction * viewport.value.clientWidth * 0.7 })
 }
 
-const observer = new ResizeObserver(measure)
-onMounted(() => {
-  observer.observe(frame.value!)
-  observer.observe(content.value!)
-})
-onBeforeUnmount(() => observer.disconnect())
+onResize(() => [frame.value, content.value], measure)
 </script>
 
 <template>
