@@ -1,48 +1,70 @@
-import { app, BrowserWindow, dialog, ipcMain, Menu, screen, session, shell, type WebContents } from 'electron'
+import {
+  app,
+  BrowserWindow,
+  dialog,
+  ipcMain,
+  Menu,
+  nativeTheme,
+  screen,
+  session,
+  shell,
+  type WebContents,
+} from 'electron'
 import { join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { frameText } from '../../preload/contract/json-frames.ts'
 import { serveWindow, type ServedWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
+import type { OpenLab } from '../lab/open-lab.ts'
+import { withCommands } from './commands.ts'
 import type { LogFile } from './log-file.ts'
+import { mainCommands } from './main-commands.ts'
 import { contextMenu } from './menus.ts'
-import { showFailure } from './native-actions.ts'
-import { minimumSize, readWindowSize, saveWindowSize } from './window-size.ts'
+import { showFailure } from './messages.ts'
+import { rememberWindow } from './remember-window.ts'
+import { minimumSize, readWindowState } from './window-state.ts'
 
 export interface WindowOptions {
   readonly product: string
   readonly home: string
   readonly icon: string
-  readonly services: LabServices
+  readonly open: OpenLab
   readonly log: LogFile
 }
 
 const channel = 'orrery:frame'
 const permissions = new Set(['clipboard-read', 'clipboard-sanitized-write'])
 
-export function createWindow({ product, home, icon, services, log }: WindowOptions): BrowserWindow {
+export function createWindow({ product, home, icon, open, log }: WindowOptions): BrowserWindow {
   const page = join(product, 'out', 'renderer', 'index.html')
   const preload = join(product, 'out', 'preload', 'index.cjs')
-  const sizeFile = join(home, 'window.json')
-  const { width, height, maximized } = readWindowSize(sizeFile, screen.getPrimaryDisplay().workAreaSize)
+  const stateFile = join(home, 'window.json')
+  const workAreas = screen.getAllDisplays().map(({ workArea }) => workArea)
+  const state = readWindowState(stateFile, [screen.getPrimaryDisplay().workArea, ...workAreas])
+  const { maximized, zoom: zoomFactor, route, ...bounds } = state
+  followTheme(open.services)
   const window = new BrowserWindow({
-    width,
-    height,
+    ...bounds,
     minWidth: minimumSize.width,
     minHeight: minimumSize.height,
-    backgroundColor: '#0e1116',
+    backgroundColor: nativeTheme.shouldUseDarkColors ? '#0c0e12' : '#eceef1',
     title: 'Orrery',
     icon,
-    webPreferences: { preload, sandbox: true, contextIsolation: true, nodeIntegration: false, spellcheck: false },
+    webPreferences: {
+      preload,
+      zoomFactor,
+      sandbox: true,
+      contextIsolation: true,
+      nodeIntegration: false,
+      spellcheck: false,
+    },
   })
   if (maximized) window.maximize()
-  const saveSize = (): void =>
-    saveWindowSize(sizeFile, { ...window.getNormalBounds(), maximized: window.isMaximized() })
-  window.on('close', saveSize).on('session-end', saveSize)
+  const zoom = rememberWindow(window, stateFile, state)
 
   const contents = window.webContents
   restrictToPage(contents, page, log)
-  connect(contents, page, services)
+  connect(contents, page, withCommands(open.services, window, mainCommands(window, zoom, open, log)))
   offerReloadAfterCrash(window, log)
   contents.on('context-menu', (_event, target) => {
     const items = contextMenu(target)
@@ -52,8 +74,17 @@ export function createWindow({ product, home, icon, services, log }: WindowOptio
     if (level === 'error') log.write(`Window: ${message}`)
   })
   contents.on('preload-error', (_event, _path, error) => showFailure(log, 'The window could not start', error))
-  window.loadURL(pathToFileURL(page).href).catch((error: unknown) => log.write(`Window: ${String(error)}`))
+  window.loadURL(pathToFileURL(page).href + route).catch((error: unknown) => log.write(`Window: ${String(error)}`))
   return window
+}
+
+/** The title bar and native dialogs follow the theme setting, where the system lets them. */
+function followTheme({ streams }: LabServices): void {
+  streams['settings.state'](
+    null,
+    ({ theme }) => (nativeTheme.themeSource = theme === 'dark' || theme === 'light' ? theme : 'system'),
+    () => {},
+  )
 }
 
 /** Compares paths, because Node and Chromium percent-encode file URLs differently. */

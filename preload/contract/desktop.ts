@@ -1,3 +1,5 @@
+import type { CommandId } from './app-commands.ts'
+
 /** What only the desktop app's window can ask of its host. */
 export interface DesktopCalls {
   /** Runs a command that the main process carries out, such as Full screen. */
@@ -8,5 +10,5 @@ export interface DesktopCalls {
 
 export interface DesktopStreams {
   /** The window's commands that the user chooses in the native menu. */
-  'desktop.commands': { readonly argument: null; readonly event: string }
+  'desktop.commands': { readonly argument: null; readonly event: CommandId }
 }

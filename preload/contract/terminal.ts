@@ -64,3 +64,10 @@ export interface TerminalStreams {
     readonly event: TerminalEvent
   }
 }
+
+/** For a question before host shells are closed. */
+export function endProgramsText(programs: readonly string[]): string {
+  const names = new Intl.ListFormat('en').format(programs.length > 5 ? [...programs.slice(0, 4), 'others'] : programs)
+  const [verb, object] = programs.length === 1 ? ['is', 'it'] : ['are', 'them']
+  return `${names} ${verb} still running on this computer. This ends ${object}, and unsaved work is lost.`
+}

@@ -22,6 +22,7 @@ const ordered: readonly string[] = [
   'shell/glossary',
   'shell/help',
   'shell/files',
+  'shell/menu',
   'shell/labs',
   'shell/timeline',
   'shell/follow',

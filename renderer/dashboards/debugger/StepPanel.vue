@@ -3,7 +3,7 @@ import { ArrowRight, ChevronsDownUp, ChevronsUpDown, Hand, RedoDot } from '@luci
 import { computed, ref, watch, watchEffect } from 'vue'
 import type { TargetId } from '../../../preload/contract/debugger.ts'
 import { isPast } from '../../shared/bridge/past.ts'
-import { stepKey } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
 import { countText } from '../../shared/format/number.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -58,6 +58,7 @@ watchEffect((onCleanup) => {
   // The next picture may have registered already.
   onCleanup(() => debug.pressStep === press && (debug.pressStep = undefined))
 })
+const stepKey = commandKeyText('time.stepHeld')
 </script>
 
 <template>
@@ -76,7 +77,7 @@ watchEffect((onCleanup) => {
       >
         <RedoDot :size="14" /> Step
       </button>
-      <kbd aria-hidden="true">{{ stepKey }}</kbd>
+      <kbd aria-hidden="true">{{ commandKeyText }}</kbd>
       <span v-if="!hold.running" class="second">The {{ hold.target.title }} is not running.</span>
       <span v-else-if="hold.length === 0" class="second">Nothing waits. It still watches, and queues each change.</span>
       <span v-else class="second count">{{ countText(hold.length) }} waiting</span>

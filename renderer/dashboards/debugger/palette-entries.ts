@@ -1,4 +1,4 @@
-import { CircleDot, Hand } from '@lucide/vue'
+import { Hand } from '@lucide/vue'
 import { computed, type ComputedRef } from 'vue'
 import { targetId, type TargetComponent } from '../../../preload/contract/debugger.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
@@ -6,11 +6,11 @@ import { useDebugger } from '../../shared/stores/debugger.ts'
 
 export function useDebuggerEntries(): ComputedRef<readonly PaletteEntry[]> {
   const debug = useDebugger()
-  const entry = (title: string, run: () => unknown, icon = Hand): PaletteEntry => ({
+  const entry = (title: string, run: () => unknown): PaletteEntry => ({
     id: `debugger ${title}`,
     title,
     hint: 'debugger',
-    icon,
+    icon: Hand,
     run: () => void run(),
   })
   function toggle(component: TargetComponent, name: string): PaletteEntry {
@@ -19,14 +19,10 @@ export function useDebuggerEntries(): ComputedRef<readonly PaletteEntry[]> {
     return entry(`Hold ${id}`, () => debug.hold(id).then(() => debug.show({ component, name })))
   }
   return computed(() => {
-    const { available, targets, holds, delays } = debug.state
+    const { available, targets } = debug.state
     if (!available) return []
-    return [
-      ...(holds.length + delays.length > 0 ? [entry('Release all', debug.releaseAll)] : []),
-      entry('Breakpoints…', () => debug.editBreakpoints(), CircleDot),
-      ...Object.entries(targets).flatMap(([component, names]) =>
-        names.slice(0, 60).map((name) => toggle(component as TargetComponent, name)),
-      ),
-    ]
+    return Object.entries(targets).flatMap(([component, names]) =>
+      names.slice(0, 60).map((name) => toggle(component as TargetComponent, name)),
+    )
   })
 }

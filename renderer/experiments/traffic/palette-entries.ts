@@ -34,7 +34,6 @@ export function useTrafficEntries(): ComputedRef<readonly PaletteEntry[]> {
         icon: Square,
         run: () => stopTraffic(run),
       }))
-    const any = { id: 'send', title: 'Send traffic', hint: 'load test', icon: Send, run: () => openTrafficDialog({}) }
-    return [...(starts.length > 0 ? starts : [any]), ...stops]
+    return [...starts, ...stops]
   })
 }

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { CircleCheck, CircleX, WalletCards, X } from '@lucide/vue'
-import { computed, onScopeDispose, useTemplateRef, watch } from 'vue'
+import { computed, useTemplateRef, watch } from 'vue'
 import type { RoundState } from '../../../preload/contract/cards.ts'
-import { keyOf, keyText } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useCards } from '../../shared/stores/cards.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
@@ -20,7 +21,6 @@ const remainder = useRemainder(() => props.round)
 useRoundLayout(() => props.round)
 useAnswerPicture(() => props.round)
 
-const mainKeys = 'mod+Enter'
 const result = computed(() => (props.round.phase === 'answered' ? props.round.results.at(-1) : undefined))
 const passedCount = computed(() => props.round.results.filter(({ passed }) => passed).length)
 const action = computed(() => {
@@ -37,16 +37,9 @@ watch(
   { flush: 'post' },
 )
 
-/** Captured, because the terminal would take the key for Enter. The YAML editor applies with it. */
-function onKey(event: KeyboardEvent): void {
-  const inEditor = event.target instanceof Element && event.target.closest('.cm-editor')
-  if (keyOf(event) !== mainKeys || inEditor || overlay.value) return
-  event.preventDefault()
-  event.stopPropagation()
-  if (!event.repeat) void action.value?.run()
-}
-window.addEventListener('keydown', onKey, true)
-onScopeDispose(() => window.removeEventListener('keydown', onKey, true))
+provideCommands({
+  'cards.next': { when: () => action.value !== undefined && !overlay.value, run: () => action.value?.run() },
+})
 </script>
 
 <template>
@@ -101,7 +94,7 @@ onScopeDispose(() => window.removeEventListener('keydown', onKey, true))
           aria-keyshortcuts="Control+Enter Meta+Enter"
           @click="action.run()"
         >
-          {{ action.title }}<kbd aria-hidden="true">{{ keyText(mainKeys).join('+') }}</kbd>
+          {{ action.title }}<kbd aria-hidden="true">{{ commandKeyText('cards.next') }}</kbd>
         </button>
         <button
           class="icon-button"

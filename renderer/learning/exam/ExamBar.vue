@@ -5,6 +5,7 @@ import type { ExamSession } from '../../../preload/contract/exam.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
+import MenuButton from '../../shell/menu/MenuButton.vue'
 import ConfirmDialog from './ConfirmDialog.vue'
 import ExamClock from './ExamClock.vue'
 import { useExam } from './store.ts'
@@ -21,6 +22,7 @@ const openDocumentation = () => call('lab.openExternal', { url: 'https://kuberne
 
 <template>
   <header class="bar">
+    <MenuButton />
     <template v-if="session.phase === 'finished'">
       <p class="title clip">{{ session.title }}</p>
       <button class="button" @click="exam.close()">Return to your lab</button>
@@ -54,7 +56,7 @@ const openDocumentation = () => call('lab.openExternal', { url: 'https://kuberne
   align-items: center;
   gap: var(--space-2);
   height: var(--bar-height);
-  padding: 0 var(--space-3) 0 var(--space-4);
+  padding: 0 var(--space-3) 0 10px;
   border-bottom: 1px solid var(--hairline);
   background: var(--depth-1);
 }

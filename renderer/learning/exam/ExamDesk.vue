@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, useTemplateRef, watch } from 'vue'
 import type { ExamSession } from '../../../preload/contract/exam.ts'
-import { isMac, keyText, useShortcuts } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import Splitter from '../../shared/design/Splitter.vue'
-import { useTerminals } from '../../shared/stores/terminals.ts'
+import { defaultTarget, useTerminals } from '../../shared/stores/terminals.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import DownloadPrompt from '../../shell/downloads/DownloadPrompt.vue'
 import TerminalPanel from '../../shell/terminal/TerminalPanel.vue'
@@ -37,19 +38,12 @@ function open(number: number): void {
 
 const focusOn = (selector: string) => root.value?.querySelector<HTMLElement>(selector)?.focus()
 const toggleFocus = () => (document.activeElement?.closest('.xterm') ? focusOn('.question') : focusTerminal())
-// The terminal uses Tab for completion, and lets only these shortcuts through.
-useShortcuts(() => [
-  {
-    keys: 'mod+k',
-    description: 'Task list',
-    group: 'Everywhere',
-    always: true,
-    run: () => focusOn('nav [aria-current]'),
-  },
-  { keys: 'mod+j', description: 'Question or terminal', group: 'Everywhere', always: true, run: toggleFocus },
-])
-useTyping({ shortcuts: () => [], terminal: () => (exam.taskReady ? 'shown' : 'none') })
-const keys = (letter: string): string => keyText(`mod+${isMac ? '' : 'shift+'}${letter}`).join('+')
+provideCommands({
+  'exam.tasks': { run: () => focusOn('nav [aria-current]') },
+  'exam.question': { run: toggleFocus },
+  'terminal.new': { when: () => exam.taskReady, run: () => terminals.openAndFocus(defaultTarget) },
+})
+useTyping(() => (exam.taskReady ? 'shown' : 'none'))
 
 watch(
   () => exam.taskReady,
@@ -95,13 +89,13 @@ onBeforeUnmount(() => window.removeEventListener('pagehide', onPageHide))
       <EmptyState v-else :title="`Preparing task ${session.taskNumber}`" busy>The clock is stopped.</EmptyState>
       <p class="keys second">
         <span
-          ><kbd>{{ keys('k') }}</kbd> Task list</span
+          ><kbd>{{ commandKeyText('exam.tasks') }}</kbd> Task list</span
         >
         <span
-          ><kbd>{{ keys('j') }}</kbd> Question or terminal</span
+          ><kbd>{{ commandKeyText('exam.question') }}</kbd> Question or terminal</span
         >
         <span
-          ><kbd>{{ keys('v') }}</kbd> Paste</span
+          ><kbd>{{ commandKeyText('edit.paste', 'terminal') }}</kbd> Paste</span
         >
       </p>
     </section>

@@ -2,11 +2,9 @@
 import { watchEffect } from 'vue'
 import type { ExamSession } from '../../../preload/contract/exam.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { useSettings } from '../../shared/stores/settings.ts'
 import Toasts from '../../shared/components/Toasts.vue'
-import { useToasts } from '../../shared/stores/toasts.ts'
-import { useEvents } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import { useCommandTable } from '../../shell/menu/use-command-table.ts'
 import ExamBar from './ExamBar.vue'
 import ExamDesk from './ExamDesk.vue'
 import ExamReview from './ExamReview.vue'
@@ -15,16 +13,8 @@ import { useExam } from './store.ts'
 const props = defineProps<{ session: ExamSession }>()
 const exam = useExam()
 const lab = useLab()
-const toasts = useToasts()
-// Creating the settings store applies the theme.
-useSettings()
+useCommandTable()
 watchEffect(() => (document.title = `${props.session.title} · Orrery`))
-// Handles the desktop app's Help menu.
-useEvents(
-  'help.requests',
-  () => null,
-  () => toasts.note('Help is not shown during an exam', 'Leave the exam to read it.'),
-)
 </script>
 
 <template>

@@ -23,7 +23,7 @@ export function useLessonEntries(query: () => string): PaletteSource {
     return {
       id: `lesson ${summary.id}`,
       title: summary.title,
-      keywords: '',
+      minor: true,
       ...(isQuestion(summary) ? { hint: 'question', icon: CircleQuestionMark } : { hint, icon: GraduationCap }),
       run: () => void lesson.openListed(summary),
     }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CirclePlay } from '@lucide/vue'
-import { keyText } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
 import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { useExplain } from '../../shared/stores/explain.ts'
@@ -13,7 +13,7 @@ const branches = useBranches()
   <button
     v-if="store.latest"
     class="button explain"
-    :title="`Play this command on the map, step by step (${keyText('mod+.').join(' ')})`"
+    :title="`Play this command on the map, step by step (${commandKeyText('terminal.explain')})`"
     @click="store.explain(store.latest)"
   >
     <CirclePlay :size="14" />Explain <span class="fact clip">{{ store.latest.title }}</span>

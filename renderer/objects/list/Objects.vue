@@ -8,7 +8,7 @@ import { cellPrinter } from '../../shared/api/kinds.ts'
 import { identityOf, referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { rowIdentity, type TableRow } from '../../shared/api/table.ts'
 import { useSize } from '../../dashboards/picture/use-size.ts'
-import { useShortcuts } from '../../shared/design/keys.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { showRehearseMenu } from '../../shared/stores/rehearsal.ts'
 import { useTime } from '../../shared/stores/time.ts'
@@ -131,7 +131,7 @@ watch(name, () => {
   search.value = ''
   checked.value = new Set()
 })
-useShortcuts(() => [{ keys: '/', description: 'Search', group: 'Tables and map', run: () => searchBox.value?.focus() }])
+provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
 </script>
 
 <template>

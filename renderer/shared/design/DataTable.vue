@@ -1,8 +1,10 @@
 <script setup lang="ts" generic="T">
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { onResize } from './on-resize.ts'
 import { columnWidths, gapsOf, gridTemplate, sorted, type DataColumn, type Sorting } from './data-table.ts'
 import FittedName from './FittedName.vue'
 import StateMark from './StateMark.vue'
+import { pressesKeyOf } from './keys.ts'
 
 /** A virtualised table with arrow-key navigation. Keeps its order and scroll position when the data changes. */
 const props = defineProps<{
@@ -112,7 +114,7 @@ function keydown(event: KeyboardEvent): void {
   const step = steps[event.key]
   if (event.key === 'Enter' && ordered.value[cursor.value] !== undefined) emit('choose', ordered.value[cursor.value]!)
   else if (checked.value && event.key === ' ') toggle(cursor.value)
-  else if (checked.value && event.key === 'a' && (event.ctrlKey || event.metaKey)) toggleAll()
+  else if (checked.value && pressesKeyOf('table.selectAll', event)) toggleAll()
   else if (step === undefined || event.ctrlKey || event.metaKey || event.altKey) return
   else {
     cursor.value = Math.max(0, Math.min(ordered.value.length - 1, cursor.value + step))
@@ -146,12 +148,8 @@ function measure(): void {
   const width = scroller.value.clientWidth - (checked.value ? checkboxPx : 0)
   availableWidth.value = characterPx > 0 ? Math.max(1, (width - gapsOf(props.columns.length)) / characterPx) : 0
 }
-const resize = new ResizeObserver(measure)
+onResize(() => [scroller.value], measure)
 watch(() => props.columns.length, measure)
-watch(scroller, (element, before) => {
-  if (before) resize.unobserve(before)
-  if (element) resize.observe(element)
-})
 </script>
 
 <template>

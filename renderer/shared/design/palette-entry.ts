@@ -5,13 +5,17 @@ export interface PaletteEntry {
   readonly id: string
   readonly title: string
   readonly hint: string
-  /** Also matched, but not shown. An entry that has them ranks below those that match equally well. */
-  readonly keywords?: string
-  readonly icon?: Component
+  /** Also matched, but not shown. */
+  readonly keywords?: string | undefined
+  /** It ranks below the entries that match equally well. */
+  readonly minor?: boolean
+  readonly icon?: Component | undefined
   readonly mark?: HealthMark
   /** The title is cluster data, such as an object name. */
   readonly fact?: boolean
+  /** Its key, as the user reads it. */
   readonly keys?: string
+  readonly disabled?: boolean
   readonly run: () => void
 }
 

@@ -2,7 +2,6 @@
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 import { computed, nextTick, ref, watch } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { keyText } from '../../shared/design/keys.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { usePaletteEntries } from './palette-entries.ts'
 import { paletteMatches } from './palette-matches.ts'
@@ -22,9 +21,11 @@ function move(by: number): void {
   void nextTick(() => list.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }))
 }
 
-function run(entry: PaletteEntry | undefined): void {
-  if (!entry) return
+/** An entry runs once the focus is back where it was. */
+async function run(entry: PaletteEntry | undefined): Promise<void> {
+  if (!entry || entry.disabled) return
   emit('close')
+  await nextTick()
   entry.run()
 }
 </script>
@@ -33,12 +34,8 @@ function run(entry: PaletteEntry | undefined): void {
   <DialogRoot open @update:open="(open) => !open && emit('close')">
     <DialogPortal>
       <DialogOverlay class="shade" />
-      <DialogContent
-        class="palette-sheet"
-        @keydown.down.prevent="move(1)"
-        @keydown.up.prevent="move(-1)"
-        @keydown.enter.prevent="run(shown[chosen])"
-      >
+      <!-- DialogContent would attach each listener twice. -->
+      <DialogContent class="palette-sheet">
         <DialogTitle class="visually-hidden">Command palette</DialogTitle>
         <DialogDescription class="visually-hidden"
           >Ask a question, or type to find a view, a lesson, an object, a kind or a command</DialogDescription
@@ -55,14 +52,18 @@ function run(entry: PaletteEntry | undefined): void {
           :aria-activedescendant="shown.length ? `palette-${chosen}` : undefined"
           maxlength="300"
           spellcheck="false"
+          @keydown.down.prevent="move(1)"
+          @keydown.up.prevent="move(-1)"
+          @keydown.enter.prevent="$event.isComposing || run(shown[chosen])"
         />
-        <ul id="palette-list" ref="list" role="listbox" aria-label="Matches">
+        <ul id="palette-list" ref="list" role="listbox" aria-label="Matches" @mousedown.prevent>
           <li
             v-for="(entry, index) in shown"
             :id="`palette-${index}`"
             :key="entry.id"
             role="option"
             :aria-selected="index === chosen"
+            :aria-disabled="entry.disabled || undefined"
             @click="run(entry)"
             @pointermove="chosen = index"
           >
@@ -71,11 +72,7 @@ function run(entry: PaletteEntry | undefined): void {
             <i v-else />
             <span class="clip" :class="{ fact: entry.fact }">{{ entry.title }}</span>
             <span class="third clip hint">{{ entry.hint }}</span>
-            <span v-if="entry.keys" class="keys"
-              ><kbd v-for="part in keyText(entry.keys).filter((text) => text !== 'then')" :key="part">{{
-                part
-              }}</kbd></span
-            >
+            <kbd v-if="entry.keys">{{ entry.keys }}</kbd>
           </li>
           <li v-if="shown.length === 0" class="none second">No matches.</li>
         </ul>
@@ -131,9 +128,8 @@ function run(entry: PaletteEntry | undefined): void {
 .palette-sheet .hint {
   font-size: var(--size-2);
 }
-.palette-sheet .keys {
-  display: flex;
-  gap: 3px;
+.palette-sheet li[aria-disabled] {
+  opacity: 0.5;
 }
 .palette-sheet .none {
   display: block;

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ChevronDown, ChevronRight, PanelLeftClose, PanelLeftOpen } from '@lucide/vue'
 import { computed, onScopeDispose, ref, watch } from 'vue'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import RailEntry from './RailEntry.vue'
@@ -29,6 +30,7 @@ function toggle(): void {
   isKeptOpen.value = opens
   settings.railOpen = opens
 }
+provideCommands({ 'view.sidebar': { run: toggle } })
 const toolsOpen = ref(false)
 watch(
   () => sidebar.value.tools.find(({ name }) => name === props.current),

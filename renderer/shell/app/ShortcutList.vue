@@ -9,20 +9,21 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui'
-import { keyText, leaveTerminalKeys } from '../../shared/design/keys.ts'
+import { appCommands, commandGroups, commandIds, groupOf, keysOf } from '../../../preload/contract/app-commands.ts'
+import { commandKeyText, isMac, keyText } from '../../shared/design/keys.ts'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { localKeys, windowShortcuts } from './shortcuts.ts'
 import './sheet.css'
 
 const emit = defineEmits<{ close: [] }>()
 const lab = useLab()
-const all = [...windowShortcuts(), ...localKeys]
+const commands = useAppCommands()
+const ids = commandIds.filter((id) => commands.exists(id) && keysOf(id, isMac).length > 0)
 // The longest group comes last, which balances the columns.
-const names = [...new Set(all.map(({ group }) => group))].sort((a, b) => Number(a === 'Go to') - Number(b === 'Go to'))
-const groups = names.map((name) => ({
-  name,
-  shortcuts: all.filter((shortcut) => shortcut.group === name),
-}))
+const { go, ...others } = commandGroups
+const groups = [...Object.values(others), go]
+  .map((name) => ({ name, ids: ids.filter((id) => groupOf(id) === name) }))
+  .filter((group) => group.ids.length > 0)
 </script>
 
 <template>
@@ -31,23 +32,24 @@ const groups = names.map((name) => ({
       <DialogOverlay class="shade" />
       <DialogContent class="sheet shortcuts">
         <header>
-          <DialogTitle as="h1">Keys</DialogTitle>
+          <DialogTitle as="h1">Keyboard shortcuts</DialogTitle>
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </header>
         <DialogDescription class="visually-hidden">All keyboard shortcuts</DialogDescription>
         <p v-if="lab.can('terminal')" class="second">
           What you type goes to the terminal. Single keys are shortcuts after
-          <kbd>{{ keyText(leaveTerminalKeys).join('+') }}</kbd> or <kbd>Tab</kbd>, until your next click.
+          <kbd>{{ commandKeyText('terminal.leave') }}</kbd> or <kbd>Tab</kbd>, until your next click.
+          <template v-if="!isMac">In the terminal, Ctrl with a letter goes to the shell.</template>
         </p>
         <div class="groups">
           <section v-for="group in groups" :key="group.name">
             <h2 class="third">{{ group.name }}</h2>
             <dl>
-              <div v-for="shortcut in group.shortcuts" :key="shortcut.keys">
-                <dt>{{ shortcut.description }}</dt>
+              <div v-for="id in group.ids" :key="id">
+                <dt>{{ appCommands[id].title }}</dt>
                 <dd>
-                  <template v-for="(part, index) in keyText(shortcut.keys)" :key="index"
-                    ><span v-if="part === 'then'" class="third"> then </span><kbd v-else>{{ part }}</kbd></template
+                  <template v-for="(keys, index) in keysOf(id, isMac)" :key="keys"
+                    ><span v-if="index > 0" class="third"> or </span><kbd>{{ keyText(keys) }}</kbd></template
                   >
                 </dd>
               </div>
@@ -87,8 +89,5 @@ const groups = names.map((name) => ({
 }
 .sheet dd {
   white-space: nowrap;
-}
-.sheet kbd + kbd {
-  margin-left: 3px;
 }
 </style>

@@ -13,14 +13,14 @@ import {
 import { computed, defineAsyncComponent } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../shared/format/number.ts'
-import HelpButton from '../help/HelpButton.vue'
 import { showLabs } from '../labs/labs.ts'
+import MenuButton from '../menu/MenuButton.vue'
 import { useTimeline } from '../timeline/store.ts'
 import TimelineSlider from '../timeline/TimelineSlider.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
-import { keyText, toggleTerminalKeys } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useNotes } from '../../shared/stores/notes.ts'
@@ -65,12 +65,13 @@ const health = computed(() => {
     description: `${ready} of ${all} nodes are Ready`,
   } as const
 })
-const paletteKeys = keyText('mod+k').join('+')
+const paletteKeys = commandKeyText('view.palette')
 </script>
 
 <template>
   <header class="bar">
     <div class="brand">
+      <MenuButton />
       <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
         <circle cx="12" cy="12" r="9.4" fill="none" stroke="var(--hairline-strong)" stroke-width="1.2" />
         <circle cx="12" cy="12" r="5.4" fill="none" stroke="var(--hairline-strong)" stroke-width="1.2" />
@@ -171,12 +172,11 @@ const paletteKeys = keyText('mod+k').join('+')
         v-if="lab.can('terminal') && !settings.terminalOpen"
         class="icon-button"
         aria-label="Terminal"
-        :title="`Terminal (${keyText(toggleTerminalKeys).join('+')})`"
+        :title="`Terminal (${commandKeyText('terminal.toggle')})`"
         @click="settings.terminalOpen = true"
       >
         <SquareTerminal :size="16" :stroke-width="1.75" />
       </button>
-      <HelpButton />
       <button class="palette" aria-label="Command palette" @click="overlay = 'palette'">
         <Command :size="13" aria-hidden="true" /><span class="wide">Commands</span><kbd>{{ paletteKeys }}</kbd>
       </button>
@@ -199,7 +199,7 @@ const paletteKeys = keyText('mod+k').join('+')
   display: flex;
   align-items: center;
   gap: 8px;
-  padding: 4px;
+  padding-right: 4px;
   font-weight: 650;
   letter-spacing: -0.01em;
 }

@@ -19,7 +19,8 @@ import TimeBanner from '../timeline/TimeBanner.vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import LabBanner from './LabBanner.vue'
 import ConnectionNotice from './ConnectionNotice.vue'
-import { useShortcuts } from '../../shared/design/keys.ts'
+import { useCommandTable } from '../menu/use-command-table.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -29,7 +30,7 @@ import PresentNotice from './PresentNotice.vue'
 import Rail from './Rail.vue'
 import { defaultHeights, useSettings } from '../../shared/stores/settings.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
-import { windowShortcuts } from './shortcuts.ts'
+import { windowCommands } from './window-commands.ts'
 import Splitter from '../../shared/design/Splitter.vue'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useTyping } from '../terminal/typing.ts'
@@ -74,18 +75,15 @@ const player = usePlayer()
 useDiscovery()
 const root = useTemplateRef('root')
 useKeepFocus(() => root.value)
-/** An open overlay handles its own keys: Escape closes the overlay, not the inspector. */
-useShortcuts(() => (overlay.value ? windowShortcuts().filter((shortcut) => shortcut.always) : windowShortcuts()))
+useCommandTable()
+provideCommands(windowCommands())
 
 const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
-useTyping({
-  shortcuts: windowShortcuts,
-  terminal: () => {
-    if (!lab.can('terminal') || lab.port === 'closed') return 'none'
-    if (!lab.state || lesson.state === undefined) return 'unknown'
-    if (!lesson.terminalAllowed) return 'none'
-    return settings.terminalOpen ? 'shown' : 'hidden'
-  },
+useTyping(() => {
+  if (!lab.can('terminal') || lab.port === 'closed') return 'none'
+  if (!lab.state || lesson.state === undefined) return 'unknown'
+  if (!lesson.terminalAllowed) return 'none'
+  return settings.terminalOpen ? 'shown' : 'hidden'
 })
 /** When the lab is down, the main view shows recovery actions, which the terminal must not cover. */
 const labIsDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
@@ -122,8 +120,9 @@ watchEffect((onCleanup) => {
   if (lab.isStarting || isSettled.value) return
   const timer = setTimeout(() => {
     isSettled.value = true
-    // The user types as soon as the palette opens.
+    // The user types as soon as the palette or the menu opens.
     void loadPalette()
+    void import('../menu/AppMenu.vue')
   }, backgroundAfterMs)
   onCleanup(() => clearTimeout(timer))
 })

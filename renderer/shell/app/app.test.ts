@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { settle, show, withLab } from '../../testing/mount.ts'
-import { keyOf, keyText } from '../../shared/design/keys.ts'
+import { eventChords, keyText } from '../../shared/design/keys.ts'
 import { hashOf, placeOf, useNavigation } from '../../shared/stores/navigation.ts'
-import { matchScore } from './palette-matches.ts'
+import { matchScore, paletteMatches } from './palette-matches.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { speedText, useTime } from '../../shared/stores/time.ts'
@@ -53,13 +53,25 @@ describe('the palette', () => {
     expect(matchScore('nginx', entry)).toBeGreaterThan(matchScore('pod', entry))
     expect(matchScore('', { title: 'Cluster map', hint: 'view' })).toBeGreaterThan(matchScore('', entry))
   })
+  it('puts a disabled command last, unless the query is its name', () => {
+    const entries = [
+      { id: 'off', title: 'Release all', hint: '', disabled: true, run() {} },
+      { id: 'on', title: 'Why release all at once?', hint: '', run() {} },
+    ]
+    const ids = (query: string) => paletteMatches(query, entries, []).map(({ id }) => id)
+    expect([ids('release'), ids('release all')]).toEqual([
+      ['on', 'off'],
+      ['off', 'on'],
+    ])
+  })
 })
 
 it('converts key events to shortcut notation, and shortcuts to key labels', () => {
-  expect(keyOf(new KeyboardEvent('keydown', { key: 'K', ctrlKey: true }))).toBe('mod+k')
-  expect(keyText('mod+k')).toEqual(['Ctrl', 'K'])
-  expect(keyText('+')).toEqual(['+'])
-  expect(keyText('g then m')).toEqual(['G', 'then', 'M'])
+  expect(eventChords(new KeyboardEvent('keydown', { key: 'K', ctrlKey: true }))).toEqual(['mod+k'])
+  expect(keyText('mod+k')).toBe('Ctrl+K')
+  expect(keyText('+')).toBe('+')
+  expect(keyText('mod++')).toBe('Ctrl++')
+  expect(keyText('g then m')).toBe('G then M')
 })
 
 describe('the clock', () => {

@@ -1,31 +1,19 @@
 import { expect, test } from 'vitest'
-import { effectScope, nextTick } from 'vue'
-import { keyOf } from '../../shared/design/keys.ts'
+import { nextTick } from 'vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { usePaletteEntries } from './palette-entries.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
-import { windowShortcuts } from './shortcuts.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { withLab } from '../../testing/mount.ts'
-import { isWindowKey } from '../terminal/keys.ts'
+import { windowCommands } from './window-commands.ts'
 
-test('the maximise shortcut works inside the terminal and from the palette', () => {
+test('maximising also shows a hidden terminal', () => {
   withLab()
   const terminals = useTerminals()
   useSettings().terminalOpen = false
-  const event = new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, shiftKey: true })
-  expect(isWindowKey(event, false)).toBe(true)
-  expect(isWindowKey(new KeyboardEvent('keydown', { key: 'Enter', metaKey: true }), true)).toBe(false)
-  windowShortcuts()
-    .find(({ keys, always }) => always && keys === keyOf(event))!
-    .run()
+  const { run } = windowCommands()['terminal.maximise']!
+  run()
   expect([terminals.maximised, useSettings().terminalOpen]).toEqual([true, true])
-  const scope = effectScope()
-  scope
-    .run(() => usePaletteEntries(() => ''))!
-    .entries.value.find(({ title }) => title.startsWith('Maximise'))!
-    .run()
-  scope.stop()
+  run()
   expect(terminals.maximised).toBe(false)
 })
 

@@ -5,6 +5,7 @@ import Window from './Window.vue'
 vi.mock('../../map/cluster-map/ClusterMap.vue', () => ({ default: { render: () => null } }))
 vi.mock('../terminal/TerminalPanel.vue', () => ({ __esModule: true, default: { render: () => null } }))
 vi.mock('./CommandPalette.vue', () => ({}))
+vi.mock('../menu/AppMenu.vue', () => ({}))
 afterEach(() => vi.useRealTimers())
 
 test('a new window lists only nodes and pods, and counts problems later', async () => {

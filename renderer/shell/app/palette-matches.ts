@@ -6,9 +6,9 @@ const shownMax = 60
  * How well an entry's name contains each word as typed, such as part of a pod's name; 0 is no match. With an empty
  * query, views and commands rank above objects.
  */
-export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'hint' | 'fact' | 'keywords'>): number {
+export function matchScore(query: string, entry: Omit<PaletteEntry, 'id' | 'run'>): number {
   const rank = entry.fact ? 1 : 2
-  const base = entry.keywords === undefined ? rank : 0.5
+  const base = entry.minor ? 0.5 : rank
   if (query === '') return base
   const title = entry.title.toLowerCase()
   let score = 0
@@ -23,7 +23,7 @@ export function matchScore(query: string, entry: Pick<PaletteEntry, 'title' | 'h
   return score + base
 }
 
-/** The entries that the query names, and then what the search has `found` for it. */
+/** The entries that the query names, then what the search has `found` for it, and last the disabled ones. */
 export function paletteMatches(
   query: string,
   entries: readonly PaletteEntry[],
@@ -33,7 +33,12 @@ export function paletteMatches(
     .map((entry) => ({ entry, score: matchScore(query, entry) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
-    .slice(0, shownMax)
     .map(({ entry }) => entry)
-  return [...named, ...found.filter(({ id }) => !named.some((entry) => entry.id === id))]
+  const enabled = named.filter(({ disabled }) => !disabled).slice(0, shownMax)
+  const others = found.filter(({ id }) => !enabled.some((entry) => entry.id === id))
+  // What the user names exactly must come first even if it is disabled, or Enter would run something else.
+  const [exact, rest] = [true, false].map((isExact) =>
+    named.filter(({ disabled, title }) => disabled && (title.toLowerCase() === query.toLowerCase()) === isExact),
+  )
+  return [...exact!, ...enabled, ...others, ...rest!]
 }

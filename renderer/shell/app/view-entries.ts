@@ -11,15 +11,15 @@ const tabKeywords: Readonly<Record<string, string>> = {
   metrics: 'charts',
 }
 
-function hintOf({ name }: View): string {
+export function viewHint({ name }: View): string {
   const component = componentOfView(name)
   if (!component) return name === 'manual' ? 'help and documentation' : 'view'
   if (component === 'runtime') return 'container runtime dashboard'
   return `${name === 'nodes' ? name : componentDeclarations[component].process} dashboard`
 }
 
-/** The palette's entries for each view and each of its tabs. */
-export function viewEntries(): PaletteEntry[] {
+/** The palette's entries for each view's tabs. */
+export function tabEntries(): PaletteEntry[] {
   const navigation = useNavigation()
   const lab = useLab()
   return availableViews().flatMap((view) => {
@@ -28,20 +28,13 @@ export function viewEntries(): PaletteEntry[] {
       id: `view ${name} ${title}`,
       title: `${view.title}: ${title}`,
       hint: 'tab',
-      keywords: `${hintOf(view)} ${tabKeywords[place.tab ?? ''] ?? ''}`,
+      minor: true,
+      keywords: `${viewHint(view)} ${tabKeywords[place.tab ?? ''] ?? ''}`,
       icon,
       run: () =>
         navigation.open({ view: name, ...place, on: navigation.place.view === name ? navigation.place.on : undefined }),
     })
     return [
-      {
-        id: `view ${name}`,
-        title: view.title,
-        hint: hintOf(view),
-        icon,
-        keys: `g then ${view.key}`,
-        run: () => navigation.go(name),
-      },
       ...(lab.remote && view.remote ? [] : tabs).map(({ id, title }) => tab(title, { path: [], tab: id })),
       ...sections.filter(({ needs }) => !needs || lab.can(needs)).map(({ title, path }) => tab(title, { path })),
     ]

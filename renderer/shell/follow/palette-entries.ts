@@ -21,7 +21,7 @@ export function useFollowEntries(): ComputedRef<readonly PaletteEntry[]> {
       hint: `command at ${clockText(command.startedAt)}`,
       icon: Footprints,
       // Ranks it below the views and objects whose names the command contains.
-      keywords: '',
+      minor: true,
       run: () => {
         subject.followCommand(command.id)
         if (!player.hasView) navigation.go('map')

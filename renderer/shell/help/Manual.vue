@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ArrowLeft } from '@lucide/vue'
 import { computed, ref, useTemplateRef, watch } from 'vue'
-import { useShortcuts } from '../../shared/design/keys.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import ManualArticle from './ManualArticle.vue'
@@ -28,9 +28,7 @@ watch(
 watch([contents, name], () => contents.value?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
 })
-useShortcuts(() => [
-  { keys: '/', description: 'Search the manual', group: 'Everywhere', run: () => searchBox.value?.focus() },
-])
+provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
 
 /** Navigates back, because the desktop app has no browser buttons. */
 function goBack(): void {

@@ -1,9 +1,8 @@
-import { BookOpen, ClipboardCopy } from '@lucide/vue'
+import { BookOpen } from '@lucide/vue'
 import { computed, shallowRef } from 'vue'
 import { placeOf, useNavigation } from '../../shared/stores/navigation.ts'
 import type { PaletteSource } from '../../shared/design/palette-entry.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
-import { copyDiagnostics } from './actions.ts'
 import type { ManualPage } from './pages.ts'
 import type { searchManual } from './search.ts'
 
@@ -28,21 +27,14 @@ export function useHelpEntries(query: () => string): PaletteSource {
       run: () => navigation.open(placeOf(link)),
     })),
   )
-  const entries = computed(() => [
-    {
-      id: 'diagnostics',
-      title: 'Copy diagnostics',
-      hint: 'help',
-      icon: ClipboardCopy,
-      run: () => void copyDiagnostics(),
-    },
-    ...pages.value.map(({ name, title }) => ({
+  const entries = computed(() =>
+    pages.value.map(({ name, title }) => ({
       id: `manual ${name}`,
       title: `Manual: ${title}`,
       hint: 'help',
       icon: BookOpen,
       run: () => navigation.go('manual', name),
     })),
-  ])
+  )
   return { entries, found }
 }

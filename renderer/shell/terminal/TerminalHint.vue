@@ -2,7 +2,7 @@
 import { Lightbulb } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { isPast } from '../../shared/bridge/past.ts'
-import { keyText, typeCorrectionKeys } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useHints } from '../../shared/stores/hints.ts'
 import HintLine from './HintLine.vue'
@@ -10,7 +10,7 @@ import HintLine from './HintLine.vue'
 /** The status region is always there, so that a screen reader hears it change. */
 const hints = useHints()
 const commands = useCommands()
-const keys = keyText(typeCorrectionKeys).join('+')
+const keys = commandKeyText('terminal.correct')
 // It needs the diagnoses, which a new terminal should not wait for.
 const ConsequenceLine = defineAsyncComponent(() => import('./ConsequenceLine.vue'))
 

@@ -1,35 +1,38 @@
 <script setup lang="ts">
 import { ContextMenuContent, ContextMenuItem, ContextMenuPortal, ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
-import { isMac } from '../../shared/design/keys.ts'
-import type { TerminalAction } from './keys.ts'
+import type { CommandId } from '../../../preload/contract/app-commands.ts'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
+import CommandItem from '../menu/CommandItem.vue'
 
-defineProps<{ disabled: Partial<Record<TerminalAction, boolean>> }>()
-const emit = defineEmits<{ action: [action: TerminalAction]; closed: [] }>()
-
-const modifier = isMac ? '⌘' : 'Ctrl+Shift+'
-const items: readonly { action: TerminalAction; label: string; keys?: string }[] = [
-  { action: 'copy', label: 'Copy', keys: `${modifier}C` },
-  { action: 'paste', label: 'Paste', keys: `${modifier}V` },
-  { action: 'selectAll', label: 'Select all' },
-  { action: 'find', label: 'Find', keys: `${modifier}F` },
-  { action: 'clear', label: 'Clear' },
-  { action: 'split', label: 'Split', keys: 'Ctrl+Shift+5' },
-  { action: 'close', label: 'Close' },
+const emit = defineEmits<{ closed: [] }>()
+const commands = useAppCommands()
+const ids: readonly CommandId[] = [
+  'edit.copy',
+  'edit.paste',
+  'edit.selectAll',
+  'terminal.find',
+  'terminal.clear',
+  'terminal.split',
+  'terminal.close',
 ]
+let chosen: CommandId | undefined
+const choose = (id: CommandId): void => void (chosen = id)
+
+/** Runs after the menu has released the focus, so that a command can move it. */
+function onClosed(): void {
+  emit('closed')
+  if (chosen) commands.run(chosen)
+  chosen = undefined
+}
 </script>
 
 <template>
   <ContextMenuRoot :modal="false">
     <ContextMenuTrigger as-child><slot /></ContextMenuTrigger>
     <ContextMenuPortal>
-      <ContextMenuContent class="dropdown-menu" :collision-padding="8" @close-auto-focus.prevent="emit('closed')">
-        <ContextMenuItem
-          v-for="{ action, label, keys } in items"
-          :key="action"
-          :disabled="disabled[action] ?? false"
-          @select="emit('action', action)"
-        >
-          {{ label }}<span class="second">{{ keys }}</span>
+      <ContextMenuContent class="dropdown-menu" :collision-padding="8" @close-auto-focus.prevent="onClosed">
+        <ContextMenuItem v-for="id in ids" :key="id" :disabled="!commands.isEnabled(id)" @select="choose(id)">
+          <CommandItem :id="id" place="terminal" />
         </ContextMenuItem>
       </ContextMenuContent>
     </ContextMenuPortal>

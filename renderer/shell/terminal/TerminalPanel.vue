@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Laptop, Maximize2, Minimize2, Plus, SquareTerminal, X } from '@lucide/vue'
 import { computed, defineAsyncComponent, nextTick, onMounted, useTemplateRef, watch } from 'vue'
-import { keyText, leaveTerminalKeys } from '../../shared/design/keys.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '../../shared/stores/terminals.ts'
@@ -38,8 +38,8 @@ const status = computed(() => {
   return { text: `Simulated ${session.target.kind}`, warning: false }
 })
 
-const maximiseKeys = keyText('mod+shift+Enter').join('+')
-const leaveKeys = keyText(leaveTerminalKeys).join('+')
+const maximiseKeys = commandKeyText('terminal.maximise')
+const leaveKeys = commandKeyText('terminal.leave')
 
 function closeTab(tab: TerminalTab): void {
   for (const { id } of tab.panes) void terminals.close(id)

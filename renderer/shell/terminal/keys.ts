@@ -1,21 +1,27 @@
-export type TerminalAction = 'copy' | 'paste' | 'selectAll' | 'find' | 'clear' | 'split' | 'close'
+import type { Terminal } from '@xterm/xterm'
+import { commandKeyText, eventChords, isMac, pressesKeyOf } from '../../shared/design/keys.ts'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
+import { useToasts } from '../../shared/stores/toasts.ts'
+import { windowChords } from '../menu/command-keys.ts'
 
-const byLetter: Readonly<Record<string, TerminalAction>> = { c: 'copy', v: 'paste', f: 'find' }
-
-/** Command on a Mac; elsewhere Ctrl+Shift, since plain Ctrl keys belong to the shell. */
-export function actionOf(event: KeyboardEvent, mac: boolean): TerminalAction | undefined {
-  if (event.altKey) return undefined
-  if (event.ctrlKey && event.shiftKey && event.code === 'Digit5') return 'split'
-  return (mac ? event.metaKey : event.ctrlKey && event.shiftKey) ? byLetter[event.key.toLowerCase()] : undefined
-}
-
-/** The window's own shortcuts, for the palette, the panel and hints. Ctrl+K and Ctrl+J are the shell's, so they need Shift. */
-export function isWindowKey(event: KeyboardEvent, mac: boolean): boolean {
-  const modified = mac ? event.metaKey : event.ctrlKey && event.shiftKey
-  const key = event.key.toLowerCase()
-  return (
-    modified &&
-    !event.altKey &&
-    (key === 'k' || key === 'j' || (key === 'y' && event.shiftKey) || (key === 'enter' && event.shiftKey))
-  )
+/** Divides the keys between a terminal's program and the window. */
+export function useTerminalKeys(terminal: Terminal): void {
+  const commands = useAppCommands()
+  const toasts = useToasts()
+  terminal.attachCustomKeyEventHandler((event) => {
+    const hasScreen = terminal.buffer.active.type === 'alternate'
+    const chords = windowChords(event)
+    // vim, nano and htop have help of their own.
+    if (hasScreen && chords.includes('F1')) return true
+    if (chords.length === 0) {
+      if (event.type === 'keydown' && !hasScreen && !isMac && eventChords(event).includes('mod+v'))
+        toasts.note(`To paste, press ${commandKeyText('edit.paste', 'terminal')}`, 'Ctrl+V belongs to the shell.')
+      return true
+    }
+    if (commands.boundTo(chords)) return false
+    // With nothing to copy, a browser would open its developer tools.
+    if (!isMac && pressesKeyOf('edit.copy', event)) event.preventDefault()
+    // The browser's own paste needs no clipboard permission.
+    return !pressesKeyOf('edit.paste', event)
+  })
 }

@@ -1,9 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { effectScope, nextTick, ref, type EffectScope } from 'vue'
-import { useShortcuts, type Shortcut } from '../../shared/design/keys.ts'
+import { appCommands } from '../../../preload/contract/app-commands.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { withLab } from '../../testing/mount.ts'
-import { useTyping, type TypingOptions } from './typing.ts'
+import { useCommandKeys } from '../menu/command-keys.ts'
+import { useTyping, type TerminalPresence } from './typing.ts'
 
 let scope: EffectScope
 let fired: string[]
@@ -15,19 +17,14 @@ beforeEach(async () => {
   await useTerminals().restore()
   ;[fired, terminal] = [[], 'shown']
   typed = () => lab.requestLog.flatMap((line) => (line.startsWith('type ') ? line.slice(5) : [])).join('')
-  const shortcuts = () =>
-    [' ', '?', '.', '-', '/', 'g then e', 'g then r'].map((keys): Shortcut => ({
-      keys,
-      description: '',
-      group: 'Everywhere',
-      run: () => void fired.push(keys),
-    }))
+  const ids = ['time.toggle', 'help.keys', 'time.next', 'time.slower', 'table.search', 'go.etcd', 'go.graph'] as const
   document.body.innerHTML = `<main></main><button></button><select></select><input><input type="checkbox">
     <aside data-instructions><a></a></aside><div role="dialog"><p></p></div>`
   scope = effectScope()
   scope.run(() => {
-    useShortcuts(shortcuts)
-    useTyping({ shortcuts, terminal: () => terminal })
+    useCommandKeys()
+    for (const id of ids) provideCommands({ [id]: { run: () => fired.push(appCommands[id].keys![0]!) } })
+    useTyping(() => terminal)
   })
 })
 afterEach(() => scope.stop())
@@ -112,13 +109,26 @@ test.each([
   ['none', ''],
 ] as const)('text waits until the window knows that the terminal is %s', async (known, expected) => {
   scope.stop()
-  const state = ref<ReturnType<TypingOptions['terminal']>>('unknown')
+  const state = ref<TerminalPresence>('unknown')
   const forward = vi.spyOn(useTerminals(), 'forward')
   scope = effectScope()
-  scope.run(() => useTyping({ shortcuts: () => [], terminal: () => state.value }))
+  scope.run(() => useTyping(() => state.value))
   press('main', [...'ls -l', 'Enter'])
   expect(forward).not.toHaveBeenCalled()
   state.value = known
   await nextTick()
   expect(forward.mock.calls.join('')).toBe(expected)
+})
+
+test('in a Russian layout, the keys in the same places are shortcuts, and other letters are text', async () => {
+  terminal = 'hidden'
+  for (const [key, code] of [
+    ['ю', 'Period'],
+    ['п', 'KeyG'],
+    ['у', 'KeyE'],
+    ['я', 'KeyZ'],
+  ])
+    document.querySelector('main')!.dispatchEvent(new KeyboardEvent('keydown', { key, code, bubbles: true }))
+  await expectTyped('я')
+  expect(fired).toEqual(['.', 'g then e'])
 })

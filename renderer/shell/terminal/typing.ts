@@ -1,12 +1,10 @@
 import { onScopeDispose, watch } from 'vue'
-import { chordMs, isMac, keyOf, type Shortcut } from '../../shared/design/keys.ts'
+import { chordMs, eventChords, isMac, pressesKeyOf } from '../../shared/design/keys.ts'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 
-export interface TypingOptions {
-  readonly shortcuts: () => readonly Shortcut[]
-  /** With `none`, such as on a real cluster, typed text is dropped. While it is `unknown`, the text waits. */
-  readonly terminal: () => 'shown' | 'hidden' | 'none' | 'unknown'
-}
+/** With `none`, such as on a real cluster, typed text is dropped. While it is `unknown`, the text waits. */
+export type TerminalPresence = 'shown' | 'hidden' | 'none' | 'unknown'
 
 /** Elements that take text, or keep the focus until they are closed. */
 const takesKeys = `textarea, [contenteditable=true], .xterm, .cm-editor, [role=menu], [role=dialog], [role=alertdialog],
@@ -20,12 +18,13 @@ const editingKeys: Readonly<Record<string, string>> = { Enter: '\r', Backspace: 
  * single-key shortcuts, so those work only while the user moves through the window by keyboard, or sees no terminal.
  * In an element marked `data-instructions`, a click or a pressed button means that a command comes next.
  */
-export function useTyping({ shortcuts, terminal }: TypingOptions): void {
+export function useTyping(terminal: () => TerminalPresence): void {
+  const commands = useAppCommands()
   const terminals = useTerminals()
   let clicked: Node | undefined
   let typedAt = -Infinity
   /** The first key of a two-key shortcut, which is text after all if the second does not fit. */
-  let held: { readonly key: string; readonly at: number } | undefined
+  let held: { readonly key: string; readonly chord: string; readonly at: number } | undefined
 
   let typedAhead = ''
   watch(terminal, (state) => {
@@ -34,11 +33,9 @@ export function useTyping({ shortcuts, terminal }: TypingOptions): void {
     typedAhead = ''
   })
 
-  const isBound = (keys: string): boolean => shortcuts().some((shortcut) => shortcut.keys === keys)
-
   function textOf(event: KeyboardEvent, target: Element): string | undefined {
     const { key, timeStamp } = event
-    const first = held && timeStamp - held.at < chordMs ? held.key : ''
+    const first = held && timeStamp - held.at < chordMs ? held : undefined
     const isMidText = timeStamp - typedAt < chordMs || typedAhead !== ''
     const inInstructions = target.closest('[data-instructions]') !== null
     const isAway = terminal() === 'hidden' || terminal() === 'none'
@@ -57,9 +54,12 @@ export function useTyping({ shortcuts, terminal }: TypingOptions): void {
     }
     // A select has its own type-ahead.
     if (target.matches('select')) return undefined
-    if (first) return isBound(`${first} then ${keyOf(event)}`) ? undefined : first + key
-    if (!shortcuts().some(({ keys }) => keys.startsWith(`${key} then `))) return /\p{L}/u.test(key) ? key : undefined
-    held = { key, at: timeStamp }
+    const chords = eventChords(event)
+    if (first)
+      return commands.boundTo(chords.map((chord) => `${first.chord} then ${chord}`)) ? undefined : first.key + key
+    const chord = chords.find(commands.startsSequence)
+    if (!chord) return /\p{L}/u.test(key) && !commands.boundTo(chords) ? key : undefined
+    held = { key, chord, at: timeStamp }
     return undefined
   }
 
@@ -75,7 +75,8 @@ export function useTyping({ shortcuts, terminal }: TypingOptions): void {
       typedAt = -Infinity
     }
     // The focus moves before the browser pastes.
-    if (isPaste(event) && terminal() === 'shown' && !target.closest(takesKeys)) return terminals.focus()
+    if (pressesKeyOf('edit.paste', event) && terminal() === 'shown' && !target.closest(takesKeys))
+      return terminals.focus()
     const text = target.closest(takesKeys) ? undefined : textOf(event, target)
     if (text === undefined) return
     event.preventDefault()
@@ -105,9 +106,6 @@ export function useTyping({ shortcuts, terminal }: TypingOptions): void {
   )
   onScopeDispose(() => listening.abort())
 }
-
-const isPaste = (event: KeyboardEvent): boolean =>
-  event.key.toLowerCase() === 'v' && (isMac ? event.metaKey : event.ctrlKey) && !event.altKey
 
 /** AltGr, and Option on a Mac, type characters such as `|` and `~`. */
 function hasModifier(event: KeyboardEvent): boolean {

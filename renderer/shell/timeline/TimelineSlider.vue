@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { pressesKeyOf } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { clockText } from '../../shared/format/time.ts'
@@ -50,7 +51,8 @@ const keySeconds: Record<string, number> = {
 function onKey(event: KeyboardEvent): void {
   const seconds = keySeconds[event.key]
   if (seconds) seek(time.now + seconds * 1_000)
-  else if (event.key === ',' || event.key === '.') timeline.step(event.key === ',' ? 'previous' : 'next')
+  else if (pressesKeyOf('time.previous', event)) timeline.step('previous')
+  else if (pressesKeyOf('time.next', event)) timeline.step('next')
   else return
   event.preventDefault()
 }

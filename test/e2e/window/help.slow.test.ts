@@ -37,11 +37,15 @@ describe('Help in the browser', () => {
 
   test('the manual is loaded when the Help menu first opens it', async () => {
     const isLoaded = (): boolean => requested.some((url) => /\/pages-[\w-]+\.js$/.test(url))
-    await page.getByRole('button', { name: 'Help', exact: true }).click()
+    const openHelpMenu = async () => {
+      await page.getByRole('button', { name: 'Menu', exact: true }).click()
+      await page.getByRole('menuitem', { name: 'Help' }).click()
+    }
+    await openHelpMenu()
     expect(isLoaded()).toBe(false)
     await page.getByRole('menuitem', { name: 'Manual' }).press('Escape')
-    await page.getByRole('menu').waitFor({ state: 'detached' })
-    await page.getByRole('button', { name: 'Help', exact: true }).click()
+    await page.getByRole('menu').first().waitFor({ state: 'detached' })
+    await openHelpMenu()
     await page.getByRole('menuitem', { name: 'Manual' }).click()
     await heading('Getting started').waitFor()
     expect(isLoaded()).toBe(true)

@@ -1,0 +1,207 @@
+import { viewDeclarations, type ViewName } from './views.ts'
+
+/** A command of the app. The palette, the menus, the list of keys and the keyboard all read this table. */
+export interface CommandDeclaration {
+  readonly title: string
+  /** Chords (see `key-chords.ts`), or two joined by ` then `. Menus and the palette show the first. */
+  readonly keys?: readonly string[]
+  /** Replaces `keys` on macOS. */
+  readonly macKeys?: readonly string[]
+  /** Those of its keys that the browser or the focused control acts on by itself. */
+  readonly builtInKeys?: readonly string[]
+  /** A held key runs it again and again. */
+  readonly repeats?: boolean
+  /** The desktop app's main process carries it out. A browser does not have it. */
+  readonly inMain?: boolean
+  /** False for what only makes sense with the focus in a certain place. */
+  readonly inPalette?: boolean
+  /** Other words that find it in the palette. */
+  readonly keywords?: string
+}
+
+/** A command's id starts with its group. */
+export const commandGroups = {
+  go: 'Go to',
+  file: 'File',
+  lab: 'Lab',
+  time: 'Time',
+  terminal: 'Terminal',
+  view: 'View',
+  branch: 'Branch',
+  cards: 'Cards',
+  help: 'Help',
+  edit: 'Edit',
+  story: 'Story',
+  inspector: 'Inspector',
+  table: 'Tables and map',
+  exam: 'Exam',
+} as const
+
+const keyOnly = (title: string, ...keys: string[]): CommandDeclaration => ({ title, keys, inPalette: false })
+const builtIn = (title: string, ...keys: string[]): CommandDeclaration => ({
+  ...keyOnly(title, ...keys),
+  builtInKeys: keys,
+})
+
+const declared = {
+  'file.open': {
+    title: 'Open…',
+    keys: ['mod+o', 'mod+shift+o'],
+    macKeys: ['mod+o'],
+    keywords: 'file manifest yaml replay import',
+  },
+  'file.openFolder': { title: 'Open folder…', keywords: 'chart kustomization lesson' },
+  'file.showWorkspace': { title: 'Show the workspace folder', inMain: true, keywords: 'open' },
+  'file.quit': { title: 'Quit', keys: ['mod+shift+q'], macKeys: ['mod+q'], inMain: true, keywords: 'exit close' },
+
+  'lab.manage': { title: 'Switch or manage labs' },
+  'lab.new': { title: 'New lab' },
+  'lab.checkpoints': { title: 'Save, restore, export or import a checkpoint' },
+  'lab.addons': { title: 'Enable or disable add-ons' },
+  'lab.traffic': { title: 'Send traffic', keywords: 'load test' },
+  'lab.notes': { title: 'Show what was not simulated' },
+  'lab.restart': { title: 'Restart the lab' },
+  'lab.connect': { title: 'Connect to a cluster', keywords: 'real' },
+  'lab.copyNamespace': { title: 'Copy a namespace into a lab', keywords: 'real cluster' },
+  'lab.disconnect': { title: 'Disconnect', keywords: 'real cluster' },
+
+  'time.toggle': { title: 'Pause or resume', keys: [' '] },
+  'time.next': { title: 'Step to the next change', keys: ['.'], repeats: true },
+  'time.previous': { title: 'Go back to the previous change', keys: [','], repeats: true },
+  'time.event': { title: 'Step one event', keys: ['>'], repeats: true },
+  'time.slower': { title: 'Slower', keys: ['-'], repeats: true },
+  'time.faster': { title: 'Faster', keys: ['+'], repeats: true },
+  'time.stepHeld': { title: 'Step the held loop', keys: ['F10'], repeats: true, keywords: 'debugger' },
+  'time.release': { title: 'Release all', keywords: 'debugger holds' },
+  'time.breakpoints': { title: 'Breakpoints…', keywords: 'debugger' },
+
+  'terminal.new': { title: 'New terminal' },
+  'terminal.newShell': { title: 'New shell on this computer' },
+  'terminal.split': { title: 'Split the terminal', keys: ['mod+shift+5'], macKeys: ['ctrl+shift+5'] },
+  'terminal.find': { title: 'Find in the terminal', keys: ['mod+shift+f'], macKeys: ['mod+f'], keywords: 'search' },
+  'terminal.clear': { title: 'Clear the terminal' },
+  'terminal.close': { title: 'Close the terminal' },
+  'terminal.toggle': { title: 'Show or hide the terminal', keys: ['mod+j', 'mod+`'], macKeys: ['mod+shift+j'] },
+  'terminal.maximise': { title: 'Maximise or restore the terminal', keys: ['mod+shift+Enter'] },
+  'terminal.leave': { title: 'Leave or enter the terminal', keys: ['mod+shift+j'], macKeys: ['mod+j'] },
+  'terminal.focus': keyOnly('Focus the terminal', '`'),
+  'terminal.explain': { title: 'Explain the last command', keys: ['mod+.'] },
+  'terminal.correct': { title: "Type a hint's correction", keys: ['mod+shift+y'] },
+
+  'view.palette': { ...keyOnly('Command palette', 'mod+k', 'mod+shift+k'), macKeys: ['mod+k'] },
+  'view.menu': keyOnly('Menu', 'mod+shift+m'),
+  'view.sidebar': { title: 'Collapse or expand the sidebar', keys: ['['] },
+  'view.dark': { title: 'Dark theme' },
+  'view.light': { title: 'Light theme' },
+  'view.zoomIn': { title: 'Zoom in', keys: ['mod+=', 'mod++'], repeats: true, inMain: true },
+  'view.zoomOut': { title: 'Zoom out', keys: ['mod+-'], repeats: true, inMain: true },
+  'view.actualSize': { title: 'Actual size', keys: ['mod+0'], inMain: true, keywords: 'reset zoom' },
+  'view.fullScreen': { title: 'Enter or leave full screen', keys: ['F11'], macKeys: ['mod+ctrl+f'], inMain: true },
+  'view.reload': { title: 'Reload the window', keys: ['mod+shift+r'], inMain: true },
+  'view.devTools': { title: 'Developer tools', keys: ['mod+shift+i'], macKeys: ['mod+alt+i'], inMain: true },
+
+  'branch.goBack': { title: 'Go back to before a command (undo)', keywords: 'lesson' },
+  'branch.here': { title: 'Branch from here' },
+  'branch.cancel': { title: 'Cancel the replay' },
+  'branch.showOriginal': { title: 'Switch to the original' },
+  'branch.showBranch': { title: 'Switch to the branch' },
+  'branch.keep': { title: 'Keep the branch' },
+  'branch.discard': { title: 'Discard the branch' },
+  'branch.kubeconfig': { title: "Show the branch's kubeconfig" },
+
+  'cards.show': { title: 'Command cards', keywords: 'practise drill flashcards speed' },
+  'cards.timed': { title: 'Cards: five minutes', keywords: 'practise drill flashcards speed' },
+  'cards.due': { title: 'Cards: what is due', keywords: 'practise drill flashcards speed' },
+  'cards.end': { title: 'Cards: end the round' },
+  'cards.next': keyOnly('Show a card’s answer, or the next card', 'mod+Enter'),
+
+  'help.keys': { title: 'Keyboard shortcuts', keys: ['?'] },
+  'help.selfTest': { title: 'Run the self-test…', inMain: true },
+  'help.diagnostics': { title: 'Copy diagnostics' },
+  'help.log': { title: 'Show the log file', inMain: true },
+  'help.about': { title: 'About Orrery', inMain: true, keywords: 'version' },
+
+  'edit.undo': builtIn('Undo', 'mod+z'),
+  'edit.redo': builtIn('Redo', 'mod+shift+z'),
+  'edit.cut': builtIn('Cut', 'mod+x'),
+  'edit.copy': { ...keyOnly('Copy', 'mod+c', 'mod+shift+c'), macKeys: ['mod+c'], builtInKeys: ['mod+c'] },
+  'edit.paste': { ...builtIn('Paste', 'mod+v', 'mod+shift+v'), macKeys: ['mod+v'] },
+  'edit.selectAll': builtIn('Select all', 'mod+a'),
+
+  'story.next': { ...keyOnly('Next step', 'ArrowRight'), repeats: true },
+  'story.previous': { ...keyOnly('Previous step', 'ArrowLeft'), repeats: true },
+  'story.deeper': keyOnly('Into the step’s picture, then its stages', 'ArrowDown'),
+  'story.out': keyOnly('Back out, to the map', 'ArrowUp'),
+
+  'inspector.close': keyOnly('Close the inspector', 'Escape'),
+  'inspector.back': keyOnly('Back in the inspector', 'alt+ArrowLeft'),
+  'inspector.forward': keyOnly('Forward in the inspector', 'alt+ArrowRight'),
+  'inspector.apply': builtIn('Review and apply the edited YAML', 'mod+Enter'),
+
+  'table.search': keyOnly('Search in the table or the manual', '/'),
+  'table.next': builtIn('Next row, or down on the map', 'ArrowDown'),
+  'table.previous': builtIn('Previous row, or up on the map', 'ArrowUp'),
+  'table.open': builtIn('Open in the inspector', 'Enter'),
+  'table.selectAll': builtIn('Select all rows in Objects', 'mod+a'),
+
+  'exam.tasks': { ...keyOnly('Go to the task list', 'mod+shift+k', 'mod+k'), macKeys: ['mod+k'] },
+  'exam.question': { ...keyOnly('Go to the question or the terminal', 'mod+shift+j', 'mod+j'), macKeys: ['mod+j'] },
+} as const satisfies Record<`${keyof typeof commandGroups}.${string}`, CommandDeclaration>
+
+type Declared = typeof declared
+export type CommandId = keyof Declared | `go.${ViewName}`
+export type MainCommandId = {
+  [Id in keyof Declared]: Declared[Id] extends { inMain: true } ? Id : never
+}[keyof Declared]
+
+const viewCommands = Object.fromEntries(
+  viewDeclarations.map(({ name, title, key }): [string, CommandDeclaration] => [
+    `go.${name}`,
+    { title, keys: [...(name === 'manual' ? ['F1'] : []), `g then ${key}`] },
+  ]),
+) as Record<`go.${ViewName}`, CommandDeclaration>
+
+export const appCommands: Readonly<Record<CommandId, CommandDeclaration>> = { ...viewCommands, ...declared }
+export const commandIds = Object.keys(appCommands) as readonly CommandId[]
+
+export const isMainCommand = (id: string): id is MainCommandId =>
+  Object.hasOwn(appCommands, id) && appCommands[id as CommandId].inMain === true
+
+export const groupOf = (id: CommandId): string => commandGroups[id.split('.')[0] as keyof typeof commandGroups]
+
+export function keysOf(id: CommandId, isMac: boolean): readonly string[] {
+  const { keys = [], macKeys = keys } = appCommands[id]
+  return isMac ? macKeys : keys
+}
+
+/** Each menu's sections. */
+export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> = {
+  File: [['file.open', 'file.openFolder', 'file.showWorkspace'], ['go.settings'], ['file.quit']],
+  Edit: [
+    ['edit.undo', 'edit.redo'],
+    ['edit.cut', 'edit.copy', 'edit.paste', 'edit.selectAll'],
+  ],
+  View: [
+    ['view.palette', 'view.sidebar'],
+    ['view.dark', 'view.light'],
+    ['view.zoomIn', 'view.zoomOut', 'view.actualSize', 'view.fullScreen'],
+    ['view.reload', 'view.devTools'],
+  ],
+  Lab: [
+    ['lab.new', 'lab.manage', 'lab.addons', 'lab.restart'],
+    ['lab.traffic', 'lab.notes'],
+    ['lab.connect', 'lab.copyNamespace', 'lab.disconnect'],
+  ],
+  Time: [
+    ['time.toggle', 'time.slower', 'time.faster'],
+    ['time.next', 'time.previous', 'time.event'],
+    ['time.stepHeld', 'time.release', 'time.breakpoints'],
+    ['branch.here'],
+  ],
+  Terminal: [
+    ['terminal.new', 'terminal.newShell', 'terminal.split', 'terminal.close'],
+    ['terminal.find', 'terminal.clear', 'terminal.explain'],
+    ['terminal.toggle', 'terminal.maximise', 'terminal.leave'],
+  ],
+  Help: [['go.manual', 'help.keys'], ['help.selfTest', 'help.diagnostics', 'help.log'], ['help.about']],
+}

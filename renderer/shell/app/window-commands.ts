@@ -1,0 +1,130 @@
+import { viewDeclarations } from '../../../preload/contract/views.ts'
+import { branchCommands } from '../../experiments/branch/commands.ts'
+import { openTrafficDialog } from '../../experiments/traffic/actions.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import { onlyWhen, type CommandHandlers } from '../../shared/stores/app-commands.ts'
+import { useCards } from '../../shared/stores/cards.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
+import { useExplain } from '../../shared/stores/explain.ts'
+import { useHints } from '../../shared/stores/hints.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { defaultTarget, useTerminals } from '../../shared/stores/terminals.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { chooseAndOpen } from '../files/open.ts'
+import { storyCommands } from '../follow/story-commands.ts'
+import { showLabs } from '../labs/labs.ts'
+import { useTimeline } from '../timeline/store.ts'
+import { leaveOrEnterTerminal } from './leave-terminal.ts'
+import { restartLab } from './restart-lab.ts'
+import { availableViews } from './views.ts'
+
+/** What the table's commands do outside an exam. A part that is not always on screen provides its own. */
+export function windowCommands(): CommandHandlers {
+  const lab = useLab()
+  const navigation = useNavigation()
+  return {
+    'file.open': { run: () => chooseAndOpen('file') },
+    'file.openFolder': { run: () => chooseAndOpen('folder') },
+    'view.palette': { run: () => (overlay.value = overlay.value === 'palette' ? undefined : 'palette') },
+    'help.keys': { run: () => (overlay.value = 'shortcuts') },
+    'inspector.close': { when: () => navigation.selection !== undefined, run: navigation.clear },
+    'inspector.back': { when: () => navigation.canGoBack, run: navigation.back },
+    'inspector.forward': { when: () => navigation.canGoForward, run: navigation.forward },
+    ...viewCommands(),
+    ...connectionCommands(),
+    ...branchCommands(),
+    ...onlyWhen(() => lab.can('terminal'), terminalCommands()),
+    ...onlyWhen(() => lab.can('simulation'), { ...labCommands(), ...cardCommands(), ...storyCommands() }),
+    ...onlyWhen(() => lab.can('simulation') && lab.connected, timeCommands()),
+  }
+}
+
+function viewCommands(): CommandHandlers {
+  const navigation = useNavigation()
+  return Object.fromEntries(
+    viewDeclarations.map(({ name }) => [
+      `go.${name}`,
+      {
+        when: () => availableViews().some((view) => view.name === name),
+        run: () => {
+          overlay.value = undefined
+          navigation.go(name)
+        },
+      },
+    ]),
+  )
+}
+
+function connectionCommands(): CommandHandlers {
+  const lab = useLab()
+  const notDisconnected = reportFailure('Not disconnected')
+  const when = (): boolean => lab.remote !== undefined
+  return {
+    'lab.connect': { run: () => (overlay.value = 'connect') },
+    'lab.copyNamespace': { when, run: () => (overlay.value = 'copy') },
+    'lab.disconnect': { when, run: () => call('remote.disconnect', {}).catch(notDisconnected) },
+  }
+}
+
+function labCommands(): CommandHandlers {
+  const navigation = useNavigation()
+  return {
+    'lab.manage': { run: () => showLabs() },
+    'lab.checkpoints': { run: () => showLabs() },
+    'lab.new': { run: () => showLabs('standard') },
+    'lab.addons': { run: () => navigation.go('settings') },
+    'lab.traffic': { when: () => !isPast.value, run: () => openTrafficDialog({}) },
+    'lab.notes': { run: () => (overlay.value = 'notes') },
+    'lab.restart': { run: () => restartLab('lab.restart') },
+  }
+}
+
+function cardCommands(): CommandHandlers {
+  const cards = useCards()
+  const navigation = useNavigation()
+  return {
+    'cards.show': { run: () => navigation.go('lessons', 'cards') },
+    'cards.timed': { run: () => cards.start('timed') },
+    'cards.due': { run: () => cards.start('due') },
+    'cards.end': { when: () => Boolean(cards.round), run: cards.close },
+  }
+}
+
+function timeCommands(): CommandHandlers {
+  const time = useTime()
+  const timeline = useTimeline()
+  const debug = useDebugger()
+  return {
+    'time.toggle': { run: time.toggle },
+    'time.next': { run: () => timeline.step('next') },
+    'time.previous': { run: () => timeline.step('previous') },
+    'time.event': { run: () => time.step({ events: 1 }) },
+    'time.slower': { run: () => time.shift(-1) },
+    'time.faster': { run: () => time.shift(1) },
+    'time.stepHeld': { when: () => debug.pressStep !== undefined, run: () => debug.pressStep?.() },
+    'time.release': { when: () => debug.state.holds.length + debug.state.delays.length > 0, run: debug.releaseAll },
+    'time.breakpoints': { when: () => debug.state.available, run: () => debug.editBreakpoints() },
+  }
+}
+
+function terminalCommands(): CommandHandlers {
+  const settings = useSettings()
+  const terminals = useTerminals()
+  const explain = useExplain()
+  const hints = useHints()
+  return {
+    'terminal.new': { run: () => terminals.openAndFocus(defaultTarget) },
+    'terminal.newShell': { run: () => terminals.openAndFocus({ kind: 'shell' }) },
+    'terminal.toggle': { run: () => (settings.terminalOpen ? (settings.terminalOpen = false) : terminals.focus()) },
+    'terminal.maximise': { run: () => terminals.setMaximised(!terminals.maximised) },
+    'terminal.leave': { run: leaveOrEnterTerminal },
+    'terminal.focus': { run: terminals.focus },
+    'terminal.explain': { run: explain.explainLatest },
+    'terminal.correct': { when: () => Boolean(hints.current?.correction), run: hints.typeCorrection },
+  }
+}

@@ -1,0 +1,18 @@
+<script setup lang="ts">
+import { appCommands, type CommandId } from '../../../preload/contract/app-commands.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
+
+/** The inside of a menu item: a command's name and key. */
+defineProps<{ id: CommandId; place?: 'terminal' }>()
+</script>
+
+<template>
+  {{ appCommands[id].title }}<span class="second key" aria-hidden="true">{{ commandKeyText(id, place) }}</span>
+</template>
+
+<style scoped>
+.key {
+  padding-left: var(--space-5);
+  white-space: nowrap;
+}
+</style>
