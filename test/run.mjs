@@ -9,6 +9,7 @@ import { availableParallelism, constants, getPriority, setPriority, tmpdir } fro
 import { join, relative } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { findElectron } from '../main/desktop/find-electron.mjs'
 import { runInLanes } from './runner/lanes.mjs'
 import { openRecord, readRecord, record, treeDigest } from './runner/passed-record.mjs'
 import { readHistory } from './runner/recent-files.mjs'
@@ -44,6 +45,7 @@ const noBrowser = 'no Chromium, Chrome or Edge found: install one, or set CHROMI
 
 /** Answers why a suite cannot run here, or undefined. */
 function needChromium() {
+  if (tier !== 'quick' && !findElectron(root)) console.log('No Electron found (run .ci/electron, or set ELECTRON): the desktop tests are skipped.')
   return tier === 'quick' || findBrowser() ? undefined : noBrowser
 }
 

@@ -32,20 +32,23 @@ jobs:
         if: runner.os == 'Linux'
         run: |
           sudo apt-get update
-          sudo apt-get install -y xvfb ./dist/*.deb
+          sudo apt-get install -y xvfb openbox xdotool xclip wmctrl x11-utils ./dist/*.deb
+          orrery --version
           xvfb-run -a /opt/Orrery/orrery-desktop --self-test
-          ORRERY_APP=/opt/Orrery/orrery-desktop xvfb-run -a npx vitest run --project e2e packaged-app
+          ORRERY_APP=/opt/Orrery/orrery-desktop npx vitest run --project e2e packaged-app
       - name: Run both tests in the AppImage
         if: runner.os == 'Linux'
         run: |
           chmod +x dist/*.AppImage
+          dist/*.AppImage --version
           xvfb-run -a dist/*.AppImage --self-test
-          ORRERY_APP=$(realpath dist/*.AppImage) xvfb-run -a npx vitest run --project e2e packaged-app
+          ORRERY_APP=$(realpath dist/*.AppImage) npx vitest run --project e2e packaged-app
       - name: Install the dmg and run both tests
         if: runner.os == 'macOS'
         run: |
           hdiutil attach dist/*.dmg -nobrowse -mountpoint "$RUNNER_TEMP/dmg"
           ditto "$RUNNER_TEMP/dmg/Orrery.app" /Applications/Orrery.app
+          /Applications/Orrery.app/Contents/Resources/app/resources/bin/orrery --version
           /Applications/Orrery.app/Contents/MacOS/Orrery --self-test
           ORRERY_APP=/Applications/Orrery.app/Contents/MacOS/Orrery npx vitest run --project e2e packaged-app
       - name: Run the NSIS installer and both tests
@@ -55,6 +58,10 @@ jobs:
           $installer = (Get-Item dist/orrery-*-x64.exe).FullName
           Start-Process $installer -ArgumentList '/S', "/D=$env:RUNNER_TEMP\Orrery" -Wait
           $env:ORRERY_APP = "$env:RUNNER_TEMP\Orrery\Orrery.exe"
+          $env:Path = 'Machine', 'User' | ForEach-Object { [Environment]::GetEnvironmentVariable('Path', $_) } |
+            Join-String -Separator ';' -OutputPrefix "$env:Path;"
+          orrery --version
+          if ($LASTEXITCODE -ne 0) { exit 1 }
           # PowerShell waits for a GUI program only in a pipeline.
           & $env:ORRERY_APP --self-test | Out-Host
           if ($LASTEXITCODE -ne 0) { exit 1 }

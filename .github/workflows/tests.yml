@@ -53,7 +53,11 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           # shellcheck source=/dev/null
           . .ci/tools
-          if ${{ startsWith(matrix.suites, 'e2e') }}; then .ci/platforms; fi
+          if ${{ startsWith(matrix.suites, 'e2e') }}; then
+            node main/loader/install.mjs
+            .ci/electron
+            .ci/platforms
+          fi
           npm run test:all -- generate build ${{ matrix.suites }}
 
   quick:

@@ -13,7 +13,6 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import manifest from '../../package.json'
 
 /** A built project whose Electron is the given shell script. */
 function project(electron: string, mode = 0o755): string {
@@ -23,7 +22,7 @@ function project(electron: string, mode = 0o755): string {
     'main/desktop/start.mjs': readFileSync(new URL('./start.mjs', import.meta.url)),
     'main/desktop/find-electron.mjs': readFileSync(new URL('./find-electron.mjs', import.meta.url)),
     'main/loader/install.mjs': '',
-    'package.json': JSON.stringify({ scripts: { start: manifest.scripts.start } }),
+    'package.json': readFileSync(new URL('../../package.json', import.meta.url)),
     'node_modules/electron/path.txt': 'electron',
     'node_modules/electron/dist/electron': `#!/bin/sh\n${electron}\n`,
     'out/renderer/index.html': '',

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,7 +10,12 @@ import { run, type CommandOutcome } from './lab-process.ts'
 import { XDisplay, type XWindow } from './x-display.ts'
 
 /** For `describe.runIf`: real keys and dialogs need X11. */
-export const hasDesktop = process.platform === 'linux' && electron !== undefined
+export const hasDesktop = process.platform === 'linux' && electron !== undefined && hasX11Tools()
+
+function hasX11Tools(): boolean {
+  const script = 'for name in Xvfb openbox xdotool xclip wmctrl xprop; do command -v $name || exit 1; done'
+  return spawnSync('sh', ['-c', script]).status === 0
+}
 
 export interface LaunchOptions {
   /** HOME, ORRERY_HOME and the working folder. By default a new one, which `stop` deletes. */

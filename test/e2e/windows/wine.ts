@@ -11,7 +11,7 @@ const tools = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'orr
 
 export const hasWine = fs.existsSync(join(tools, 'node-pty')) && !spawnSync('wine', ['--version']).error
 
-const installation = 'C:\\Program Files\\Orrery é'
+export const installation = 'C:\\Program Files\\Orrery é'
 /** Node for Windows, in the place of Electron. */
 export const executable = `${installation}\\Orrery.exe`
 export const product = `${installation}\\resources\\app`
