@@ -40,7 +40,7 @@ jobs:
         if: runner.os == 'Linux'
         run: |
           chmod +x dist/*.AppImage
-          dist/*.AppImage --version
+          "$(realpath dist/*.AppImage)" --version
           xvfb-run -a dist/*.AppImage --self-test
           ORRERY_APP=$(realpath dist/*.AppImage) npx vitest run --project e2e packaged-app
       - name: Install the dmg and run both tests

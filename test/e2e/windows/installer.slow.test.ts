@@ -53,6 +53,15 @@ describe.runIf(hasWine)("the Windows installer's parts, under Wine", { timeout: 
   }, 300_000)
   afterAll(() => wine?.remove())
 
+  test('a new terminal has the command, with its exit code', async () => {
+    mkdirSync(wine.hostPath(bin))
+    copyFileSync(join(root, 'resources/installers/nsis/orrery.cmd'), wine.hostPath(`${bin}\\orrery.cmd`))
+    await run('D:\\CurrentUser.exe')
+    const orrery = (word: string) => run('cmd', '/c', `orrery ${word}`)
+    expect(await orrery('version')).toMatchObject({ code: 0, stdout: `orrery ${manifest.version}\n` })
+    expect(await orrery('clod')).toMatchObject({ code: 2 })
+  })
+
   const long = 'C:\\long;'.repeat(1100)
   test.each([
     ['a missing PATH', 'CurrentUser', undefined, bin],
@@ -69,14 +78,5 @@ describe.runIf(hasWine)("the Windows installer's parts, under Wine", { timeout: 
     wine.write('D:\\uninstall.cmd', `@"%FOLDER%\\uninstall.exe" /S _?=%FOLDER%\r\n`)
     await wine.start(['cmd', '/c', 'D:\\uninstall.cmd'], { env: { FOLDER: installation } }).exited
     expect(await readPath(key)).toBe(before ?? '')
-  })
-
-  test('orrery.cmd runs the command, with its exit code', async () => {
-    mkdirSync(wine.hostPath(bin))
-    copyFileSync(join(root, 'resources/installers/nsis/orrery.cmd'), wine.hostPath(`${bin}\\orrery.cmd`))
-    // Without the extension, Wine's cmd.exe loses a batch file's exit code.
-    const orrery = (word: string) => wine.start(['cmd', '/c', `orrery.cmd ${word}`], { env: { WINEPATH: bin } }).exited
-    expect(await orrery('version')).toMatchObject({ code: 0, stdout: `orrery ${manifest.version}\n` })
-    expect(await orrery('clod')).toMatchObject({ code: 2 })
   })
 })
