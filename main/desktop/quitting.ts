@@ -59,7 +59,7 @@ export class Quitting {
   }
 
   async #ask(): Promise<boolean> {
-    const programs = await this.#open.terminals.hostPrograms()
+    const programs = await this.#open.hostPrograms()
     const window = this.#window
     if (programs.length === 0 || !window || window.isDestroyed()) return true
     if (window.isMinimized()) window.restore()

@@ -4,7 +4,7 @@ declare module 'node-pty' {
     readonly pid: number
     onData(listener: (data: string) => void): { dispose(): void }
     onExit(listener: (event: { exitCode: number; signal?: number }) => void): { dispose(): void }
-    write(data: string): void
+    write(data: string | Buffer): void
     resize(columns: number, rows: number): void
     pause(): void
     resume(): void

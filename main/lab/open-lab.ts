@@ -5,7 +5,7 @@ import { serveControl } from './checkpoints/control.ts'
 import { fileServices } from './files/services.ts'
 import { CurrentLab } from './lifecycle/current-lab.ts'
 import { MemoryLog } from './help/app-log.ts'
-import { helpServices, type Help } from './help/services.ts'
+import { helpCalls } from './help/services.ts'
 import { Lab, type LabOptions } from './lifecycle/lab.ts'
 import { rehearsalServices } from './rehearsal/services.ts'
 import { withRemoteClusters, type RemoteOptions } from './remote/services.ts'
@@ -19,8 +19,8 @@ export interface OpenLab {
   readonly lab: Lab
   readonly services: LabServices
   readonly terminals: Terminals
-  readonly help: Pick<Help, 'show' | 'diagnostics'>
-  openReplay(path: string): void
+  /** The programs in "This computer" tabs, which closing would end. */
+  hostPrograms(): Promise<string[]>
   /** Opens files or a folder. The window shows them, or why not, and need not exist yet. */
   openFiles(paths: readonly string[]): void
   /** Follows the user's lab across switches, but not into lessons. */
@@ -30,14 +30,18 @@ export interface OpenLab {
 
 /** Puts a lab together; `lab.start()` is the caller's, so that a window can be shown while it boots. */
 export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: RemoteOptions = {}): OpenLab {
-  const current: CurrentLab<Lab> = new CurrentLab(new Lab(options), (lab) =>
-    lab === current.own ? terminals.closeHostShells() : otherTerminals.get(lab)?.closeAll(),
-  )
+  const current: CurrentLab<Lab> = new CurrentLab(new Lab(options), async (lab) => {
+    if (lab === current.own) return terminals.closeHostShells()
+    const left = otherTerminals.get(lab)
+    otherTerminals.delete(lab)
+    await left?.closeHostShells(terminals)
+    await left?.closeAll()
+  })
   const settings = new SettingsFile(settingsPathIn(options.home), (message) => current.lab.warn(message))
   const closeControl = serveControl(current)
   const terminals = terminalsOf(() => current.own)
   // A lesson, a branch or a replay has its own terminals, so that nothing typed in it reaches the user's lab.
-  const otherTerminals = new WeakMap<Lab, Terminals>()
+  const otherTerminals = new Map<Lab, Terminals>()
   const shownTerminals = (): Terminals => {
     const { lab, own, state } = current
     if (lab === own) return terminals
@@ -58,7 +62,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const simulation = labServices(current, shownTerminals, settings, shell, branches, rehearsals)
   const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell
-  const help = helpServices(current, remotes.connection, log)
+  const help = helpCalls(current, remotes.connection, log)
   const files = fileServices(current, shell, {
     showsRealCluster: () => remotes.connection() !== undefined,
     openReplay: (file) => void rehearsals.openFile(file),
@@ -69,13 +73,15 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       return current.own
     },
     services: {
-      calls: { ...remotes.services.calls, ...help.calls, ...files.calls },
-      streams: { ...remotes.services.streams, ...help.streams, ...files.streams },
+      calls: { ...remotes.services.calls, ...help, ...files.calls },
+      streams: { ...remotes.services.streams, ...files.streams },
       onFailure: (name, error) => log.write(`${name} failed: ${error instanceof Error ? error.stack : String(error)}`),
     },
-    help,
+    async hostPrograms() {
+      const programs = await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.hostPrograms()))
+      return [...new Set(programs.flat())]
+    },
     terminals,
-    openReplay: (path) => files.opener.open({ paths: [path] }),
     openFiles: (paths) => files.opener.open({ paths }),
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
@@ -83,7 +89,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       files.opener.closeAll()
       await Promise.all([branches.cancel(), branches.trails.close(), rehearsals.cancel()])
       await remotes.close()
-      await terminals.closeAll()
+      await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.closeAll()))
       await current.close()
     },
   }

@@ -140,6 +140,8 @@ export function labServices(
         terminals().write(id, data, isCommand)
         return null
       },
+      'terminal.writeBinary': ({ id, data }) => (terminals().writeBinary(id, data), null),
+      'terminal.programs': ({ id }) => terminals().hostPrograms(id),
       'terminal.resize': ({ id, columns, rows }) => (terminals().resize(id, columns, rows), null),
       'terminal.acknowledge': ({ id, viewer, characters }) => (terminals().acknowledge(id, viewer, characters), null),
       'terminal.close': ({ id }) => (terminals().close(id), null),

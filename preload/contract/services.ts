@@ -11,7 +11,7 @@ import type { ExamCalls, ExamStreams } from './exam.ts'
 import type { FaultCalls } from './faults.ts'
 import type { FileCalls, FileStreams } from './files.ts'
 import type { ImageCalls, ImageStreams } from './images.ts'
-import type { HelpCalls, HelpStreams } from './help.ts'
+import type { HelpCalls } from './help.ts'
 import type { HintStreams } from './hints.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
 import type { LessonCalls, LessonStreams } from './lessons.ts'
@@ -74,7 +74,6 @@ export interface Streams
     ExamStreams,
     FileStreams,
     ForwardStreams,
-    HelpStreams,
     HintStreams,
     ImageStreams,
     ObserveStreams,

@@ -43,6 +43,10 @@ export interface TerminalCalls {
     readonly argument: { readonly id: string; readonly data: string; readonly isCommand?: boolean }
     readonly result: null
   }
+  /** Each character is one byte, as in the mouse reports of older programs. */
+  'terminal.writeBinary': { readonly argument: { readonly id: string; readonly data: string }; readonly result: null }
+  /** The programs on this computer that closing the session would end. */
+  'terminal.programs': { readonly argument: { readonly id: string }; readonly result: readonly string[] }
   'terminal.resize': {
     readonly argument: { readonly id: string; readonly columns: number; readonly rows: number }
     readonly result: null

@@ -203,6 +203,8 @@ export function fakeLab(
       },
       'terminal.acknowledge': () => null,
       'terminal.resize': () => null,
+      'terminal.writeBinary': () => null,
+      'terminal.programs': () => [],
       'terminal.close': ({ id }) => {
         sessions.splice(
           sessions.findIndex((session) => session.id === id),
@@ -452,7 +454,6 @@ export function fakeLab(
       'traffic.state': once({ now: 0, runs: [] }),
       'routing.state': once({ entries: [], routes: [] }),
       'images.state': once({ missing: [], placeholders: [] }),
-      'help.requests': () => () => {},
       'settings.state': (_, emit) => {
         emit(settings)
         settingsListeners.add(emit)

@@ -1,4 +1,4 @@
-import type { HelpCalls, HelpStreams, HelpTopic } from '../../../preload/contract/help.ts'
+import type { HelpCalls } from '../../../preload/contract/help.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
@@ -7,34 +7,17 @@ import type { Lab } from '../lifecycle/lab.ts'
 import type { Connection } from '../remote/client/connection.ts'
 import type { AppLog } from './app-log.ts'
 
-export interface Help {
-  readonly calls: Pick<LabServices['calls'], keyof HelpCalls>
-  readonly streams: Pick<LabServices['streams'], keyof HelpStreams>
-  /** Asks the window to show a topic. */
-  show(topic: HelpTopic): void
-  diagnostics(userAgent?: string): Promise<string>
-}
+type Calls = Pick<LabServices['calls'], keyof HelpCalls>
 
-/** Serves the Help menu, and logs the lab's changes of state for it. */
-export function helpServices(current: CurrentLab<Lab>, connection: () => Connection | undefined, log: AppLog): Help {
-  const listeners = new Set<(topic: HelpTopic) => void>()
+/** Serves the diagnostics, and logs the lab's changes of state for them. */
+export function helpCalls(current: CurrentLab<Lab>, connection: () => Connection | undefined, log: AppLog): Calls {
   current.onChange(stateLogger(log))
-  const diagnostics = async (userAgent?: string): Promise<string> => {
+  const diagnostics = async (userAgent: string): Promise<string> => {
     const [{ diagnosticsText }, environment] = await Promise.all([import('./diagnostics.ts'), loginEnvironment()])
     const { state: remote, secrets = [] } = connection() ?? {}
     return diagnosticsText({ lab: current.state, remote, log: log.read(), userAgent, environment, secrets })
   }
-  return {
-    calls: { 'help.diagnostics': ({ userAgent }) => diagnostics(String(userAgent).slice(0, 300)) },
-    streams: {
-      'help.requests': (_, emit) => {
-        listeners.add(emit)
-        return () => listeners.delete(emit)
-      },
-    },
-    show: (topic) => listeners.forEach((listener) => listener(topic)),
-    diagnostics,
-  }
+  return { 'help.diagnostics': ({ userAgent }) => diagnostics(String(userAgent).slice(0, 300)) }
 }
 
 function stateLogger(log: AppLog): (state: LabState) => void {

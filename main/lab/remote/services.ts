@@ -1,6 +1,6 @@
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { FileCalls, FileStreams } from '../../../preload/contract/files.ts'
-import type { HelpCalls, HelpStreams } from '../../../preload/contract/help.ts'
+import type { HelpCalls } from '../../../preload/contract/help.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { RemoteCalls } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
@@ -14,7 +14,7 @@ import type { RemoteCluster } from './client/remote-cluster.ts'
 
 export interface SimulationServices {
   readonly calls: Omit<LabServices['calls'], keyof RemoteCalls | keyof HelpCalls | keyof FileCalls>
-  readonly streams: Omit<LabServices['streams'], keyof HelpStreams | keyof FileStreams>
+  readonly streams: Omit<LabServices['streams'], keyof FileStreams>
 }
 
 interface RemoteClusters {

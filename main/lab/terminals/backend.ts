@@ -7,7 +7,7 @@ export interface TerminalSize {
 export interface Backend {
   /** Absent when nothing runs on the host. */
   readonly hostPid?: number
-  write(data: string): void
+  write(data: string | Buffer): void
   resize(size: TerminalSize): void
   /** While paused, programs that print are blocked. */
   setPaused(paused: boolean): void

@@ -52,7 +52,7 @@ export class SimulatedLogin implements Backend {
     this.#connect()
   }
 
-  write(data: string): void {
+  write(data: string | Buffer): void {
     if (this.#state === 'awaiting-enter' && data === '\r') {
       this.#state = 'starting'
       this.#connect()
@@ -61,7 +61,7 @@ export class SimulatedLogin implements Backend {
       throw new BridgeError({ code: 'unavailable', message: 'the terminal is not connected to its node' })
     } else if (this.#connection) {
       this.#send({ type: 'input', id: this.#id, bytes: Buffer.from(data).toString('base64') })
-    } else this.#typedAhead += data
+    } else this.#typedAhead += data.toString()
   }
 
   resize(size: TerminalSize): void {

@@ -27,6 +27,45 @@ test('a change of lab closes host shells only, even one that is still starting',
   expect(terminals.list()).toEqual([login])
 })
 
+async function openBash(owner: Terminals, command: string) {
+  vi.stubEnv('SHELL', '/bin/bash')
+  const { id } = await owner.open({ kind: 'shell' }, 80, 24)
+  let text = ''
+  owner.listen(
+    id,
+    (event) => (text += event.type === 'data' ? event.data : ''),
+    () => {},
+  )
+  owner.write(id, `${command}\r`)
+  return { id, text: () => text, shows: (part: string) => expect.poll(() => text, { timeout: 20_000 }).toContain(part) }
+}
+
+test("a change of lab keeps a shell that runs a program, and says so when the program's screen closes", async () => {
+  const lesson = new Terminals(
+    () => place,
+    () => undefined,
+    { idPrefix: 'lesson' },
+  )
+  const editor = String.raw`sh -c 'printf "\033[?1049hopen$((6*7))"; read line; printf "\033[?1049l"'`
+  const { id, text, shows } = await openBash(lesson, editor)
+  await shows('open42')
+  await lesson.closeHostShells(terminals)
+  await lesson.closeAll()
+  expect(await terminals.hostPrograms(id)).toEqual(['sh'])
+  expect(text()).not.toContain('was closed')
+  terminals.write(id, '\r')
+  await shows('To use the current lab, open a new tab')
+  terminals.write(id, 'exit\r')
+  await expect.poll(() => terminals.list(), { timeout: 20_000 }).toEqual([])
+})
+
+test('binary input reaches a program byte for byte', async () => {
+  const { id, shows } = await openBash(terminals, 'stty raw; echo raw$((6*7)); od -An -N3 -tx1')
+  await shows('raw42')
+  terminals.writeBinary(id, 'M\xc8\xff')
+  await shows('4d c8 ff')
+})
+
 test('closing waits for a shell that ignores the hang-up', async () => {
   vi.stubEnv('SHELL', '/bin/bash')
   const { id, hostPid } = await terminals.open({ kind: 'shell' }, 80, 24)

@@ -33,6 +33,10 @@ interface Session {
   readonly backend: Backend
   readonly output: TerminalOutput
   readonly screen: ScreenMode
+  /** The terminals that list it. */
+  owner: Terminals
+  /** Shown as soon as no program has the screen. */
+  pendingNotice?: string
 }
 
 /** The open terminals. A session lives until its program exits or it is closed, whatever windows come and go. */
@@ -62,17 +66,20 @@ export class Terminals {
       throw invalid(`no more than ${sessionsMax} terminals at a time`)
     }
     const id = `${this.#options.idPrefix ?? 't'}${this.#next++}`
-    const output = new TerminalOutput((paused) => this.#sessions.get(id)?.backend.setPaused(paused))
+    let session: Session | undefined = undefined
+    const output = new TerminalOutput((paused) => session?.backend.setPaused(paused))
     const screen = new ScreenMode()
     const listener: BackendListener = {
       onData: (data) => {
         screen.read(data)
         output.push(data)
+        if (session) showNotice(session)
       },
       onExit: (exitCode) => {
-        this.#sessions.delete(id)
-        this.#ended.set(id, { output, exitCode })
-        if (this.#ended.size > sessionsMax) this.#ended.delete(this.#ended.keys().next().value!)
+        const owner = session?.owner ?? this
+        owner.#sessions.delete(id)
+        owner.#ended.set(id, { output, exitCode })
+        if (owner.#ended.size > sessionsMax) owner.#ended.delete(owner.#ended.keys().next().value!)
         output.end(exitCode)
       },
     }
@@ -96,7 +103,8 @@ export class Terminals {
       title: titleOf(target, this.#options.loginMachine?.()),
       ...hostFacts(backend),
     }
-    this.#sessions.set(id, { facts, backend, output, screen })
+    session = { facts, backend, output, screen, owner: this }
+    this.#sessions.set(id, session)
     return facts
   }
 
@@ -110,6 +118,12 @@ export class Terminals {
     if (isCommand && screen.isTaken) throw new BridgeError({ code: 'unavailable', message: screenIsTaken })
     backend.write(data)
     if (data === '\x03') output.interrupt()
+  }
+
+  /** Each character of `data` is one byte. */
+  writeBinary(id: string, data: string): void {
+    if (typeof data !== 'string') throw invalid('data must be a string')
+    this.#session(id).backend.write(Buffer.from(data, 'latin1'))
   }
 
   resize(id: string, columns: number, rows: number): void {
@@ -136,21 +150,37 @@ export class Terminals {
     return stop
   }
 
-  /** The programs that closing the "This computer" tabs would end, each name once. Never rejects. */
-  async hostPrograms(): Promise<string[]> {
-    const shells = [...this.#sessions.values()].flatMap(({ backend }) => backend.hostPid ?? [])
+  /** The programs that closing a "This computer" tab, or all of them, would end, each name once. Never rejects. */
+  async hostPrograms(id?: string): Promise<string[]> {
+    const sessions = [...this.#sessions.values()].filter(({ facts }) => id === undefined || facts.id === id)
+    const shells = sessions.flatMap(({ backend }) => backend.hostPid ?? [])
     if (shells.length === 0) return []
     const table = await processTable().catch(() => undefined)
     // Without the table, any shell may be busy.
     return table ? [...new Set(shells.flatMap((pid) => programsOfShell(pid, table)))] : ['a shell']
   }
 
-  /** For a change of lab: a running shell's KUBECONFIG cannot follow it. */
-  async closeHostShells(): Promise<void> {
+  /**
+   * For a change of lab, which a running shell's KUBECONFIG cannot follow. A shell that runs a program stays open, among
+   * the terminals of `heir`.
+   */
+  async closeHostShells(heir: Terminals = this): Promise<void> {
     await Promise.allSettled(this.#starting)
     const shells = [...this.#sessions.values()].filter(({ facts }) => facts.target.kind === 'shell')
-    for (const { output } of shells) output.push(notice('The lab of this shell was closed'))
-    await Promise.all(shells.map(({ backend }) => backend.close()))
+    const leave = async (session: Session): Promise<void> => {
+      const { id } = session.facts
+      const isBusy = (await this.hostPrograms(id)).length > 0
+      if (!this.#sessions.has(id)) return
+      if (!isBusy) {
+        session.output.push(notice('The lab of this shell was closed'))
+        return session.backend.close()
+      }
+      session.pendingNotice = 'The lab of this shell was closed. To use the current lab, open a new tab.'
+      showNotice(session)
+      this.#sessions.delete(id)
+      heir.#sessions.set(id, Object.assign(session, { owner: heir }))
+    }
+    await Promise.all(shells.map(leave))
   }
 
   /** Resolves when every pty has exited: quitting earlier can crash node-pty. */
@@ -164,6 +194,12 @@ export class Terminals {
     if (!session) throw new BridgeError({ code: 'not-found', message: `there is no terminal ${id}` })
     return session
   }
+}
+
+function showNotice(session: Session): void {
+  if (!session.pendingNotice || session.screen.isTaken) return
+  session.output.push(notice(session.pendingNotice))
+  delete session.pendingNotice
 }
 
 function invalid(message: string): BridgeError {

@@ -3,7 +3,7 @@ import { FastForward, Flag, RotateCcw } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import type { ExamSession } from '../../../preload/contract/exam.ts'
 import LessonText from '../lesson-text/LessonText.vue'
-import ConfirmDialog from './ConfirmDialog.vue'
+import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
 import { useExam } from './store.ts'
 import { harmRule, percentText } from './text.ts'
 

@@ -108,6 +108,17 @@ export const useTerminals = defineStore('terminals', () => {
     await call('terminal.close', { id }).catch(reportFailure('The terminal did not close', 'not-found'))
   }
 
+  /** The sessions that wait for the user's consent to end their programs. */
+  const closing = shallowRef<{ readonly ids: readonly string[]; readonly programs: readonly string[] }>()
+  /** Closes sessions for the user, who is asked first if that ends a program on their computer. */
+  const requestClose = async (ids: readonly string[]): Promise<void> => {
+    const shells = sessions.value.filter((session) => ids.includes(session.id) && isHost(session))
+    const found = await Promise.all(shells.map(({ id }) => call('terminal.programs', { id }).catch(() => [])))
+    const programs = [...new Set(found.flat())]
+    if (programs.length > 0) closing.value = { ids, programs }
+    else await Promise.all(ids.map(close))
+  }
+
   const load = async (): Promise<void> => {
     const listed = await call('terminal.list', null).catch(reportFailure('The terminals were not listed'))
     sessions.value = [...(listed ?? [])]
@@ -196,6 +207,8 @@ export const useTerminals = defineStore('terminals', () => {
     open,
     openAndFocus,
     close,
+    requestClose,
+    closing,
     restore,
     type,
     run,

@@ -13,6 +13,7 @@ import TerminalPanes from './TerminalPanes.vue'
 
 // It needs the diagnoses, which a new terminal should not wait for.
 const MissingImageNotice = defineAsyncComponent(() => import('./MissingImageNotice.vue'))
+const CloseDialog = defineAsyncComponent(() => import('./CloseDialog.vue'))
 
 /** In an exam, the panel is always maximised and offers only node logins. */
 const props = defineProps<{ exam?: boolean }>()
@@ -42,7 +43,7 @@ const maximiseKeys = commandKeyText('terminal.maximise')
 const leaveKeys = commandKeyText('terminal.leave')
 
 function closeTab(tab: TerminalTab): void {
-  for (const { id } of tab.panes) void terminals.close(id)
+  void terminals.requestClose(tab.panes.map(({ id }) => id))
 }
 
 function move(by: number): void {
@@ -136,6 +137,7 @@ function move(by: number): void {
       </p>
     </div>
     <TerminalHint v-if="!exam" />
+    <CloseDialog v-if="terminals.closing" v-bind="terminals.closing" />
   </div>
 </template>
 

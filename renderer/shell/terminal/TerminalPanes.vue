@@ -19,7 +19,7 @@ const terminals = useTerminals()
             v-if="tab.panes.length > 1"
             class="icon-button close"
             aria-label="Close the pane"
-            @click="terminals.close(session.id)"
+            @click="terminals.requestClose([session.id])"
           >
             <X :size="12" />
           </button>

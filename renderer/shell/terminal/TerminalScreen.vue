@@ -80,7 +80,7 @@ provideCommands({
     'terminal.find': { run: openSearch },
     'terminal.clear': { run: () => terminal.clear() },
     'terminal.split': { when: () => terminals.canSplit, run: terminals.split },
-    'terminal.close': { run: () => terminals.close(props.session.id) },
+    'terminal.close': { run: () => terminals.requestClose([props.session.id]) },
   }),
 })
 

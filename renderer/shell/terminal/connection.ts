@@ -24,6 +24,7 @@ export function useConnection(terminal: Terminal, session: TerminalSession): voi
     if (!terminals.exited.has(id)) terminals.write(id, data).catch(failed)
     else if (data === '\r') void terminals.reopen(session)
   })
+  terminal.onBinary((data) => void call('terminal.writeBinary', { id, data }).catch(failed))
 
   useEvents(
     'terminal.output',

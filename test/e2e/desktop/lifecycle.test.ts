@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
-import { soon, terminalOf } from './window-controls.ts'
+import { chooseInMenu, soon, terminalOf } from './window-controls.ts'
 
 describe.runIf(hasDesktop)('closing and reopening the desktop app', () => {
   let app: DesktopApp
@@ -53,6 +53,20 @@ describe.runIf(hasDesktop)('closing and reopening the desktop app', () => {
     await app.answerMessageBox('Cancel')
     expect(await app.messageBoxes()).toHaveLength(2)
     expect(app.log()).not.toContain('stop')
+  })
+
+  test('closing its tab asks too', async () => {
+    await runOnThisComputer('tail -f /dev/null')
+    const tabs = app.page.getByRole('tab', { name: 'This computer', includeHidden: true })
+    const question = app.page.getByRole('alertdialog', { name: 'Close the terminal?' })
+    await chooseInMenu(app, 'terminal.close')
+    await question.getByText('tail is still running on this computer').waitFor()
+    await app.press('Escape')
+    await question.waitFor({ state: 'detached' })
+    expect(await tabs.count()).toBe(2)
+    await chooseInMenu(app, 'terminal.close')
+    await question.getByRole('button', { name: 'Close' }).click()
+    await expect.poll(() => tabs.count(), soon).toBe(1)
   })
 
   test('a launch during the shutdown opens the window, with its place, zoom and view', async () => {

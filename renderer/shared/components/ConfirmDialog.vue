@@ -11,13 +11,14 @@ import {
   AlertDialogTrigger,
 } from 'reka-ui'
 
+/** Without a `trigger` slot, it opens at once. */
 defineProps<{ title: string; action: string; danger?: boolean }>()
-const emit = defineEmits<{ confirm: [] }>()
+const emit = defineEmits<{ confirm: []; close: [] }>()
 </script>
 
 <template>
-  <AlertDialogRoot>
-    <AlertDialogTrigger as-child><slot name="trigger" /></AlertDialogTrigger>
+  <AlertDialogRoot :default-open="!$slots['trigger']" @update:open="(open) => open || emit('close')">
+    <AlertDialogTrigger v-if="$slots['trigger']" as-child><slot name="trigger" /></AlertDialogTrigger>
     <AlertDialogPortal>
       <AlertDialogOverlay class="confirm-shade" />
       <AlertDialogContent class="confirm-dialog">
@@ -25,7 +26,7 @@ const emit = defineEmits<{ confirm: [] }>()
         <AlertDialogDescription as="div" class="description"><slot /></AlertDialogDescription>
         <div class="buttons">
           <AlertDialogCancel class="button">Cancel</AlertDialogCancel>
-          <AlertDialogAction class="button" :class="danger ? 'danger' : 'primary'" @click="emit('confirm')">
+          <AlertDialogAction class="button" :class="danger ? 'danger' : 'primary'" @click.capture="emit('confirm')">
             {{ action }}
           </AlertDialogAction>
         </div>
