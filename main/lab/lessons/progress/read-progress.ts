@@ -14,7 +14,7 @@ export function readProgress<T>(path: string, schema: v.GenericSchema<unknown, T
     const reason =
       Number(json?.version) > newestVersion
         ? 'was written by a newer Orrery; upgrade to use it'
-        : `cannot be read (${(cause as Error).message}); repair or delete it`
+        : `cannot be read (${(cause as Error).message.replace(/\s+/g, ' ')}); repair or delete it`
     throw new Error(`${path} ${reason}`, { cause })
   }
 }
