@@ -21,7 +21,7 @@ export interface OpenLab {
   readonly terminals: Terminals
   /** The programs in "This computer" tabs, which closing would end. */
   hostPrograms(): Promise<string[]>
-  /** Opens files or a folder. The window shows them, or why not, and need not exist yet. */
+  /** Opens files or a folder in place of those that the window shows. It reports a refusal, and need not exist yet. */
   openFiles(paths: readonly string[]): void
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void

@@ -83,7 +83,7 @@ export interface FileCalls {
   'files.upload': Call<{ id: number; index: number; data: string }, boolean>
   'files.finishUpload': Call<{ id: number }>
   'files.allowOutside': Call<{ id: number }>
-  /** Creates an untrusted lab. Like the next two calls, it closes the file if it succeeds. */
+  /** Creates an untrusted lab. Like `files.openLesson`, it closes the file if it succeeds. */
   'files.importLab': Call<{ id: number; lab: string }>
   /** Runs Helm in the lab that the window shows. */
   'files.installChart': Call<{ id: number; upgrade: boolean }>

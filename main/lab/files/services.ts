@@ -92,7 +92,7 @@ export function fileServices(
           requireLab('install a chart')
           const [file, { chart }] = opener.opened(id, 'manifests')
           if (!chart || !file.archive) throw new LabUsageError('this file is not a chart')
-          await opener.use(file, installChart(current.lab, { ...chart, archive: file.archive, upgrade }))
+          await installChart(current.lab, { ...chart, archive: file.archive, upgrade })
         }),
       'files.openLesson': ({ id }) =>
         ask(() => {

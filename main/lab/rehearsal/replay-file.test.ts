@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { replayLimits, secretsWarning } from '../../../preload/contract/replay-file.ts'
-import { parseReplayFile, readReplayFile, replayFileOf, saveReplayFile } from './replay-file.ts'
+import { readReplayFile, replayFileOf, saveReplayFile } from './replay-file.ts'
 
 // Released files look like this one. Never change it: add a fixture for a new format.
 const fixture = join(import.meta.dirname, 'testing/format-1.orrery-replay')
@@ -18,6 +18,11 @@ function changed(change) {
   return JSON.stringify(json)
 }
 
+function readSaved(bytes: Uint8Array) {
+  writeFileSync(join(folder, 'f'), bytes)
+  return readReplayFile(join(folder, 'f'))
+}
+
 test('format 1 opens unchanged', () => {
   expect(readReplayFile(fixture)).toEqual(JSON.parse(text))
 })
@@ -28,7 +33,7 @@ test.each([
   ['UTF-16LE', Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['UTF-16BE', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
 ])('a file with %s opens', (_, bytes) => {
-  expect(parseReplayFile(bytes, 'f')).toEqual(JSON.parse(text))
+  expect(readSaved(bytes)).toEqual(JSON.parse(text))
 })
 
 test('a saved finding opens with the same run, is private, and warns of its Secrets', async () => {
@@ -45,7 +50,9 @@ test('a saved finding opens with the same run, is private, and warns of its Secr
 
 test('every truncation is refused as such', () => {
   for (let length = 40; length < text.trimEnd().length; length++)
-    expect(() => parseReplayFile(Buffer.from(text.slice(0, length)), 'f')).toThrow('cannot open f: it is truncated')
+    expect(() => readSaved(Buffer.from(text.slice(0, length)))).toThrow(
+      `cannot open ${join(folder, 'f')}: it is truncated`,
+    )
 })
 
 test.each([
@@ -72,7 +79,7 @@ test.each([
   [changed((file) => (file.finding.title = 'x'.repeat(2_001))), 'finding.title is longer than 2000 characters'],
   [text.replace('"example"', '['.repeat(500) + ']'.repeat(500)), 'nested more than 100 deep'],
 ])('bad file %# is refused', (content, message) => {
-  expect(() => parseReplayFile(Buffer.from(content), 'f')).toThrow(message)
+  expect(() => readSaved(Buffer.from(content))).toThrow(message)
 })
 
 test('a missing file, a folder and a file past the limit are refused', () => {
@@ -86,6 +93,6 @@ test('a missing file, a folder and a file past the limit are refused', () => {
 
 test("a file's text cannot control the terminal", () => {
   const content = changed((file) => (file.run['\u001b[2J'] = 1))
-  expect(() => parseReplayFile(Buffer.from(content), 'f')).toThrow('run. [2J is not a field')
+  expect(() => readSaved(Buffer.from(content))).toThrow('run. [2J is not a field')
   expect(secretsWarning(['\u001b[2J'])).toContain('(??2J)')
 })

@@ -124,11 +124,6 @@ export function readReplayFile(path: string): ReplayFile {
   })
 }
 
-/** Like `readReplayFile`, for a file's contents. */
-export function parseReplayFile(bytes: Uint8Array, fileName: string): ReplayFile {
-  return naming(fileName, () => parse(bytes))
-}
-
 function naming(fileName: string, read: () => ReplayFile): ReplayFile {
   try {
     return read()
@@ -141,7 +136,6 @@ function naming(fileName: string, read: () => ReplayFile): ReplayFile {
 }
 
 function parse(bytes: Uint8Array): ReplayFile {
-  if (bytes.length > replayLimits.bytesMax) throw new Error(tooLarge)
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
     throw new Error('it is an archive, not a replay file; to open an exported lab, use Import under Labs')
   const json = parseJson(decodeTextStrictly(bytes))

@@ -1,7 +1,6 @@
 import type { ReplayChoice } from '../../../preload/contract/rehearsal-window.ts'
 import { replayExtension } from '../../../preload/contract/replay-file.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { chooseAndOpen } from '../../shell/files/open.ts'
 import { saveFile } from '../../shell/files/save.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
@@ -17,5 +16,3 @@ export function saveReplay(choice: ReplayChoice): void {
     .then(({ fileName, content }) => saveFile(content, { title: 'Save replay', fileName, type, isPrivate: true }))
     .then((file) => file && toasts.note('Saved the replay', file), reportFailure('The replay was not saved'))
 }
-
-export const chooseReplayFile = (): void => chooseAndOpen('file')

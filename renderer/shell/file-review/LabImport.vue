@@ -48,7 +48,7 @@ async function submit({ submitter }: SubmitEvent): Promise<void> {
 </script>
 
 <template>
-  <ReviewFrame :title="`Import ${file.name}`" :error="error">
+  <ReviewFrame :title="`Import ${file.name}`" :error="error" :close-label="busy ? 'Hide' : 'Cancel'">
     <template #description>
       Creates a new lab. Its webhooks cannot reach this computer or your network until you allow that. {{ effect }}
     </template>

@@ -21,7 +21,7 @@ const objects = props.file.objects as readonly Manifest[]
 const [lab, labSignal, showApplied] = [useLab(), useLabSignal(), useShowApplied()]
 const target = useTarget(chart !== undefined)
 const { obstacle } = target
-const { busy, error, attempt } = useAttempt()
+const { busy, error, attempt, isClosed } = useAttempt()
 
 // Helm deletes a hook before it creates it again, so a dry run against the old one would mislead.
 const isHook = (object: Manifest): boolean =>
@@ -75,14 +75,15 @@ const status = computed(() => {
 
 async function submit(): Promise<void> {
   const succeeded = await attempt(chart ? 'Helm failed' : `${name} was not fully applied`, async () => {
-    if (chart) {
-      const [upgrade, made] = [isUpgrade.value, accepted.value]
-      await call('files.installChart', { id, upgrade })
-      return showApplied(`${upgrade ? 'Upgraded' : 'Installed'} the release ${chart.releaseName}`, made)
-    }
-    const made = await applyObjects(accepted.value, undefined, labSignal)
+    const upgrade = isUpgrade.value
+    let made: readonly Manifest[] = accepted.value
+    if (chart) await call('files.installChart', { id, upgrade })
+    else made = await applyObjects(made, undefined, labSignal)
+    const title = chart ? `${upgrade ? 'Upgraded' : 'Installed'} the release ${chart.releaseName}` : `Applied ${name}`
+    // A user who has hidden the review is doing something else by now.
+    const takesView = !isClosed()
     await call('files.close', { id })
-    await showApplied(`Applied ${name}`, made)
+    await showApplied(title, made, takesView)
   })
   if (!succeeded) checks.value++
 }

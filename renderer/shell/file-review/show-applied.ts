@@ -13,16 +13,17 @@ interface PodSource {
 const runsPods = (spec: PodSource | undefined): boolean => Boolean(spec?.containers ?? spec?.template?.spec?.containers)
 
 /** Shows what a file made: its pods on the map, or else its last object in the inspector. */
-export function useShowApplied(): (title: string, objects: readonly ApiObject[]) => Promise<void> {
+export function useShowApplied(): (title: string, objects: readonly ApiObject[], takesView: boolean) => Promise<void> {
   const [navigation, toasts, discovery] = [useNavigation(), useToasts(), useDiscovery()]
-  return async (title, objects) => {
+  return async (title, objects, takesView) => {
     const last = objects.at(-1)
     toasts.note(
       title,
       objects.length === 1 ? `${last!.kind} ${last!.metadata.name}` : counted(objects.length, 'object'),
     )
-    overlay.value = undefined
     if (objects.some(({ kind }) => kind === 'CustomResourceDefinition')) await discovery.refresh()
+    if (!takesView) return
+    overlay.value = undefined
     if (objects.some(({ spec }) => runsPods(spec as PodSource | undefined))) {
       navigation.clear()
       navigation.go('map')

@@ -4,6 +4,7 @@ import { useToasts } from '../../shared/stores/toasts.ts'
 export interface Attempt {
   readonly busy: Ref<boolean>
   readonly error: Ref<string>
+  readonly isClosed: () => boolean
   /** Resolves with whether `work` succeeded. Its failure is shown in the dialog, or as a toast once that has closed. */
   readonly attempt: (failure: string, work: () => Promise<unknown>) => Promise<boolean>
 }
@@ -28,5 +29,5 @@ export function useAttempt(): Attempt {
       busy.value = false
     }
   }
-  return { busy, error, attempt }
+  return { busy, error, attempt, isClosed: () => isClosed }
 }
