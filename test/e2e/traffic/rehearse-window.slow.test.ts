@@ -45,7 +45,7 @@ async function lostRequests() {
 }
 
 async function openFile(path) {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), runInPalette(page, 'Open a replay file')])
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), runInPalette(page, 'Open…')])
   await chooser.setFiles(path)
 }
 
