@@ -65,7 +65,6 @@ function fileType(path: string, size: number): Identified['type'] | 'folder' {
   if (entryNames.includes(name) || (lessonIndexes.includes(name) && !isManifest(path))) return 'folder'
   const isNamedManifest = /\.(ya?ml|json)$/i.test(name)
   // Without its NUL bytes, UTF-16 that lacks a byte order mark is text, and its reader says how to save it.
-  // eslint-disable-next-line no-control-regex
   if (/[\x01-\x08\x0e-\x1a]|\0\0\0/.test(decodeText(head))) throw new Error(`it is a binary file. ${unknown}`)
   // No text that Orrery opens may be larger than a replay.
   if (size > replayLimits.bytesMax) return 'manifests'

@@ -6,10 +6,10 @@ import { Opener } from './opener.ts'
 const lab = { summary: { type: 'lab' } }
 
 function setUp(host = {}) {
-  const read = vi.fn(async (_source, _signal): Promise<any> => lab)
+  const read = vi.fn(async (_source, _signal) => lab)
   const opener = new Opener({ read, refusal: () => undefined, openReplay: () => {}, ...host })
   onTestFinished(() => opener.closeAll())
-  const states: any[] = []
+  const states = []
   const listen = () => opener.listen((state) => states.push(state))
   const shows = (state) => vi.waitFor(() => expect(states.at(-1)).toMatchObject(state))
   return { opener, read, states, listen, shows }

@@ -25,7 +25,7 @@ function write(files: Record<string, string | Uint8Array>, folder = '') {
   }
 }
 
-const readSource = (source): Promise<any> => readFiles({ source, kubernetesVersion: 'v1.36.2' })
+const readSource = (source) => readFiles({ source, kubernetesVersion: 'v1.36.2' })
 const read = (names: string | string[], more = {}) =>
   readSource({ paths: [names].flat().map((name) => join(root, name)), ...more })
 const namesIn = ({ summary }) =>
@@ -180,10 +180,10 @@ describe('refusals', () => {
   })
 
   test('a missing file, an empty folder, a mixed choice, and an upload without its folder', async () => {
-    write({ 'a.yaml': map('a'), 'docs/a.md': '' })
+    write({ 'a.yaml': map('a'), 'notes/a.txt': '' })
     write(chart, 'shop')
     expect(namesIn(await read('b.yaml'))).toEqual(['b.yaml: no such file or directory'])
-    expect(namesIn(await read('docs'))).toEqual(['docs: has no .yaml, .yml or .json files'])
+    expect(namesIn(await read('notes'))).toEqual(['notes: has no .yaml, .yml or .json files'])
     expect(namesIn(await read(['a.yaml', 'shop']))).toEqual(['shop: a chart opens alone'])
     expect(namesIn(await read('shop/Chart.yaml', { isUpload: true }))[0]).toContain('open the folder instead')
   })
