@@ -168,8 +168,7 @@ test.runIf(hasDesktop)('it passes in the desktop app, from the menu and beside t
   expect(code).toBe(0)
 
   await app.evaluate(({ Menu }) => {
-    const items = Menu.getApplicationMenu()!.items.flatMap(({ submenu }) => submenu?.items ?? [])
-    Reflect.apply(items.find(({ label }) => /self-test/i.test(label))!.click, undefined, [])
+    Reflect.apply(Menu.getApplicationMenu()!.getMenuItemById('help.selfTest')!.click, undefined, [])
   })
   expect(await app.answerMessageBox('Run')).toMatchObject({ message: 'Run the self-test?' })
   await expect.poll(() => app.messageBoxes(), { timeout, interval: 500 }).toHaveLength(2)

@@ -102,6 +102,13 @@ describe.runIf(hasDesktop && process.getuid?.() === 0 && fs.existsSync('/etc/deb
     expect(await runAsUser(command, 'rehearse', 'none.yaml')).toMatchObject({ code: 3 })
   })
 
+  test('without a display, the self-test runs as the command', { timeout: 600_000 }, async () => {
+    const { code, stdout } = await runAsUser('orrery-desktop', '--self-test')
+    expect(stdout).toContain(`All ${plan.length} checks passed`)
+    expect(stdout).not.toContain('(desktop app)')
+    expect(code).toBe(0)
+  })
+
   describe('the app, for a user who is not root', () => {
     let app: DesktopApp
     beforeAll(async () => {
