@@ -40,7 +40,7 @@ describe.runIf(hasDesktop)('the desktop app', () => {
   })
 
   test("the page has the preload's port and no Node APIs", async () => {
-    expect(await app.page.evaluate('Object.keys(orrery).sort()')).toEqual(['onFrame', 'onState', 'send'])
+    expect(await app.page.evaluate('Object.keys(orrery).sort()')).toEqual(['onFrame', 'onState', 'pathOf', 'send'])
     const names = ['require', 'process', 'module', 'Buffer']
     expect(await app.page.evaluate((all) => all.filter((name) => name in globalThis), names)).toEqual([])
   })
