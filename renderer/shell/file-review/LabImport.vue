@@ -29,11 +29,10 @@ const name = computed({
 })
 
 const effect = computed(() => {
-  if (lab.remote) return 'Opening it disconnects from the real cluster.'
   const present = lab.state?.ephemeral
     ? 'discards the present lab if it is ephemeral'
     : 'saves and stops the present lab'
-  return `Opening it ${present}, and closes its “This computer” tabs.`
+  return `Opening it ${lab.remote ? 'disconnects from the real cluster, ' : ''}${present}, and closes its “This computer” tabs.`
 })
 
 async function submit({ submitter }: SubmitEvent): Promise<void> {
