@@ -249,7 +249,8 @@ function requestFacts(data: unknown):
     method,
     path: shortText(path, shownPathMax),
     kind: /[?&]watch=(true|1)/.test(path) ? 'watch' : reads ? 'read' : 'write',
-    user: agent !== 'window' || !reads,
+    // The window's reads and previews are not the user's commands.
+    user: agent !== 'window' || !(reads || /[?&]dryRun=/.test(path)),
     source: source ?? windowSource,
     command: commandFacts(headers),
   }
