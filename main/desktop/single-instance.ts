@@ -33,11 +33,14 @@ export function announceClosing(): void {
 }
 
 /** macOS can name the files of the first launch before the lab exists. */
-const earlyFiles: string[] = []
-let openFile = (path: string): void => void earlyFiles.push(path)
+const namedFiles: string[] = []
+let openNamedFiles = (): void => {}
+/** macOS sends an event for each file, and files that were chosen together open together. */
+const batchMs = 100
 app.on('open-file', (event, path) => {
   event.preventDefault()
-  openFile(path)
+  namedFiles.push(path)
+  setTimeout(() => openNamedFiles(), batchMs)
 })
 
 /** Calls back with the files of each later launch. macOS starts no second process, and sends events instead. */
@@ -47,6 +50,8 @@ export function onLaterLaunch(listener: (files: readonly string[], hasOwnProcess
     listener(Array.isArray(files) ? files.filter((file) => typeof file === 'string') : [], true)
   })
   app.on('activate', () => listener([], false))
-  openFile = (path) => listener([path], false)
-  if (earlyFiles.length > 0) listener(earlyFiles.splice(0), false)
+  openNamedFiles = () => {
+    if (namedFiles.length > 0) listener(namedFiles.splice(0), false)
+  }
+  openNamedFiles()
 }
