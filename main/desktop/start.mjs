@@ -68,7 +68,7 @@ function prepare() {
 function run(program, args, env) {
   return new Promise((resolve) => {
     let interrupted = false
-    const child = spawn(program, args, { stdio: 'inherit', env })
+    const child = spawn(program, args, { cwd: root, stdio: 'inherit', env })
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
       process.on(signal, () => {
         interrupted = true
@@ -131,8 +131,6 @@ async function runElectron(args) {
 }
 
 async function start(args) {
-  // npm runs scripts in the project's folder, but paths are relative to where the user typed them.
-  if (isNpmStart && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
   runStep(['main/loader/install.mjs'])
   build()
   let failedSelfTest = false
