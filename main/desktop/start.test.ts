@@ -86,7 +86,7 @@ test.runIf(process.platform === 'linux')('takes the cached runtime, which has no
   expect(startIn(root, [], { XDG_CACHE_HOME: root }).stdout).not.toContain('--disable-gpu')
 })
 
-test('npm start runs the app in the folder where it was typed, and SIGTERM to npm stops the app', async () => {
+test('npm start runs the app in the clone, and SIGTERM to npm stops the app', async () => {
   const root = project(`trap 'echo stopped; exit' TERM; pwd; for _ in $(seq 500); do sleep 0.1; done`)
   const cwd = join(root, 'out')
   const npm = spawn('npm', ['start', '--silent'], { cwd, env: { PATH: process.env.PATH, DISPLAY: 'unused' } })
@@ -95,7 +95,7 @@ test('npm start runs the app in the folder where it was typed, and SIGTERM to np
   await once(npm.stdout, 'data')
   npm.kill()
   await once(npm.stdout, 'end')
-  expect(output).toBe(`${cwd}\nstopped\n`)
+  expect(output).toBe(`${root}\nstopped\n`)
 })
 
 test('--headless needs no Electron', () => {
