@@ -66,6 +66,7 @@ const declared = {
   'lab.disconnect': { title: 'Disconnect', keywords: 'real cluster' },
 
   'time.toggle': { title: 'Pause or resume', keys: [' '] },
+  'time.timeline': { title: 'Show or hide the timeline', keywords: 'look back past history rewind' },
   'time.next': { title: 'Step to the next change', keys: ['.'], repeats: true },
   'time.previous': { title: 'Go back to the previous change', keys: [','], repeats: true },
   'time.event': { title: 'Step one event', keys: ['>'], repeats: true },
@@ -82,6 +83,7 @@ const declared = {
   'terminal.clear': { title: 'Clear the terminal' },
   'terminal.close': { title: 'Close the terminal' },
   'terminal.toggle': { title: 'Show or hide the terminal', keys: ['mod+j', 'mod+`'], macKeys: ['mod+shift+j'] },
+  'terminal.dock': { title: 'Dock the terminal below or beside the picture', keywords: 'move side right bottom' },
   'terminal.maximise': { title: 'Maximise or restore the terminal', keys: ['mod+shift+Enter'] },
   'terminal.leave': { title: 'Leave or enter the terminal', keys: ['mod+shift+j'], macKeys: ['mod+j'] },
   'terminal.focus': keyOnly('Focus the terminal', '`'),
@@ -133,7 +135,7 @@ const declared = {
   'story.deeper': keyOnly('Into the step’s picture, then its stages', 'ArrowDown'),
   'story.out': keyOnly('Back out, to the map', 'ArrowUp'),
 
-  'inspector.close': keyOnly('Close the inspector', 'Escape'),
+  'inspector.close': keyOnly('Close the inspector, or move out', 'Escape'),
   'inspector.back': keyOnly('Back in the inspector', 'alt+ArrowLeft'),
   'inspector.forward': keyOnly('Forward in the inspector', 'alt+ArrowRight'),
   'inspector.apply': builtIn('Review and apply the edited YAML', 'mod+Enter'),
@@ -194,14 +196,14 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   ],
   Time: [
     ['time.toggle', 'time.slower', 'time.faster'],
-    ['time.next', 'time.previous', 'time.event'],
+    ['time.timeline', 'time.next', 'time.previous', 'time.event'],
     ['time.stepHeld', 'time.release', 'time.breakpoints'],
     ['branch.here'],
   ],
   Terminal: [
     ['terminal.new', 'terminal.newShell', 'terminal.split', 'terminal.close'],
     ['terminal.find', 'terminal.clear', 'terminal.explain'],
-    ['terminal.toggle', 'terminal.maximise', 'terminal.leave'],
+    ['terminal.toggle', 'terminal.dock', 'terminal.maximise', 'terminal.leave'],
   ],
   Help: [['go.manual', 'help.keys'], ['help.selfTest', 'help.diagnostics', 'help.log'], ['help.about']],
 }

@@ -1,5 +1,16 @@
 import type { Capability } from './remote.ts'
 
+/** The sidebar's five destinations, in order. */
+export const destinationTitles = {
+  map: 'Map',
+  components: 'Components',
+  objects: 'Objects',
+  problems: 'Problems',
+  learn: 'Learn',
+} as const
+
+export type DestinationName = keyof typeof destinationTitles
+
 export interface ViewDeclaration<Name extends string = ViewName> {
   /** The first part of its route. */
   readonly name: Name
@@ -8,6 +19,10 @@ export interface ViewDeclaration<Name extends string = ViewName> {
   readonly key: string
   /** The folder of `renderer` whose `view.ts` exports its icon and component. */
   readonly folder: string
+  /** Where the sidebar lists it. A destination opens on its first view. */
+  readonly destination?: DestinationName
+  /** It is for reading, so the terminal makes room until the user asks for it. */
+  readonly isReading?: boolean
   readonly needs?: Capability
   /** Whether a lesson's page can show it. */
   readonly inLessons?: boolean
@@ -18,34 +33,34 @@ export interface ViewDeclaration<Name extends string = ViewName> {
 }
 
 const declared = [
-  { name: 'map', title: 'Cluster map', key: 'm', folder: 'map/cluster-map', inLessons: true },
-  { name: 'graph', title: 'Graph', key: 'r', folder: 'objects/graph', inLessons: true, showsObjects: true },
-  { name: 'problems', title: 'Problems', key: 'p', folder: 'objects/diagnosis', inLessons: true },
-  { name: 'api-server', title: 'API server', key: 'a', folder: 'dashboards/api-server', inLessons: true },
-  { name: 'etcd', title: 'etcd', key: 'e', folder: 'dashboards/etcd', inLessons: true },
-  { name: 'scheduler', title: 'Scheduler', key: 's', folder: 'dashboards/scheduler', inLessons: true },
-  { name: 'controllers', title: 'Controllers', key: 'c', folder: 'dashboards/controllers', inLessons: true },
-  { name: 'cloud', title: 'Cloud', key: 'l', folder: 'dashboards/cloud', needs: 'simulation', inLessons: true },
-  { name: 'nodes', title: 'kubelet', key: 'n', folder: 'dashboards/kubelet', inLessons: true },
+  { name: 'map', title: 'Map', key: 'm', folder: 'map/cluster-map', destination: 'map', inLessons: true },
+  { name: 'objects', title: 'Objects', key: 'o', folder: 'objects/list', destination: 'objects', inLessons: true, showsObjects: true },
+  { name: 'graph', title: 'Graph', key: 'r', folder: 'objects/graph', destination: 'objects', inLessons: true, showsObjects: true },
+  { name: 'problems', title: 'Problems', key: 'p', folder: 'objects/diagnosis', destination: 'problems', inLessons: true },
+  { name: 'api-server', title: 'API server', key: 'a', folder: 'dashboards/api-server', destination: 'components', inLessons: true },
+  { name: 'etcd', title: 'etcd', key: 'e', folder: 'dashboards/etcd', destination: 'components', inLessons: true },
+  { name: 'scheduler', title: 'Scheduler', key: 's', folder: 'dashboards/scheduler', destination: 'components', inLessons: true },
+  { name: 'controllers', title: 'Controllers', key: 'c', folder: 'dashboards/controllers', destination: 'components', inLessons: true },
+  { name: 'cloud', title: 'Cloud', key: 'l', folder: 'dashboards/cloud', destination: 'components', needs: 'simulation', inLessons: true },
+  { name: 'nodes', title: 'kubelet', key: 'n', folder: 'dashboards/kubelet', destination: 'components', inLessons: true },
   {
     name: 'kube-proxy',
     title: 'kube-proxy',
     key: 'f',
-    folder: 'dashboards/kube-proxy',
+    folder: 'dashboards/kube-proxy', destination: 'components',
     needs: 'simulation',
     inLessons: true,
   },
-  { name: 'runtime', title: 'Runtime', key: 'v', folder: 'dashboards/runtime', needs: 'simulation', inLessons: true },
-  { name: 'network', title: 'Network', key: 'w', folder: 'dashboards/network', inLessons: true, showsObjects: true },
-  { name: 'dns', title: 'DNS', key: 'z', folder: 'dashboards/dns', needs: 'simulation', inLessons: true },
-  { name: 'storage', title: 'Storage', key: 'd', folder: 'dashboards/storage', inLessons: true, showsObjects: true },
-  { name: 'helm', title: 'Helm', key: 'i', folder: 'objects/helm', needs: 'simulation', showsObjects: true },
-  { name: 'objects', title: 'Objects', key: 'o', folder: 'objects/list', inLessons: true, showsObjects: true },
+  { name: 'runtime', title: 'Runtime', key: 'v', folder: 'dashboards/runtime', destination: 'components', needs: 'simulation', inLessons: true },
+  { name: 'network', title: 'Network', key: 'w', folder: 'dashboards/network', destination: 'objects', inLessons: true, showsObjects: true },
+  { name: 'dns', title: 'DNS', key: 'z', folder: 'dashboards/dns', destination: 'components', needs: 'simulation', inLessons: true },
+  { name: 'storage', title: 'Storage', key: 'd', folder: 'dashboards/storage', destination: 'objects', inLessons: true, showsObjects: true },
+  { name: 'helm', title: 'Helm', key: 'i', folder: 'objects/helm', destination: 'objects', needs: 'simulation', showsObjects: true },
   {
     name: 'editor',
     title: 'Editor',
     key: 'y',
-    folder: 'objects/editor',
+    folder: 'objects/editor', destination: 'objects',
     needs: 'write',
     inPast: 'Files and drafts are those of the present. Go back to now to apply one.',
   },
@@ -53,7 +68,7 @@ const declared = [
     name: 'traces',
     title: 'Traces',
     key: 't',
-    folder: 'map/traces',
+    folder: 'map/traces', destination: 'map',
     needs: 'simulation',
     inLessons: true,
     inPast: 'These traces had begun by this time. Each shows its spans up to the present.',
@@ -62,7 +77,7 @@ const declared = [
     name: 'rehearse',
     title: 'Rehearse',
     key: 'x',
-    folder: 'experiments/rehearsal',
+    folder: 'experiments/rehearsal', destination: 'problems',
     inPast: 'Rehearsals show the present, and start from it.',
     needs: 'simulation',
     inLessons: true,
@@ -71,7 +86,7 @@ const declared = [
     name: 'compare',
     title: 'Compare',
     key: 'b',
-    folder: 'experiments/branch',
+    folder: 'experiments/branch', destination: 'map',
     needs: 'simulation',
     inPast: 'Compare has its own time, and does not follow the timeline.',
   },
@@ -79,7 +94,7 @@ const declared = [
     name: 'lessons',
     title: 'Lessons',
     key: 'u',
-    folder: 'learning/lessons',
+    folder: 'learning/lessons', isReading: true, destination: 'learn',
     needs: 'simulation',
     inPast: 'Lessons and progress are those of the present.',
   },
@@ -87,10 +102,10 @@ const declared = [
     name: 'settings',
     title: 'Settings',
     key: ',',
-    folder: 'shell/settings',
+    folder: 'shell/settings', isReading: true,
     inPast: 'Settings and add-ons are those of the present.',
   },
-  { name: 'manual', title: 'Manual', key: 'h', folder: 'shell/help' },
+  { name: 'manual', title: 'Manual', key: 'h', folder: 'shell/help', isReading: true, destination: 'learn' },
 ] as const satisfies readonly ViewDeclaration<string>[]
 
 export type ViewName = (typeof declared)[number]['name']

@@ -5,6 +5,7 @@ import { launchBrowser } from '../e2e/support/browser.ts'
 import type { ReadyLine } from '../e2e/support/lab-process.ts'
 import { median } from './median.ts'
 import { kubectlOf, withLab } from './served-lab.ts'
+import { openTimeline } from '../e2e/support/frame.ts'
 
 const views = ['api-server', 'etcd', 'controllers', 'scheduler', 'nodes', 'runtime', 'kube-proxy']
 const repeats = 6
@@ -16,7 +17,7 @@ async function redrawMs(page: Page, change: { hash: string } | { timeline: numbe
   return page.evaluate(async (wanted) => {
     const caption = (): string => document.querySelector('main figcaption')?.textContent ?? ''
     const [before, start] = [caption(), performance.now()]
-    const slider = document.querySelector<HTMLInputElement>('[aria-label=Timeline]')
+    const slider = document.querySelector<HTMLInputElement>('input[aria-label=Timeline]')
     if ('hash' in wanted) location.hash = wanted.hash
     else if (slider) {
       slider.valueAsNumber = wanted.timeline
@@ -47,6 +48,7 @@ async function measure(facts: ReadyLine, bundle: string): Promise<void> {
   await bridge.call('time.pause', null)
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
   await page.goto(facts.window!)
+  await openTimeline(page)
   for (const view of views) {
     const times = { tab: [] as number[], subject: [] as number[], time: [] as number[] }
     const route = (name: string): string => `#/${view}?follow=Deployment/default/${name}`

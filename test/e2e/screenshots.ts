@@ -14,6 +14,8 @@ import { playDebuggerStory } from './branches/debugger-story.ts'
 import { walkStory } from './window/walk-story.ts'
 import { examPage } from './lessons/exam-page.ts'
 import { orrery, root, startLab, type LabProcess } from './support/lab-process.ts'
+import { openTimeline, openView } from './support/frame.ts'
+import { viewDeclarations } from '../../preload/contract/views.ts'
 
 const manualFolder = join(root, 'resources', 'screenshots')
 const reviewFolder = join(root, 'test-results', 'screenshots')
@@ -107,6 +109,7 @@ async function firstSteps(lab: LabProcess, page: Page): Promise<void> {
   await skip(20_000)
   await typeCommand(page, 'kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data', 'drained')
   await skip(30_000)
+  await openTimeline(page)
   await page
     .getByTitle(/kubectl scale/)
     .first()
@@ -276,7 +279,7 @@ async function lessons(lab: LabProcess, page: Page): Promise<void> {
   await picture(page, 'lesson')
   await click('Leave the lesson')
   await page.getByRole('complementary', { name: 'Lesson' }).waitFor({ state: 'detached' })
-  await click('Lessons')
+  await click('Learn')
   await click(/^Hide the terminal/)
   await picture(page, 'paths')
   if (!isReview) return
@@ -320,15 +323,15 @@ const everyView = (cluster: string) => async (lab: LabProcess, page: Page) => {
   for (const state of ['healthy', 'broken']) {
     await kubectl('apply', '-f', join(root, 'test/simulation/diagnosis', `${state}.yaml`))
     await page.waitForTimeout(8_000)
-    for (const link of await page.locator('nav[aria-label=Views] li button').all()) {
-      await link.click()
-      await picture(page, `${new URL(page.url()).hash.split(/[/?]/)[1] || 'map'}-${cluster}-${state}`)
+    for (const { name } of viewDeclarations.filter((view) => view.name !== 'compare')) {
+      await openView(page, name)
+      await picture(page, `${name}-${cluster}-${state}`)
     }
   }
   await kubectl('create', 'deployment', 'store', '--image=nginx:1.27', '--replicas=3')
   await kubectl('expose', 'deployment', 'store', '--port=80')
   await kubectl('rollout', 'status', 'deployment/store')
-  await click('Graph')
+  await openView(page, 'graph')
   await page.getByLabel('Filter by name').fill('store')
   await page.getByTitle('Send requests to Service store').click()
   await picture(page, `traffic-dialog-${cluster}`)

@@ -76,11 +76,10 @@ provide(
 </script>
 
 <template>
-  <div class="dashboard" :class="{ following: player.isShown }">
+  <div class="dashboard">
     <div class="top">
       <header>
         <h1 :title="declaration.purpose">{{ declaration.title }}</h1>
-        <p class="second">{{ declaration.purpose }}</p>
         <span v-if="!components.isRecorded" class="state second" :title="unrecorded">
           <StateMark mark="unknown" :size="10" />health not recorded at this time
         </span>
@@ -154,21 +153,21 @@ provide(
   height: 100%;
 }
 .top {
+  display: flex;
   flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  min-height: 36px;
 }
 header {
   display: flex;
   flex: none;
   align-items: baseline;
   gap: var(--space-3);
-  padding: var(--space-3) var(--space-4) 0;
+  padding-left: var(--space-4);
 }
 h1 {
   white-space: nowrap;
-}
-header p {
-  flex: 1;
-  line-height: 1.25;
 }
 .state {
   display: flex;
@@ -180,7 +179,7 @@ header p {
 }
 .bar {
   display: flex;
-  flex: none;
+  flex: auto;
   flex-wrap: wrap;
   align-items: center;
   padding: 0 var(--space-3) 0 var(--space-4);
@@ -219,34 +218,8 @@ header p {
   outline-offset: -2px;
 }
 @container main (max-height: 560px) {
-  header {
-    padding-top: 7px;
-  }
-  h1 {
-    font-size: var(--size-4);
-  }
-  header p {
-    font-size: var(--size-2);
-  }
   .bar .tabs :deep(button) {
     height: 26px;
-  }
-  /* The strip above takes the place of the purpose. */
-  .following .top {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    padding-top: 2px;
-  }
-  .following header {
-    padding: 0 0 0 var(--space-4);
-  }
-  .following header p,
-  .following .where {
-    display: none;
-  }
-  .following .bar {
-    flex: auto;
   }
   .content {
     gap: 5px;

@@ -109,13 +109,13 @@ function point(event: PointerEvent): void {
   display: flex;
   flex-direction: column;
   min-width: 0;
-  height: 100%;
+  max-height: 100%;
   font-size: var(--size-1);
 }
 .row {
   display: grid;
   flex: none;
-  grid-template-columns: min(170px, 30%) minmax(0, 1fr) 62px;
+  grid-template-columns: clamp(108px, 30%, 170px) minmax(0, 1fr) 62px;
   align-items: center;
   gap: 6px;
 }
@@ -205,14 +205,5 @@ svg {
   display: flex;
   grid-column: 2;
   justify-content: space-between;
-}
-/* A short strip keeps its room for the versions. */
-@container traffic (height < 150px) {
-  .success svg {
-    height: 15px;
-  }
-  .foot {
-    display: none;
-  }
 }
 </style>

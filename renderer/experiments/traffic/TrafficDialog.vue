@@ -2,17 +2,14 @@
 import { computed, ref, watch } from 'vue'
 import { trafficLimits, type TrafficRequest } from '../../../preload/contract/traffic.ts'
 import { referenceTo, keyOf } from '../../shared/api/object.ts'
-import { useSettings } from '../../shared/stores/settings.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
-import { call } from '../../shared/bridge/bridge.ts'
 import { isKind } from '../../objects/diagnosis/snapshot.ts'
 import OverlayDialog from '../../shared/components/OverlayDialog.vue'
-import { referenceOf, targetOf } from './actions.ts'
+import { referenceOf, startTraffic, targetOf } from './actions.ts'
 import { useTraffic } from './store.ts'
 import { useTargets } from './targets.ts'
 
 const traffic = useTraffic()
-const settings = useSettings()
 const targets = useTargets()
 const { draft } = traffic
 
@@ -70,10 +67,7 @@ async function start(): Promise<void> {
       ...(toService && (namespace.value || labels.value) && { client: clientOf() }),
       ...(!toService && host.value && { host: host.value }),
     }
-    const { id } = await call('traffic.start', request)
-    traffic.requests.set(id, request)
-    traffic.chosenId = id
-    settings.trafficOpen = true
+    await startTraffic(request)
     overlay.value = undefined
   } catch (cause) {
     error.value = (cause as Error).message

@@ -18,10 +18,10 @@ defineProps<{ summary: TrafficSummary }>()
       ><b class="fact" :class="{ lost: summary.failed }">{{ countText(summary.failed) }}</b> failed of
       <b class="fact">{{ countText(summary.ok + summary.failed) }}</b></span
     >
-    <span v-if="summary.latency" class="latency"
+    <span v-if="summary.latency"
       >p50 <b class="fact">{{ durationText(summary.latency.p50) }}</b></span
     >
-    <span v-if="summary.latency" class="latency"
+    <span v-if="summary.latency"
       >p99 <b class="fact">{{ durationText(summary.latency.p99) }}</b></span
     >
   </p>
@@ -32,7 +32,6 @@ defineProps<{ summary: TrafficSummary }>()
   display: flex;
   flex-wrap: wrap;
   gap: 0 var(--space-3);
-  font-size: var(--size-2);
   white-space: nowrap;
 }
 .success {
@@ -46,11 +45,5 @@ b {
 }
 .lost {
   color: var(--danger);
-}
-/* A second line would take the chart's room. The chart has a row for latency. */
-@container traffic (width < 960px) {
-  .latency {
-    display: none;
-  }
 }
 </style>

@@ -6,6 +6,7 @@ import {
 } from '../../../preload/contract/traffic.ts'
 import type { ObjectReference } from '../../shared/api/object.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useTraffic } from './store.ts'
@@ -25,6 +26,15 @@ export function referenceOf(target: TrafficTarget): ObjectReference {
 export function openTrafficDialog(draft: Partial<TrafficRequest>): void {
   useTraffic().draft = draft
   overlay.value = 'traffic'
+}
+
+/** Starts a run, and shows its results. */
+export async function startTraffic(request: TrafficRequest): Promise<void> {
+  const traffic = useTraffic()
+  const { id } = await call('traffic.start', request)
+  traffic.requests.set(id, request)
+  traffic.chosenId = id
+  useSettings().trafficOpen = true
 }
 
 export function stopTraffic({ id }: TrafficRun): void {

@@ -46,7 +46,7 @@ export const useTraffic = defineStore('traffic', () => {
     score: computed(() => live.value?.runs.find(({ run }) => run.score)?.run.score),
     /** The request paths of all active runs. Returns the same empty array while there are none. */
     flows: computed(() => flowsOf(runs.value)),
-    /** The run in the strip: the chosen one, or else the newest. */
+    /** The run in the panel: the chosen one, or else the newest. */
     shown: computed(() => runs.value.find(({ run }) => run.id === chosenId.value) ?? runs.value.at(-1)),
     chosenId,
     /** The initial values of the "Send traffic" dialog. */

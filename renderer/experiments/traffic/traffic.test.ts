@@ -11,7 +11,7 @@ import { lanesOf } from './lanes.ts'
 import SendTraffic from './SendTraffic.vue'
 import { useTraffic } from './store.ts'
 import TrafficDialog from './TrafficDialog.vue'
-import TrafficStrip from './TrafficStrip.vue'
+import TrafficPanel from './TrafficPanel.vue'
 
 const mounted: { unmount(): void }[] = []
 function open(...args: Parameters<typeof show>): ReturnType<typeof show> {
@@ -37,7 +37,7 @@ test('one failure among many neither rounds to 100% nor disappears from the char
 
 test('the strip shows totals, the split, marks, and causes that link to their objects', async () => {
   const { emitter, now } = await setUpTraffic()
-  const strip = open(TrafficStrip)
+  const strip = open(TrafficPanel)
   await pass()
   emitter('time.timeline')({ from: now - 60_000, marks: [{ type: 'fault', time: now - 500, text: 'Power off' }] })
   await pass()
@@ -66,7 +66,7 @@ test('the strip shows totals, the split, marks, and causes that link to their ob
 
 test('the strip follows the timeline, read-only', async () => {
   const { now } = await setUpTraffic({ 'traffic.stateAt': () => stateOf(viewedAt.value!, 0) })
-  const strip = open(TrafficStrip)
+  const strip = open(TrafficPanel)
   await pass()
   viewAt(now)
   await pass()
@@ -79,7 +79,7 @@ test('the strip follows the timeline, read-only', async () => {
 
 test('a rate that is being typed survives new results, and a rejected rate is reverted', async () => {
   const { call, emitter, now } = await setUpTraffic({ 'traffic.change': () => Promise.reject(new Error('too high')) })
-  const input = open(TrafficStrip).get<HTMLInputElement>('input')
+  const input = open(TrafficPanel).get<HTMLInputElement>('input')
   input.element.value = '900'
   await input.trigger('input')
   emitter('traffic.state')(stateOf(now + 1_000, 4))

@@ -171,7 +171,6 @@ Setup is incomplete: {{ page.setup.error }}</pre>
   display: flex;
   flex: none;
   flex-direction: column;
-  max-width: 50%;
   background: var(--depth-1);
 }
 header {

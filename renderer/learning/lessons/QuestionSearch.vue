@@ -43,26 +43,17 @@ const shownMax = 5
 </template>
 
 <style>
-.question-search {
-  position: relative;
-}
 .question-search .field {
   width: 100%;
   min-height: 32px;
 }
 .question-results {
-  position: absolute;
-  z-index: 20;
-  top: calc(100% + 4px);
-  right: 0;
-  width: min(520px, 80vw);
-  max-height: 60vh;
+  margin-top: var(--space-1);
+  font-size: var(--size-3);
   padding: 6px;
   border: 1px solid var(--hairline-strong);
   border-radius: var(--radius-large);
   background: var(--depth-2);
-  box-shadow: var(--shadow-float);
-  overflow: auto;
 }
 .question-results > * {
   display: grid;

@@ -14,45 +14,32 @@ async function choose(next?: () => unknown): Promise<void> {
 </script>
 
 <template>
-  <section class="welcome" aria-label="Welcome">
-    <p>
-      <strong>Welcome to Orrery</strong>
-      <span class="second">This Kubernetes cluster is simulated, so it is safe to break.</span>
-    </p>
+  <section class="panel-part panel-card welcome" aria-label="Welcome">
+    <h2>Welcome to Orrery</h2>
+    <p>This Kubernetes cluster is simulated, so it is safe to break.</p>
+    <p class="second">The tour assumes nothing. Or type a kubectl command, and watch what it does.</p>
     <button class="button primary" @click="choose(() => lesson.open('tour/01-cluster', 'foundations'))">
       Take the tour
     </button>
     <button class="button" @click="choose(() => navigation.go('lessons'))">Choose a study path</button>
     <button class="button" @click="choose()">Explore freely</button>
-    <div class="ask"><QuestionSearch @choose="(chosen) => choose(() => lesson.openListed(chosen))" /></div>
+    <QuestionSearch @choose="(chosen) => choose(() => lesson.openListed(chosen))" />
   </section>
 </template>
 
 <style scoped>
 .welcome {
-  display: flex;
-  flex: none;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2);
-  padding: var(--space-2) var(--space-4);
-  border-bottom: 1px solid var(--accent-quiet);
-  background: var(--depth-chosen);
-}
-p {
-  display: grid;
-  flex: 1 1 260px;
-}
-.ask {
-  flex: 0 1 230px;
-  min-height: 32px;
-}
-strong {
+  padding-top: var(--space-5);
+  border: 0;
   font-size: var(--size-4);
 }
-.button {
-  min-height: 32px;
-  padding: 0 14px;
-  font-size: var(--size-3);
+.welcome h2 {
+  font-size: 22px;
+  letter-spacing: -0.01em;
+}
+.button,
+.welcome :deep(.field) {
+  min-height: 36px;
+  font-size: 14px;
 }
 </style>

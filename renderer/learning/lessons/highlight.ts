@@ -10,7 +10,7 @@ export function useHighlight(page: () => PagePicture): void {
     if (!highlight || (view && placeOf(`#/${view}`).view !== navigation.place.view)) return
     const sheet = new CSSStyleSheet()
     sheet.replaceSync(
-      `:is(main, aside, [data-part=following]) [data-part='${CSS.escape(highlight)}'] { outline: 1.5px dashed var(--traffic-user); outline-offset: 1px; border-radius: var(--radius) }`,
+      `:is(main, aside, [data-part=following]) [data-part='${CSS.escape(highlight)}'] { outline: 2px dashed var(--accent); outline-offset: 1px; border-radius: var(--radius) }`,
     )
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
     onCleanup(() => (document.adoptedStyleSheets = document.adoptedStyleSheets.filter((each) => each !== sheet)))

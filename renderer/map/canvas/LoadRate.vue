@@ -9,7 +9,7 @@ defineProps<{ counts: TrafficCounts }>()
 </script>
 
 <template>
-  <span class="load fact" :title="loadText(counts)">
+  <span class="load" :title="loadText(counts)">
     <span v-if="counts.ok || !counts.failed">{{ rateText(counts.ok) }}/s</span>
     <b v-if="counts.failed"><StateMark mark="failed" :size="10" />{{ rateText(counts.failed) }}/s</b>
   </span>
@@ -22,8 +22,8 @@ b {
   flex: none;
   align-items: center;
   gap: 6px;
-  color: var(--traffic-user);
-  font-size: var(--size-1);
+  color: var(--text-second);
+  font-size: var(--size-3);
 }
 b {
   gap: 3px;

@@ -1,59 +1,93 @@
 <script setup lang="ts">
-import { Hand } from '@lucide/vue'
+import { Container, Hand, Shuffle } from '@lucide/vue'
 import { computed } from 'vue'
-import StateMark from '../../shared/design/StateMark.vue'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { componentTitles } from './model.ts'
-import ProcessCard from './ProcessCard.vue'
+import { openDashboard } from './open-dashboard.ts'
+import ProcessMark from './ProcessMark.vue'
 import { useHold } from './use-hold.ts'
 
-/** The card of a kubelet, a kube-proxy or a runtime. One that the user has set up by hand also shows its health. */
-const props = defineProps<{ name: string; machine: string; down: boolean }>()
+/** A kubelet, a kube-proxy or a runtime. It opens its dashboard, and the mark in its corner opens the inspector. */
+const props = defineProps<{ name: string; machine: string; down: boolean; narrow: boolean }>()
 const components = useComponents()
+const lab = useLab()
 const instance = computed(() =>
   components.assembly?.byHand ? components.ofProcess(`${props.name}@${props.machine}`)?.instance : undefined,
 )
 const hold = useHold(props)
-const problem = computed(() =>
-  props.down ? 'not running' : instance.value?.state === 'running' ? undefined : instance.value?.summary,
-)
+const isStarting = computed(() => props.down && lab.isStarting)
+const problem = computed(() => {
+  if (props.down) return isStarting.value ? undefined : 'not running'
+  return instance.value?.state === 'running' ? undefined : instance.value?.summary
+})
 </script>
 
 <template>
-  <ProcessCard :name="name" :label="name" :machine="machine" :problem="problem" :hold="hold">
-    <span class="agent clip" :class="{ down, built: instance || hold }"
-      ><Hand v-if="hold && !problem" :size="11" color="var(--held)" aria-hidden="true" /><StateMark
-        v-else-if="instance"
-        class="health"
-        :mark="problem ? 'failed' : 'running'"
-        :size="9"
-      />{{ componentTitles[name] ?? name }}</span
+  <div class="process" :class="{ down: problem, held: hold, starting: isStarting }">
+    <button
+      class="agent"
+      data-map-item
+      tabindex="-1"
+      :aria-label="`Open the ${name} dashboard for ${machine}`"
+      :title="hold ?? (problem ? `${name}: ${problem}` : `Open the ${name} dashboard`)"
+      @click="openDashboard(name, machine)"
     >
-  </ProcessCard>
+      <Hand v-if="hold && narrow" :size="14" />
+      <component :is="name === 'kube-proxy' ? Shuffle : Container" v-else-if="narrow" :size="14" />
+      <template v-else>{{ componentTitles[name] ?? name }}</template>
+    </button>
+    <ProcessMark
+      class="corner"
+      :class="{ quiet: !problem && !hold && !instance }"
+      :name="name"
+      :title="name"
+      :machine="machine"
+      :mark="problem ? 'failed' : isStarting ? 'pending' : 'running'"
+      :state="problem ?? hold"
+      :is-held="!!hold && !problem"
+    />
+  </div>
 </template>
 
 <style scoped>
+.process {
+  position: absolute;
+  z-index: 2;
+}
 .agent {
-  margin: auto 0;
-  padding: 0 3px;
+  display: grid;
+  place-items: center;
+  width: 100%;
+  height: 100%;
+  border: 1px solid var(--hairline-strong);
+  border-radius: 13px;
+  background: var(--depth-hover);
+  white-space: nowrap;
+  cursor: pointer;
+}
+.agent:hover {
+  border-color: var(--accent);
+}
+.starting .agent,
+.down .agent {
+  border-style: dashed;
+  background: var(--depth-0);
   color: var(--text-second);
-  font-size: var(--size-1);
-  text-align: center;
 }
-.agent.down {
-  text-decoration: line-through;
+.down .agent {
+  border-color: var(--danger);
 }
-.built {
-  display: flex;
-  align-items: center;
-  justify-content: center;
-  gap: 5px;
-  color: var(--text);
-  font-weight: 600;
+.held .agent {
+  border-color: var(--held);
+  background: var(--held-quiet);
 }
-@container (max-width: 76px) {
-  .health {
-    display: none;
-  }
+.corner {
+  position: absolute;
+  top: -9px;
+  right: -6px;
+}
+.process:not(:hover, :focus-within) .quiet:not(.chosen) {
+  opacity: 0;
 }
 </style>

@@ -1,54 +1,46 @@
 <script setup lang="ts">
-import { Cloud, Minus, Plus, Scan } from '@lucide/vue'
-import {
-  computed,
-  defineAsyncComponent,
-  nextTick,
-  onBeforeUnmount,
-  onMounted,
-  reactive,
-  ref,
-  useTemplateRef,
-  watch,
-} from 'vue'
-import { onResize } from '../../shared/design/on-resize.ts'
+import { Minus, Plus, Scan } from '@lucide/vue'
+import { computed, defineAsyncComponent, nextTick, reactive, ref, useTemplateRef, watch } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { ExplainStep } from '../../../preload/contract/explain.ts'
+import { referenceOf } from '../../experiments/traffic/actions.ts'
+import { useTraffic } from '../../experiments/traffic/store.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import { useActivity } from '../../shared/stores/activity.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import { onResize } from '../../shared/design/on-resize.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
-import { useSettings } from '../../shared/stores/settings.ts'
-import { useTime } from '../../shared/stores/time.ts'
-import { isPast } from '../../shared/bridge/past.ts'
-import EmptyState from '../../shared/design/EmptyState.vue'
-import { useTraffic } from '../../experiments/traffic/store.ts'
+import type { TrafficGroup } from '../../shared/stores/traffic-groups.ts'
 import { drawnWires } from './drawn-wires.ts'
-import { useSelectedEndpoints } from './endpoints.ts'
-import { FlowPainter } from './flow-painter.ts'
-import { fitScale, layOut, place, type MachineBox } from './layout.ts'
-import { loadLinks, sumLoad } from './load.ts'
-import MapEndpoints from './MapEndpoints.vue'
-import MapLoad from './MapLoad.vue'
+import { place } from './geometry.ts'
+import { fitScale, layOut, type MapInput } from './layout.ts'
+import { sumLoad } from './load.ts'
+import MapControlPlane from './MapControlPlane.vue'
+import MapHeading from './MapHeading.vue'
 import MapMachine from './MapMachine.vue'
+import MapNodeTile from './MapNodeTile.vue'
+import MapServices from './MapServices.vue'
 import MapSpotlight from './MapSpotlight.vue'
 import MapWires from './MapWires.vue'
+import MessageFilter from './MessageFilter.vue'
 import { cloudMachine } from './model.ts'
+import type { MachineBox } from './node-layout.ts'
 import NodeFinder from './NodeFinder.vue'
 import NodeOverview from './NodeOverview.vue'
 import type { PathId } from './paths.ts'
 import { useRevisions } from './revisions.ts'
-import { joined, type Route } from './route.ts'
-import { RoutineTraffic } from './routine-traffic.ts'
+import type { Route } from './route.ts'
+import { podKey, serviceLines } from './service-lines.ts'
 import { ensureTabStop, setTabStop, moveFocus } from './spatial-focus.ts'
-import { trafficGroups, type TrafficGroup } from '../../shared/stores/traffic-groups.ts'
-import TrafficLegend from './TrafficLegend.vue'
-import UnscheduledPods from './UnscheduledPods.vue'
+import { useFlowPainter } from './use-flow-painter.ts'
 import { useMapMachines } from './use-map-machines.ts'
+import { useMapServices, useServiceCandidates } from './use-map-services.ts'
+import { nodeReference, troubleOf } from './use-node-health.ts'
+import { usePodCells } from './use-pod-cells.ts'
 import { elementsMax, visibleBoxes } from './visible-boxes.ts'
 import WireFailure from './WireFailure.vue'
 import { Wiring } from './wiring.ts'
@@ -57,6 +49,8 @@ const props = defineProps<{
   pods: readonly ApiObject[]
   highlighted?: ReadonlySet<ApiObject> | undefined
   path?: PathId | undefined
+  /** The machine to show alone. */
+  closeUp?: string | undefined
   /** Drawn instead of live traffic. */
   step?: ExplainStep | undefined
 }>()
@@ -66,73 +60,81 @@ const cluster = useCluster()
 const components = useComponents()
 const visibility = useDiagnosisVisibility()
 const lab = useLab()
-const activity = useActivity()
-const settings = useSettings()
-const time = useTime()
 const navigation = useNavigation()
 const traffic = useTraffic()
-const pageHidden = usePageHidden()
 
 const scroller = useTemplateRef('scroller')
-const canvas = useTemplateRef('canvas')
-const visible = reactive({ width: 0, height: 0 })
+const tools = useTemplateRef('tools')
+const view = reactive({ x: 0, y: 0, width: 0, height: 0 })
+const toolsWidth = ref(0)
 onResize(
-  () => [scroller.value],
+  () => [scroller.value, tools.value],
   () => {
     const element = scroller.value!
     const { width, height } = element.getBoundingClientRect()
     // Rounded down, and without the scrollbars, so that a map that fits gets none.
-    visible.width = Math.floor(width) - (element.offsetWidth - element.clientWidth)
-    visible.height = Math.floor(height) - (element.offsetHeight - element.clientHeight)
+    view.width = Math.floor(width) - (element.offsetWidth - element.clientWidth)
+    view.height = Math.floor(height) - (element.offsetHeight - element.clientHeight)
+    toolsWidth.value = tools.value?.offsetWidth ?? 0
   },
 )
 const zoom = ref(1)
-const scrolled = reactive({ x: 0, y: 0 })
-const pointed = ref<string>()
+const pointedNode = ref<string>()
+const pointedService = ref<string>()
 const hidden = ref<ReadonlySet<TrafficGroup>>(new Set())
 
 const { machines, podsByNode, nodeByName } = useMapMachines(() => props.pods)
+const noPods: readonly ApiObject[] = []
+const podsOf = (machine: string): readonly ApiObject[] => podsByNode.value.get(machine) ?? noPods
+const machineByName = computed(() => new Map(lab.machines.map((machine) => [machine.name, machine])))
+const candidates = useServiceCandidates()
 /** Keeps the previous value if it is equal, so that a pod status change does not rerun the layout. */
-const shape = computed<typeof machines.value>((previous) =>
-  previous && JSON.stringify(previous) === JSON.stringify(machines.value) ? previous : machines.value,
-)
-const load = computed(() => (props.step || traffic.flows.length === 0 ? undefined : sumLoad(traffic.flows)))
-const hasClients = computed(() => load.value !== undefined)
-const scale = computed(() =>
-  visible.height ? fitScale(visible.width, visible.height, shape.value, hasClients.value) : 1,
-)
-const zoomed = computed(() => Math.min(1, scale.value * zoom.value))
+const shape = computed<MapInput>((previous) => {
+  const next: MapInput = {
+    machines: machines.value,
+    services: Math.min(candidates.value.length, 9),
+    hasProvider: cloudMachine(lab.machines) !== undefined,
+    closeUp: machines.value.find(({ name }) => name === props.closeUp)?.name,
+  }
+  return previous && JSON.stringify(previous) === JSON.stringify(next) ? previous : next
+})
+const scale = computed(() => (view.height ? fitScale(view.width, view.height, shape.value) : 1))
+/** Zooming in gives the parts more room, and so more detail, at the same size of text. */
+const zoomed = computed(() => Math.min(Math.max(1, scale.value), scale.value * zoom.value))
 const layout = computed(() => {
   const stretch = zoom.value / zoomed.value
-  const [width, height] = [Math.floor(visible.width * stretch), Math.floor(visible.height * stretch)]
-  return layOut(width, height, shape.value, hasClients.value)
+  return layOut(Math.floor(view.width * stretch), Math.floor(view.height * stretch), shape.value)
 })
-const links = computed(() => (load.value ? loadLinks(layout.value, load.value) : []))
-const large = computed(() => shape.value.length > elementsMax)
+const services = useMapServices(candidates, () => layout.value.services.length)
+watch(
+  () => shape.value.closeUp,
+  () => (zoom.value = 1),
+)
+
+const large = computed(() => layout.value.machines.length > elementsMax)
 const tiles = computed(() => (large.value ? layout.value.machines.filter(({ detail }) => detail === 'tile') : []))
 const chosen = computed(() =>
-  large.value ? shape.value.find(({ name }) => navigation.isSelected(nodeReference(name)))?.name : undefined,
+  large.value ? shape.value.machines.find(({ name }) => navigation.isSelected(nodeReference(name)))?.name : undefined,
 )
-const marks = computed(() => new Map(large.value ? shape.value.map(({ name }) => [name, markOf(name)]) : []))
+const marks = computed(() => new Map(large.value ? shape.value.machines.map(({ name }) => [name, markOf(name)]) : []))
 const boxes = computed<readonly MachineBox[]>((previous) => {
-  const [x, y] = large.value ? [scrolled.x, scrolled.y] : [0, 0]
-  const view = {
-    x: x / zoomed.value,
-    y: y / zoomed.value,
-    width: visible.width / zoomed.value,
-    height: visible.height / zoomed.value,
-  }
+  const [x, y] = large.value ? [view.x, view.y] : [0, 0]
+  const by = zoomed.value
+  const seen = { x: x / by, y: y / by, width: view.width / by, height: view.height / by }
   // Reuses unchanged boxes, so that Vue does not re-render them.
   const known = new Map(previous?.map((box) => [JSON.stringify(box), box]))
-  const next = visibleBoxes(layout.value.machines, view, marks.value, [chosen.value, pointed.value])
+  const next = visibleBoxes(layout.value.machines, seen, marks.value, [chosen.value, pointedNode.value])
   return next.map((box) => known.get(JSON.stringify(box)) ?? box)
 })
-const machineByName = computed(() => new Map(lab.machines.map((machine) => [machine.name, machine])))
+const headingControls = computed(() =>
+  layout.value.controls.filter(({ name }) => !layout.value.machines.some((box) => box.name === name)),
+)
+
 const wiring = computed(() => new Wiring(layout.value))
 const wires = computed(() =>
   drawnWires(
     wiring.value,
-    boxes.value,
+    layout.value,
     visibility.visible && !props.step
       ? components.links
       : components.links?.map(({ path, machine }) => ({ path, machine })),
@@ -141,25 +143,46 @@ const wires = computed(() =>
 )
 const isOnWire = ({ points }: Route): boolean =>
   wires.value.some(({ route }) => route.points[0] === points[0] || route.points[0] === points.at(-1))
-const revisionOf = useRevisions(() => props.pods)
-const selectedService = useSelectedEndpoints()
-const lit = computed(() => {
-  const endpoints = selectedService.value?.endpoints
-  if (!endpoints || props.step) return props.highlighted
-  return new Set(props.pods.filter(({ metadata }) => endpoints.get(metadata.uid ?? '')?.ready))
-})
-const noPods: readonly ApiObject[] = []
-const unscheduled = computed(() => podsByNode.value.get('') ?? noPods)
 
-const nodeReference = (name: string) => ({ group: '', kind: 'Node', namespace: '', name })
+const load = computed(() => (props.step || traffic.flows.length === 0 ? undefined : sumLoad(traffic.flows)))
+const revisionOf = useRevisions(() => props.pods)
+/** The pods of the Service that the user points at or has selected. */
+const lit = computed(() => {
+  const all = props.step ? [] : services.value
+  const service =
+    all.find(({ key }) => key === pointedService.value) ??
+    all.find(({ target }) => navigation.isSelected(referenceOf(target)))
+  if (!service?.endpoints) return props.highlighted
+  const ready = new Set(service.endpoints.flatMap(({ pod, ready }) => (ready && pod) || []))
+  return new Set(props.pods.filter((pod) => ready.has(podKey(pod))))
+})
+const cellsByNode = usePodCells(
+  () => boxes.value,
+  podsOf,
+  (pod) => shape.value.closeUp !== undefined || Boolean(lit.value?.has(pod) || load.value?.pods.has(podKey(pod))),
+)
+const lines = computed(() =>
+  props.step ? [] : serviceLines(layout.value, services.value, cellsByNode.value, load.value),
+)
+defineExpose({ drawnServices: computed(() => new Set(services.value.flatMap(({ object }) => object ?? []))) })
+
+const links = computed(() => lines.value.flatMap(({ route, load }) => (load ? { route, ...load } : [])))
+const stayLive = useFlowPainter(useTemplateRef('canvas'), {
+  view,
+  scale: () => zoomed.value,
+  layout: () => layout.value,
+  route: (flow) => wiring.value.legs(flow.from, flow.to).find((leg) => !components.assembly || isOnWire(leg)),
+  links: () => links.value,
+  hidden: () => hidden.value,
+  isLive: () => !props.step,
+})
 
 /** The node's health or, if the node is healthy, the worst health of its pods. */
 function markOf(name: string): HealthMark {
   if (machineByName.value.get(name)?.poweredOn === false) return 'failed'
   const node = nodeByName.value.get(name)
   const own = node ? cluster.health(node).mark : 'pending'
-  const ofPods = (podsByNode.value.get(name) ?? noPods).map((pod) => cluster.health(pod).mark)
-  return own === 'running' ? ((['failed', 'pending'] as const).find((mark) => ofPods.includes(mark)) ?? own) : own
+  return own === 'running' ? (troubleOf(podsOf(name).map((pod) => cluster.health(pod).mark)) ?? own) : own
 }
 
 function chooseNode(name: string): void {
@@ -168,74 +191,8 @@ function chooseNode(name: string): void {
 }
 
 function onScroll(): void {
-  Object.assign(scrolled, { x: scroller.value!.scrollLeft, y: scroller.value!.scrollTop })
-  painter?.scrollTo(scrolled.x, scrolled.y)
+  Object.assign(view, { x: scroller.value!.scrollLeft, y: scroller.value!.scrollTop })
 }
-
-const routine = new RoutineTraffic((flows, asWave) => painter?.add(flows, asWave))
-let painter: FlowPainter | undefined
-let colours: Record<string, string> = {}
-
-function readColours(): void {
-  const style = getComputedStyle(document.documentElement)
-  colours = Object.fromEntries(
-    trafficGroups.map(({ group }) => [group, style.getPropertyValue(`--traffic-${group}`).trim()]),
-  )
-  colours.failed = style.getPropertyValue('--danger').trim()
-}
-
-onMounted(() => {
-  readColours()
-  const element = scroller.value!
-  painter = new FlowPainter(canvas.value!, {
-    route: (flow) => {
-      const legs = wiring.value.legs(flow.from, flow.to)
-      if (components.assembly && !legs.every(isOnWire)) return undefined
-      return legs.length > 1 ? joined(legs) : legs[0]
-    },
-    colour: (group) => colours[group] ?? '#888',
-    hidden: (group) => hidden.value.has(group),
-  })
-  painter.reduceMotion(settings.reducedMotion)
-  painter.freeze(time.paused)
-  const leave = activity.onBatch(({ flows }) => {
-    if (props.step || !element.clientHeight) return
-    // A user who pauses or slows the clock wants to see each message.
-    if (time.paused || (time.speed > 0 && time.speed < 1)) routine.stayLive()
-    routine.add(flows)
-  })
-  onBeforeUnmount(() => {
-    leave()
-    routine.clear()
-    painter?.stop()
-  })
-})
-watch(
-  () => settings.theme,
-  () => nextTick(readColours),
-)
-watch(
-  () => settings.reducedMotion,
-  (reduced) => painter?.reduceMotion(reduced),
-)
-watch(
-  () => time.paused,
-  (paused) => painter?.freeze(paused),
-)
-// Watches getters, because watching the reactive object would resize and clear the canvas at every pod update.
-watch([() => visible.width, () => visible.height, zoomed], () =>
-  painter?.resize(visible.width, visible.height, zoomed.value),
-)
-watch(
-  [() => visible.width, () => visible.height, zoom, isPast, pageHidden, hasClients, () => machines.value.length],
-  () => {
-    routine.clear()
-    painter?.clear()
-  },
-)
-watch([links, isPast, hidden, () => visible.height], () =>
-  painter?.showLoad(isPast.value || hidden.value.has('user') || !visible.height ? [] : links.value),
-)
 
 function zoomTo(next: number, at?: { readonly x: number; readonly y: number }): void {
   const element = scroller.value!
@@ -262,7 +219,7 @@ function focused(event: FocusEvent): void {
   const item = event.target as HTMLElement
   if (item.matches('[data-map-item]')) setTabStop(scroller.value!, item)
 }
-watch([boxes, () => props.pods], () => scroller.value && ensureTabStop(scroller.value), { flush: 'post' })
+watch([boxes, cellsByNode], () => scroller.value && ensureTabStop(scroller.value), { flush: 'post' })
 
 function keydown(event: KeyboardEvent): void {
   if (event.key === '0' && zoom.value !== 1) zoomTo(1)
@@ -272,7 +229,7 @@ function keydown(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div class="map" :class="{ explaining: step, large }" @pointermove="routine.stayLive()">
+  <div class="map" :class="{ explaining: step, large }" @pointermove="stayLive">
     <NodeFinder v-if="large" :marks="marks" :chosen="chosen" @choose="chooseNode" />
     <div
       ref="scroller"
@@ -287,62 +244,72 @@ function keydown(event: KeyboardEvent): void {
         class="ground"
         role="group"
         aria-label="Cluster map. Arrow keys move between items, Enter opens them."
-        :style="{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: zoomed }"
+        :style="{
+          width: `${layout.width}px`,
+          height: `${layout.height}px`,
+          zoom: zoomed,
+          '--tools-width': `${(toolsWidth + 16) / zoomed}px`,
+        }"
         @click.self="navigation.clear()"
       >
+        <MapControlPlane :layout="layout" :quiet="!!step || isPast" />
+        <MapHeading
+          :controls="headingControls"
+          :has-control-plane="layout.controls.length > 0"
+          :close-up="shape.closeUp"
+          :node-by-name="nodeByName"
+          :pods-of="podsOf"
+          :quiet="!!step || isPast"
+        />
+        <ControlPlaneStrip v-if="lab.remote && !shape.closeUp" />
         <div v-if="layout.pool" class="pool" :style="place(layout.pool)" />
-        <div v-if="layout.junction" class="junction label" :style="place(layout.junction)">
-          Node network{{ components.assembly?.byHand ? '' : ' and API load balancer' }}
-        </div>
-        <ControlPlaneStrip v-if="lab.remote" />
-        <div v-else-if="layout.machines.length" class="outside" :style="place(layout.outside)">
-          <b>You</b
-          ><span class="second fact clip">{{
-            components.assembly?.jumpBox ?? (components.awaitsApiServer ? 'terminal' : 'kubectl')
-          }}</span>
-        </div>
-        <button
-          v-if="cloudMachine(lab.machines)"
-          class="outside"
-          :style="place(layout.provider)"
-          @click="navigation.go('cloud')"
-        >
-          <Cloud :size="14" /><b>Cloud provider</b>
-        </button>
-        <MapWires v-if="lab.can('simulation')" :wires="wires" :chosen="path" :class="{ faint: selectedService }" />
-        <MapLoad v-if="load && layout.clients" :load="load" :links="links" :at="layout.clients" />
+        <MapWires v-if="lab.can('simulation')" :wires="wires" :chosen="path" />
         <NodeOverview
           v-if="tiles.length"
           :boxes="tiles"
           :marks="marks"
-          @point="pointed = $event"
+          @point="pointedNode = $event"
           @choose="chooseNode"
         />
-        <MapEndpoints
-          v-if="selectedService && !step"
-          :of="selectedService"
-          :layout="layout"
-          :pods-by-node="podsByNode"
-        />
         <MapSpotlight v-if="step" :wiring="wiring" :step="step" />
-        <MapMachine
-          v-for="box in boxes"
-          :key="box.name"
-          :box="box"
-          :node="nodeByName.get(box.name)"
-          :pods="podsByNode.get(box.name) ?? noPods"
-          :machine="box.detail === 'full' ? machineByName.get(box.name) : undefined"
-          :highlighted="lit"
-          :revision-of="revisionOf"
-          :load="box.detail === 'full' || load?.nodes.has(box.name) ? load : undefined"
-          :quiet="!!step || isPast"
-          :off="machineByName.get(box.name)?.poweredOn === false"
+        <template v-for="box in boxes" :key="box.name">
+          <MapMachine
+            v-if="box.detail === 'full'"
+            :box="box"
+            :node="nodeByName.get(box.name)"
+            :pods="podsOf(box.name)"
+            :cells="cellsByNode.get(box.name)!"
+            :machine="machineByName.get(box.name)"
+            :highlighted="lit"
+            :revision-of="revisionOf"
+            :load="load"
+            :quiet="!!step || isPast"
+            :is-close-up="shape.closeUp !== undefined"
+          />
+          <MapNodeTile
+            v-else
+            :box="box"
+            :name="box.name"
+            :node="nodeByName.get(box.name)"
+            :pods="podsOf(box.name)"
+            :off="machineByName.get(box.name)?.poweredOn === false"
+            :highlighted="lit"
+            :load="load?.nodes.get(box.name)"
+          />
+        </template>
+        <MapServices
+          v-if="!step"
+          :services="services"
+          :places="layout.services"
+          :lines="lines"
+          :load="load"
+          @point="pointedService = $event"
         />
         <WireFailure v-for="wire in wires.filter(({ failing }) => failing)" :key="wire.key" :wire="wire" />
       </div>
     </div>
     <canvas v-show="!step" ref="canvas" class="flow" aria-hidden="true" />
-    <EmptyState v-if="lab.machineryKnown && layout.machines.length === 0" class="nothing" title="No machines yet"
+    <EmptyState v-if="lab.machineryKnown && shape.machines.length === 0" class="nothing" title="No machines yet"
       >The lab has not started any machine.</EmptyState
     >
     <template v-if="lab.remote">
@@ -350,7 +317,7 @@ function keydown(event: KeyboardEvent): void {
         cluster.podsError.message
       }}</EmptyState>
       <EmptyState
-        v-else-if="layout.machines.length === 0"
+        v-else-if="shape.machines.length === 0"
         class="nothing"
         :busy="cluster.state === 'loading'"
         :title="
@@ -358,9 +325,9 @@ function keydown(event: KeyboardEvent): void {
         "
       />
     </template>
-    <UnscheduledPods v-if="unscheduled.length" class="waiting" :pods="unscheduled" :wide="visible.width > 1500" />
-    <TrafficLegend v-if="!step && lab.can('simulation')" v-model:hidden="hidden" />
-    <div v-if="!step" class="zoom" role="group" aria-label="Zoom">
+    <div v-if="!step" ref="tools" class="tools">
+      <slot name="tools" />
+      <MessageFilter v-if="lab.can('simulation')" v-model:hidden="hidden" />
       <template v-if="zoom > 1">
         <button class="icon-button" aria-label="Fit" title="Fit (0)" @click="zoomTo(1)"><Scan :size="15" /></button>
         <button class="icon-button" aria-label="Zoom out" title="Zoom out" @click="zoomTo(zoom / 1.5)">
@@ -376,84 +343,50 @@ function keydown(event: KeyboardEvent): void {
 
 <style scoped>
 .map {
+  --top: 0px;
   position: relative;
   height: 100%;
-  padding-bottom: 30px;
   overflow: hidden;
+}
+.large {
+  --top: 34px;
 }
 .scroller {
   position: relative;
-  height: 100%;
+  height: calc(100% - var(--top));
   overflow: auto;
-}
-.large .scroller {
-  height: calc(100% - 34px);
-}
-.large .flow {
-  top: 34px;
-  height: calc(100% - 64px);
-}
-.large .waiting {
-  top: 40px;
 }
 .ground {
   position: relative;
+  overflow: clip;
 }
-.faint {
-  opacity: 0.3;
-}
-.pool,
-.junction {
+.pool {
   position: absolute;
   border: 1px solid var(--hairline-strong);
-  border-radius: var(--radius);
-}
-.junction {
-  z-index: 2;
-  background: var(--depth-1);
-  line-height: 14px;
-  text-align: center;
-}
-.explaining .waiting {
-  border-color: var(--accent);
-}
-.map.explaining {
-  padding-bottom: 0;
+  border-radius: 16px;
 }
 .flow {
   position: absolute;
   z-index: 1;
-  inset: 0 0 30px;
+  top: var(--top);
+  left: 0;
   width: 100%;
-  height: calc(100% - 30px);
+  height: calc(100% - var(--top));
   pointer-events: none;
-}
-.outside {
-  position: absolute;
-  z-index: 2;
-  display: flex;
-  align-items: center;
-  justify-content: center;
-  gap: 8px;
-  border: 1px solid var(--hairline-strong);
-  border-radius: 6px;
-  background: var(--depth-2);
-  font-size: var(--size-2);
 }
 .nothing {
   position: absolute;
   inset: 0;
 }
-.waiting {
+.tools {
   position: absolute;
   z-index: 4;
-  top: 6px;
-  left: 16px;
-}
-.zoom {
-  position: absolute;
-  right: 10px;
-  bottom: 2px;
+  top: calc(var(--top) + 4px);
+  right: 12px;
   display: flex;
+  align-items: center;
+  gap: 2px;
+  border-radius: var(--radius);
+  background: var(--depth-0);
 }
 </style>

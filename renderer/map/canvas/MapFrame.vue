@@ -1,36 +1,27 @@
 <template>
-  <div class="frame">
-    <div class="column">
-      <div>
-        <div v-if="$slots.bar" class="bar"><slot name="bar" /></div>
-        <slot name="caption" />
-      </div>
-      <slot />
-    </div>
+  <figure class="frame" tabindex="-1">
+    <div><slot name="caption" /></div>
+    <slot />
+    <div v-if="$slots.bar" class="bar"><slot name="bar" /></div>
     <slot name="side" />
-  </div>
+  </figure>
 </template>
 
 <style scoped>
 .frame {
   position: relative;
-  container-type: inline-size;
-  display: flex;
-  height: 100%;
-}
-.column {
   display: grid;
-  flex: 1;
-  grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-  min-width: 0;
+  grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+  height: 100%;
+  margin: 0;
+  outline: none;
+  container-type: inline-size;
 }
 .bar {
-  min-height: 38px;
   display: flex;
   align-items: center;
   gap: 6px;
-  padding: 0 12px;
-  border-bottom: 1px solid var(--hairline);
-  flex-wrap: wrap;
+  height: 32px;
+  padding: 0 16px;
 }
 </style>

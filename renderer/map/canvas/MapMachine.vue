@@ -1,176 +1,87 @@
 <script setup lang="ts">
-import { Server, Zap } from '@lucide/vue'
-import { computed } from 'vue'
-import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { Zap } from '@lucide/vue'
+import { computed, defineAsyncComponent } from 'vue'
 import type { MachineView } from '../../../preload/contract/observe.ts'
-import { healthMarks } from '../../shared/api/health.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import { useCluster } from '../../shared/stores/cluster.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
-import ShortName from '../../dashboards/picture/ShortName.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { counted } from '../../shared/format/number.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
-import { place, type MachineBox } from './layout.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { place } from './geometry.ts'
 import type { Load } from './load.ts'
-import LoadRate from './LoadRate.vue'
 import MapAgent from './MapAgent.vue'
-import MapComponent from './MapComponent.vue'
+import MapNodeName from './MapNodeName.vue'
 import MapPod from './MapPod.vue'
-import { componentTitles } from './model.ts'
-import { podColour } from './pod-colour.ts'
-import RequestBars from './RequestBars.vue'
+import MapPodGroup from './MapPodGroup.vue'
+import { agentHeight, type MachineBox } from './node-layout.ts'
+import type { PodCell } from './pod-layout.ts'
 import type { RevisionOf } from './revisions.ts'
-import { useArrivals } from './use-arrivals.ts'
-import VacantPlaces from './VacantPlaces.vue'
-import VersionTag from './VersionTag.vue'
-import { useVersions } from '../../shared/stores/versions.ts'
-import { isSystem } from '../../shared/api/workloads.ts'
+import { podKey } from './service-lines.ts'
+import { goCloser, nodeReference } from './use-node-health.ts'
 
-/** One machine on the map: its node status, agents and pods, in as much detail as fits. */
+const NodeFooter = defineAsyncComponent(() => import('./NodeFooter.vue'))
+
+/** A machine with its agents on its top edge, and its pods inside. */
 const props = defineProps<{
   box: MachineBox
   node: ApiObject | undefined
   pods: readonly ApiObject[]
+  cells: readonly PodCell[]
   machine: MachineView | undefined
   highlighted: ReadonlySet<ApiObject> | undefined
-  /** Hides live figures during an explanation. */
+  /** Hides live figures and actions, as during a story. */
   quiet: boolean
-  off: boolean
+  isCloseUp: boolean
   revisionOf: RevisionOf
-  /** Given only if requests go to this machine or its pods. */
-  load?: Load | undefined
+  load: Load | undefined
 }>()
-
-const faults = useFaults()
 const cluster = useCluster()
+const faults = useFaults()
 const navigation = useNavigation()
-const versions = useVersions()
 
-const started = (parts: MachineBox['components']): MachineBox['components'] =>
-  parts.filter(({ name }) => !props.box.absent?.includes(name))
-const startedNames = computed(
-  () => props.box.absent && started([...props.box.components, ...props.box.agents]).map(({ name }) => name),
-)
-const arrived = useArrivals(() => startedNames.value)
-/** A machine without a kubelet is not waiting to become a node. */
-const isPlain = computed(() => !props.node && !props.off && startedNames.value?.includes('kubelet') === false)
-const kubelet = computed(() => (props.quiet ? undefined : versions.of('kubelet', props.box.name)))
-const health = computed(() => {
-  if (props.off) return { mark: 'failed' as HealthMark, sentence: 'The machine is powered off.' }
-  if (isPlain.value) return { mark: 'unknown' as HealthMark, sentence: 'It runs no kubelet, so it is not a node.' }
-  if (!props.machine && cluster.nodesUnknown)
-    return { mark: 'unknown' as HealthMark, sentence: 'The node cannot be read.' }
-  return props.node
-    ? cluster.health(props.node)
-    : { mark: 'pending' as HealthMark, sentence: 'Its kubelet has not registered a node yet.' }
-})
-const counts = computed(() => {
-  const count = new Map<HealthMark, number>()
-  for (const pod of props.pods) {
-    const mark = cluster.health(pod).mark
-    count.set(mark, (count.get(mark) ?? 0) + 1)
-  }
-  return healthMarks.filter((mark) => count.has(mark)).map((mark) => ({ mark, count: count.get(mark)! }))
-})
-const unhealthyPodMark = computed(
-  () =>
-    counts.value.find((entry) => entry.mark === 'failed')?.mark ??
-    counts.value.find((entry) => entry.mark === 'pending')?.mark,
-)
-const tileMark = computed(() =>
-  health.value.mark === 'running' && unhealthyPodMark.value ? unhealthyPodMark.value : health.value.mark,
-)
-const label = computed(
-  () =>
-    `${props.box.name}: ${health.value.sentence} ${counted(props.pods.length, 'pod')}${counts.value.length ? `, ${counts.value.map((entry) => `${entry.count} ${entry.mark}`).join(', ')}` : ''}`,
-)
-const reference = computed(() => ({
-  group: '',
-  kind: 'Node',
-  namespace: '',
-  name: props.node?.metadata.name ?? props.box.name,
-}))
-/** A machine without a Node has nothing to inspect. */
-function open(): void {
-  if (props.box.absent && !props.node) navigation.go('map', 'faults', props.box.name)
-  else navigation.selectObject(reference.value)
-}
-const lit = computed(() => props.pods.some((pod) => props.highlighted?.has(pod)))
-const fault = computed(() => faults.active.find(({ machine }) => machine === props.box.name))
+const off = computed(() => props.machine?.poweredOn === false)
+const started = computed(() => props.box.agents.filter(({ name }) => !props.box.absent?.includes(name)))
+const vacant = computed(() => props.box.agents.filter((agent) => !started.value.includes(agent)))
+const isEmpty = computed(() => props.box.absent !== undefined && started.value.length + props.pods.length === 0)
 const isDown = (name: string): boolean => !props.machine?.processes.some((process) => process.name === name)
-const swatchesMax = 16
-const swatches = computed(() =>
-  props.pods
-    .filter((pod) => !isSystem(pod))
-    .slice(0, swatchesMax)
-    .map(podColour)
-    .sort(),
-)
-const nodeLoad = computed(() => props.load?.nodes.get(props.box.name))
-const podLoad = ({ metadata }: ApiObject) => props.load?.pods.get(`${metadata.namespace}/${metadata.name}`)
-const loadClass = (counts: { failed: number } | undefined) => counts && (counts.failed ? 'failing' : 'serving')
+const fault = computed(() => faults.active.find(({ machine }) => machine === props.box.name))
+const isFailing = computed(() => off.value || (props.node !== undefined && fault.value !== undefined))
+const folded = computed(() => {
+  const shown = new Set(props.cells.flatMap(({ pods }) => pods))
+  const marks = props.pods.filter((pod) => !shown.has(pod)).map((pod) => cluster.health(pod).mark)
+  return { count: marks.length, isPending: marks.includes('pending') }
+})
+const isLit = ({ pods }: PodCell): boolean => pods.some((pod) => props.highlighted?.has(pod))
 </script>
 
 <template>
-  <button
-    v-if="box.detail === 'tile'"
-    class="tile"
-    :data-load="loadClass(nodeLoad)"
-    :class="[tileMark, { chosen: lit || navigation.isSelected(reference) }]"
+  <div
+    class="machine"
+    :class="{
+      off,
+      failing: isFailing,
+      chosen: !isCloseUp && navigation.isSelected(nodeReference(node?.metadata.name ?? box.name)),
+      bare: box.agents.length === 0,
+    }"
     :style="place(box.rect)"
-    data-map-item
-    tabindex="-1"
-    :aria-label="label"
-    :title="label"
-    @click="navigation.selectObject(reference)"
   >
-    <StateMark
-      v-if="tileMark !== 'running' || box.rect.width >= 18"
-      :mark="tileMark"
-      :size="Math.min(13, box.rect.width - 4)"
-    />
-  </button>
-  <button
-    v-else-if="box.detail === 'compact'"
-    class="machine compact"
-    :data-load="loadClass(nodeLoad)"
-    :class="{ chosen: lit || navigation.isSelected(reference), off, system: pods.every(isSystem) }"
-    :style="place(box.rect)"
-    data-map-item
-    tabindex="-1"
-    :aria-label="label"
-    :title="label"
-    @click="navigation.selectObject(reference)"
-  >
-    <span class="name"><StateMark :mark="health.mark" :size="10" /><ShortName :name="box.name" /></span>
-    <span class="swatches"><i v-for="(background, index) in swatches" :key="index" :style="{ background }" /></span>
-    <span class="counts"
-      ><span v-for="entry in counts" :key="entry.mark" class="fact"
-        ><StateMark :mark="entry.mark" :size="9" />{{ entry.count }}</span
-      ><VersionTag v-if="kubelet?.skew" :of="kubelet" /><RequestBars v-if="node" :node="node" :pods="pods"
-    /></span>
-  </button>
-  <template v-else>
-    <div
-      class="machine full"
-      :class="{ chosen: navigation.isSelected(reference), off, control: box.controlPlane }"
-      :style="place(box.rect)"
-    >
-      <button class="head" data-map-item tabindex="-1" :aria-label="label" :title="label" @click="open">
-        <Server v-if="isPlain" class="third" :size="12" aria-hidden="true" />
-        <StateMark v-else :mark="health.mark" :size="11" />
-        <ShortName class="name" :name="box.name" />
-        <VersionTag v-if="kubelet && versions.differ" :of="kubelet" />
-        <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
-        <LoadRate v-if="nodeLoad" :counts="nodeLoad" />
-        <span v-else-if="!fault && box.rect.width > (isPlain ? 240 : 480)" class="third fact address">{{
-          machine?.address
-        }}</span>
-      </button>
-      <RequestBars v-if="node" :node="node" :pods="pods" />
+    <div class="top">
+      <MapNodeName :name="box.name" :node="node" :pods="pods" :off="off" :absent="box.absent" :quiet="quiet" />
+      <span v-if="isCloseUp" class="second address">{{ machine?.address }}</span>
+      <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
       <button
-        v-if="machine && !quiet"
+        v-else-if="folded.count > 0 && box.rect.width >= 230"
+        class="folded second"
+        data-map-item
+        tabindex="-1"
+        :aria-label="`${folded.count} system pods on ${box.name}`"
+        title="Show Kubernetes’ own pods"
+        @click="navigation.go('map', 'node', box.name)"
+      >
+        <StateMark v-if="folded.isPending" mark="pending" :size="10" />{{ folded.count }} system
+      </button>
+      <button
+        v-if="machine && !quiet && !isCloseUp"
         class="icon-button"
         data-map-item
         tabindex="-1"
@@ -178,205 +89,111 @@ const loadClass = (counts: { failed: number } | undefined) => counts && (counts.
         title="Power off, partition or kill"
         @click="navigation.go('map', 'faults', box.name)"
       >
-        <Zap :size="12" />
+        <Zap :size="14" />
       </button>
     </div>
-    <VacantPlaces v-if="startedNames" :box="box" :empty="!startedNames.length && !pods.length" />
-    <MapComponent
-      v-for="component in started(box.components)"
-      :key="component.name"
-      :class="{ joined: arrived.has(component.name) }"
-      :name="component.name"
-      :title="componentTitles[component.name] ?? component.name"
-      :machine="box.name"
-      :quiet="quiet"
-      :style="place(component.rect)"
-      :height="component.rect.height"
+    <p v-if="isEmpty" class="empty third">Empty machine</p>
+    <div v-else-if="!isCloseUp" class="floor" @click="goCloser({ name: box.name, node })" />
+    <NodeFooter v-if="isCloseUp" :name="box.name" :node="node" :pods="pods" :machine="quiet ? undefined : machine" />
+  </div>
+  <template v-if="!isEmpty">
+    <div v-for="{ name, rect } in vacant" :key="name" class="vacant" :style="place(rect)" />
+  </template>
+  <MapAgent
+    v-for="{ name, rect } in started"
+    :key="name"
+    :name="name"
+    :machine="box.name"
+    :down="isDown(name)"
+    :narrow="rect.width <= agentHeight"
+    :style="place(rect)"
+  />
+  <template v-for="cell in cells" :key="`${cell.pods.length > 1} ${cell.pods[0].metadata.uid}`">
+    <MapPod
+      v-if="cell.style === 'card' || cell.style === 'row'"
+      :class="{ lit: isLit(cell) }"
+      :pod="cell.pods[0]"
+      :rect="cell.rect"
+      :is-card="cell.style === 'card'"
+      :revision="revisionOf(cell.pods[0])"
+      :load="load?.pods.get(podKey(cell.pods[0]))"
+      :stale="off"
     />
-    <MapAgent
-      v-for="agent in started(box.agents)"
-      :key="agent.name"
-      :class="{ joined: arrived.has(agent.name) }"
-      :name="agent.name"
-      :machine="box.name"
-      :down="isDown(agent.name)"
-      :style="place(agent.rect)"
-    />
-    <template v-if="box.podGrid">
-      <div v-if="box.podGrid.style === 'counts'" class="tally" :style="place(box.podGrid.area)">
-        <span v-for="entry in counts" :key="entry.mark" class="fact"
-          ><StateMark :mark="entry.mark" :size="12" />{{ entry.count
-          }}<small class="third"> {{ entry.mark }}</small></span
-        >
-      </div>
-      <template v-else>
-        <MapPod
-          v-for="(pod, index) in pods"
-          :key="pod.metadata.uid"
-          :class="{ lit: highlighted?.has(pod) }"
-          :data-load="loadClass(podLoad(pod))"
-          :pod="pod"
-          :node="box.name"
-          :grid="box.podGrid"
-          :index="index"
-          :revision="revisionOf(pod)"
-          :load="podLoad(pod)"
-          :stale="off"
-        />
-      </template>
-    </template>
+    <MapPodGroup v-else :class="{ lit: isLit(cell) }" :cell="cell" :node="box.name" :stale="off" />
   </template>
 </template>
 
 <style scoped>
-.machine,
-.tile,
-.tally {
-  position: absolute;
-}
-.tally {
-  z-index: 2;
-}
 .machine {
-  border: 1px solid var(--hairline);
-  border-radius: var(--radius-large);
-  background: var(--depth-1);
+  position: absolute;
+  display: flex;
+  flex-direction: column;
+  padding: 15px 6px 0 8px;
+  border: 1px solid var(--hairline-strong);
+  border-radius: 16px;
+  background: var(--depth-2);
 }
-.machine.chosen,
-.tile.chosen {
+.bare {
+  padding-top: 5px;
+}
+.chosen {
   border-color: var(--accent);
 }
+.failing {
+  border: 1px dashed var(--danger);
+}
 .off {
-  border-style: dashed;
   background: transparent;
 }
-.head {
+.top {
   display: flex;
+  flex: none;
   align-items: center;
-  gap: 7px;
-  min-width: 0;
   height: 26px;
-  padding: 0 6px 0 10px;
-  border-radius: var(--radius-large);
 }
-.head .name {
+.top :deep(.name) {
+  font-size: var(--size-4);
   font-weight: 600;
 }
-.head .address {
-  font-size: var(--size-1);
-}
-.full {
-  display: flex;
-  align-items: flex-end;
-}
-.control {
-  align-items: flex-start;
-}
-.full .icon-button {
-  flex: none;
-  height: 26px;
-}
-.head + .icon-button {
+.top > :nth-child(2):not(.address) {
   margin-left: auto;
+}
+.address {
+  margin: 0 auto 0 var(--space-2);
+  font-family: var(--face-facts);
+}
+.fault,
+.folded {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 5px;
+  height: 24px;
+  padding: 0 6px;
+  border-radius: var(--radius);
 }
 .fault {
   color: var(--danger);
-  font-size: var(--size-1);
 }
-.requests {
-  flex: 1;
-  align-content: center;
-  max-width: 220px;
-  margin-left: auto;
-}
-.full .requests {
-  height: 26px;
-}
-.compact .counts .requests {
-  display: grid;
-  gap: 0;
-  max-width: 60px;
-}
-.compact {
-  display: flex;
-  flex-direction: column;
-  justify-content: space-evenly;
-  gap: 2px;
-  padding: 3px 6px;
-  border-radius: var(--radius);
-  font-size: 11.5px;
-  overflow: hidden;
-}
-.compact .name,
-.compact .counts,
-.compact .counts span {
-  display: flex;
-  align-items: center;
-  gap: 5px;
-  min-width: 0;
-}
-.compact .counts {
-  gap: 8px;
-  color: var(--text-second);
-  font-size: var(--size-1);
-}
-.tile {
-  display: grid;
-  place-items: center;
-  border: 1px solid var(--hairline);
-  border-radius: 3px;
-  background: var(--depth-2);
-}
-.tile.running {
-  border-color: color-mix(in srgb, var(--state-running) 34%, var(--depth-2));
-  background: color-mix(in srgb, var(--state-running) 17%, var(--depth-2));
-}
-.tile.failed {
-  border-color: var(--state-failed);
-  background: var(--danger-quiet);
-}
-.machine button:hover,
-.compact:hover,
-.tile:hover {
+.folded:hover {
   background: var(--depth-hover);
 }
-.swatches {
+.icon-button {
+  flex: none;
+  width: 26px;
+  height: 26px;
+}
+.floor {
+  flex: 1;
+  cursor: zoom-in;
+}
+.empty {
+  margin: auto;
+}
+.vacant {
   position: absolute;
-  inset: auto 6px 0;
-  display: flex;
-  gap: 2px;
-  height: 4px;
-}
-.swatches i {
-  flex: 0 1 18px;
-  border-radius: 2px 2px 0 0;
-}
-.compact:not(.system, .off) {
-  background: var(--depth-2);
-}
-.system .counts :deep(.running) {
-  color: var(--traffic-heartbeat);
-}
-[data-load='serving'] {
-  box-shadow: inset 0 0 0 1px var(--traffic-user);
-}
-[data-load='failing'] {
-  box-shadow: inset 0 0 0 2px var(--danger);
-}
-.tile.chosen {
-  z-index: 2;
-  box-shadow: 0 0 0 1px var(--accent);
-}
-.tally {
-  display: flex;
-  flex-wrap: wrap;
-  align-content: flex-start;
-  gap: 4px 14px;
-  overflow: hidden;
-}
-.tally span {
-  display: flex;
-  align-items: center;
-  gap: 5px;
+  border: 1px dashed var(--hairline-strong);
+  border-radius: 13px;
+  background: var(--depth-0);
 }
 </style>

@@ -1,27 +1,28 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
-import ShortName from '../../dashboards/picture/ShortName.vue'
 import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { isSystem } from '../../shared/api/workloads.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { workloadOfPod } from '../../shared/design/workload-colour.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
-import { nameWidthMin, place, podRect, type PodGrid } from './layout.ts'
+import { containersOf } from './containers.ts'
+import { place, type Rect } from './geometry.ts'
 import { loadText } from './load.ts'
 import LoadRate from './LoadRate.vue'
 import { podColour } from './pod-colour.ts'
+import { characterWidth, cutName } from './pod-layout.ts'
 import type { PodRevision } from './revisions.ts'
+import './pod.css'
 
-/** A pod in its node. Its colour is its workload's, and its mark is its state. */
+/** A pod in its node. Its colour is its workload's, until it fails. */
 const props = defineProps<{
   pod: ApiObject
-  node: string
-  grid: PodGrid
-  index: number
+  rect: Rect
+  /** With its containers. */
+  isCard: boolean
   revision: PodRevision | undefined
   load: TrafficCounts | undefined
   /** Its machine is off. */
@@ -33,18 +34,31 @@ const navigation = useNavigation()
 const player = usePlayer()
 
 const name = computed(() => props.pod.metadata.name)
-const rect = computed(() => podRect(props.grid, props.index))
-const named = computed(() => props.index < props.grid.named)
+const health = computed(() => cluster.health(props.pod))
 const system = computed(() => isSystem(props.pod))
-/** System pods are told by their muted look, and a narrow cell needs its room for the name. */
-const namespace = computed(() =>
-  system.value || props.grid.cellWidth < nameWidthMin ? undefined : props.pod.metadata.namespace,
-)
 const placeholder = computed(() => images.placeholdersOf(props.pod).length > 0)
 const followed = computed(() => player.pods.has(`Pod/${props.pod.metadata.namespace}/${name.value}`))
+const tag = computed(() => props.revision?.age ?? (placeholder.value && props.isCard ? 'placeholder' : undefined))
+/** A row has one line for the name and the rest. */
+const hasRoom = computed(() => props.isCard || props.rect.width >= 220)
+const shown = computed(() => {
+  const beside = props.isCard || !hasRoom.value ? 0 : props.load ? 56 : tag.value ? 40 : 0
+  const room = props.rect.width - (props.isCard ? 22 : 34) - beside
+  const namespace = system.value ? undefined : navigation.foreign(props.pod.metadata.namespace)
+  const text = cutName(name.value, room)
+  const fits = namespace !== undefined && (namespace.length + 1 + text.length) * characterWidth <= room
+  return { namespace: fits ? `${namespace}/` : '', text }
+})
+const containers = computed(() => {
+  const all = containersOf(props.pod, health.value.mark)
+  const count = Math.max(1, Math.floor((props.rect.width - (props.load || tag.value ? 70 : 10)) / 88))
+  // The one that needs attention must not be the one that is left out.
+  const kept = new Set(all.toSorted((a, b) => Number(b.isTrouble) - Number(a.isTrouble)).slice(0, count))
+  return { shown: all.filter((each) => kept.has(each)), more: all.length - kept.size }
+})
 const label = computed(
   () =>
-    `Pod ${props.pod.metadata.namespace}/${name.value}: ${cluster.health(props.pod).sentence}` +
+    `Pod ${props.pod.metadata.namespace}/${name.value}: ${health.value.sentence}` +
     (props.revision ? ` Revision ${props.revision.number} (${props.revision.age}).` : '') +
     (props.load ? ` It gets ${loadText(props.load)}.` : '') +
     (followed.value ? ' It is part of what you follow.' : '') +
@@ -55,10 +69,11 @@ const label = computed(
 
 <template>
   <button
-    class="pod"
+    class="pod map-cell"
     :class="[
       revision?.age,
-      { named, system, stale, placeholder, followed, chosen: navigation.isSelected(referenceTo(pod)) },
+      `is-${health.mark}`,
+      { card: isCard, system, stale, placeholder, followed, chosen: navigation.isSelected(referenceTo(pod)) },
     ]"
     :style="{ ...place(rect), '--workload': podColour(pod) }"
     data-map-item
@@ -67,103 +82,70 @@ const label = computed(
     :title="label"
     @click="navigation.selectObject(referenceTo(pod))"
   >
-    <StateMark :mark="cluster.health(pod).mark" :size="system ? 8 : named ? 11 : Math.max(7, rect.width - 10)" />
-    <template v-if="named">
-      <!-- A static pod's name ends with its node's name, so only the prefix distinguishes it. -->
-      <span v-if="name.endsWith(`-${node}`)" class="fact clip"
-        >{{ name.slice(0, -node.length - 1) }}<span class="second">-{{ node }}</span></span
-      >
-      <span v-else-if="system && grid.cellWidth < nameWidthMin" class="fact clip">{{ workloadOfPod(name) }}</span>
-      <ShortName v-else class="ends" :name="name" :namespace="namespace" />
-      <span v-if="revision && (!load || grid.cellWidth >= nameWidthMin)" class="tag revision">{{ revision.age }}</span>
-      <LoadRate v-if="load" class="rate" :counts="load" />
-      <span v-else-if="placeholder && !revision && rect.width > 150" class="tag">placeholder</span>
-    </template>
+    <StateMark v-if="!isCard" :mark="stale ? 'unknown' : health.mark" :size="11" />
+    <span class="name"
+      ><span class="second">{{ shown.namespace }}</span
+      >{{ shown.text }}</span
+    >
+    <span class="inside">
+      <template v-if="isCard">
+        <span v-for="{ key, text, mark } in containers.shown" :key="key" class="container">
+          <StateMark :mark="stale ? 'unknown' : mark" :size="10" /><span class="clip">{{ text }}</span>
+        </span>
+        <span v-if="containers.more" class="second">+{{ containers.more }}</span>
+      </template>
+      <LoadRate v-if="load && hasRoom" :counts="load" />
+      <span v-else-if="tag && hasRoom" class="second tag">{{ tag }}</span>
+    </span>
   </button>
 </template>
 
 <style scoped>
-.pod {
-  --tint: color-mix(in srgb, var(--workload) 45%, var(--depth-1));
-  position: absolute;
-  z-index: 2;
-  display: grid;
-  place-items: center;
-  border: 1px solid var(--depth-1);
-  border-radius: 4px;
-  background: var(--tint);
+.pod.card {
+  flex-direction: column;
+  align-items: stretch;
+  justify-content: center;
+  gap: 2px;
+  padding: 0 6px 2px;
+  border-radius: 12px;
 }
-.named {
-  --tint: color-mix(in srgb, var(--workload) 22%, var(--depth-1));
+.card .name {
+  padding-left: 4px;
+}
+.inside {
   display: flex;
+  align-items: center;
   gap: 5px;
-  padding: 0 4px 0 7px;
-  font-size: var(--size-2);
+  min-width: 0;
+  margin-left: auto;
 }
-.named:not(.system)::before {
-  content: '';
-  position: absolute;
-  inset: 0 auto 0 0;
-  width: 3px;
-  border-radius: 3px 0 0 3px;
-  background: var(--workload);
+.card .inside {
+  margin: 0;
 }
-.system {
-  background: none;
-  color: var(--text-third);
-  font-size: var(--size-1);
+.container {
+  display: flex;
+  flex: 1 1 0;
+  align-items: center;
+  gap: 6px;
+  min-width: 0;
+  height: 23px;
+  padding: 0 7px;
+  border-radius: 7px;
+  background: var(--depth-1);
+  color: var(--text-second);
 }
-.system .running {
-  color: var(--traffic-heartbeat);
+.container .mark,
+.tag {
+  flex: none;
 }
 .old {
-  background: repeating-linear-gradient(135deg, var(--tint) 0 3px, var(--depth-1) 3px 6px);
+  background: repeating-linear-gradient(135deg, var(--tint) 0 4px, var(--depth-1) 4px 8px);
 }
-.old.named {
-  --tint: color-mix(in srgb, var(--workload) 15%, var(--depth-1));
-  color: var(--text-second);
+.pod.placeholder {
+  border-style: dashed;
 }
-.old:not(.named) {
-  border: 1px dotted var(--workload);
-  border-radius: 50%;
-}
-.pod:hover {
-  border-color: var(--text-third);
-}
-.stale .mark {
-  opacity: 0.45;
-}
-.stale .ends {
-  color: var(--text-second);
-}
-.ends {
-  flex: 1;
-}
-.placeholder {
-  border: 1px dashed var(--warning);
-}
-.tag,
-.rate {
-  flex: none;
-  margin-left: auto;
-  padding: 0 3px;
-  border-radius: 3px;
-  background: var(--depth-1);
-  line-height: 14px;
-}
-.tag {
-  color: var(--text-second);
-  font-size: var(--size-1);
-}
-.new .revision {
-  background: var(--text);
-  color: var(--depth-1);
-}
-.followed {
-  box-shadow: inset 0 -2px var(--accent);
-}
-.pod.lit,
-.pod.chosen {
-  box-shadow: inset 0 0 0 1.5px var(--accent);
+.followed .name {
+  text-decoration: underline 1.5px var(--accent);
+  text-underline-offset: 3px;
 }
 </style>

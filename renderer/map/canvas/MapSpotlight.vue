@@ -20,11 +20,15 @@ const lines = computed(() => {
     for (const leg of props.wiring.legs(endOf(from), endOf(to))) found.set(pathText(leg), kinds.indexOf(kind))
   return [...found]
 })
-const boxes = computed(() => [
-  ...new Set(
-    props.step.hops.flatMap(({ from, to }) => [from, to]).flatMap((end) => props.wiring.rectOf(endOf(end)) ?? []),
-  ),
-])
+const boxes = computed(() => {
+  const ends = props.step.hops.flatMap(({ from, to }) => [from, to])
+  const shapes = ends.flatMap((end) => props.wiring.rectOf(endOf(end)) ?? [])
+  return [
+    ...new Map(
+      shapes.map(({ isRound, ...rect }) => [`${rect.x} ${rect.y}`, { ...rect, rx: isRound ? rect.height / 2 : 16 }]),
+    ).values(),
+  ]
+})
 </script>
 
 <template>
@@ -32,7 +36,7 @@ const boxes = computed(() => [
     <marker id="step-arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="4" markerHeight="4" orient="auto">
       <polygon points="0,0 8,4 0,8" fill="currentColor" />
     </marker>
-    <rect v-for="(box, index) in boxes" :key="index" v-bind="box" rx="6" />
+    <rect v-for="(box, index) in boxes" :key="index" v-bind="box" />
     <g v-for="[d, order] in lines" :key="d">
       <path :d="d" class="line" marker-end="url(#step-arrow)" />
       <path :d="d" class="pulse" pathLength="1" :style="{ animationDelay: `${order * 0.9}s` }" />

@@ -16,11 +16,13 @@ const faults = useFaults()
 const lines = computed(() =>
   props.wires.map(({ key, role, path, machine, route, failing }) => {
     const ends = [route.points[0]!, route.points.at(-1)!] as const
-    // Wires within a machine are horizontal, and a partition does not cut them.
-    const leaves = ends[0].y !== ends[1].y && !/^(client|probe|cloud-provider)$/.test(role)
+    // A partition does not cut the wires within a machine.
+    const leaves = role !== 'runtime' && role !== 'probe'
     const cut = !!failing || (leaves && faults.active.some((fault) => fault.machine === machine))
+    // These would crowd the picture, so they appear when the user asks for them or they fail.
+    const isQuiet = !failing && (role === 'pod' || role === 'probe' || (role === 'network' && !components.assembly))
     const isBuilt = components.assembly?.byHand && role !== 'pod' && role !== 'probe'
-    return { key, path: failing?.path ?? path, d: pathText(route), cut, plugs: isBuilt ? ends : [] }
+    return { key, path: failing?.path ?? path, d: pathText(route), cut, plugs: isBuilt ? ends : [], isQuiet }
   }),
 )
 const arrived = useArrivals(() => components.assembly && lines.value.filter(({ cut }) => !cut).map(({ key }) => key))
@@ -30,10 +32,16 @@ const wireOf = (path: PathId | undefined): PathId | undefined => (path === 'to-k
 <template>
   <svg class="wires" aria-hidden="true">
     <g
-      v-for="{ key, path, d, cut, plugs } in lines"
+      v-for="{ key, path, d, cut, plugs, isQuiet } in lines"
       :key="key"
       :data-wire="key"
-      :class="{ cut, built: plugs.length, lit: wireOf(path) === wireOf(chosen), dotted: path === 'proxy' }"
+      :class="{
+        cut,
+        quiet: isQuiet,
+        built: plugs.length,
+        lit: wireOf(path) === wireOf(chosen),
+        dotted: path === 'proxy',
+      }"
       @click="navigation.go('map', 'path', path)"
     >
       <title>{{ paths[path].title }}</title>
@@ -61,8 +69,11 @@ const wireOf = (path: PathId | undefined): PathId | undefined => (path === 'to-k
   cursor: pointer;
 }
 .line {
-  stroke: color-mix(in srgb, var(--text-third) 25%, var(--hairline-strong));
-  stroke-width: 1.2;
+  stroke: var(--wire);
+  stroke-width: 1.5;
+}
+.quiet:not(.lit) {
+  visibility: hidden;
 }
 .dotted .line {
   stroke-dasharray: 1.5 4;

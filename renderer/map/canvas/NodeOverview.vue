@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { MachineBox } from './layout.ts'
+import type { MachineBox } from './node-layout.ts'
 
 /** Thousands of nodes as one SVG path per state, since an element for each would freeze the window. */
 const props = defineProps<{ boxes: readonly MachineBox[]; marks: ReadonlyMap<string, HealthMark> }>()

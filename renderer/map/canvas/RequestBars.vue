@@ -18,17 +18,22 @@ const bars = computed(() => {
   return resources.map(({ name, title, parse, format }) => {
     const [requested, total] = [parse(requests[name]), parse(allocatable?.[name])]
     const percent = total > 0 ? Math.floor((100 * requested) / total) : 0
-    return { title, percent, text: `${title} requests: ${format(requested)} of ${format(total)} (${percent}%)` }
+    return {
+      title,
+      percent,
+      amount: `${format(requested)} of ${format(total)}`,
+      text: `${title} requests: ${format(requested)} of ${format(total)} (${percent}%)`,
+    }
   })
 })
 </script>
 
 <template>
   <span class="requests" role="img" :aria-label="bars.map(({ text }) => text).join('. ')">
-    <span v-for="{ title, percent, text } in bars" :key="title" class="resource" :title="text">
+    <span v-for="{ title, percent, amount, text } in bars" :key="title" class="resource" :title="text">
       <span class="what">{{ title }}<span class="long"> requests</span></span>
       <span class="track"><i :class="{ full: percent >= 90 }" :style="{ width: `${Math.min(100, percent)}%` }" /></span>
-      <span class="percent">{{ percent }}%</span>
+      <span class="amount">{{ amount }}</span>
     </span>
   </span>
 </template>
@@ -36,29 +41,26 @@ const bars = computed(() => {
 <style scoped>
 .requests {
   display: grid;
-  color: var(--text-third);
-  font-size: 10px;
-  line-height: 11px;
+  color: var(--text-second);
+  line-height: 18px;
   white-space: nowrap;
   container-type: inline-size;
 }
 .resource {
   display: flex;
   align-items: center;
-  gap: 4px;
-  min-height: 7px;
-  text-align: right;
+  gap: var(--space-2);
 }
 .what {
-  width: 84px;
+  width: 112px;
 }
-.percent {
-  width: 26px;
+.amount {
+  width: 128px;
 }
 .track {
   flex: 1;
-  height: 5px;
-  border-radius: 2px;
+  height: 7px;
+  border-radius: 4px;
   background: var(--hairline-strong);
   overflow: hidden;
 }
@@ -70,22 +72,13 @@ i {
 .full {
   background: var(--warning);
 }
-@container (width < 160px) {
-  .long {
+@container (width < 320px) {
+  .long,
+  .amount {
     display: none;
   }
   .what {
-    width: 40px;
-  }
-}
-@container (width < 105px) {
-  .percent {
-    display: none;
-  }
-}
-@container (width < 66px) {
-  .what {
-    display: none;
+    width: 56px;
   }
 }
 </style>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
 import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
+import { panelSlot } from '../../shared/design/panel-slot.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 
-/** The panel beside the map. It takes the focus, and returns it when it closes. */
+defineOptions({ inheritAttrs: false })
+/** The map's part of the window's panel. It takes the focus, and returns it when it closes. */
 defineProps<{ label: string; command?: string | undefined }>()
 const navigation = useNavigation()
 const panel = useTemplateRef('panel')
@@ -13,7 +15,8 @@ onBeforeUnmount(() => panel.value?.contains(document.activeElement) && opener?.f
 </script>
 
 <template>
-  <section ref="panel" class="side" tabindex="-1" :aria-label="label" @keydown.esc.prevent="navigation.go('map')">
+  <Teleport :to="panelSlot" :disabled="!panelSlot">
+  <section ref="panel" v-bind="$attrs" class="panel-part side" tabindex="-1" :aria-label="label" @keydown.esc.prevent="navigation.go('map')">
     <header>
       <h2 class="clip" :class="{ fact: command }">{{ command ?? label }}</h2>
       <button class="icon-button" aria-label="Close" title="Close (Esc)" @click="navigation.go('map')">
@@ -22,16 +25,15 @@ onBeforeUnmount(() => panel.value?.contains(document.activeElement) && opener?.f
     </header>
     <slot />
   </section>
+  </Teleport>
 </template>
 
 <style scoped>
 .side {
   display: flex;
-  flex: none;
+  flex: 3 1 0;
   flex-direction: column;
-  width: clamp(330px, 27%, 480px);
-  border-left: 1px solid var(--hairline);
-  background: var(--depth-1);
+  min-height: 240px;
   outline: none;
 }
 header {

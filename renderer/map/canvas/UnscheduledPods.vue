@@ -1,7 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import PodChip from '../../dashboards/picture/PodChip.vue'
-import ShortName from '../../dashboards/picture/ShortName.vue'
 import { referenceTo, type ApiObject } from '../../shared/api/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -11,12 +9,10 @@ import { counted } from '../../shared/format/number.ts'
 import { podColour } from './pod-colour.ts'
 
 /** Unscheduled pods, drawn outside the machines. */
-const props = defineProps<{ pods: readonly ApiObject[]; /** Whether there is space for pod names. */ wide: boolean }>()
+defineProps<{ pods: readonly ApiObject[] }>()
 const cluster = useCluster()
 const navigation = useNavigation()
-const shownMax = 6
-const namedMax = 3
-const named = computed(() => props.wide && props.pods.length <= namedMax)
+const shownMax = 4
 </script>
 
 <template>
@@ -30,12 +26,7 @@ const named = computed(() => props.wide && props.pods.length <= namedMax)
       :title="`${pod.metadata.name}: ${cluster.health(pod).sentence}`"
       @click="navigation.selectObject(referenceTo(pod))"
     >
-      <StateMark :mark="cluster.health(pod).mark" :size="12" /><ShortName
-        v-if="named"
-        class="name"
-        :name="pod.metadata.name"
-        :namespace="pod.metadata.namespace"
-      />
+      <StateMark :mark="cluster.health(pod).mark" :size="12" />
     </button>
     <MoreItems :count="pods.length - shownMax" label="Other pods without a node">
       <PodChip
@@ -53,14 +44,11 @@ const named = computed(() => props.wide && props.pods.length <= namedMax)
   align-items: center;
   gap: 2px;
   white-space: nowrap;
-  padding: 4px 8px;
+  padding: 3px 8px;
   border: 1px dashed var(--hairline-strong);
   border-radius: var(--radius);
   background: var(--depth-0);
-  font-size: var(--size-1);
-}
-.unscheduled .name {
-  max-width: 150px;
+  font-size: var(--size-3);
 }
 .unscheduled > span {
   margin-right: 6px;
@@ -74,10 +62,5 @@ button {
 }
 button:hover {
   box-shadow: inset 0 0 0 1px var(--text-third);
-}
-/* On a real cluster's map, the control plane is at the top and there is no legend, so this moves to the bottom. */
-.real .unscheduled {
-  top: auto;
-  bottom: 4px;
 }
 </style>

@@ -7,7 +7,7 @@ defineProps<{ of: ComponentVersion }>()
 </script>
 
 <template>
-  <span class="version fact" :class="of.skew" :title="`${of.component} ${of.version} ${of.reason ?? ''}`.trim()">
+  <span class="version" :class="of.skew" :title="`${of.component} ${of.version} ${of.reason ?? ''}`.trim()">
     <TriangleAlert v-if="of.skew === 'unsupported'" :size="11" role="img" aria-label="Unsupported skew" />
     <ArrowDown v-else-if="of.skew" :size="11" role="img" aria-label="Behind" />
     <span class="number">{{ of.version }}</span>
@@ -21,7 +21,7 @@ defineProps<{ of: ComponentVersion }>()
   align-items: center;
   gap: 2px;
   color: var(--text-third);
-  font-size: var(--size-1);
+  font-size: var(--size-3);
   white-space: nowrap;
 }
 .behind {

@@ -41,9 +41,9 @@ const at = computed(() => labelPlace(props.wire))
   border-radius: 9px;
   background: var(--danger-quiet);
   color: var(--danger);
-  font-size: var(--size-1);
+  font-size: var(--size-3);
   font-weight: 600;
-  line-height: 13px;
+  line-height: 15px;
   text-align: center;
   translate: -50% -50%;
   cursor: pointer;

@@ -1,7 +1,7 @@
 import type { Assembly } from '../../../preload/contract/component-health.ts'
 import type { MachineView } from '../../../preload/contract/observe.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import type { MachineInput } from './layout.ts'
+import type { MachineInput } from './node-layout.ts'
 import { componentOrder, runtimes } from './model.ts'
 
 /**
@@ -23,7 +23,14 @@ export function assembledMachines(
     const components = isServer ? componentOrder.filter((name) => !name.startsWith('cloud') || own.includes(name)) : []
     const all = ['kubelet', 'kube-proxy', own.find((name) => runtimes.has(name)) ?? 'containerd']
     const agents = !isServer || all.some((name) => own.includes(name)) ? all : []
-    return { ...machine, components, agents, absent: [...components, ...agents].filter((name) => !own.includes(name)) }
+    const absent = [...components, ...agents].filter((name) => !own.includes(name))
+    return {
+      ...machine,
+      components,
+      agents,
+      absent,
+      isNotable: machine.isNotable === true || (byHand && agents.length > 0),
+    }
   })
 }
 

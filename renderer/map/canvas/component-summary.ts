@@ -18,16 +18,19 @@ export const leaderElected: ReadonlySet<string> = new Set([
 ])
 
 const summaries: { [T in SummaryTopic]: (value: Topics[T]) => string } = {
-  etcd: ({ revision, keys }) => `revision ${countText(revision)} · ${counted(keys, 'key')}`,
-  queues: ({ counts }) =>
-    `${countText(counts.active + counts.backoff)} waiting · ${countText(counts.unschedulable)} unschedulable`,
+  etcd: ({ revision }) => `revision ${countText(revision)}`,
+  queues: ({ counts: { active, backoff, unschedulable } }) => {
+    const waiting = active + backoff > 0 && `${countText(active + backoff)} waiting`
+    const parts = [waiting, unschedulable > 0 && `${countText(unschedulable)} unschedulable`]
+    return parts.filter(Boolean).join(', ') || 'no pod waits'
+  },
   controllers: (queues) => {
     const active = queues.reduce((sum, queue) => sum + queue.depth + queue.processing, 0)
-    return `${counted(queues.length, 'controller')} · ${countText(active)} active`
+    return active > 0 ? `${counted(active, 'key')} to reconcile` : `all ${queues.length} idle`
   },
 }
 
-/** A one-line summary for the map; '' without a topic or before its first value. */
+/** A few words for the map; '' without a topic or before its first value. */
 export function componentSummary<T extends SummaryTopic>(topic: T | undefined, value: Topics[T] | undefined): string {
   return topic && value ? summaries[topic](value) : ''
 }

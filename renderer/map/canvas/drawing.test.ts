@@ -3,8 +3,9 @@ import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 import { FlowPainter } from './flow-painter.ts'
-import { fitScale, layOut, type MachineInput } from './layout.ts'
-import { loadLinks, sumLoad } from './load.ts'
+import { layOut } from './layout.ts'
+import { sumLoad, targetKey } from './load.ts'
+import type { MachineInput } from './node-layout.ts'
 import { polyline } from './route.ts'
 import { RoutineTraffic, wavePeriodMs } from './routine-traffic.ts'
 import { visibleBoxes } from './visible-boxes.ts'
@@ -25,8 +26,8 @@ const heartbeat: MessageFlow = {
 function machines(workers: number): MachineInput[] {
   const agents = ['kubelet', 'kube-proxy', 'containerd']
   return [
-    { name: 'cp', components: ['kube-apiserver', 'etcd', 'kube-scheduler'], agents, pods: 5 },
-    ...Array.from({ length: workers }, (_, index) => ({ name: `w${index}`, components: [], agents, pods: 2 })),
+    { name: 'cp', components: ['kube-apiserver', 'etcd', 'kube-scheduler'], agents },
+    ...Array.from({ length: workers }, (_, index) => ({ name: `w${index}`, components: [], agents })),
   ]
 }
 
@@ -103,24 +104,16 @@ describe('animation frames', () => {
   })
 })
 
-it.each([190, 240, 300, 375, 500])('fits a map into a height of %i px', (height) => {
-  const scale = fitScale(1130, height, machines(3))
-  expect(layOut(1130 / scale, Math.floor(height / scale), machines(3)).height * scale).toBeLessThanOrEqual(
-    height + 0.01,
-  )
-  expect(scale === 1).toBe(height >= 300)
-})
-
 it('fits 5,000 nodes, with DOM elements only for unhealthy and selected nodes', () => {
-  const layout = layOut(1130, 420, machines(5_000))
+  const layout = layOut(1130, 420, { machines: machines(5_000) })
   expect(layout.height).toBe(420)
   const marks = new Map<string, HealthMark>([['w77', 'failed']])
   const boxes = visibleBoxes(layout.machines, { x: 0, y: 0, width: 1130, height: 420 }, marks, ['w4999', undefined])
-  expect(boxes.map(({ name }) => name)).toEqual(['cp', 'w77', 'w4999'])
-  expect(boxes[1]!.rect.width).toBe(15)
+  expect(boxes.map(({ name }) => name)).toEqual(['w77', 'w4999'])
+  expect(boxes[0]!.rect.width).toBe(15)
 })
 
-it('links the clients to the nodes that get requests, and counts those that reach no pod', () => {
+it('sums the requests of a Service and a node, and counts those that reach no pod', () => {
   const from = { from: 'w0', target: { kind: 'Service', namespace: 'default', name: 'web' } } as const
   const pod = { namespace: 'default', name: 'web-a', node: 'w1' }
   const load = sumLoad([
@@ -128,6 +121,6 @@ it('links the clients to the nodes that get requests, and counts those that reac
     { ...from, pod, ok: 2, failed: 0 },
     { ...from, ok: 0, failed: 3 },
   ])
-  expect(load.targets.get('Service web')).toEqual({ ok: 6, failed: 4 })
-  expect(loadLinks(layOut(1130, 420, machines(3), true), load)).toMatchObject([{ ok: 6, failed: 1 }])
+  expect(load.targets.get(targetKey(from.target))).toMatchObject({ ok: 6, failed: 4 })
+  expect(load.nodes.get('w1')).toEqual({ ok: 6, failed: 1 })
 })

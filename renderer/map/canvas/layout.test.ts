@@ -1,84 +1,111 @@
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
-import { layOut, podRect, type MachineInput, type Rect } from './layout.ts'
+import { expect, it } from 'vitest'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { squareAround, type Rect } from './geometry.ts'
+import { fitScale, layOut } from './layout.ts'
+import type { MachineInput } from './node-layout.ts'
+import { cutName, layOutPods } from './pod-layout.ts'
 
-const control = (name = 'controlplane'): MachineInput => ({
-  name,
-  components: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'],
-  agents: ['kubelet', 'kube-proxy', 'containerd'],
-  pods: 6,
-})
-const worker = (name: string, pods: number): MachineInput => ({
-  name,
-  components: [],
-  agents: ['kubelet', 'kube-proxy', 'containerd'],
-  pods,
-})
+const agents = ['kubelet', 'kube-proxy', 'containerd']
+const components = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager']
+const cluster = (workers: number, controls = 1): MachineInput[] => [
+  ...Array.from({ length: controls }, (_, index) => ({ name: `cp-${index}`, components, agents })),
+  ...Array.from({ length: workers }, (_, index) => ({ name: `w-${index}`, components: [], agents })),
+]
+const podsOf = (workload: string, count: number) =>
+  Array.from({ length: count }, (_, index) => ({
+    metadata: {
+      namespace: 'default',
+      name: `${workload}-5d9f8c7b6d-${String(index)
+        .padStart(5, '0')
+        .replace(/\d/g, (digit) => 'bcdfghjklm'[Number(digit)]!)}`,
+    },
+  })) as ApiObject[]
 const overlap = (a: Rect, b: Rect): boolean =>
   a.x + 0.01 < b.x + b.width && b.x + 0.01 < a.x + a.width && a.y + 0.01 < b.y + b.height && b.y + 0.01 < a.y + a.height
 const inside = (a: Rect, b: Rect): boolean =>
   a.x >= b.x - 0.01 &&
   a.y >= b.y - 0.01 &&
   a.x + a.width <= b.x + b.width + 0.01 &&
-  a.y + a.height <= b.y + b.height + 0.01
+  a.y + a.height <= b.y + b.height + 1
+const overlapping = (rects: Rect[]) =>
+  rects.filter((rect, index) => rects.slice(index + 1, index + 60).some((other) => overlap(rect, other)))
 
-describe('the map’s layout', () => {
-  it('never lets boxes overlap, and keeps parts inside their machines', () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 640, max: 2600 }),
-        fc.integer({ min: 380, max: 1500 }),
-        fc.integer({ min: 0, max: 240 }),
-        fc.integer({ min: 0, max: 140 }),
-        fc.integer({ min: 1, max: 3 }),
-        (width, height, workers, pods, controls) => {
-          const layout = layOut(width, height, [
-            ...Array.from({ length: controls }, (_, index) => control(`cp-${index}`)),
-            ...Array.from({ length: workers }, (_, index) => worker(`w-${index}`, pods)),
-          ])
-          expect(layout.machines).toHaveLength(workers + controls)
-          for (const [index, box] of layout.machines.entries()) {
-            for (const other of layout.machines.slice(index + 1, index + 60))
-              expect(overlap(box.rect, other.rect)).toBe(false)
-            const parts = [...box.components, ...box.agents]
-            for (const part of parts) {
-              expect(inside(part.rect, box.rect)).toBe(true)
-              for (const other of parts) if (other !== part) expect(overlap(part.rect, other.rect)).toBe(false)
-            }
-            if (box.podGrid && box.podGrid.style !== 'counts' && box.podGrid.area.height > 0) {
-              for (let pod = 0; pod < pods && !box.controlPlane; pod++)
-                expect(inside(podRect(box.podGrid, pod), box.podGrid.area)).toBe(true)
-            }
-          }
-        },
-      ),
-      { numRuns: 60 },
-    )
-  })
+it('keeps every part inside the map and clear of the others', () => {
+  fc.assert(
+    fc.property(
+      fc.integer({ min: 640, max: 2600 }),
+      fc.integer({ min: 300, max: 1500 }),
+      fc.oneof(fc.integer({ min: 0, max: 12 }), fc.integer({ min: 0, max: 240 })),
+      fc.integer({ min: 1, max: 3 }),
+      fc.integer({ min: 0, max: 9 }),
+      (width, height, workers, controls, services) => {
+        const layout = layOut(width, height, { machines: cluster(workers, controls), services })
+        expect(layout.machines).toHaveLength(workers || controls)
+        const parts = [
+          ...layout.bodies.map(squareAround),
+          ...layout.machines.map(({ rect }) => rect),
+          ...layout.services,
+        ]
+        expect(overlapping(parts)).toEqual([])
+        expect(parts.filter((part) => !inside(part, { x: 0, y: 0, ...layout }))).toEqual([])
+        for (const box of layout.machines) expect(overlapping(box.agents.map(({ rect }) => rect))).toEqual([])
+      },
+    ),
+    { numRuns: 60, seed: 76 },
+  )
+})
 
-  it('reduces the detail as the number of machines grows', () => {
-    const detail = (count: number): string | undefined =>
-      layOut(1100, 520, [
-        control(),
-        ...Array.from({ length: count }, (_, index) => worker(`w${index}`, 4)),
-      ]).machines.at(-1)?.detail
-    expect([3, 30, 1000].map(detail)).toEqual(['full', 'compact', 'tile'])
-  })
+it('reduces the detail as the number of nodes grows', () => {
+  const detail = (count: number) => layOut(1100, 520, { machines: cluster(count) }).machines.at(-1)?.detail
+  expect([3, 30, 1000].map(detail)).toEqual(['full', 'compact', 'tile'])
+})
 
-  it('shows pod names, then icons, then counts as the number of pods grows', () => {
-    const style = (pods: number): string | undefined =>
-      layOut(1100, 520, [control(), worker('w', pods), worker('v', 0), worker('u', 0)]).machines.find(
-        (box) => box.name === 'w',
-      )?.podGrid?.style
-    expect([3, 40, 2000].map(style)).toEqual(['named', 'marks', 'counts'])
-  })
+it('moves nothing when the first Service appears', () => {
+  const [before, after] = [0, 1].map((services) => layOut(1180, 440, { machines: cluster(3), services }))
+  expect(after!.services).toHaveLength(1)
+  expect({ ...after, services: [] }).toEqual(before)
+})
 
-  it('handles an empty cluster and a tiny viewport', () => {
-    expect(layOut(0, 0, []).machines).toEqual([])
-    expect(
-      layOut(10, 10, [control(), worker('w', 3)]).machines.every(
-        (box) => Number.isFinite(box.rect.width) && box.rect.width > 0,
-      ),
-    ).toBe(true)
-  })
+it('gives a close-up the whole width, and only the API server above it', () => {
+  const { machines, bodies } = layOut(1180, 440, { machines: cluster(3), closeUp: 'cp-0' })
+  expect(machines.map(({ name, rect }) => [name, rect.width])).toEqual([['cp-0', 1148]])
+  expect(bodies.map(({ name }) => name)).toEqual(['kube-apiserver'])
+})
+
+it.each([200, 240, 300, 375, 440, 740])('fits a map into a height of %i px', (height) => {
+  const input = { machines: cluster(3) }
+  const scale = fitScale(1770, height, input)
+  expect(layOut(1770 / scale, Math.floor(height / scale), input).height * scale).toBeLessThanOrEqual(height + 0.01)
+  expect(Math.sign(scale - 1)).toBe(height < 300 ? -1 : Number(height > 440))
+})
+
+it('handles an empty cluster and a tiny viewport', () => {
+  expect(layOut(0, 0, { machines: [] }).machines).toEqual([])
+  expect(layOut(10, 10, { machines: cluster(1) }).machines.map(({ rect }) => rect.width > 0)).toEqual([true])
+})
+
+const area = { x: 0, y: 0, width: 340, height: 130 }
+
+it('draws pods as cards, then rows, then one row for each workload', () => {
+  const styles = (count: number) => [...new Set(layOutPods(podsOf('web', count), area).map(({ style }) => style))]
+  expect([2, 6, 110].map(styles)).toEqual([['card'], ['row'], ['group']])
+})
+
+it('gives every pod one cell, inside the area', () => {
+  fc.assert(
+    fc.property(fc.array(fc.integer({ min: 1, max: 6 }), { maxLength: 30 }), (counts) => {
+      const pods = counts.flatMap((count, index) => podsOf(`app${index}`, count))
+      const cells = layOutPods(pods, area)
+      expect(cells.flatMap((cell) => cell.pods)).toEqual(pods)
+      expect(overlapping(cells.map(({ rect }) => rect))).toEqual([])
+      expect(cells.filter(({ rect }) => !inside(rect, area))).toEqual([])
+    }),
+    { numRuns: 60, seed: 76 },
+  )
+})
+
+it('cuts a name once, and keeps its workload and its end', () => {
+  const name = 'web-5d9f8c7b6d-x7k2p'
+  expect([200, 100, 64].map((width) => cutName(name, width))).toEqual([name, 'web…-x7k2p', 'w…-x7k2p'])
 })

@@ -1,6 +1,6 @@
 import type { MachineView } from '../../../preload/contract/observe.ts'
 import type { ApiObject } from '../../shared/api/object.ts'
-import type { MachineInput } from './layout.ts'
+import type { MachineInput } from './node-layout.ts'
 import { isSystem } from '../../shared/api/workloads.ts'
 
 /** Control-plane processes in display order. */
@@ -42,12 +42,11 @@ export function mapMachines(
   nodesUnknown = false,
   /** The IDs of processes that should run. */
   expectedIds: readonly string[] = [],
+  /** The machines with an agent that fails. */
+  troubled: ReadonlySet<string> = new Set(),
 ): MachineInput[] {
   const known = new Set(machines.map((machine) => machine.name))
-  const counts = (name: string): { pods: number; userPods: number } => {
-    const pods = podsByNode.get(name) ?? []
-    return { pods: pods.length, userPods: pods.filter((pod) => !isSystem(pod)).length }
-  }
+  const hasUserPods = (name: string): boolean => podsByNode.get(name)?.some((pod) => !isSystem(pod)) ?? false
   const cloud = cloudMachine(machines)
   const labels = new Map(nodes.map(({ metadata }) => [metadata.name, metadata.labels]))
   const inputs = machines
@@ -66,11 +65,11 @@ export function mapMachines(
         name,
         components: controlPlane ? componentOrder.filter((each) => running.has(each) || expected(each)) : [],
         agents: ['kubelet', 'kube-proxy', [...runtimes].find((each) => running.has(each)) ?? 'containerd'],
-        ...counts(name),
+        ...(controlPlane && { isNotable: troubled.has(name) || hasUserPods(name) }),
       }
     })
   // A user who may not list nodes still sees their names in pods.
   const names = nodesUnknown ? [...podsByNode.keys()].filter(Boolean).sort() : labels.keys()
-  for (const name of names) if (!known.has(name)) inputs.push({ name, components: [], agents: [], ...counts(name) })
+  for (const name of names) if (!known.has(name)) inputs.push({ name, components: [], agents: [] })
   return inputs
 }

@@ -10,5 +10,5 @@ export const componentOfProcess = (process: string): ComponentName | undefined =
 /** Opens the dashboard of a process, at the instance on that machine. */
 export function openDashboard(process: string, machine: string): void {
   const component = componentOfProcess(process)
-  if (component) useNavigation().open({ view: viewOfComponent(component), path: [], on: machine })
+  if (component) useNavigation().goCloser({ view: viewOfComponent(component), path: [], on: machine })
 }

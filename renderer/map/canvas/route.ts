@@ -32,7 +32,6 @@ export function curve(from: Point, to: Point): Point[] {
 }
 
 export const reversed = (route: Route): Route => polyline(...[...route.points].reverse())
-export const joined = (legs: readonly Route[]): Route => polyline(...legs.flatMap((leg) => leg.points))
 export const lengthOf = (route: Route): number => route.distances.at(-1)!
 export const pathText = (route: Route): string =>
   `M${route.points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`

@@ -6,7 +6,7 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { assembledMachines, machinesOfRenamedNodes } from './assembled-machines.ts'
-import type { MachineInput } from './layout.ts'
+import type { MachineInput } from './node-layout.ts'
 import { mapMachines } from './model.ts'
 
 type PodGroups = ReturnType<typeof groupPods>
@@ -26,6 +26,12 @@ export function useMapMachines(pods: () => readonly ApiObject[]): {
   const podsByNode = computed(() =>
     renamed.value?.size ? new Map([...groups.value].map(([node, group]) => [boxOf(node), group])) : groups.value,
   )
+  const troubled = computed(() => {
+    const failing = (['kubelet', 'kube-proxy', 'runtime'] as const).flatMap((agent) =>
+      lab.isStarting ? [] : components.instancesOf(agent).filter(({ state }) => state !== 'running'),
+    )
+    return new Set(failing.map(({ machine }) => machine))
+  })
   const machines = computed(() => {
     const all = mapMachines(
       lab.machines,
@@ -33,6 +39,7 @@ export function useMapMachines(pods: () => readonly ApiObject[]): {
       podsByNode.value,
       !!lab.remote && cluster.nodesUnknown,
       [...components.instancesOf('etcd'), ...components.instancesOf('cloud')].map(({ processId }) => processId),
+      troubled.value,
     )
     if (!components.assembly) return all
     const started = new Map(lab.machines.map(({ name }) => [name, [] as string[]]))

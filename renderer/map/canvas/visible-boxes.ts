@@ -1,5 +1,6 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { MachineBox, Rect } from './layout.ts'
+import type { Rect } from './geometry.ts'
+import type { MachineBox } from './node-layout.ts'
 
 /** With more machines than this, only the boxes from `visibleBoxes` get a DOM element. */
 export const elementsMax = 400
@@ -28,10 +29,7 @@ export function visibleBoxes(
       .slice(0, flaggedMax),
   )
   return boxes
-    .filter(
-      (box) =>
-        box.controlPlane || pinned.includes(box.name) || (box.detail === 'tile' ? flagged.has(box) : inView(box)),
-    )
+    .filter((box) => pinned.includes(box.name) || (box.detail === 'tile' ? flagged.has(box) : inView(box)))
     .map((box) => {
       const grow = (flaggedSide - box.rect.width) / 2
       // The last pinned tile is under the pointer, and would cover its neighbours.

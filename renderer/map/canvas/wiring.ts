@@ -1,169 +1,153 @@
 import type { PathEnd } from '../../../preload/contract/observe.ts'
-import { hub, type MachineBox, type MapLayout, type Rect } from './layout.ts'
+import { squareAround, type Circle, type Rect } from './geometry.ts'
+import type { MapLayout } from './layout.ts'
 import { runtimes } from './model.ts'
+import type { MachineBox } from './node-layout.ts'
+import { client, hub, provider, type Body } from './orbit-layout.ts'
 import { pathOfProcess, type PathId } from './paths.ts'
 import { curve, polyline, reversed, type Point, type Route } from './route.ts'
 
 export interface Wire {
   readonly path: PathId
-  /** '' when several machines share it. */
+  /** A process name, or what else is at the end away from the API server. */
+  readonly role: string
+  /** '' for a body of the control plane, and for what pooled nodes share. */
   readonly machine: string
   readonly route: Route
 }
 
 const top = (rect: Rect, part = 0.5): Point => ({ x: rect.x + rect.width * part, y: rect.y })
 const bottom = (rect: Rect, part = 0.5): Point => ({ x: rect.x + rect.width * part, y: rect.y + rect.height })
-const partOf = (box: MachineBox, name: string): Rect | undefined =>
-  [...box.components, ...box.agents].find((part) => part.name === name)?.rect
+const agentOf = (box: MachineBox, role: string): Rect | undefined =>
+  box.agents.find(({ name }) => (role === 'runtime' ? runtimes.has(name) : name === role))?.rect
 
-/** A horizontal line between facing sides, at the height of `from`. */
-function across(from: Rect, to: Rect): Route {
-  const y = from.y + from.height / 2
-  return from.x < to.x
-    ? polyline({ x: from.x + from.width, y }, { x: to.x, y })
-    : polyline({ x: from.x, y }, { x: to.x + to.width, y })
+/** The point of a circle that faces `to`. */
+function rim({ x, y, radius }: Circle, to: Point): Point {
+  const distance = Math.hypot(to.x - x, to.y - y)
+  return { x: x + ((to.x - x) * radius) / distance, y: y + ((to.y - y) * radius) / distance }
 }
 
 /** The map's lines. Messages travel only along them, so they never cross text. */
 export class Wiring {
-  /** Keyed by `role@machine`. Wires to an API server are directed towards it. */
+  /** Keyed by `role@machine`. Wires to the API server are directed towards it. */
   readonly wires = new Map<string, Wire>()
   readonly #layout: MapLayout
   readonly #boxes: ReadonlyMap<string, MachineBox>
+  readonly #bodies: ReadonlyMap<string, Body>
 
   constructor(layout: MapLayout) {
     this.#layout = layout
     this.#boxes = new Map(layout.machines.map((box) => [box.name, box]))
-    const controls = layout.machines.filter((box) => box.controlPlane)
-    const workers = layout.machines.filter((box) => !box.controlPlane)
-    for (const [index, box] of controls.entries()) this.#wireControl(box, (index + 1) / (controls.length + 1))
-    for (const box of layout.machines) {
-      const kubelet = partOf(box, 'kubelet')
-      const runtime = box.agents.find(({ name }) => runtimes.has(name))?.rect
-      if (kubelet && runtime) this.#add('runtime', box.name, 'cri', across(runtime, kubelet))
-    }
-    if (controls[0]) this.#wireWorkers(workers, controls[0])
+    this.#bodies = new Map(layout.bodies.map((body) => [body.name, body]))
+    for (const box of layout.machines) this.#wireInside(box)
+    const sun = this.#bodies.get(hub)
+    if (!sun) return
+    this.#wireBodies(sun)
+    this.#wireNodes(sun)
   }
 
   /** The wires that a message takes, in its direction; none when the map has no line for it. */
   legs(from: PathEnd, to: PathEnd): Route[] {
-    return this.#towards(from, to) ?? this.#towards(to, from)?.map(reversed).reverse() ?? []
+    const there = this.#towards(from, to)
+    const back = there ? undefined : this.#towards(to, from)
+    return there ? [there] : back ? [reversed(back)] : []
   }
 
-  /** The box that represents a message's sender or receiver. */
-  rectOf(end: PathEnd): Rect | undefined {
-    if (end.machine === '') return this.#layout.outside
+  /** The shape that stands for a message's sender or receiver. */
+  rectOf(end: PathEnd): (Rect & { readonly isRound?: boolean }) | undefined {
+    const body = this.#bodies.get(end.machine === '' ? client : end.process)
+    if (body) return { ...squareAround(body), isRound: true }
     const box = this.#boxes.get(end.machine)
-    return box && (partOf(box, roleOf(end) === 'runtime' ? (box.agents.at(-1)?.name ?? '') : end.process) ?? box.rect)
+    const agent = box && agentOf(box, roleOf(end))
+    return agent ? { ...agent, isRound: true } : box?.rect
   }
 
-  #towards(from: PathEnd, to: PathEnd): Route[] | undefined {
-    const wire = (role: string, machine: string): Route | undefined => this.wires.get(`${role}@${machine}`)?.route
-    const only = (route: Route | undefined): Route[] | undefined => route && [route]
+  #towards(from: PathEnd, to: PathEnd): Route | undefined {
+    const wire = (role: string, machine = ''): Route | undefined => this.wires.get(`${role}@${machine}`)?.route
     const role = roleOf(from)
-    const local = from.machine === to.machine
     if (to.process === hub) {
-      if (from.machine === '') return only(wire('client', to.machine))
-      const worker = this.#boxes.get(from.machine)?.controlPlane === false
-      const first = wire(role, from.machine) ?? (worker ? wire(role, '') : undefined)
-      if (!first || local) return only(first)
-      const [out, into] = [wire('uplink', from.machine), wire('uplink', to.machine)]
-      return [first, ...(out ? [out] : []), ...(into ? [reversed(into)] : [])]
+      if (from.machine === '') return wire(client)
+      return (
+        wire(role, from.machine) ?? (this.#bodies.has(role) || this.#boxes.has(from.machine) ? wire(role) : undefined)
+      )
     }
     if (from.process === hub) return undefined
-    if (local && to.process === 'kubelet' && (role === 'runtime' || role === 'pod'))
-      return only(wire(role === 'pod' ? 'probe' : role, from.machine))
-    if (local && from.process === 'kubelet') return undefined
-    if (!this.#boxes.has(to.machine))
-      return role === 'cloud-controller-manager' ? only(wire('cloud-provider', from.machine)) : undefined
-    const bus = role === 'etcd' && to.process === 'etcd' ? 'raft' : from.pod || to.pod ? 'network' : ''
-    const [on, off] = [wire(bus, from.machine), wire(bus, to.machine)]
-    // The last segment of a bus wire runs along the bus itself.
-    return on && off && [polyline(...on.points.slice(0, -1), ...off.points.slice(0, -1).reverse())]
+    const isLocal = from.machine === to.machine
+    if (isLocal && to.process === 'kubelet')
+      return wire(role === 'pod' ? 'probe' : role === 'runtime' ? role : '', from.machine)
+    if (isLocal && from.process === 'kubelet') return undefined
+    if (role === 'cloud-controller-manager' && !this.#boxes.has(to.machine)) return wire(provider)
+    const [on, off] = from.pod || to.pod ? [wire('network', from.machine), wire('network', to.machine)] : []
+    // The last segment of a node's wire runs along the network itself.
+    return on && off && polyline(...on.points.slice(0, -1), ...off.points.slice(0, -1).reverse())
   }
 
   #add(role: string, machine: string, path: PathId, route: Route): void {
-    this.wires.set(`${role}@${machine}`, { path, machine, route })
+    this.wires.set(`${role}@${machine}`, { path, role, machine, route })
   }
 
-  #wireControl(box: MachineBox, part: number): void {
-    const { outside, provider, junction, machines } = this.#layout
-    const server = partOf(box, hub)!
-    const entry = { x: top(server).x, y: box.rect.y - (junction ? 8 : 0) }
-    this.#add('client', box.name, 'kubectl', polyline(...curve(bottom(outside, part), entry), top(server)))
-    for (const { name, rect } of [...box.components, ...box.agents]) {
-      const path = pathOfProcess[name]
-      if (!path) continue
-      const route = across(rect, server)
-      const [start, exit] = [route.points[0]!, bottom(server, 0.4)]
-      // Without an API server on this machine, the wire continues to the network.
-      const isRemote = junction && box.absent?.includes(hub)
-      this.#add(name, box.name, path, isRemote ? polyline(start, { x: exit.x, y: start.y }, exit) : route)
+  #wireBodies(sun: Body): void {
+    for (const body of this.#layout.bodies) {
+      const path = body.name === client ? 'kubectl' : pathOfProcess[body.name]
+      if (path) this.#add(body.name, '', path, polyline(rim(body, sun), rim(sun, body)))
     }
-    const manager = partOf(box, 'cloud-controller-manager')
-    if (manager) {
-      const side = manager.x < server.x ? box.rect.x - 4 : box.rect.x + box.rect.width + 4
-      const out = across(manager, { ...manager, x: side, width: 0 }).points
-      const route = polyline(...out, { x: side, y: 3 }, { x: top(provider).x, y: 3 }, top(provider))
-      this.#add('cloud-provider', box.name, 'cloud', route)
-    }
-    const pods = box.podGrid?.area
-    if (pods && pods.y > server.y + server.height)
-      this.#add('pod', box.name, 'proxy', polyline({ x: top(server).x, y: pods.y }, bottom(server)))
-    if (!junction) return
-    this.#add('uplink', box.name, 'kubelet', polyline(bottom(server, 0.4), { x: top(server, 0.4).x, y: junction.y }))
-    const etcd = partOf(box, 'etcd')
-    const members = machines.filter((each) => partOf(each, 'etcd'))
-    if (!etcd || members.length < 2) return
-    const [x, y, bus] = [box.rect.x + 4, etcd.y + etcd.height / 2, box.rect.y - 5]
-    this.#add(
-      'raft',
-      box.name,
-      'etcd',
-      polyline({ x: etcd.x, y }, { x, y }, { x, y: bus }, { x: members[0]!.rect.x + 4, y: bus }),
-    )
+    const [cloud, outside] = [this.#bodies.get('cloud-controller-manager'), this.#bodies.get(provider)]
+    if (!cloud || !outside) return
+    // Under the cloud controller's label.
+    const y = cloud.y + Math.max(cloud.radius, 18) + 4
+    const corners = [cloud, outside].map(({ x }) => ({ x, y }))
+    this.#add(provider, '', 'cloud', polyline(rim(cloud, corners[0]!), ...corners, rim(outside, corners[1]!)))
   }
 
-  #wireWorkers(workers: readonly MachineBox[], control: MachineBox): void {
-    const { junction, pool } = this.#layout
-    const server = partOf(control, hub)!
-    const rise = (start: Point, edge: number, part: number): Route => {
-      if (junction) return polyline(start, { x: start.x, y: junction.y + junction.height })
-      const end = bottom(server, part)
-      return polyline(start, ...curve({ x: start.x, y: edge }, { x: end.x, y: bottom(control.rect).y }), end)
+  #wireInside(box: MachineBox): void {
+    const [kubelet, runtime] = [agentOf(box, 'kubelet'), agentOf(box, 'runtime')]
+    if (!kubelet || !runtime) return
+    const { y } = box.rect
+    this.#add('runtime', box.name, 'cri', polyline({ x: runtime.x + runtime.width, y }, { x: kubelet.x, y }))
+    this.#add('probe', box.name, 'pods', polyline({ x: bottom(kubelet).x, y: box.podArea!.y }, bottom(kubelet)))
+  }
+
+  #wireNodes(sun: Body): void {
+    const { pool, machines, orbitBottom } = this.#layout
+    /** `part` spreads the wires' ends over the lower side of the API server. They bend only above `clear`. */
+    const rise = (start: Point, part: number, clear = start.y): Route => {
+      const aside = (part - 0.5) * sun.radius * 1.3
+      const end = { x: sun.x + aside, y: sun.y + Math.sqrt(sun.radius ** 2 - aside ** 2) }
+      const gathered = { x: end.x, y: Math.max(end.y + 1, orbitBottom - 8) }
+      return polyline(...(clear < start.y ? [start] : []), ...curve({ x: start.x, y: clear }, gathered), end)
     }
     const roles = [
       ['kubelet', 'kubelet'],
-      ['pod', 'proxy'],
       ['kube-proxy', 'kube-proxy'],
+      ['pod', 'proxy'],
     ] as const
     if (pool) {
       for (const [index, [role, path]] of roles.entries())
-        this.#add(role, '', path, rise(top(pool, 0.35 + index * 0.15), pool.y, (index + 1) / 4))
+        this.#add(role, '', path, rise(top(pool, 0.42 + index * 0.08), (index + 1) / 4))
       return
     }
-    if (!workers[0]) return
-    const corner = {
-      x: control.agents.length > 0 ? control.rect.x - 7 : top(control.rect).x,
-      y: bottom(workers[0].rect).y + 9,
-    }
-    const y = bottom(control.rect).y - 20
-    if (control.agents.length > 0)
-      this.#add('network', control.name, 'pods', polyline({ x: control.rect.x, y }, { x: corner.x, y }, corner, corner))
-    for (const [column, box] of workers.entries()) {
-      const [kubelet, proxy] = [partOf(box, 'kubelet'), partOf(box, 'kube-proxy')]
-      if (!kubelet || !proxy || !box.podGrid) continue
-      const podsTop = box.podGrid.area.y
-      const starts = [top(kubelet), { x: (kubelet.x + kubelet.width + proxy.x) / 2, y: podsTop }, top(proxy)]
+    for (const [column, box] of machines.entries()) {
+      const [kubelet, proxy] = [agentOf(box, 'kubelet'), agentOf(box, 'kube-proxy')]
+      if (!kubelet || !proxy) continue
+      const starts = [
+        top(kubelet),
+        top(proxy),
+        { x: (proxy.x + proxy.width + box.rect.x + box.rect.width) / 2, y: box.rect.y },
+      ]
       for (const [index, [role, path]] of roles.entries())
         this.#add(
           role,
           box.name,
           path,
-          rise(starts[index]!, box.rect.y, (column * 3 + index + 1) / (workers.length * 3 + 1)),
+          rise(starts[index]!, (column * 3 + index + 1) / (machines.length * 3 + 1), kubelet.y),
         )
-      this.#add('probe', box.name, 'pods', polyline({ x: top(kubelet).x, y: podsTop }, bottom(kubelet)))
-      this.#add('network', box.name, 'pods', polyline(bottom(box.rect), { x: top(box.rect).x, y: corner.y }, corner))
+      const [start, y] = [bottom(box.rect, 0.9), bottom(box.rect).y + 9]
+      this.#add(
+        'network',
+        box.name,
+        'pods',
+        polyline(start, { x: start.x, y }, { x: bottom(machines[0]!.rect, 0.9).x, y }),
+      )
     }
   }
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { Cable, Tag, TriangleAlert, Zap } from '@lucide/vue'
-import { computed, defineAsyncComponent, shallowRef } from 'vue'
+import { Cable, Tag, TriangleAlert } from '@lucide/vue'
+import { computed, defineAsyncComponent, shallowRef, useTemplateRef } from 'vue'
 import type { ApiObject } from '../../shared/api/object.ts'
 import { lazyView } from '../../shared/design/view-content.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -37,6 +37,8 @@ usePathMessages()
 const mode = computed(() => (lab.can('simulation') ? navigation.place.path[0] : undefined))
 const argument = computed(() => navigation.place.path[1] ?? '')
 const path = computed(() => (mode.value === 'path' && isPathId(argument.value) ? argument.value : undefined))
+const closeUp = computed(() => (navigation.place.path[0] === 'node' ? argument.value : undefined))
+const canvas = useTemplateRef('canvas')
 const pointed = shallowRef<ApiObject>()
 const highlighted = computed(() => {
   const owner = pointed.value
@@ -47,31 +49,38 @@ const highlighted = computed(() => {
 <template>
   <ExplainView v-if="mode === 'explain'" :root-id="Number(argument) || 0" />
   <MapFrame v-else>
+    <template v-if="components.assembly?.byHand" #caption><AssemblyCaption /></template>
+    <MapCanvas ref="canvas" :pods="cluster.pods" :highlighted="highlighted" :path="path" :close-up="closeUp">
+      <template #tools>
+        <button v-if="faults.active.length && lab.can('simulation')" class="button primary" @click="faults.healAll()">
+          Heal all
+        </button>
+        <button
+          v-if="versions.range.length > 1 || versions.isUnsupported"
+          class="button"
+          :class="{ danger: versions.isUnsupported }"
+          title="Versions of the components"
+          @click="navigation.go('map', 'versions')"
+        >
+          <template v-if="versions.isUnsupported"><TriangleAlert :size="13" />Version skew</template>
+          <template v-else><Tag :size="13" />{{ versions.range[0] }} to {{ versions.range.at(-1) }}</template>
+        </button>
+        <button
+          v-if="lab.can('simulation')"
+          class="icon-button"
+          aria-label="Connections"
+          title="Connections: who talks to whom"
+          @click="navigation.go('map', 'path', 'kubectl')"
+        >
+          <Cable :size="15" />
+        </button>
+      </template>
+    </MapCanvas>
     <template #bar>
       <AssemblyTrack v-if="components.assembly?.byHand" />
-      <WorkloadStrip @point="pointed = $event" />
-      <button
-        v-if="versions.range.length > (components.assembly?.byHand ? 1 : 0)"
-        class="button"
-        :class="versions.isUnsupported ? 'danger' : 'versions'"
-        title="Versions of the components"
-        @click="navigation.go('map', 'versions')"
-      >
-        <template v-if="versions.isUnsupported"><TriangleAlert :size="13" />Version skew</template>
-        <template v-else
-          ><Tag :size="13" />{{ versions.range[0]
-          }}{{ versions.range.length > 1 ? ` to ${versions.range.at(-1)}` : '' }}</template
-        >
-      </button>
-      <template v-if="lab.can('simulation')">
-        <ExplainButton v-if="!settings.terminalOpen" />
-        <button v-if="faults.active.length" class="button primary" @click="faults.healAll()">Heal all</button>
-        <button class="button" @click="navigation.go('map', 'path', 'kubectl')"><Cable :size="13" />Connections</button>
-        <button class="button" @click="navigation.go('map', 'faults')"><Zap :size="13" />Faults</button>
-      </template>
+      <WorkloadStrip :drawn="canvas?.drawnServices" @point="pointed = $event" />
+      <ExplainButton v-if="lab.can('simulation') && !settings.terminalOpen" />
     </template>
-    <template v-if="components.assembly?.byHand" #caption><AssemblyCaption /></template>
-    <MapCanvas :pods="cluster.pods" :highlighted="highlighted" :path="path" />
     <template #side>
       <PathPanel v-if="path" :id="path" />
       <FaultPanel v-else-if="mode === 'faults'" :name="argument" />
@@ -81,13 +90,9 @@ const highlighted = computed(() => {
 </template>
 
 <style scoped>
-/* The workloads need the room, and cards show versions that differ. */
-@container main (max-width: 600px) {
-  .versions {
-    display: none;
-  }
+.button {
+  font-size: var(--size-3);
 }
-.frame:has(> .side) .track :deep(span),
 .track:has(+ .strip .button + .button) :deep(span) {
   display: none;
 }

@@ -17,7 +17,8 @@ import { isSystem, selects, summaryOf } from '../../shared/api/workloads.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { podColour } from '../canvas/pod-colour.ts'
 
-/** The user's workloads and Services. Hovering over one highlights its pods. */
+/** The user's workloads, and the Services that the map has no room to draw. Hovering over one highlights its pods. */
+const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined }>()
 const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
 const lab = useLab()
 const cluster = useCluster()
@@ -32,8 +33,9 @@ const collections = [
   '/apis/batch/v1/jobs',
   '/api/v1/services',
 ].map((path) => usePath(() => path))
-const workloads = computed(() => collections.flatMap(({ items }) => items.value.filter((item) => !isSystem(item))))
-const empty = computed(() => workloads.value.length === 0 && collections.every(({ state }) => state.value === 'live'))
+const all = computed(() => collections.flatMap(({ items }) => items.value.filter((item) => !isSystem(item))))
+const workloads = computed(() => all.value.filter((item) => !props.drawn?.has(item)))
+const empty = computed(() => all.value.length === 0 && collections.every(({ state }) => state.value === 'live'))
 const userPods = computed(() => cluster.pods.filter((pod) => !isSystem(pod)))
 
 /** The strip is the legend of the pods' colours. */
@@ -79,8 +81,14 @@ function swatchOf(item: ApiObject): string | undefined {
 .strip {
   flex: 1;
   align-self: stretch;
-  font-size: var(--size-2);
   white-space: nowrap;
+}
+.strip .button {
+  border-color: transparent;
+  font-size: var(--size-3);
+}
+.strip :deep(.fact) {
+  font-size: var(--size-3);
 }
 .strip .name {
   max-width: 260px;

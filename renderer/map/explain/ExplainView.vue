@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, ref, watchEffect } from 'vue'
+import { X } from '@lucide/vue'
+import { computed, onMounted, ref, useTemplateRef, watchEffect } from 'vue'
 import { commandStepKey } from '../../../preload/contract/explain.ts'
 import { maskedLine } from '../../../preload/contract/secret-values.ts'
 import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
@@ -9,11 +10,13 @@ import type { ApiObject } from '../../shared/api/object.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import { windowWidth } from '../../shared/design/window-width.ts'
 import { durationText } from '../../shared/format/time.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useHints } from '../../shared/stores/hints.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import MapCanvas from '../canvas/MapCanvas.vue'
@@ -30,6 +33,7 @@ const cluster = useCluster()
 const commands = useCommands()
 const diagnosis = useDiagnosisVisibility()
 const hints = useHints()
+const lesson = useLesson()
 const player = usePlayer()
 const subject = useSubject()
 watchEffect(() => {
@@ -54,8 +58,11 @@ const showsAnatomy = computed(() => {
 const hint = computed(() => (isCommandStep.value && commandId.value ? hints.hintOf(commandId.value) : undefined))
 /** The story waits for a user who has begun to read or use the command's step. */
 const stopPlaying = (): void => void (player.playing = false)
-/** In a narrow view the panel covers the map, so it opens on request. */
+/** Beside a lesson or in a narrow window, the panel would leave the map little room, so it opens on request. */
+const isNarrow = computed(() => Boolean(lesson.state) || windowWidth.value < 1_200)
 const panelOpen = ref(false)
+const frame = useTemplateRef<{ $el: HTMLElement }>('frame')
+onMounted(() => isNarrow.value && frame.value?.$el.focus())
 const pods = computed(() => podsAtStep(cluster.pods, player.steps, player.index))
 const changed = computed(() => new Set(step.value?.deltas.map(({ after }) => after as ApiObject)))
 
@@ -74,7 +81,7 @@ function keydown(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <MapFrame @keydown="keydown">
+  <MapFrame ref="frame" @keydown="keydown">
     <template v-if="step" #caption>
       <div class="caption selectable" :class="{ failed: step.failed }">
         <div role="status" aria-label="Current step">
@@ -89,7 +96,8 @@ function keydown(event: KeyboardEvent): void {
           <HiddenNotice v-else-if="(step.nearestRule || step.isDiagnosis) && !diagnosis.visible" />
         </div>
         <span v-if="step.offsetMs" class="offset third">after {{ durationText(step.offsetMs) }}</span>
-        <button class="button narrow" :aria-pressed="panelOpen" @click="panelOpen = !panelOpen">Details</button>
+        <button v-if="isNarrow" class="button" :aria-pressed="panelOpen" @click="panelOpen = !panelOpen">Details</button>
+        <button v-if="isNarrow" class="icon-button" aria-label="Back to the live map" title="Back to the live map (Esc)" @click="player.close()"><X :size="15" /></button>
       </div>
     </template>
     <CommandAnatomy
@@ -110,7 +118,7 @@ function keydown(event: KeyboardEvent): void {
     >
     <EmptyState v-else title="No component took part">It sent no request to the API server.</EmptyState>
     <template #side>
-      <SidePanel :class="{ collapsed: !panelOpen && step }" label="Explanation" :command="subject.command?.title">
+      <SidePanel v-if="!isNarrow || panelOpen" label="Explanation" :command="subject.command?.title" @keydown="keydown">
         <p v-if="step && player.story?.partial" class="partial">
           Part of this story was dropped, or is older than this run of the lab. Steps may be missing and counts low.
         </p>
@@ -172,25 +180,7 @@ function keydown(event: KeyboardEvent): void {
   color: var(--warning);
   font-size: var(--size-2);
 }
-.narrow {
-  display: none;
-}
-@container (max-width: 1065px) {
-  .narrow {
-    display: inline-flex;
-    flex: none;
-  }
-  .frame .side {
-    position: absolute;
-    z-index: 5;
-    inset: 50px 0 0 auto;
-  }
-  .frame .collapsed {
-    width: 0;
-    border: 0;
-  }
-  .frame .collapsed > :deep(*) {
-    display: none;
-  }
+.caption > button {
+  flex: none;
 }
 </style>

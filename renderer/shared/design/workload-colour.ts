@@ -1,5 +1,5 @@
 /** The most distinct hues come first. */
-const order = [0, 5, 3, 4, 2, 1, 7, 6]
+const order = [0, 1, 2, 3, 7, 6, 5, 4]
 const workloadsMax = 10_000
 const assigned = new Map<string, number>()
 

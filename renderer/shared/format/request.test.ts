@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { requestText, writtenKeyText } from './request.ts'
+import { requestText } from './request.ts'
 
 it.each([
   [
@@ -12,12 +12,3 @@ it.each([
   ['sync deployment default/web', 'sync deployment default/web'],
   ['KV/Txn /registry/pods/default/web', 'KV/Txn /registry/pods/default/web'],
 ])('formats %s as %s', (text, wanted) => expect(requestText(text)).toBe(wanted))
-
-it.each([
-  ['KV/Txn /registry/pods/default/web', '/registry/pods/default/web'],
-  ['KV/Put /registry/a b', '/registry/a'],
-  ['KV/Range /registry/pods/', ''],
-  ['KV/Txn /registry/leases/kube-system/kube-scheduler', ''],
-  ['KV/Compact', ''],
-  ['Watch /registry/', ''],
-])('extracts the key that %s writes', (text, key) => expect(writtenKeyText(text)).toBe(key))

@@ -1,12 +1,4 @@
 /**
- * The key that an etcd call writes: `/registry/pods/default/web` for `KV/Txn /registry/pods/default/web`. Returns ''
- * for reads, for Leases (which are renewed constantly) and for calls without a key.
- */
-export function writtenKeyText(text: string): string {
-  return /^KV\/(?:Txn|Put|DeleteRange) (\/(?!registry\/leases\/)\S+)/.exec(text)?.[1] ?? ''
-}
-
-/**
  * Shortens a request line: `PUT /apis/apps/v1/namespaces/default/deployments/web/status?x=y` becomes `PUT
  * deployments/web/status in default`. Other strings only lose their query.
  */

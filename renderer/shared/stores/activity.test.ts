@@ -7,7 +7,7 @@ import { useActivity, useActivityStore } from './activity.ts'
 
 afterEach(() => vi.useRealTimers())
 
-test("the API server's card shows the user's requests, and not the window's own reads", async () => {
+test("listeners get the user's requests, and not the window's own reads", async () => {
   vi.useFakeTimers()
   withLab()
   const listen = vi.spyOn(bridge(), 'listen')
@@ -28,10 +28,6 @@ test("the API server's card shows the user's requests, and not the window's own 
   const [, , emit] = listen.mock.calls.find(([name]) => name === 'observe.messages')!
   emit({ time: 0, flows, dropped: 0 })
   await vi.advanceTimersByTimeAsync(1_000)
-  expect(activity.recent('kube-apiserver@controlplane').map(({ text }) => text)).toEqual([
-    expect.stringContaining('nodes'),
-    expect.stringContaining('pods'),
-  ])
   expect(drawn).toEqual(['GET /api/v1/pods', 'DELETE /api/v1/nodes/a'])
 })
 

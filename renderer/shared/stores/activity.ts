@@ -1,15 +1,12 @@
 import { defineStore } from 'pinia'
 import { onScopeDispose, shallowReactive, shallowRef } from 'vue'
-import { coalesce } from '../api/shared.ts'
 import type { MessageBatch, MessageFlow, PathEnd } from '../../../preload/contract/observe.ts'
 import { useEvents } from '../bridge/stream.ts'
-import { requestText, writtenKeyText } from '../format/request.ts'
 import { isPast } from '../bridge/past.ts'
 import { useLab } from './lab.ts'
 import { inferProcesses } from './infer-processes.ts'
 import { usePageHidden } from '../bridge/page-hidden.ts'
 import { useTime } from './time.ts'
-import { trafficGroup, type TrafficGroup } from './traffic-groups.ts'
 
 /** The seconds of message history kept for each sender or receiver. */
 const activitySeconds = 40
@@ -23,21 +20,10 @@ function endKey(end: PathEnd): string {
   return end.machine ? `${end.process}@${end.machine}` : 'outside'
 }
 
-/** A request shown on a component's card: one received by the API server or etcd, or one sent by a controller. */
-export interface RecentRequest {
-  readonly key: number
-  readonly text: string
-  readonly group: TrafficGroup
-  readonly user: boolean
-}
-
 /** The window's own lists and watches. Its writes count as user actions. */
 function isWindowRead({ from, user }: MessageFlow): boolean {
   return from.machine === '' && from.process === 'window' && !user
 }
-
-const recentMax = 8
-const recentEveryMs = 350
 
 /**
  * The cluster's message traffic. Forwards batches to listeners, and keeps a short history for each sender and receiver.
@@ -48,33 +34,8 @@ export const useActivityStore = defineStore('activity', () => {
   const listeners = shallowReactive(new Set<(batch: MessageBatch) => void>())
   const histories = new Map<string, number[]>()
   const tick = shallowRef(0)
-  const recent = shallowRef<ReadonlyMap<string, readonly RecentRequest[]>>(new Map())
   let quietSeconds = 0
   const lab = useLab()
-  let requestKey = 0
-  const requests = new Map<string, readonly RecentRequest[]>()
-
-  const remember = (flow: MessageFlow): void => {
-    const group = trafficGroup(flow.kind)
-    if (flow.to.process === 'etcd') return note(endKey(flow.to), writtenKeyText(flow.label), group, flow.user)
-    if (
-      flow.to.process !== 'kube-apiserver' ||
-      !/^[A-Z]+ \//.test(flow.label) ||
-      (flow.kind !== 'write' && flow.kind !== 'read')
-    )
-      return
-    const text = requestText(flow.label)
-    note(endKey(flow.to), text, group, flow.user)
-    if (flow.kind === 'write' && flow.from.machine !== '') note(endKey(flow.from), text, group, flow.user)
-  }
-  const note = (end: string, text: string, group: TrafficGroup, user: boolean): void => {
-    const before = requests.get(end) ?? []
-    if (text === '' || before[0]?.text === text) return
-    requests.set(end, [{ key: requestKey++, text, group, user }, ...before].slice(0, recentMax))
-    showRequests.schedule()
-  }
-  const showRequests = coalesce(recentEveryMs, () => (recent.value = new Map(requests)))
-
   const hidden = usePageHidden()
 
   useEvents(
@@ -96,7 +57,6 @@ export const useActivityStore = defineStore('activity', () => {
       for (const flow of batch.flows) {
         add(endKey(flow.from), flow.count)
         add(endKey(flow.to), flow.count)
-        remember(flow)
       }
       for (const listener of listeners) listener(batch)
     },
@@ -132,8 +92,6 @@ export const useActivityStore = defineStore('activity', () => {
 
   return {
     viewers,
-    /** The latest requests of a `process@machine`, newest first, excluding heartbeats and watch traffic. */
-    recent: (key: string): readonly RecentRequest[] => (isPast.value ? [] : (recent.value.get(key) ?? [])),
     /** A reactive counter that increments once a second while there is traffic. */
     tick,
     history: (key: string): ActivityHistory => {

@@ -91,6 +91,16 @@ export const useNavigation = defineStore('navigation', () => {
     const keepsNode = path.length === 0 && nodeViews.has(view) && nodeViews.has(place.value.view)
     open({ view, path, ...(keepsNode && { on: place.value.on ?? place.value.path[0] }) })
   }
+  /** The dashboard that the user entered from the map, and where they were. */
+  const entered = shallowRef<{ readonly view: ViewName; readonly from: Place }>()
+  watch(
+    () => place.value.view,
+    (view) => view === entered.value?.view || (entered.value = undefined),
+  )
+  const outer = computed((): Place | undefined => {
+    const { view, path } = place.value
+    return view === 'map' && path[0] === 'node' ? { view, path: [] } : entered.value?.from
+  })
   const select = (next: Selection): void => {
     selections.value++
     if (sameSelection(selection.value, next)) return
@@ -123,6 +133,18 @@ export const useNavigation = defineStore('navigation', () => {
     open,
     replace,
     go,
+    /** Opens a place from which `goOut` leads back. */
+    goCloser: (next: Place): void => {
+      entered.value = { view: next.view, from: place.value }
+      open(next)
+    },
+    canGoOut: computed(() => selection.value !== undefined || outer.value !== undefined),
+    /** Closes the inspector, or else returns to the map. A node's close-up and its inspector close together. */
+    goOut: (): void => {
+      const isOwn = selection.value?.type === 'object' && selection.value.reference.kind === 'Node'
+      if (outer.value && (!selection.value || (isOwn && place.value.view === 'map'))) open(outer.value)
+      index.value = -1
+    },
     /** Changes part of the route, and stays in the view. */
     adjust: (change: Partial<Omit<Place, 'view'>>): void => open({ ...place.value, ...change }),
     selectObject: (reference: ObjectReference) => select({ type: 'object', reference }),

@@ -7,8 +7,22 @@ import { useLab } from './lab.ts'
 export const useNotes = defineStore('notes', () => {
   const lab = useLab()
   const { value: list } = useLatest('observe.notes', () => (lab.can('simulation') ? null : undefined))
+  const entries = computed(() => list.value?.entries ?? [])
+  /** The components' settings that are set but not simulated, each with its machines. */
+  const settings = computed(() => {
+    const grouped = new Map<string, { key: string; component: string; setting: string; nodes: Set<string> }>()
+    for (const machine of lab.machines)
+      for (const warning of machine.settingWarnings ?? []) {
+        const key = `${warning.component} ${warning.setting}`
+        if (!grouped.has(key)) grouped.set(key, { key, ...warning, nodes: new Set() })
+        grouped.get(key)!.nodes.add(machine.name)
+      }
+    return [...grouped.values()]
+  })
   return {
-    entries: computed(() => list.value?.entries ?? []),
+    entries,
+    settings,
+    count: computed(() => entries.value.length + settings.value.length),
     dropped: computed(() => list.value?.dropped ?? 0),
   }
 })

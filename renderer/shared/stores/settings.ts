@@ -11,7 +11,6 @@ import { useLatest } from '../bridge/stream.ts'
 import { reportFailure } from './report-failure.ts'
 
 const saveAfterMs = 400
-export const defaultHeights = { traffic: 172, terminal: 228 } as const
 
 /** The user's settings. Changes apply immediately, and the lab saves them shortly after. */
 export const useSettings = defineStore('settings', () => {
@@ -77,9 +76,10 @@ export const useSettings = defineStore('settings', () => {
     loaded: computed(() => saved.value !== undefined),
     theme,
     reducedMotion,
+    terminalFontSize: computed(() => all.value.terminalFontSize ?? 12.5),
     set,
     railOpen: layout<boolean>('railOpen', true),
-    inspectorWidth: layout<number>('inspectorWidth', 372),
+    inspectorWidth: layout<number>('inspectorWidth', 360),
     examTaskWidth: layout<number>('examTaskWidth', 400),
     lessonWidth: layout<number>('lessonWidth', 360),
     terminalOpen: computed({
@@ -90,8 +90,10 @@ export const useSettings = defineStore('settings', () => {
     openTerminalTemporarily: () => void (unsavedTerminalOpen.value = true),
     overviewOpen: layout<boolean>('overviewOpen', true),
     trafficOpen: layout<boolean>('trafficOpen', true),
-    trafficHeight: layout<number>('trafficHeight', defaultHeights.traffic),
-    terminalHeight: layout<number>('terminalHeight', defaultHeights.terminal),
+    terminalBeside: layout<boolean>('terminalBeside', false),
+    // 0 until the user drags them.
+    terminalHeight: layout<number>('terminalHeight', 0),
+    terminalWidth: layout<number>('terminalWidth', 0),
   }
 })
 

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
+import { viewDeclarations } from '../../../preload/contract/views.ts'
 import { call } from '../bridge/bridge.ts'
 import { hashOf, useNavigation } from './navigation.ts'
 import { reportFailure } from './report-failure.ts'
@@ -57,8 +58,15 @@ export const useTerminals = defineStore('terminals', () => {
   const activeTab = computed(() => tabs.value.find(({ panes }) => panes.some(({ id }) => id === activeId.value)))
   const canSplit = computed(() => (activeTab.value?.panes.length ?? panesMax) < panesMax)
 
+  const navigation = useNavigation()
+  const isReading = (): boolean => viewDeclarations.some(({ name, isReading }) => isReading && name === navigation.place.view)
+  /** The terminal makes room for a reading view, until it is asked for. */
+  const isYielding = ref(isReading())
+  watch(isReading, (next) => (isYielding.value = next), { flush: 'sync' })
+
   const focus = (): void => {
     settings.terminalOpen = true
+    isYielding.value = false
     focusRequests.value++
   }
 
@@ -69,7 +77,6 @@ export const useTerminals = defineStore('terminals', () => {
     if (next || settings.terminalOpen) focus()
   }
   // Any navigation restores the terminal, even to the view that it currently covers.
-  const navigation = useNavigation()
   navigation.$onAction(({ name }) => {
     if (name === 'go' || name === 'open' || name === 'selectObject' || name === 'selectProcess') maximised.value = false
   })
@@ -196,6 +203,12 @@ export const useTerminals = defineStore('terminals', () => {
     isEditing: computed(() => activeTab.value?.panes.some(({ id }) => fullScreen.value.has(id)) ?? false),
     focusRequests,
     focus,
+    isShown: computed(() => settings.terminalOpen && !isYielding.value),
+    toggleDock: (): void => {
+      settings.terminalBeside = !settings.terminalBeside
+      setMaximised(false)
+      focus()
+    },
     isLeft,
     isMidLine: computed(() => midLine.value.has(activeId.value)),
     write,

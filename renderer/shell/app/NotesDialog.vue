@@ -14,6 +14,7 @@ import { counted } from '../../shared/format/number.ts'
 import { clockText, dateText } from '../../shared/format/time.ts'
 import { hashOf } from '../../shared/stores/navigation.ts'
 import { useNotes } from '../../shared/stores/notes.ts'
+import SettingWarnings from './SettingWarnings.vue'
 import './sheet.css'
 
 /** Lists the lab's "not simulated" notes, newest first. A repeat does not move its row. */
@@ -34,12 +35,13 @@ const linkTo = (manual: string): string => hashOf({ view: 'manual', path: manual
         </header>
         <DialogDescription class="second">
           {{
-            entries.length > 0
+            notes.count > 0
               ? 'This lab has used these features. A real cluster would behave differently.'
               : 'This lab has recorded no notes. Some limits of the simulation record none.'
           }}
           <a :href="linkTo('differences.md')" @click="emit('close')">All differences from Kubernetes</a>
         </DialogDescription>
+        <SettingWarnings />
         <ul v-if="entries.length > 0" aria-label="Features that are not simulated">
           <li v-for="entry in entries" :key="`${entry.feature} ${entry.instead}`">
             <div class="note selectable">

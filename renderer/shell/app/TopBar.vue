@@ -1,277 +1,183 @@
 <script setup lang="ts">
-import {
-  ChevronDown,
-  CircleDashed,
-  CircleSlash,
-  Command,
-  Pause,
-  Play,
-  StepBack,
-  StepForward,
-  SquareTerminal,
-} from '@lucide/vue'
+import { ChevronDown, CircleSlash, Search, SquareTerminal } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
-import StateMark from '../../shared/design/StateMark.vue'
+import { useTraffic } from '../../experiments/traffic/store.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
 import { counted } from '../../shared/format/number.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNotes } from '../../shared/stores/notes.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
 import { showLabs } from '../labs/labs.ts'
 import MenuButton from '../menu/MenuButton.vue'
-import { useTimeline } from '../timeline/store.ts'
-import TimelineSlider from '../timeline/TimelineSlider.vue'
-import { useCluster } from '../../shared/stores/cluster.ts'
-import { useComponents } from '../../shared/stores/components.ts'
-import { useDebugger } from '../../shared/stores/debugger.ts'
-import { commandKeyText } from '../../shared/design/keys.ts'
-import { useLab } from '../../shared/stores/lab.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
-import { useNotes } from '../../shared/stores/notes.ts'
-import { useSettings } from '../../shared/stores/settings.ts'
-import { overlay } from '../../shared/stores/overlay.ts'
-import { speeds, speedText, useTime } from '../../shared/stores/time.ts'
-import { apiOutage } from '../../shared/stores/api-server-health.ts'
-import LabClock from './LabClock.vue'
+import ClockControls from '../timeline/ClockControls.vue'
+import ClusterStatus from './ClusterStatus.vue'
 
+const BranchControls = defineAsyncComponent(() => import('../../experiments/branch/BranchControls.vue'))
 const DebuggerStatus = defineAsyncComponent(() => import('../../dashboards/debugger/DebuggerStatus.vue'))
 const RemoteBar = defineAsyncComponent(() => import('../remote/RemoteBar.vue'))
+const TrafficStatus = defineAsyncComponent(() => import('../../experiments/traffic/TrafficStatus.vue'))
 
-const lab = useLab()
-const time = useTime()
-const timeline = useTimeline()
-const cluster = useCluster()
-const components = useComponents()
-const navigation = useNavigation()
-const notes = useNotes()
-const settings = useSettings()
+/** Which cluster the window shows, the way to everything else, and what is in force. */
+const branches = useBranches()
 const debug = useDebugger()
+const lab = useLab()
+const notes = useNotes()
+const terminals = useTerminals()
+const traffic = useTraffic()
 const isDebugging = computed(
   () => debug.state.holds.length + debug.state.delays.length + debug.state.breakpoints.length > 0,
 )
-
-const allSpeeds = computed(() => (speeds.includes(time.speed) ? speeds : [...speeds, time.speed]))
-const outage = computed(
-  () =>
-    lab.connected &&
-    lab.machines.length > 0 &&
-    lab.state?.phase !== 'starting' &&
-    apiOutage(lab.named('kube-apiserver')),
-)
-const health = computed(() => {
-  const all = cluster.nodes.length
-  if (!lab.connected) return { mark: 'unknown', text: '–', description: 'The lab cannot be reached' } as const
-  if (all === 0) return { mark: 'pending', text: '0/0', description: 'No node has registered yet' } as const
-  const ready = cluster.readyNodes
-  return {
-    mark: ready === all ? 'running' : ready === 0 ? 'failed' : 'pending',
-    text: `${ready}/${all}`,
-    description: `${ready} of ${all} nodes are Ready`,
-  } as const
-})
-const paletteKeys = commandKeyText('view.palette')
 </script>
 
 <template>
   <header class="bar">
-    <div class="brand">
+    <div class="left">
       <MenuButton />
-      <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
-        <circle cx="12" cy="12" r="9.4" fill="none" stroke="var(--hairline-strong)" stroke-width="1.2" />
-        <circle cx="12" cy="12" r="5.4" fill="none" stroke="var(--hairline-strong)" stroke-width="1.2" />
-        <circle cx="12" cy="12" r="2.5" fill="var(--accent)" />
-        <circle cx="15.8" cy="8.2" r="1.5" fill="var(--text-second)" />
-        <circle cx="3.3" cy="15.6" r="1.9" fill="var(--text)" />
-      </svg>
-      <span>Orrery</span>
+      <span class="brand">Orrery</span>
+      <RemoteBar v-if="lab.remote" :remote="lab.remote" />
+      <button
+        v-else-if="lab.state"
+        class="status-button lab"
+        aria-haspopup="dialog"
+        title="Switch or manage labs"
+        @click="showLabs()"
+      >
+        Lab <span class="name clip">{{ lab.state.name }}</span>
+        <ChevronDown :size="13" aria-hidden="true" />
+      </button>
+      <BranchControls v-if="branches.replay || branches.branch" />
     </div>
-    <RemoteBar v-if="lab.remote" :remote="lab.remote" />
-    <button
-      v-else-if="lab.state"
-      class="button lab"
-      aria-haspopup="dialog"
-      title="Switch, create and manage labs"
-      @click="showLabs()"
-    >
-      <span class="second">Lab</span> <span class="fact clip">{{ lab.state.name }}</span>
-      <ChevronDown :size="13" aria-hidden="true" />
+
+    <button class="search" aria-label="Command palette" @click="overlay = 'palette'">
+      <Search :size="14" aria-hidden="true" /><span class="clip">Find, ask or do anything</span>
+      <span class="key">{{ commandKeyText('view.palette') }}</span>
     </button>
 
-    <div v-if="lab.can('simulation')" class="time" role="group" aria-label="Time">
-      <button
-        class="icon-button"
-        :disabled="!lab.connected"
-        aria-label="Previous change"
-        title="Go back to the previous change (,)"
-        @click="timeline.step('previous')"
-      >
-        <StepBack :size="15" :stroke-width="1.75" />
-      </button>
-      <button
-        class="icon-button"
-        :disabled="!lab.connected"
-        :aria-label="time.paused ? 'Resume' : 'Pause'"
-        :title="time.paused ? 'Resume (Space)' : 'Pause (Space)'"
-        @click="time.toggle()"
-      >
-        <component :is="time.paused ? Play : Pause" :size="15" fill="currentColor" :stroke-width="1.5" />
-      </button>
-      <button
-        class="icon-button"
-        :disabled="!lab.connected"
-        aria-label="Step to the next change"
-        title="Step to the next change (.) · one event (>)"
-        @click="timeline.step('next')"
-      >
-        <StepForward :size="15" :stroke-width="1.75" />
-      </button>
-      <select
-        class="field speed fact"
-        aria-label="Speed"
-        :value="time.speed"
-        :disabled="!lab.connected"
-        @change="time.setSpeed(Number(($event.target as HTMLSelectElement).value))"
-      >
-        <option v-for="speed in allSpeeds" :key="speed" :value="speed">{{ speedText(speed) }}</option>
-      </select>
-      <LabClock v-if="time.known" />
-    </div>
-
-    <TimelineSlider v-if="time.known && lab.can('simulation')" />
-
-    <div class="right" :class="{ debugging: isDebugging }">
+    <div class="right">
       <DebuggerStatus v-if="isDebugging" />
+      <TrafficStatus v-if="traffic.exists" />
       <button
-        v-if="notes.entries.length > 0"
-        class="health"
+        v-if="notes.count > 0"
+        class="status-button"
         aria-haspopup="dialog"
-        :title="`This lab has used ${counted(notes.entries.length, 'feature')} that Orrery does not simulate`"
+        :aria-label="`${notes.count} not simulated`"
+        :title="`This lab uses ${counted(notes.count, 'feature')} that Orrery does not simulate`"
         @click="overlay = 'notes'"
       >
-        <CircleSlash class="limit" :size="13" aria-hidden="true" /><span class="fact">{{ notes.entries.length }}</span>
-        <span class="third">not simulated</span>
+        <CircleSlash class="limit" :size="13" aria-hidden="true" />{{ notes.count }}
+        <span class="wide">not simulated</span>
       </button>
-      <button v-if="components.awaitsApiServer" class="health" @click="navigation.go('map')">
-        <CircleDashed class="third" :size="13" aria-hidden="true" /><span class="second">No API server yet</span>
-      </button>
+      <ClusterStatus />
       <button
-        v-else-if="outage"
-        class="health"
-        title="Node and pod status may be out of date"
-        @click="navigation.go('problems')"
-      >
-        <StateMark mark="failed" />{{ outage }}
-      </button>
-      <button
-        v-else-if="!lab.remote || (lab.remote.status === 'connected' && !cluster.nodesUnknown)"
-        class="health"
-        :aria-label="health.description"
-        :title="health.description"
-        @click="navigation.open({ view: 'nodes', path: [], tab: 'nodes' })"
-      >
-        <StateMark :mark="health.mark" /><span class="fact">{{ health.text }}</span
-        ><span class="third wide">nodes ready</span>
-      </button>
-      <button
-        v-if="lab.can('terminal') && !settings.terminalOpen"
+        v-if="lab.can('terminal') && !terminals.isShown"
         class="icon-button"
         aria-label="Terminal"
         :title="`Terminal (${commandKeyText('terminal.toggle')})`"
-        @click="settings.terminalOpen = true"
+        @click="terminals.focus()"
       >
         <SquareTerminal :size="16" :stroke-width="1.75" />
       </button>
-      <button class="palette" aria-label="Command palette" @click="overlay = 'palette'">
-        <Command :size="13" aria-hidden="true" /><span class="wide">Commands</span><kbd>{{ paletteKeys }}</kbd>
-      </button>
+      <ClockControls v-if="lab.can('simulation')" />
     </div>
   </header>
 </template>
 
 <style scoped>
+/* The search stands in the middle, and gives way when the sides need its room. */
 .bar {
-  display: flex;
+  display: grid;
   flex: none;
+  grid-template-columns: minmax(max-content, 1fr) minmax(34px, 400px) minmax(max-content, 1fr);
   align-items: center;
-  gap: var(--space-4);
+  gap: var(--space-3);
   height: var(--bar-height);
-  padding: 0 var(--space-3) 0 10px;
+  padding: 0 var(--space-2) 0 10px;
   border-bottom: 1px solid var(--hairline);
   background: color-mix(in srgb, var(--frame, var(--depth-1)) 12%, var(--depth-1));
 }
-.brand {
+.real .bar {
+  grid-template-columns: minmax(0, max-content) minmax(34px, 1fr) max-content;
+}
+.left,
+.right {
   display: flex;
   align-items: center;
-  gap: 8px;
-  padding-right: 4px;
+  gap: var(--space-1);
+  min-width: 0;
+}
+.right {
+  justify-content: end;
+}
+.icon-button {
+  flex: none;
+}
+.brand {
+  margin: 0 var(--space-2) 0 2px;
+  font-size: 14px;
   font-weight: 650;
   letter-spacing: -0.01em;
 }
 .lab {
-  max-width: 200px;
+  gap: 5px;
 }
-.lab svg {
-  flex: none;
-}
-.time {
-  display: flex;
-  align-items: center;
-  gap: 2px;
-}
-.speed {
-  width: 64px;
-  margin-left: 6px;
-}
-.right {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-  margin-left: auto;
-}
-.health {
-  display: flex;
-  align-items: center;
-  gap: 7px;
-  height: 28px;
-  padding: 0 8px;
-  border-radius: var(--radius);
-  white-space: nowrap;
+.name {
+  max-width: 150px;
+  color: var(--text);
 }
 .limit {
   color: var(--warning);
 }
-.health:hover {
-  background: var(--depth-hover);
-}
-.palette {
+.search {
   display: flex;
   align-items: center;
-  gap: 8px;
-  height: 28px;
-  padding: 0 5px 0 9px;
-  border: 1px solid var(--hairline-strong);
-  border-radius: var(--radius);
-  color: var(--text-third);
-  font-size: var(--size-2);
-}
-.palette:hover {
+  gap: var(--space-2);
+  justify-self: end;
+  width: 100%;
+  max-width: 400px;
+  height: 30px;
+  padding: 0 10px;
+  border-radius: 8px;
   background: var(--depth-hover);
   color: var(--text-second);
+  container-type: inline-size;
 }
-@media (max-width: 1400px) {
-  .debugging .wide,
-  .real .wide {
+.search:hover {
+  color: var(--text);
+}
+.search svg {
+  flex: none;
+}
+.key {
+  margin-left: auto;
+  white-space: nowrap;
+}
+@container (width < 240px) {
+  .key {
     display: none;
   }
 }
-@media (max-width: 1080px) {
+@container (width < 176px) {
+  .search .clip {
+    display: none;
+  }
+}
+@media (max-width: 1300px) {
   .wide {
     display: none;
   }
 }
-@media (max-width: 960px) {
+@media (max-width: 1000px) {
   .bar {
-    gap: var(--space-2);
+    gap: var(--space-1);
   }
-  .brand span,
-  .debugging kbd {
+  .brand {
     display: none;
+  }
+  .name {
+    max-width: 80px;
   }
 }
 </style>

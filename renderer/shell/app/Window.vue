@@ -2,63 +2,34 @@
 import { computed, defineAsyncComponent, ref, useTemplateRef, watchEffect } from 'vue'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import { isPast } from '../../shared/bridge/past.ts'
-import BranchBar from '../../experiments/branch/BranchBar.vue'
+import Toasts from '../../shared/components/Toasts.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
-import { lazyView } from '../../shared/design/view-content.ts'
-import DownloadPrompt from '../downloads/DownloadPrompt.vue'
-import ResumeBanner from '../../learning/exam/ResumeBanner.vue'
-import ContinueBanner from '../../learning/lessons/ContinueBanner.vue'
-import { useBranches } from '../../shared/stores/branches.ts'
-import { useCards } from '../../shared/stores/cards.ts'
-import { useDebugger } from '../../shared/stores/debugger.ts'
-import { useLesson } from '../../shared/stores/lessons.ts'
-import { useReplay } from '../../experiments/rehearsal/replay-store.ts'
-import { rehearseMenu } from '../../shared/stores/rehearsal.ts'
-import Welcome from '../../learning/lessons/Welcome.vue'
-import TimeBanner from '../timeline/TimeBanner.vue'
-import { useTraffic } from '../../experiments/traffic/store.ts'
-import LabBanner from './LabBanner.vue'
-import ConnectionNotice from './ConnectionNotice.vue'
-import { useCommandTable } from '../menu/use-command-table.ts'
 import { provideCommands } from '../../shared/stores/app-commands.ts'
+import { useCards } from '../../shared/stores/cards.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { usePlayer } from '../../shared/stores/player.ts'
-import { useKeepFocus } from './keep-focus.ts'
-import PresentNotice from './PresentNotice.vue'
-import Rail from './Rail.vue'
-import { defaultHeights, useSettings } from '../../shared/stores/settings.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
-import { windowCommands } from './window-commands.ts'
-import Splitter from '../../shared/design/Splitter.vue'
-import { useTerminals } from '../../shared/stores/terminals.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import DownloadPrompt from '../downloads/DownloadPrompt.vue'
+import { useCommandTable } from '../menu/use-command-table.ts'
 import { useTyping } from '../terminal/typing.ts'
-import Toasts from '../../shared/components/Toasts.vue'
+import ConnectionNotice from './ConnectionNotice.vue'
+import { useKeepFocus } from './keep-focus.ts'
+import PictureCaptions from './PictureCaptions.vue'
+import PresentNotice from './PresentNotice.vue'
+import Sidebar from './Sidebar.vue'
+import TerminalDock from './TerminalDock.vue'
 import TopBar from './TopBar.vue'
+import { useArrangement } from './use-arrangement.ts'
 import { availableViews, views } from './views.ts'
-import SettingWarnings from './SettingWarnings.vue'
+import { windowCommands } from './window-commands.ts'
+import WindowDialogs from './WindowDialogs.vue'
+import WindowPanel from './WindowPanel.vue'
 
-const Inspector = lazyView(() => import('../../objects/inspector/Inspector.vue'))
-const SubjectStrip = defineAsyncComponent(() => import('../follow/SubjectStrip.vue'))
-const TerminalPanel = lazyView(() => import('../terminal/TerminalPanel.vue'))
 const LessonPanel = defineAsyncComponent(() => import('../../learning/lessons/LessonPanel.vue'))
-const CardBar = defineAsyncComponent(() => import('../../learning/cards/CardBar.vue'))
-const loadPalette = () => import('./CommandPalette.vue')
-const CommandPalette = defineAsyncComponent(loadPalette)
-const LabsDialog = defineAsyncComponent(() => import('../labs/LabsDialog.vue'))
-const ConnectDialog = defineAsyncComponent(() => import('../remote/ConnectDialog.vue'))
-const RemoteBanner = defineAsyncComponent(() => import('../remote/RemoteBanner.vue'))
-const TrafficStrip = defineAsyncComponent(() => import('../../experiments/traffic/TrafficStrip.vue'))
-const TrafficDialog = defineAsyncComponent(() => import('../../experiments/traffic/TrafficDialog.vue'))
-const RehearseDialog = defineAsyncComponent(() => import('../../experiments/rehearsal/RehearseDialog.vue'))
-const RehearseMenu = defineAsyncComponent(() => import('../../experiments/rehearsal/RehearseMenu.vue'))
-const ReplayBar = defineAsyncComponent(() => import('../../experiments/rehearsal/ReplayBar.vue'))
-const BreakpointBar = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointBar.vue'))
-const BreakpointDialog = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointDialog.vue'))
-const GlossaryTip = defineAsyncComponent(() => import('../glossary/GlossaryTip.vue'))
-const NotesDialog = defineAsyncComponent(() => import('./NotesDialog.vue'))
-const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
+const CardPanel = defineAsyncComponent(() => import('../../learning/cards/CardPanel.vue'))
 
 const navigation = useNavigation()
 const settings = useSettings()
@@ -66,43 +37,17 @@ const components = useComponents()
 const lab = useLab()
 const lesson = useLesson()
 const cards = useCards()
-const branches = useBranches()
-const terminals = useTerminals()
-const traffic = useTraffic()
-const replay = useReplay()
-const debug = useDebugger()
-const player = usePlayer()
 useDiscovery()
 const root = useTemplateRef('root')
 useKeepFocus(() => root.value)
 useCommandTable()
 provideCommands(windowCommands())
-
-const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
+const { hasTerminal, terminalPlace, terminalWidth, isFilled, isGuided } = useArrangement(useTemplateRef('room'))
 useTyping(() => {
   if (!lab.can('terminal') || lab.port === 'closed') return 'none'
   if (!lab.state || lesson.state === undefined) return 'unknown'
   if (!lesson.terminalAllowed) return 'none'
   return settings.terminalOpen ? 'shown' : 'hidden'
-})
-/** When the lab is down, the main view shows recovery actions, which the terminal must not cover. */
-const labIsDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
-const maximised = computed(() => hasTerminal.value && terminals.maximised && !labIsDown.value)
-/** An editor or a pager gets about 20 lines while it is open. */
-const terminalHeight = computed(() => Math.max(settings.terminalHeight, terminals.isEditing ? 420 : 0))
-/**
- * In a short window, the traffic strip and the terminal give way until the view has this height, at which the map is
- * near its full size. Dragging either above its default height takes the difference from the view.
- */
-const viewHeight = computed(() => {
-  const overTerminal = Math.max(0, terminalHeight.value - defaultHeights.terminal)
-  const overTraffic = traffic.exists ? Math.max(0, settings.trafficHeight - defaultHeights.traffic) : 0
-  return Math.max(200, 350 - overTerminal - overTraffic)
-})
-/** An object's picture beside a lesson needs the most room. */
-const sidebarYieldsUpTo = computed(() => {
-  if (lesson.state && navigation.filled) return 1_400
-  return navigation.selection || lesson.state ? 1_000 : 0
 })
 const view = computed(() => availableViews().find((candidate) => candidate.name === navigation.place.view) ?? views[0]!)
 watchEffect(
@@ -121,7 +66,7 @@ watchEffect((onCleanup) => {
   const timer = setTimeout(() => {
     isSettled.value = true
     // The user types as soon as the palette or the menu opens.
-    void loadPalette()
+    void import('./CommandPalette.vue')
     void import('../menu/AppMenu.vue')
   }, backgroundAfterMs)
   onCleanup(() => clearTimeout(timer))
@@ -132,28 +77,9 @@ watchEffect((onCleanup) => {
   <div ref="root" class="window" :class="{ real: lab.remote, writable: lab.remote?.writable }">
     <a class="skip" href="#main" @click.prevent="($refs['main'] as HTMLElement).focus()">Skip to the main view</a>
     <TopBar />
-    <div class="below">
-      <Rail
-        :current="view.name"
-        :counts-problems="isSettled || view.name === 'problems'"
-        :yields-up-to="sidebarYieldsUpTo"
-      />
-      <div class="stage">
-        <RemoteBanner v-if="lab.remote" :remote="lab.remote" />
-        <Welcome v-else-if="lesson.showWelcome && !replay.exists" />
-        <ContinueBanner />
-        <ResumeBanner
-          v-if="lab.state && !lab.remote && lesson.state === null && !cards.round && !replay.exists && !branches.branch"
-        />
-        <ReplayBar v-if="replay.exists" />
-        <BranchBar />
-        <LabBanner />
-        <SettingWarnings />
-        <BreakpointBar v-if="debug.state.hit && !isPast" :hit="debug.state.hit" />
-        <TimeBanner v-else />
-        <SubjectStrip v-if="player.isShown && !maximised" />
-        <div v-show="!maximised" class="upper" :style="{ flexBasis: `${viewHeight}px` }">
-          <main id="main" ref="main" tabindex="-1" :aria-label="view.title">
+    <div class="below" :class="[`terminal-${terminalPlace}`, { guided: isGuided, filled: isFilled }]">
+      <Sidebar :current="view" :counts-problems="isSettled || view.name === 'problems'" />
+          <main v-show="terminalPlace !== 'maximised' && !isFilled" id="main" ref="main" tabindex="-1" :aria-label="view.title">
             <EmptyState
               v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
               :title="`Not connected to ${lab.remote.context} yet`"
@@ -167,60 +93,17 @@ watchEffect((onCleanup) => {
             <PresentNotice v-if="isPast && view.inPast" :text="view.inPast" />
             <ConnectionNotice v-if="view.name !== 'manual'" />
           </main>
-          <aside
-            v-if="navigation.selection"
-            :style="{ width: `${settings.inspectorWidth}px` }"
-            tabindex="-1"
-            aria-label="Inspector"
-          >
-            <Splitter
-              v-model="settings.inspectorWidth"
-              label="Width of the inspector"
-              side="right"
-              :min="300"
-              :max="720"
-            />
-            <Inspector />
-          </aside>
-        </div>
-        <TrafficStrip v-if="traffic.exists" />
+      <PictureCaptions :is-view-shown="terminalPlace !== 'maximised'" />
+      <WindowPanel :is-view-shown="terminalPlace !== 'maximised'" />
+      <TerminalDock v-if="hasTerminal" :place="terminalPlace" :width="terminalWidth" />
+      <div ref="room" class="floating">
         <DownloadPrompt />
-        <CardBar v-if="cards.round" :round="cards.round" />
-        <section
-          v-if="hasTerminal"
-          class="terminal"
-          :class="{ maximised }"
-          :style="{
-            height: `${terminalHeight}px`,
-            minHeight: `min(${Math.min(settings.terminalHeight, 168)}px, 24vh)`,
-          }"
-          aria-label="Terminal"
-        >
-          <Splitter
-            v-if="!maximised"
-            v-model="settings.terminalHeight"
-            label="Height of the terminal"
-            side="bottom"
-            :min="96"
-            :max="640"
-          />
-          <TerminalPanel v-if="lesson.terminalAllowed" />
-          <EmptyState v-else-if="maximised" title="Setting up the cluster" busy />
-        </section>
         <Toasts />
       </div>
-      <LessonPanel v-if="lesson.state && !lesson.state.exam" :state="lesson.state" />
+      <LessonPanel v-if="lesson.state && !lesson.state.exam" class="guide" :state="lesson.state" />
+      <CardPanel v-else-if="cards.round" class="guide" :round="cards.round" />
     </div>
-    <GlossaryTip v-if="isSettled" />
-    <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />
-    <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
-    <ConnectDialog v-if="overlay === 'connect'" />
-    <TrafficDialog v-if="overlay === 'traffic'" />
-    <RehearseDialog v-if="overlay === 'rehearse'" />
-    <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
-    <BreakpointDialog v-if="overlay === 'breakpoints'" />
-    <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
-    <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
+    <WindowDialogs :is-settled="isSettled" />
   </div>
 </template>
 
@@ -251,26 +134,21 @@ watchEffect((onCleanup) => {
   transform: none;
 }
 .below {
-  display: flex;
+  display: grid;
   flex: 1;
+  grid-template:
+    'sidebar picture side panel guide' minmax(0, 1fr)
+    'sidebar captions side panel guide' auto
+    'sidebar bottom bottom panel guide' auto
+    / auto minmax(0, 1fr) auto auto auto;
   min-height: 0;
 }
-/* Positions the toasts, which must not cover a lesson's checks and buttons. */
-.stage {
-  position: relative;
-  display: flex;
-  flex: 1;
-  flex-direction: column;
-  min-width: 0;
-}
-.upper {
-  display: flex;
-  flex: 1;
-  min-height: 0;
+.sidebar {
+  grid-area: sidebar;
 }
 main {
   position: relative;
-  flex: 1;
+  grid-area: picture;
   min-width: 0;
   min-height: 0;
   outline: none !important;
@@ -280,30 +158,46 @@ main:has(> .present-notice) {
   --notice-height: 24px;
   padding-top: var(--notice-height);
 }
-aside {
-  outline: none !important;
-  position: relative;
-  flex: none;
-  max-width: max(min(300px, 52%), 100% - 470px);
-  min-height: 0;
-  background: var(--depth-1);
+.captions {
+  grid-area: captions;
 }
-aside:has(> .filled) {
-  flex: 1;
+.below > .window-panel {
+  grid-area: panel;
+  max-width: max(300px, 100vw - 560px);
+}
+.below > .terminal {
+  grid-area: bottom;
+}
+.terminal-beside > .terminal {
+  grid-area: 1 / side / -1;
+}
+.below > .guide {
+  grid-area: guide;
+  min-height: 0;
+  max-width: 45vw;
+}
+/* A lesson or a card has the full height, and the panel then stands in the picture's place. */
+.below:is(.guided, .filled):not(.terminal-beside, .terminal-maximised) > .window-panel {
+  grid-row: picture;
+}
+.below:is(.guided, .filled):not(.terminal-beside, .terminal-maximised) > :is(.captions, .terminal) {
+  grid-column: picture / panel;
+}
+.guided > .window-panel {
+  max-width: max(260px, (100vw - 460px) / 2);
+}
+.below.filled > .window-panel {
+  grid-column: picture / panel;
+  width: auto;
   max-width: none;
 }
-main:has(+ aside > .filled),
-aside:has(> .filled) > :not(.filled) {
-  display: none;
+.terminal-maximised {
+  grid-template-rows: 0 auto minmax(0, 1fr);
 }
-.terminal {
+/* Over the picture and the terminal, and never over a lesson's checks and buttons. */
+.floating {
   position: relative;
-  flex: 0 1000 auto;
-  max-height: 70%;
-  background: var(--depth-1);
-}
-.maximised {
-  flex: 1;
-  max-height: none;
+  grid-area: 1 / picture / -1 / side;
+  pointer-events: none;
 }
 </style>

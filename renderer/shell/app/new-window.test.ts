@@ -23,6 +23,6 @@ test('a new window lists only nodes and pods, and counts problems later', async 
   await pass(500)
   await pass(2_500)
   expect(lists('secrets')).toBe(true)
-  expect(window.get('#problem-count').text()).toMatch(/^\d+$/)
+  expect(window.get('[aria-label=Problems] [role=img]').text()).toMatch(/^\d+$/)
   window.unmount()
 })

@@ -11,9 +11,15 @@ const tabKeywords: Readonly<Record<string, string>> = {
   metrics: 'charts',
 }
 
+const viewHints: Readonly<Record<string, string>> = {
+  map: 'cluster map',
+  lessons: 'learn',
+  manual: 'help and documentation',
+}
+
 export function viewHint({ name }: View): string {
   const component = componentOfView(name)
-  if (!component) return name === 'manual' ? 'help and documentation' : 'view'
+  if (!component) return viewHints[name] ?? 'view'
   if (component === 'runtime') return 'container runtime dashboard'
   return `${name === 'nodes' ? name : componentDeclarations[component].process} dashboard`
 }

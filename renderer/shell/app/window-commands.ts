@@ -32,7 +32,7 @@ export function windowCommands(): CommandHandlers {
     'file.openFolder': { run: () => chooseAndOpen('folder') },
     'view.palette': { run: () => (overlay.value = overlay.value === 'palette' ? undefined : 'palette') },
     'help.keys': { run: () => (overlay.value = 'shortcuts') },
-    'inspector.close': { when: () => navigation.selection !== undefined, run: navigation.clear },
+    'inspector.close': { when: () => navigation.canGoOut, run: navigation.goOut },
     'inspector.back': { when: () => navigation.canGoBack, run: navigation.back },
     'inspector.forward': { when: () => navigation.canGoForward, run: navigation.forward },
     ...viewCommands(),
@@ -101,6 +101,7 @@ function timeCommands(): CommandHandlers {
   const debug = useDebugger()
   return {
     'time.toggle': { run: time.toggle },
+    'time.timeline': { run: timeline.toggle },
     'time.next': { run: () => timeline.step('next') },
     'time.previous': { run: () => timeline.step('previous') },
     'time.event': { run: () => time.step({ events: 1 }) },
@@ -120,7 +121,8 @@ function terminalCommands(): CommandHandlers {
   return {
     'terminal.new': { run: () => terminals.openAndFocus(defaultTarget) },
     'terminal.newShell': { run: () => terminals.openAndFocus({ kind: 'shell' }) },
-    'terminal.toggle': { run: () => (settings.terminalOpen ? (settings.terminalOpen = false) : terminals.focus()) },
+    'terminal.toggle': { run: () => (terminals.isShown ? (settings.terminalOpen = false) : terminals.focus()) },
+    'terminal.dock': { run: terminals.toggleDock },
     'terminal.maximise': { run: () => terminals.setMaximised(!terminals.maximised) },
     'terminal.leave': { run: leaveOrEnterTerminal },
     'terminal.focus': { run: terminals.focus },

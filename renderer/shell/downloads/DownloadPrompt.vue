@@ -72,14 +72,22 @@ function answer(choice: DownloadAnswer): void {
 
 <style scoped>
 .download-prompt {
+  position: absolute;
+  z-index: 25;
+  top: var(--space-3);
+  left: 50%;
   display: flex;
-  flex: none;
   flex-wrap: wrap;
   align-items: center;
   gap: var(--space-2) var(--space-3);
-  padding: var(--space-2) var(--space-4);
-  border-top: 2px solid var(--accent);
+  width: min(620px, 100% - 24px);
+  padding: var(--space-3) var(--space-4);
+  border: 1px solid var(--accent);
+  border-radius: 12px;
   background: var(--depth-2);
+  box-shadow: var(--shadow-float);
+  translate: -50%;
+  pointer-events: auto;
 }
 .icon {
   flex: none;

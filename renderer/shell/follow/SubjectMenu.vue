@@ -25,7 +25,7 @@ const subject = useSubject()
       <ChevronDown v-if="commands.all.length > 0" :size="13" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent class="dropdown-menu command-menu" align="start" :side-offset="4" :collision-padding="8">
+      <DropdownMenuContent class="dropdown-menu command-menu" side="top" align="start" :side-offset="4" :collision-padding="8">
         <DropdownMenuItem
           v-for="command in commands.all"
           :key="command.id"

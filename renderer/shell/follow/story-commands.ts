@@ -4,7 +4,7 @@ import { usePlayer } from '../../shared/stores/player.ts'
 /** Elsewhere the vertical arrows scroll. */
 const isOnStory = (): boolean =>
   document.activeElement?.matches(
-    'body, main, [aria-label=Following] *, [aria-label=Explanation], [aria-label=Steps] *, [data-part=replay]',
+    'body, main, main > figure, [aria-label=Following] *, [aria-label=Explanation], [aria-label=Steps] *, [data-part=replay]',
   ) ?? true
 
 export function storyCommands(): CommandHandlers {

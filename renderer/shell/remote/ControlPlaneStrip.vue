@@ -30,8 +30,9 @@ const elected = [
 <style scoped>
 .control-plane {
   position: absolute;
-  top: 12px;
-  left: 14px;
+  z-index: 3;
+  top: 8px;
+  left: 16px;
   display: flex;
   gap: var(--space-2);
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Laptop, Maximize2, Minimize2, Plus, SquareTerminal, X } from '@lucide/vue'
+import { Laptop, Maximize2, Minimize2, PanelBottom, PanelRight, Plus, SquareTerminal, X } from '@lucide/vue'
 import { computed, defineAsyncComponent, nextTick, onMounted, useTemplateRef, watch } from 'vue'
 import { commandKeyText } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -39,6 +39,7 @@ const status = computed(() => {
   return { text: `Simulated ${session.target.kind}`, warning: false }
 })
 
+const dockLabel = computed(() => `Dock the terminal ${settings.terminalBeside ? 'below' : 'beside'} the picture`)
 const maximiseKeys = commandKeyText('terminal.maximise')
 const leaveKeys = commandKeyText('terminal.leave')
 
@@ -112,6 +113,15 @@ function move(by: number): void {
       <button
         v-if="!exam"
         class="icon-button"
+        :aria-label="dockLabel"
+        :title="dockLabel"
+        @click="terminals.toggleDock()"
+      >
+        <component :is="settings.terminalBeside ? PanelBottom : PanelRight" :size="15" />
+      </button>
+      <button
+        v-if="!exam"
+        class="icon-button"
         :aria-label="terminals.maximised ? 'Restore the terminal' : 'Maximise the terminal'"
         :title="`${terminals.maximised ? 'Restore' : 'Maximise'} (${maximiseKeys})`"
         @click="terminals.setMaximised(!terminals.maximised)"
@@ -152,7 +162,7 @@ function move(by: number): void {
   display: flex;
   flex: none;
   align-items: center;
-  height: 32px;
+  height: 30px;
   padding: 0 6px;
   container: terminal-bar / inline-size;
 }
@@ -243,6 +253,11 @@ function move(by: number): void {
     flex-basis: 0;
     margin: 0;
     visibility: hidden;
+  }
+}
+@container terminal-bar (width < 720px) {
+  .leave {
+    display: none;
   }
 }
 .warning,

@@ -36,7 +36,7 @@ const terminal = new Terminal({
   allowProposedApi: true,
   cursorBlink: false,
   fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--face-facts') || 'monospace',
-  fontSize: settings.all.terminalFontSize ?? 12.5,
+  fontSize: settings.terminalFontSize,
   lineHeight: 1.2,
   scrollback: 10_000,
   macOptionIsMeta: true,
@@ -114,9 +114,9 @@ watch(
   () => nextTick(() => (terminal.options.theme = terminalTheme())),
 )
 watch(
-  () => settings.all.terminalFontSize,
+  () => settings.terminalFontSize,
   (size) => {
-    terminal.options.fontSize = size ?? 12.5
+    terminal.options.fontSize = size
     refit()
   },
 )

@@ -75,7 +75,7 @@ function onKey(event: KeyboardEvent): void {
       @pointercancel="frozenScale = undefined"
       @blur="frozenScale = undefined"
     />
-    <!-- The banner lists the same marks for the keyboard and screen readers. -->
+    <!-- The list beside it has the same marks for the keyboard and screen readers. -->
     <div class="marks" aria-hidden="true">
       <span
         v-for="(mark, index) in timeline.marks"

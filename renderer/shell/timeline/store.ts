@@ -21,6 +21,9 @@ export const useTimeline = defineStore('timeline', () => {
   /** The changes of a step that the caption has no room for. */
   const moreChanges = shallowRef<readonly string[]>([])
   watch(caption, () => (moreChanges.value = []), { flush: 'sync' })
+  /** Once the user has asked for the timeline, it stays when they return to the present. */
+  const isAskedFor = ref(false)
+  const isShown = computed(() => lab.can('simulation') && time.known && (isAskedFor.value || isPast.value))
   let stepping = false
 
   function seek(at: number | undefined, text = ''): void {
@@ -46,14 +49,20 @@ export const useTimeline = defineStore('timeline', () => {
 
   function step(direction: 'previous' | 'next'): void {
     if (stepping) return
+    isAskedFor.value = true
     stepping = true
     const done = direction === 'next' && !isPast.value ? advance() : seekChange(direction)
     void done.catch((error: unknown) => toasts.failure('Could not step', error)).finally(() => (stepping = false))
+  }
+
+  function toggle(): void {
+    isAskedFor.value = !isShown.value
+    if (!isAskedFor.value) seek(undefined)
   }
 
   watch([() => time.epoch, () => lab.connected, ended], () => seek(undefined))
   watch(from, (earliest) => (viewedAt.value ?? Infinity) < earliest && seek(earliest, 'Oldest recorded state'))
   watch([() => time.present, () => time.paused], () => isPast.value || (caption.value = ''), { flush: 'sync' })
 
-  return { from, marks: computed(() => state.value?.marks ?? []), caption, moreChanges, seek, step }
+  return { from, marks: computed(() => state.value?.marks ?? []), caption, moreChanges, isShown, toggle, seek, step }
 })

@@ -6,6 +6,7 @@ import { button, region, runInPalette } from './branch-story.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab } from '../support/lab-process.ts'
+import { chooseForBranch, shownSide } from '../support/frame.ts'
 
 test("the window shows a branch's kubeconfig, confirms before replacing it, and explains a refusal", async () => {
   const [lab, browser] = await Promise.all([startLab(['--no-open', '--lab', 'mine']), launchBrowser()])
@@ -29,12 +30,12 @@ test("the window shows a branch's kubeconfig, confirms before replacing it, and 
   expect(status).toBe(201)
 
   await runInPalette(page, 'Branch from')
-  await button(bar, 'Kubeconfig').click()
+  await chooseForBranch(page, 'kubeconfig')
   await dialog.getByText('KUBECONFIG').waitFor()
   await page.keyboard.press('Escape')
 
   await button(bar, 'Original').click()
-  await bar.getByText('Original lab.').waitFor()
+  await shownSide(page, 'Original').waitFor()
   const inputs = join(lab.home, 'labs', 'mine', 'recording', 'inputs')
   const at = readFileSync(inputs).indexOf('original-name')
   expect(at).toBeGreaterThan(0)
@@ -49,5 +50,5 @@ test("the window shows a branch's kubeconfig, confirms before replacing it, and 
   await button(dialog, 'Restore “start”').waitFor()
   await button(dialog, 'OK').click()
   await button(bar, 'Branch').click()
-  await bar.getByText('Temporary branch').waitFor()
+  await shownSide(page, 'Branch').waitFor()
 })

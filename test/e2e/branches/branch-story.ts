@@ -5,6 +5,7 @@ import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, root, type LabProcess } from '../support/lab-process.ts'
+import { chooseForBranch, shownSide } from '../support/frame.ts'
 
 export type Scene = 'traffic' | 'rollout' | 'loss' | 'branch' | 'fix' | 'no-loss' | 'compare'
 
@@ -76,7 +77,7 @@ export async function playBranchStory(lab: LabProcess, page: Page, at: (scene: S
   await at('loss')
 
   await button(page, 'Branch before this command').click()
-  await region(page, 'Branch').getByText('Temporary branch').waitFor({ timeout: 90_000 })
+  await shownSide(page, 'Branch').waitFor({ timeout: 90_000 })
   await strip.getByText('No failed requests').waitFor()
   await at('branch')
 
@@ -90,12 +91,12 @@ export async function playBranchStory(lab: LabProcess, page: Page, at: (scene: S
   if (now.original < now.branch) {
     await bridge.call('branch.show', { side: 'original' })
     await skip(bridge, now.branch - now.original)
-    await region(page, 'Branch').getByText('Original lab.').waitFor()
+    await shownSide(page, 'Original').waitFor()
     await button(region(page, 'Branch'), 'Branch').click()
-    await region(page, 'Branch').getByText('Temporary branch').waitFor()
+    await shownSide(page, 'Branch').waitFor()
   }
 
-  await button(region(page, 'Branch'), 'Compare').click()
+  await chooseForBranch(page, 'Compare')
   await region(page, 'Objects').getByText('readinessProbe:').waitFor()
   await at('compare')
 }

@@ -10,6 +10,7 @@ import { button, playBranchStory, region, runInPalette } from './branch-story.ts
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { run, startLab, type LabProcess } from '../support/lab-process.ts'
+import { chooseForBranch, openTimeline, shownSide } from '../support/frame.ts'
 
 let lab: LabProcess
 let browser: Browser
@@ -59,7 +60,7 @@ test('a cancelled replay leaves no branch, and a refusal offers the nearest chec
 
 test('a rollout loses requests; in a branch from before it, with a probe, it loses none', async () => {
   await playBranchStory(lab, page, async (scene) => {
-    if (scene === 'compare') await expectAccessible(page, '.branch-bar, main')
+    if (scene === 'compare') await expectAccessible(page, 'header, main')
   })
   const failed = page.locator('main').getByRole('row', { name: /^Failed/ })
   const [original, branch] = await failed.getByRole('cell').allInnerTexts()
@@ -79,9 +80,9 @@ test('a branch survives a switch of sides and of labs, and can be kept', async (
   await expect(bridge.call('lab.restart', null)).rejects.toThrow('would erase the branch')
   await expect(bridge.call('branch.create', { point: { type: 'now' } })).rejects.toThrow('has a branch already')
   await button(bar(), 'Original').click()
-  await bar().getByText('Original lab.').waitFor()
+  await shownSide(page, 'Original').waitFor()
 
-  await button(bar(), 'Keep…').click()
+  await chooseForBranch(page, 'Keep')
   await dialog().getByLabel('Lab name').fill(state.branch!.original)
   await button(dialog(), 'Keep').click()
   await dialog().getByText('already exists').waitFor()
@@ -96,9 +97,9 @@ test('a branch survives a switch of sides and of labs, and can be kept', async (
 
 test('a branch from the timeline can be discarded, and waits behind a lesson', async () => {
   await page.locator('main .cover').waitFor({ state: 'detached' })
-  await page.getByRole('slider', { name: 'Timeline' }).press('ArrowLeft')
+  await (await openTimeline(page)).press('ArrowLeft')
   await button(page, 'Branch from here').click()
-  await bar().getByText('Temporary branch').waitFor()
+  await shownSide(page, 'Branch').waitFor()
   const { kubeconfigPath } = state.branch!
 
   const { lessons } = await bridge.call('lesson.list', null)
@@ -106,7 +107,7 @@ test('a branch from the timeline can be discarded, and waits behind a lesson', a
   await bar().waitFor({ state: 'detached' })
   await expect(bridge.call('branch.discard', null)).rejects.toThrow('this lab has no branch')
   await bridge.call('lesson.close', null)
-  await bar().getByText('Temporary branch').waitFor()
+  await shownSide(page, 'Branch').waitFor()
 
   await runInPalette(page, 'Discard the branch')
   await button(dialog(), 'Discard').click()

@@ -4,6 +4,7 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+import { openTimeline } from '../support/frame.ts'
 
 let lab: LabProcess
 let browser: Browser
@@ -34,6 +35,7 @@ test('pause, read, step, and look back at a deleted Deployment', async () => {
   const bridge = await connectBridge(lab.facts.window!)
   const skip = () => bridge.call('time.step', { durationMs: 40_000 })
   await button('Pause').click()
+  await openTimeline(page)
   await shown('Reads return the state at this instant')
   await skip()
   await page.locator('.xterm', { hasText: 'root@' }).click()
@@ -42,7 +44,7 @@ test('pause, read, step, and look back at a deleted Deployment', async () => {
   await button('Step to the next change').click()
   await shown('Deployment default/web created')
   await page.locator('main').getByText('0/3').waitFor()
-  await expectAccessible(page, 'header, .banner, main')
+  await expectAccessible(page, 'header, .captions, main')
 
   const { now } = await skip()
   expect(await kubectl('logs deployment/web')).toContain('worker process')
@@ -65,7 +67,7 @@ test('pause, read, step, and look back at a deleted Deployment', async () => {
   await shown('ago, read-only')
   await page.locator('main').getByText('3/3').first().waitFor()
   await button('Heal all').waitFor({ state: 'detached' })
-  await expectAccessible(page, 'header, .banner, main')
+  await expectAccessible(page, 'header, .captions, main')
   await go('graph')
   await button(/^ReplicaSet web.*3\/3 ready/).waitFor()
   await go('objects/pods')

@@ -37,7 +37,7 @@ test.skipIf(!chromiumPath)('the window follows a cluster that is built by hand',
   const drawn = (): Promise<number[]> =>
     Promise.all(['main .process', '[data-wire]'].map((each) => page.locator(each).count()))
 
-  await expect.poll(() => page.getByText('Empty machine', { exact: true }).count(), patiently).toBe(3)
+  await expect.poll(() => page.getByText('Empty machine', { exact: true }).count(), patiently).toBe(2)
   expect(await drawn()).toEqual([0, 0])
   await page.getByRole('button', { name: 'No API server yet' }).waitFor()
   await expectAccessible(page)

@@ -8,6 +8,7 @@ import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
 import { issue, kubeconfigOf, mockApiServer } from '../support/mock-cluster.ts'
 import { dragFiles, dropFiles } from './drop-files.ts'
+import { openTimeline } from '../support/frame.ts'
 
 describe('opening files in a browser', { timeout: 240_000 }, () => {
   let lab: LabProcess
@@ -56,6 +57,7 @@ describe('opening files in a browser', { timeout: 240_000 }, () => {
   })
 
   test('the past is left before anything is applied', async () => {
+    await openTimeline(page)
     await page.getByTitle('Go back to the previous change').click()
     await page.getByRole('region', { name: 'Past state' }).waitFor()
     await dropFiles(page, [nginx])

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
 import { chooseInMenu, soon, terminalOf } from './window-controls.ts'
+import { openView } from '../support/frame.ts'
 
 describe.runIf(hasDesktop)('closing and reopening the desktop app', () => {
   let app: DesktopApp
@@ -30,7 +31,7 @@ describe.runIf(hasDesktop)('closing and reopening the desktop app', () => {
     await terminalOf(app).focus()
     await app.press('ctrl+equal', 'ctrl+plus', 'ctrl+equal', 'ctrl+minus')
     await expect.poll(zoom, soon).toBe(125)
-    await app.page.getByRole('button', { name: 'etcd', exact: true }).first().click()
+    await openView(app.page, 'etcd')
     await app.page.waitForURL(/#\/etcd/)
     await app.press('ctrl+minus')
     await expect.poll(zoom, soon).toBe(110)

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
+import { chooseInMenu } from './window-controls.ts'
 
 describe.runIf(hasDesktop)('the desktop app', () => {
   let app: DesktopApp
@@ -66,16 +67,16 @@ describe.runIf(hasDesktop)('the desktop app', () => {
   test('saves settings and panel sizes', async () => {
     await app.page.getByRole('button', { name: 'Settings' }).click()
     await app.page.getByRole('radiogroup', { name: 'Theme' }).getByText('Dark').click()
-    await app.page.getByRole('button', { name: 'Collapse the sidebar' }).click()
+    await chooseInMenu(app, 'view.sidebar')
     await expect.poll(() => saved('settings.json'), soon).toMatchObject({ theme: 'dark', layout: { railOpen: false } })
-    await app.page.getByRole('button', { name: 'Cluster map', exact: true }).click()
+    await app.page.getByRole('button', { name: 'Map', exact: true }).click()
   })
 
   test('a setting that cannot be saved is reported', async () => {
     const [file, aside] = [join(home, 'settings.json'), join(home, 'settings.aside')]
     renameSync(file, aside)
     mkdirSync(file)
-    await app.page.getByRole('button', { name: 'Expand the sidebar' }).click()
+    await chooseInMenu(app, 'view.sidebar')
     await app.page.getByText('Settings were not saved').waitFor()
     expect(log()).toContain('settings.set failed')
     rmSync(file, { recursive: true })

@@ -137,7 +137,7 @@ test('ending the exam lists the unfinished tasks, and the review explains each p
 
 test('the result can be reopened and exported', async () => {
   await button('Return to your lab').click()
-  await button('Lessons').click()
+  await button('Learn').click()
   await button('Mock exam').click()
   await button('Review Fixture exam').click()
   await button('2. SECRET title').waitFor()

@@ -15,6 +15,7 @@ import { launchBrowser } from '../support/browser.ts'
 import { ExamTerminal } from './exam-client.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
 import { writeLesson } from './undo-lesson.ts'
+import { chooseForBranch } from '../support/frame.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'orrery-e2e-'))
 const folder = writeLesson(join(home, 'lesson'))
@@ -213,11 +214,11 @@ test('the lesson on branches can be followed in the window', async () => {
   expect(traffic.runs.map(({ original, branch }) => [original!.summary.failed > 0, branch!.summary.failed])).toEqual([
     [true, 0],
   ])
-  await button(region(page, 'Branch'), 'Compare').click()
+  await chooseForBranch(page, 'Compare')
   await region(page, 'Objects').getByText('restartedAt').first().waitFor()
   await shot('compare')
 
-  await button(region(page, 'Branch'), 'Keep…').click()
+  await chooseForBranch(page, 'Keep')
   await button(page.getByRole('dialog'), 'Keep').click()
   await region(page, 'Branch').waitFor({ state: 'detached' })
   await button(panel, 'Go back…').click()

@@ -79,7 +79,7 @@ test("a repair's setup and checks leave no user traces", async () => {
   await page.emulateMedia({ colorScheme: 'light' })
   await button(/^\d+\. The shop refuses connections/).click()
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
-  await page.getByRole('main', { name: 'Cluster map' }).waitFor()
+  await page.getByRole('main', { name: 'Map' }).waitFor()
   expect(
     await new Promise((resolve) => bridge.listen('observe.traces', { limit: 9, userOnly: true }, resolve)),
   ).toEqual([])
@@ -116,20 +116,20 @@ test('a restart undoes a wrong fix, and a fix other than the solution passes', a
 })
 
 test('a drill opens by its seed', async () => {
-  await button('Lessons').click()
+  await button('Learn').click()
   await button('Drills').click()
   await page.getByLabel('Seed').fill('7')
   await button('Start the drill').click()
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
   await shows(/namespace\s`\w+/.exec(drill(7).steps[0]!.text)![0].replace(/\s`/, ' '))
-  await button('Lessons').click()
+  await button('Learn').click()
   await button('Drills').click()
   await review('drill', 'main')
 })
 
 test("an author's folder is tested, opened and sanitised", async () => {
   const folder = join(lab.home, 'my lesson')
-  await button('Lessons').click()
+  await button('Learn').click()
   await button('Open a lesson folder').click()
   await page.getByRole('textbox', { name: 'Lesson folder' }).fill(folder)
   await button('Open').click()

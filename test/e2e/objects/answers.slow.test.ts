@@ -7,6 +7,7 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { ask, inspect } from './inspector-page.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
+import { openTimeline } from '../support/frame.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 let lab: LabProcess
@@ -168,7 +169,7 @@ test('why a request was Forbidden', async () => {
 
 test('in the past, answers come from the objects of that time, and say what is missing', async () => {
   await kubectl('delete', 'rolebinding', 'releasers')
-  const track = page.getByRole('slider', { name: 'Timeline' })
+  const track = await openTimeline(page)
   const { width } = (await track.boundingBox())!
   await track.click({ position: { x: width * 0.6, y: 12 } })
   await page.getByText('ago, read-only').waitFor()

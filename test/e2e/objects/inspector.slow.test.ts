@@ -6,6 +6,7 @@ import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
+import { openTimeline } from '../support/frame.ts'
 import { ask, inspect } from './inspector-page.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
 import { issue } from '../support/mock-cluster.ts'
@@ -152,6 +153,7 @@ test('What would deleting it do? The garbage collector agrees, and the past has 
   await expect.poll(existing, soon).toEqual(left)
   await answer.waitFor({ state: 'detached' })
 
+  await openTimeline(page)
   await page.getByTitle(/kubectl delete \(persistentvolumeclaims/).dispatchEvent('click')
   await shows(answer, 'This Deployment and 4 other objects are removed.')
 })

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { lastUsedLab } from '../../../main/lab/last-used.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+import { openView } from '../support/frame.ts'
 
 describe('labs in the window', { timeout: 120_000 }, () => {
   const home = mkdtempSync(join(tmpdir(), 'orrery-läbs '))
@@ -48,7 +49,7 @@ describe('labs in the window', { timeout: 120_000 }, () => {
   })
 
   test('the Cloud view creates a cloud lab and switches to it', async () => {
-    await button('Cloud').click()
+    await openView(page, 'cloud')
     await button('Create a cloud lab').click()
     await page.getByRole('spinbutton', { name: 'Workers' }).fill('1')
     await button('Create and open').click()

@@ -9,7 +9,7 @@ export function layoutFaults(page: Page): Promise<string[]> {
     const shown = (selector: string) =>
       [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility())
 
-    for (const part of shown('.window > *, .below > *, .stage > *, .upper > *')) {
+    for (const part of shown('.window > *, .below > *, .window > header > *')) {
       const { right, bottom } = part.getBoundingClientRect()
       if (right > innerWidth + 1 || bottom > innerHeight + 1) faults.push(`${nameOf(part)} is off the screen`)
     }
@@ -27,7 +27,9 @@ export function layoutFaults(page: Page): Promise<string[]> {
         faults.push(`${nameOf(element)} is cut off: ${size}`)
       else if (
         isTooWide &&
-        element.matches('.dashboard > *, .stage > *, .stage > * > .bar, .terminal .tabs, .lesson > *')
+        element.matches(
+          '.dashboard > *, .window > header, .captions > *, .panel-part, .panel-part > *, .terminal .tabs, .lesson > *',
+        )
       )
         faults.push(`${nameOf(element)} overflows: ${size}`)
     }

@@ -10,6 +10,7 @@ import { button, region, runInPalette, typeCommand } from '../branches/branch-st
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab } from '../support/lab-process.ts'
+import { shownSide } from '../support/frame.ts'
 
 const fixture = join(root, 'main/lab/rehearsal/testing/format-1.orrery-replay')
 let lab, browser, page, bridge
@@ -99,8 +100,8 @@ test('a rehearsal in the window leaves the lab as it is, and its replay loses th
   expect(await lostRequests()).toBe(0)
   await typeCommand(page, 'kubectl get deployment web', 'UP-TO-DATE')
 
-  await button(page, 'Branch from here').click()
-  await page.getByText('Temporary branch').waitFor()
+  await runInPalette(page, 'Branch from here')
+  await shownSide(page, 'Branch').waitFor()
   await expect(bridge.call('branch.keep', { name: 'kept' })).rejects.toThrow('anyone can compute its keys')
   await bridge.call('time.step', { durationMs: 90_000 })
   expect(await lostRequests()).toBe(finding.lost)

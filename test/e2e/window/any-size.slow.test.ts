@@ -5,6 +5,7 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { controlsOn } from '../support/controls.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+import { openTimeline, openView } from '../support/frame.ts'
 
 let lab: LabProcess
 let browser: Browser
@@ -50,9 +51,10 @@ afterAll(async () => {
 })
 
 test('the first screen has few controls, and explains its terms on hover and focus', async () => {
-  expect((await controlsOn(page)).length).toBeLessThanOrEqual(100)
+  expect((await controlsOn(page)).length).toBeLessThanOrEqual(80)
   await button('Explore freely').click()
 
+  await openView(page, 'scheduler')
   const tip = page.getByRole('tooltip')
   const word = page.getByRole('navigation', { name: 'Views' }).getByText('kubelet', { exact: true })
   await expect
@@ -69,6 +71,7 @@ test('the first screen has few controls, and explains its terms on hover and foc
   await page.keyboard.press('Tab')
   await tip.getByText('key-value database').waitFor()
   expect(await button('etcd').getAttribute('aria-describedby')).toBe(await tip.getAttribute('id'))
+  await openView(page, 'map')
 })
 
 test('the map shows namespaces, and opens the rest of its workloads', async () => {
@@ -90,9 +93,10 @@ test('the map shows namespaces, and opens the rest of its workloads', async () =
   expect(await page.getByRole('complementary', { name: 'Inspector' }).count()).toBe(1)
 })
 
-test('at 150 % zoom, tables have rows beside the inspector and under a banner', async () => {
+test('at 150 % zoom, tables have rows beside the inspector and above the timeline', async () => {
   await page.setViewportSize({ width: 853, height: 480 })
   await button('Pause').click()
+  await openTimeline(page)
   for (const view of ['objects/services', 'objects/pods', 'network', 'storage', 'helm']) {
     await go(view)
     await page.waitForTimeout(500)

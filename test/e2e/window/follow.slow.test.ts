@@ -7,6 +7,8 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab } from '../support/lab-process.ts'
 import { walkStory } from './walk-story.ts'
+import { openTimeline, openView, shownSide } from '../support/frame.ts'
+import { viewDeclarations } from '../../../preload/contract/views.ts'
 
 let lab, browser, page, bridge
 const errors = []
@@ -17,11 +19,7 @@ const patience = { timeout: 60_000 }
 const textOf = (locator) => locator.evaluate((element) => element.textContent.replace(/\s+/g, ' '))
 const subjectText = () => textOf(region(page, 'Following').getByRole('button').first())
 const caption = () => textOf(page.locator('main figcaption').first())
-const open = (view) =>
-  page
-    .getByRole('navigation', { name: 'Views' })
-    .getByRole('button', { name: new RegExp(`^${view}`) })
-    .click()
+const open = (title) => openView(page, viewDeclarations.find((view) => view.title === title).name)
 
 async function podsOf(app) {
   const path = `/api/v1/namespaces/default/pods?labelSelector=app=${app}`
@@ -99,7 +97,15 @@ async function followPod() {
 
 test('follows the last change, and then a command from the scrollback', { timeout: 300_000 }, async () => {
   await expect.poll(subjectText, patience).toContain('kubectl create configmap settings')
-  const box = await page.locator('.xterm-rows > div', { hasText: second }).boundingBox()
+  const row = page.locator('.xterm-rows > div', { hasText: second })
+  await page.locator('.xterm').hover()
+  const scrollUp = () =>
+    page.mouse
+      .wheel(0, -40)
+      .then(() => page.waitForTimeout(300))
+      .then(() => row.count())
+  await expect.poll(scrollUp, patience).toBe(1)
+  const box = await row.boundingBox()
   await page.mouse.move(box.x + 350, box.y + box.height / 2)
   await page.locator('.xterm[title]').waitFor()
   await page.mouse.click(box.x + 350, box.y + box.height / 2)
@@ -131,7 +137,7 @@ test('one walk with the right-arrow key passes every component', { timeout: 300_
 test('follows one pod among 150', { timeout: 300_000 }, followPod)
 
 test('a change of view keeps the time', { timeout: 300_000 }, async () => {
-  await page.getByRole('slider', { name: 'Timeline' }).fill('1')
+  await (await openTimeline(page)).fill('1')
   const viewed = () => page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuetext')
   const then = await viewed()
   await open('Scheduler')
@@ -149,7 +155,7 @@ test('shows the same ten minutes later', { timeout: 300_000 }, async () => {
 
 test('shows the same in a branch', { timeout: 300_000 }, async () => {
   await runInPalette(page, 'Branch from here')
-  await button(page, /^Discard/).waitFor({ timeout: 200_000 })
+  await shownSide(page, 'Branch').waitFor({ timeout: 200_000 })
   await expectEverywhere(second, (await podsOf('shop'))[0], /crowd|settings/)
   await followPod()
 })

@@ -95,7 +95,7 @@ describe('Help in the browser', () => {
     await page.getByText('cannot be read as a JSON object').waitFor()
     rmSync(settings)
     mkdirSync(settings)
-    await page.getByRole('button', { name: 'Collapse the sidebar' }).click()
+    await fromPalette('Collapse or expand the sidebar')
     await page.getByText('Settings were not saved').waitFor()
     await fromPalette('Copy diagnostics')
     await page.getByText('Diagnostics copied').waitFor()

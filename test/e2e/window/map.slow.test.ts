@@ -83,13 +83,13 @@ test('explains with one click, and links to the full trace', async () => {
   await page.evaluate(() => (location.hash = '#/map/explain/999999999'))
   await page.getByText('No trace of this command').waitFor()
   await page.keyboard.press('Escape')
-  await button('Service web :80').hover()
+  await button('Service web: 3 of 3 pods ready').hover()
   expect(await page.locator('.pod.lit').count()).toBe(3)
 })
 
 test('shows protocol, identity and messages for the eight paths', async () => {
   await type('kubectl logs deploy/web')
-  const wire = (await page.locator('[data-wire="kube-scheduler@controlplane"]').boundingBox())!
+  const wire = (await page.locator('[data-wire="kube-scheduler@"]').boundingBox())!
   await page.mouse.click(wire.x + wire.width / 2, wire.y + wire.height / 2)
   const panel = page.getByRole('region', { name: 'Connection', exact: true })
   await panel.getByText('Client certificate system:kube-scheduler').waitFor()
@@ -135,19 +135,27 @@ test('draws workloads, revisions, requests and a Service’s endpoints', async (
     .locator('.pod:not(.system)')
     .evaluateAll((pods) => pods.map((pod) => pod.style.getPropertyValue('--workload')))
   expect([colours.length, new Set(colours).size]).toEqual([5, 2])
-  await page.getByRole('img', { name: /^CPU requests: 1(\d00m)? of 4 \([23]\d%\)/ }).waitFor()
   await count('.map .version').toBe(0)
 
-  await button('Service web :80').click()
+  await button('Service web: 3 of 4 pods ready').click()
   await page.getByText('3 ready endpoints, 1 not ready').waitFor()
-  await count('svg.endpoints g.ready').toBe(3)
+  await count('svg.endpoints path.ready').toBe(3)
   await expectAccessible(page)
   await button('Close the inspector').click()
+
+  await type('kubectl get pods -o wide | awk \'$7 ~ /^worker/ && $9 == "0/1" { print "new on", $7 "." }\'')
+  const node = /new on (worker-\d)/.exec(await page.getByText(/new on worker-\d/).innerText())![1]!
+  await button(new RegExp(`^${node}: `)).click()
+  await page.getByRole('img', { name: /^CPU requests: 1(\d00m)? of 4 \([23]\d%\)/ }).waitFor()
+  await button(/^Pod kube-system\/kube-proxy-/).waitFor()
+  await page.keyboard.press('Escape')
+  await page.waitForURL(({ hash }) => hash === '#/map')
+  await count('.pod.system').toBe(0)
   await type('kubectl rollout undo deployment web; kubectl delete pod other')
-  await count('.pod.old, .pod.new, svg.endpoints').toBe(0)
+  await count('.pod.old, .pod.new, svg.endpoints path:not(.ready)').toBe(0)
 })
 
-test('a card opens its dashboard, and its icon the inspector', async () => {
+test('a component opens its dashboard, and its mark the inspector', async () => {
   await button('Scheduler on controlplane').click()
   await page
     .getByRole('complementary', { name: 'Inspector' })
@@ -160,15 +168,15 @@ test('a card opens its dashboard, and its icon the inspector', async () => {
   ]) {
     await button(`Open the ${card} dashboard for ${machine}`).click()
     await page.waitForURL(({ hash }) => hash === `#/${view}?on=${machine}`)
-    await button('Cluster map').click()
+    await button('Map').click()
   }
 })
 
 test('offers scroll buttons when the workloads do not fit', async () => {
-  await button('Service web :80').waitFor()
+  await button(/^Service web: /).waitFor()
   expect(await button('Scroll right').count()).toBe(0)
-  await type('for n in 1 2 3 4 5 6; do kubectl create service clusterip extra-$n --tcp 80; done')
-  await button('Service extra-6 :80').waitFor()
+  await type('for n in 1 2 3 4 5 6 7 8 9; do kubectl create service clusterip extra-$n --tcp 80; done')
+  await button('Service extra-9 :80').waitFor()
   await button('Scroll right').click()
   await expect.poll(() => button('Scroll left').isEnabled(), { timeout: 10_000 }).toBe(true)
 })
@@ -182,7 +190,7 @@ test('injects and heals faults', async () => {
   await button('Faults on worker-2').click()
   await button('Power off').click()
   await page.getByText('worker-2 is powered off').waitFor()
-  await button('kubelet')
+  await button('Components')
     .getByRole('img', { name: /down|degraded/ })
     .waitFor()
   await expectAccessible(page)
@@ -196,7 +204,7 @@ test.each(['--nodes 0', '--cloud', '--spec ha --cloud'])('shows whole titles at 
   const opened = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
   try {
     await opened.goto(other.facts.window!)
-    await opened.locator('.pod').first().waitFor()
+    await opened.locator('.map .agent').first().waitFor()
     expect(await cutTitles(opened)).toEqual([])
     await opened.getByRole('button', { name: 'Connections' }).click()
     await opened.getByText('Default identity').waitFor()

@@ -5,6 +5,7 @@ import { until } from '../../support/until.ts'
 import { axeViolations, outsideTerminal } from '../support/accessibility.ts'
 import { chromiumPath, launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+import { openView } from '../support/frame.ts'
 
 /** The built window against a real lab, in a real browser, served by the Node shell. */
 describe.skipIf(!chromiumPath)('the window', () => {
@@ -46,14 +47,15 @@ describe.skipIf(!chromiumPath)('the window', () => {
     )
   })
 
-  test('its sidebar fits 720 pixels with the tools open', async () => {
+  test('its sidebar leads to every view, and fits 720 pixels', async () => {
     await page.setViewportSize({ width: 1280, height: 720 })
     const sidebar = page.getByRole('navigation', { name: 'Views' })
     expect(await sidebar.getByRole('button', { name: 'Helm' }).count()).toBe(0)
-    await sidebar.getByRole('button', { name: 'Tools' }).click()
-    for (const { name, title } of viewDeclarations)
-      if (name !== 'compare') await sidebar.getByRole('button', { name: title, exact: true }).waitFor()
-    expect(await sidebar.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0)
+    for (const { name, title } of viewDeclarations.filter((view) => view.name !== 'compare').toReversed()) {
+      await openView(page, name)
+      await page.getByRole('main', { name: title, exact: true }).waitFor()
+      expect(await sidebar.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0)
+    }
   })
 
   test('the terminal grows while an editor is open', async () => {
@@ -74,7 +76,7 @@ describe.skipIf(!chromiumPath)('the window', () => {
     await page.getByRole('combobox', { name: 'Search' }).fill(query)
     await page.keyboard.press('Enter')
     await page.getByRole('tab', { name, selected: true }).waitFor()
-    await page.getByRole('button', { name: 'Cluster map', exact: true }).click()
+    await page.getByRole('button', { name: 'Map', exact: true }).click()
   })
 
   test('has no error on the console', () => {

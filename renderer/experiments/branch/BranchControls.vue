@@ -1,0 +1,85 @@
+<script setup lang="ts">
+import { ChevronDown, GitBranch } from '@lucide/vue'
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuLabel,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui'
+import { computed } from 'vue'
+import type { CommandId } from '../../../preload/contract/app-commands.ts'
+import { clockText } from '../../shared/format/time.ts'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import CommandItem from '../../shell/menu/CommandItem.vue'
+
+/** Stands beside the lab's name, and says which side of a branch the window shows. */
+const branches = useBranches()
+const commands = useAppCommands()
+const ids: readonly CommandId[] = ['go.compare', 'branch.kubeconfig', 'branch.keep', 'branch.discard']
+const description = computed(() => {
+  const { branch, inLesson } = branches
+  if (!branch) return ''
+  const fate = inLesson
+    ? 'The checks follow the side that you see, and only that side is kept when you leave.'
+    : `It is discarded when Orrery quits${branch.ofReplay ? '' : ', unless you keep it'}.`
+  const origin = branch.ofReplay ? ' from the replay' : ''
+  return `The branch split${origin} at ${clockText(branch.splitAt)}${branch.label && `, ${branch.label}`}. ${fate}`
+})
+const progress = computed(() => (branches.replay?.time === undefined ? 'Starting' : `Reached ${clockText(branches.replay.time)}`))
+</script>
+
+<template>
+  <section v-if="branches.replay" class="branch" aria-label="Replay">
+    <strong role="status">{{ branches.replay.goingBack ? 'Going back' : 'Making a branch' }}</strong>
+    <progress aria-label="Replay progress" :value="branches.replay.fraction ?? 0" :title="progress" />
+    <button class="button" @click="branches.cancel()">Cancel</button>
+  </section>
+  <section v-else-if="branches.branch" class="branch" aria-label="Branch">
+    <div class="lab-switch" role="group" aria-label="Lab in the window" :title="description">
+      <button class="button" :aria-pressed="branches.branch.shown" @click="branches.show('branch')">
+        <GitBranch :size="13" aria-hidden="true" />Branch
+      </button>
+      <button class="button" :aria-pressed="!branches.branch.shown" @click="branches.show('original')">Original</button>
+    </div>
+    <DropdownMenuRoot :modal="false">
+      <DropdownMenuTrigger class="icon-button" aria-label="Compare, keep or discard" title="Compare, keep or discard">
+        <ChevronDown :size="15" />
+      </DropdownMenuTrigger>
+      <DropdownMenuPortal>
+        <DropdownMenuContent class="dropdown-menu" align="start" :side-offset="6" :collision-padding="8">
+          <DropdownMenuLabel class="description second">{{ description }}</DropdownMenuLabel>
+          <DropdownMenuItem v-for="id in ids" :key="id" :disabled="!commands.isEnabled(id)" @select="commands.run(id)">
+            <CommandItem :id="id" />
+          </DropdownMenuItem>
+        </DropdownMenuContent>
+      </DropdownMenuPortal>
+    </DropdownMenuRoot>
+  </section>
+</template>
+
+<style scoped>
+.branch {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-1);
+  margin-left: var(--space-1);
+  white-space: nowrap;
+}
+.lab-switch svg {
+  margin: 0;
+}
+progress {
+  width: 90px;
+  margin: 0 var(--space-1);
+  accent-color: var(--accent);
+}
+.description {
+  max-width: 320px;
+  padding: var(--space-1) var(--space-2) var(--space-2);
+  overflow-wrap: anywhere;
+}
+</style>

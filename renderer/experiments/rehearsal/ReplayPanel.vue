@@ -1,0 +1,141 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
+import { scenarioTitles } from '../../../preload/contract/rehearsal.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { clockText } from '../../shared/format/time.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useTraffic } from '../traffic/store.ts'
+import { arrangedReplay, dismissedReplay } from './memory.ts'
+import { useReplay } from './replay-store.ts'
+
+const store = useReplay()
+const branches = useBranches()
+const navigation = useNavigation()
+const settings = useSettings()
+const time = useTime()
+const traffic = useTraffic()
+
+/** A branch that is shown has controls of its own, and a lesson hides both. */
+const replay = computed(() => (branches.allowsReplays && !branches.branch?.shown ? store.replay : undefined))
+const isAtMoment = computed(() => time.paused && time.present <= (replay.value?.moment.time ?? 0))
+const warning = computed(() => [replay.value?.moment.difference, replay.value?.warning].join(' ').trim())
+const confirming = ref(false)
+
+watch(
+  () => replay.value?.shown && replay.value.id,
+  (id) => {
+    if (!id || id === arrangedReplay.value) return
+    arrangedReplay.value = id
+    settings.trafficOpen = true
+    showWorkload()
+  },
+  { immediate: true },
+)
+// With several workloads, the results start with the requests that this replay is about.
+watch(
+  () => replay.value?.shown && traffic.runs,
+  (runs) => {
+    if (!runs) return
+    const { namespace, name } = replay.value!.workload
+    const isOwn = (pod: { namespace: string; name: string; version: string }): boolean =>
+      pod.namespace === namespace && (pod.name === name || pod.version.startsWith(`${name} `))
+    traffic.chosenId ??= runs.find(({ total }) => total.pods.some(isOwn))?.run.id
+  },
+  { immediate: true },
+)
+
+function showWorkload(): void {
+  const { namespace, name } = replay.value!.workload
+  navigation.go('graph', namespace, name)
+}
+
+function show(shown: boolean): void {
+  if (replay.value?.shown === shown) return
+  if (shown) showWorkload()
+  else navigation.go('rehearse')
+  call('replay.show', { shown }).catch(reportFailure('The lab was not shown'))
+}
+
+function close(): void {
+  confirming.value = replay.value?.branched === true && !confirming.value
+  if (confirming.value) return
+  if (replay.value?.shown) navigation.go('rehearse')
+  call('replay.close', null).catch(reportFailure('The replay was not closed'))
+}
+
+const cancel = (): void => void call('replay.cancel', null).catch(reportFailure('The replay was not cancelled'))
+</script>
+
+<template>
+  <section v-if="store.opening" class="panel-part panel-card" aria-label="Opening a replay">
+    <h2><span role="status">Opening the replay</span></h2>
+    <progress v-if="store.opening.fraction === undefined" aria-label="Progress" />
+    <progress v-else aria-label="Progress" :value="store.opening.fraction" />
+    <p class="second">{{ store.opening.fraction === undefined ? 'Preparing the run' : 'Running up to the moment' }}</p>
+    <div class="actions"><button class="button" @click="cancel">Cancel</button></div>
+  </section>
+  <div v-else-if="store.failure" class="panel-part panel-card warning" role="alert">
+    <p class="selectable"><strong>The replay was not opened.</strong> {{ asSentence(store.failure) }}</p>
+    <div class="actions"><button class="button" @click="cancel">Dismiss</button></div>
+  </div>
+  <section v-if="replay && !store.opening" class="panel-part" aria-label="Rehearsal replay">
+    <div class="panel-card" :class="{ shown: replay.shown }">
+      <div class="actions">
+        <div class="lab-switch" role="group" aria-label="Lab in the window">
+          <button class="button" :aria-pressed="replay.shown" @click="show(true)">Replay</button>
+          <button class="button" :aria-pressed="!replay.shown" @click="show(false)">Your lab</button>
+        </div>
+        <button v-if="replay.shown && time.paused" class="button" title="Resume (Space)" @click="time.toggle()">
+          Play
+        </button>
+        <button
+          class="button"
+          :class="{ danger: confirming }"
+          title="Discard the replay"
+          @click="close"
+          @blur="confirming = false"
+        >
+          {{ confirming ? 'Close with its branch' : 'Close' }}
+        </button>
+      </div>
+      <p :title="replay.finding?.cause">
+        <strong>{{ scenarioTitles[replay.scenario] }}:</strong> {{ replay.workload.kind }}
+        <span class="fact">{{ replay.workload.name }}</span>, seed {{ replay.seed }}.
+        <span v-if="replay.finding" class="second">Reported over all seeds: {{ replay.finding.title }}</span>
+      </p>
+      <p v-if="replay.shown" class="selectable" role="status">
+        <span v-if="!isAtMoment" class="second">At {{ clockText(replay.moment.time) }}:</span>
+        {{ replay.moment.text }}
+      </p>
+    </div>
+    <div v-if="replay.shown && warning && dismissedReplay !== replay.id" class="panel-card warning" role="alert">
+      <p class="selectable">{{ warning }}</p>
+      <div class="actions"><button class="button" @click="dismissedReplay = replay.id">Dismiss</button></div>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.panel-card {
+  gap: var(--space-2);
+  padding: var(--space-3) var(--space-4);
+}
+.lab-switch {
+  margin-right: auto;
+}
+.shown {
+  background: color-mix(in srgb, var(--traffic-storage) 14%, var(--depth-1));
+}
+.warning {
+  background: color-mix(in srgb, var(--warning) 14%, var(--depth-1));
+}
+progress {
+  width: 100%;
+  accent-color: var(--accent);
+}
+</style>

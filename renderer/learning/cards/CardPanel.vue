@@ -1,0 +1,191 @@
+<script setup lang="ts">
+import { CircleCheck, CircleX, WalletCards, X } from '@lucide/vue'
+import { computed, useTemplateRef, watch } from 'vue'
+import type { RoundState } from '../../../preload/contract/cards.ts'
+import { commandKeyText } from '../../shared/design/keys.ts'
+import { provideCommands } from '../../shared/stores/app-commands.ts'
+import { useCards } from '../../shared/stores/cards.ts'
+import { overlay } from '../../shared/stores/overlay.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { useAnswerPicture } from './answer-picture.ts'
+import CardText from './CardText.vue'
+import { useRemainder } from './round-clock.ts'
+import { useRoundLayout } from './round-layout.ts'
+import { cardCount, inDays } from './text.ts'
+
+const props = defineProps<{ round: RoundState }>()
+const cards = useCards()
+const terminals = useTerminals()
+const mainButton = useTemplateRef('mainButton')
+const remainder = useRemainder(() => props.round)
+useRoundLayout(() => props.round)
+useAnswerPicture(() => props.round)
+
+const result = computed(() => (props.round.phase === 'answered' ? props.round.results.at(-1) : undefined))
+const passedCount = computed(() => props.round.results.filter(({ passed }) => passed).length)
+const action = computed(() => {
+  const { phase, isLast } = props.round
+  if (phase === 'asking') return { title: 'Show the answer', run: cards.giveUp }
+  if (phase === 'answered') return { title: isLast ? 'Finish the round' : 'Next card', run: cards.next }
+  return phase === 'finished' || phase === 'failed' ? { title: 'Return to your lab', run: cards.close } : undefined
+})
+
+// Enter then goes on. Typed text still reaches the terminal.
+watch(
+  () => props.round.phase,
+  (phase) => phase !== 'asking' && !terminals.isEditing && !overlay.value && mainButton.value?.focus(),
+  { flush: 'post' },
+)
+
+provideCommands({
+  'cards.next': { when: () => action.value !== undefined && !overlay.value, run: () => action.value?.run() },
+})
+</script>
+
+<template>
+  <section
+    class="card"
+    :class="{ passed: result?.passed, missed: result?.passed === false }"
+    aria-label="Card"
+    data-instructions
+  >
+    <component :is="result.passed ? CircleCheck : CircleX" v-if="result" class="mark" :size="22" aria-hidden="true" />
+    <WalletCards v-else class="mark" :size="22" aria-hidden="true" />
+    <div class="text" aria-live="polite">
+      <template v-if="result">
+        <p>
+          <strong class="verdict">{{
+            result.passed ? `Passed in ${result.seconds} s` : `Missed after ${result.seconds} s`
+          }}</strong>
+          <CardText class="second" :text="result.goal" />
+        </p>
+        <p>
+          <button class="answer fact" title="Type this answer into the terminal" @click="terminals.type(result.answer)">
+            {{ result.answer }}
+          </button>
+        </p>
+        <p class="second"><CardText :text="result.note" /></p>
+      </template>
+      <template v-else-if="round.card">
+        <p class="goal"><CardText :text="round.card.goal" /></p>
+        <p v-if="round.card.feedback" class="second selectable">Not yet: {{ round.card.feedback }}</p>
+        <p v-else class="second">
+          You are on <span class="fact">controlplane</span>, in the namespace
+          <span class="fact">{{ round.card.namespace }}</span>. Any command that does this passes.
+        </p>
+        <p v-if="round.notice" class="second">{{ round.notice }}</p>
+      </template>
+      <p v-else-if="round.phase === 'finished'" class="goal">
+        You passed {{ passedCount }} of {{ cardCount(round.results.length) }}.
+      </p>
+      <p v-else-if="round.phase === 'failed'" class="goal">The round cannot go on. Your results so far are kept.</p>
+      <p v-else class="goal second">
+        {{ round.phase === 'starting' ? 'Starting a cluster for the cards…' : 'Setting up the next card…' }}
+      </p>
+      <p v-if="round.error" class="error selectable" role="alert">{{ round.error }}</p>
+    </div>
+    <div class="side">
+      <div class="buttons">
+        <button
+          v-if="action"
+          ref="mainButton"
+          class="button"
+          :class="{ primary: round.phase !== 'asking' }"
+          aria-keyshortcuts="Control+Enter Meta+Enter"
+          @click="action.run()"
+        >
+          {{ action.title }}<kbd aria-hidden="true">{{ commandKeyText('cards.next') }}</kbd>
+        </button>
+        <button
+          class="icon-button"
+          aria-label="End the round"
+          title="End the round, and return to your lab"
+          @click="cards.close()"
+        >
+          <X :size="16" />
+        </button>
+      </div>
+      <p v-if="round.card" class="second">
+        <template v-if="result?.dueInDays">Back {{ inDays(result.dueInDays) }}</template>
+        <template v-else>Card {{ round.results.length + (result ? 0 : 1) }}</template>
+        <template v-if="remainder"> · {{ remainder }}</template>
+      </p>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.card {
+  --tone: var(--accent);
+  display: flex;
+  flex-direction: column;
+  gap: var(--space-3);
+  width: 340px;
+  padding: 20px 20px var(--space-3);
+  border-left: 1px solid var(--hairline);
+  background: var(--depth-1);
+}
+.passed {
+  --tone: var(--added);
+}
+.missed {
+  --tone: var(--warning);
+}
+.mark {
+  flex: none;
+  margin-top: 3px;
+  color: var(--tone);
+}
+.text {
+  display: grid;
+  flex: 1;
+  align-content: start;
+  gap: var(--space-3);
+  min-height: 0;
+  overflow: auto;
+  font-size: 14px;
+  overflow-wrap: anywhere;
+}
+.goal {
+  font-size: 17px;
+  line-height: 1.4;
+}
+.verdict {
+  display: block;
+  margin-bottom: var(--space-1);
+  font-size: 17px;
+  color: var(--tone);
+  font-weight: 600;
+}
+.answer {
+  color: var(--text);
+  font-weight: 600;
+  text-align: left;
+}
+.answer:hover {
+  text-decoration: underline;
+}
+.error {
+  color: var(--danger);
+  white-space: pre-wrap;
+}
+.side {
+  display: flex;
+  flex: none;
+  flex-direction: column-reverse;
+  gap: var(--space-2);
+}
+.buttons > .icon-button {
+  margin-left: auto;
+}
+.buttons {
+  display: flex;
+  align-items: center;
+  gap: var(--space-1);
+}
+.button kbd {
+  border-color: transparent;
+  background: none;
+  color: inherit;
+}
+</style>

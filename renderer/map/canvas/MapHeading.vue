@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { ChevronRight } from '@lucide/vue'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import MapNodeName from './MapNodeName.vue'
+import type { MachineInput } from './node-layout.ts'
+import UnscheduledPods from './UnscheduledPods.vue'
+
+/** The map's first line: the control plane's machines or the way back out, and the pods that have no node. */
+defineProps<{
+  /** Those that do not stand among the nodes. */
+  controls: readonly MachineInput[]
+  hasControlPlane: boolean
+  closeUp: string | undefined
+  nodeByName: ReadonlyMap<string, ApiObject>
+  podsOf: (machine: string) => readonly ApiObject[]
+  quiet: boolean
+}>()
+const lab = useLab()
+const navigation = useNavigation()
+const isOff = (machine: string): boolean => lab.machines.some(({ name, poweredOn }) => name === machine && !poweredOn)
+</script>
+
+<template>
+  <div class="heading">
+    <template v-if="closeUp">
+      <button class="out second" data-map-item tabindex="-1" title="Move out (Esc)" @click="navigation.go('map')">
+        Cluster
+      </button>
+      <ChevronRight class="third" :size="14" aria-hidden="true" /><b class="clip">{{ closeUp }}</b>
+    </template>
+    <template v-else-if="hasControlPlane">
+      <b>Control plane</b>
+      <MapNodeName
+        v-for="{ name, absent, agents } in controls"
+        :key="name"
+        class="second"
+        :name="name"
+        :node="nodeByName.get(name)"
+        :pods="podsOf(name)"
+        :off="isOff(name)"
+        :absent="absent && agents.length === 0 ? ['kubelet'] : absent"
+        :quiet="quiet"
+      />
+    </template>
+    <UnscheduledPods v-if="podsOf('').length > 0 && !closeUp" class="waiting" :pods="podsOf('')" />
+  </div>
+</template>
+
+<style scoped>
+/* The map's tools have the right corner. */
+.heading {
+  position: absolute;
+  z-index: 3;
+  inset: 4px var(--tools-width, 0) auto 16px;
+  display: flex;
+  align-items: center;
+  gap: var(--space-1);
+  height: 28px;
+  white-space: nowrap;
+  pointer-events: none;
+}
+.heading > * {
+  pointer-events: auto;
+}
+b,
+.out {
+  font-size: var(--size-4);
+}
+b {
+  font-weight: 600;
+}
+.out {
+  cursor: zoom-out;
+}
+.out:hover {
+  color: var(--text);
+  text-decoration: underline;
+}
+.waiting {
+  margin-left: auto;
+}
+</style>

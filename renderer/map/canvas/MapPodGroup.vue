@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import PodChip from '../../dashboards/picture/PodChip.vue'
+import { isSystem } from '../../shared/api/workloads.ts'
+import PopoverButton from '../../shared/design/PopoverButton.vue'
+import StateMark from '../../shared/design/StateMark.vue'
+import { workloadOfPod } from '../../shared/design/workload-colour.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { place } from './geometry.ts'
+import { podColour } from './pod-colour.ts'
+import { cutName, type PodCell } from './pod-layout.ts'
+import { podKey } from './service-lines.ts'
+import { troubleOf } from './use-node-health.ts'
+import './pod.css'
+
+/** Pods that are too many to draw, with their count. It opens their list. */
+const props = defineProps<{ cell: PodCell; node: string; stale: boolean }>()
+const cluster = useCluster()
+const first = computed(() => props.cell.pods[0])
+const isRest = computed(() => props.cell.style === 'rest')
+const marks = computed(() => props.cell.pods.map((pod) => cluster.health(pod).mark))
+const mark = computed(() => troubleOf(marks.value) ?? marks.value[0]!)
+const workload = computed(() => workloadOfPod(first.value.metadata.name))
+const text = computed(() => {
+  const { pods, rect } = props.cell
+  const count = ` ×${pods.length}`
+  return isRest.value ? `${pods.length} more pods` : cutName(workload.value, rect.width - 34 - count.length * 8) + count
+})
+const title = computed(() => {
+  const count = marks.value.filter((each) => each === mark.value).length
+  return `${props.cell.pods.length} ${isRest.value ? 'more pods' : `pods of ${workload.value}`} on ${props.node}, ${count} ${mark.value}`
+})
+</script>
+
+<template>
+  <div
+    class="group map-cell"
+    :class="[`is-${mark}`, { system: isRest || isSystem(first), stale }]"
+    :style="{ ...place(cell.rect), '--workload': podColour(first) }"
+    :title="title"
+  >
+    <StateMark :mark="mark" :size="11" />
+    <PopoverButton :class="{ name: !isRest }" :text="text" :label="title">
+      <PodChip v-for="pod in cell.pods" :key="pod.metadata.uid" :pod="podKey(pod)" />
+    </PopoverButton>
+  </div>
+</template>
+
+<style scoped>
+.group > span > :deep(button) {
+  color: inherit;
+  text-decoration: none;
+  cursor: pointer;
+}
+.group > span > :deep(button)::after {
+  position: absolute;
+  inset: 0;
+  content: '';
+}
+</style>

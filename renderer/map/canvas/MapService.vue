@@ -1,0 +1,150 @@
+<script setup lang="ts">
+import { Send } from '@lucide/vue'
+import { computed } from 'vue'
+import type { ServiceSpec } from '../../../main/api/generated/types.ts'
+import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
+import { referenceOf, startTraffic } from '../../experiments/traffic/actions.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import StateMark from '../../shared/design/StateMark.vue'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { loadText } from './load.ts'
+import type { MapService } from './use-map-services.ts'
+
+/** A Service under the nodes, with the state of its endpoints and of its traffic. */
+const props = defineProps<{ service: MapService; load: TrafficCounts | undefined; width: number }>()
+const emit = defineEmits<{ point: [isPointed: boolean] }>()
+const cluster = useCluster()
+const lab = useLab()
+const navigation = useNavigation()
+const defaultRate = 10
+
+const reference = computed(() => referenceOf(props.service.target))
+const spec = computed(() => props.service.object?.spec as ServiceSpec | undefined)
+const title = computed(() => {
+  const { kind, namespace, name } = props.service.target
+  return `${kind} ${navigation.foreign(namespace) ? `${namespace}/` : ''}${name}`
+})
+const address = computed(() => {
+  const { externalName, clusterIP, ports } = spec.value ?? {}
+  if (externalName || clusterIP === 'None') return externalName ?? 'headless'
+  return clusterIP && ports?.[0] ? `${clusterIP.includes(':') ? `[${clusterIP}]` : clusterIP}:${ports[0].port}` : ''
+})
+const endpointsText = computed(() => {
+  const { endpoints } = props.service
+  if (!endpoints || spec.value?.externalName) return ''
+  if (endpoints.length === 0) return 'no endpoints'
+  const noun = endpoints.every(({ pod }) => pod) ? 'pod' : 'endpoint'
+  return `${endpoints.filter(({ ready }) => ready).length} of ${endpoints.length} ${noun}${endpoints.length > 1 ? 's' : ''} ready`
+})
+const health = computed(() => props.service.object && cluster.health(props.service.object))
+/** Without a ready endpoint, a Service refuses every connection. */
+const refuses = computed(() => endpointsText.value !== '' && !props.service.endpoints!.some(({ ready }) => ready))
+const isFailing = computed(() => Boolean(props.load?.failed) || health.value?.mark === 'failed')
+const canSend = computed(
+  () =>
+    lab.can('simulation') &&
+    !isPast.value &&
+    !props.load &&
+    !spec.value?.externalName &&
+    spec.value?.ports?.some(({ protocol = 'TCP' }) => protocol === 'TCP'),
+)
+const facts = computed(() => [endpointsText.value, props.load && loadText(props.load)].filter(Boolean).join(' · '))
+const send = (): void =>
+  void startTraffic({ target: props.service.target, rate: defaultRate }).catch(reportFailure('No traffic was sent'))
+</script>
+
+<template>
+  <div class="service" :class="{ refuses, failing: isFailing, chosen: navigation.isSelected(reference) }">
+    <button
+      class="open"
+      data-map-item
+      tabindex="-1"
+      :aria-label="`${title}: ${facts || address}`"
+      :title="health && `${service.target.namespace}/${service.target.name}: ${health.sentence}`"
+      @click="navigation.selectObject(reference)"
+      @pointerenter="emit('point', true)"
+      @focus="emit('point', true)"
+      @pointerleave="emit('point', false)"
+      @blur="emit('point', false)"
+    >
+      <StateMark v-if="isFailing || refuses" :mark="isFailing ? 'failed' : (health?.mark ?? 'pending')" :size="11" />
+      <b class="clip">{{ title }}</b>
+      <span v-if="width >= 700" class="second address">{{ address }}</span>
+      <span class="facts clip">{{ facts }}</span>
+    </button>
+    <button
+      v-if="canSend"
+      class="send"
+      data-map-item
+      tabindex="-1"
+      :aria-label="`Send traffic to ${title}`"
+      :title="`Send ${defaultRate} requests a second, until you stop them`"
+      @click="send"
+    >
+      <Send :size="13" /><template v-if="width >= 520">Send traffic</template>
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.service {
+  position: absolute;
+  z-index: 2;
+  display: flex;
+  border: 1px solid color-mix(in srgb, var(--workload) 80%, transparent);
+  border-radius: 15px;
+  background: color-mix(in srgb, var(--workload) 15%, var(--depth-1));
+  white-space: nowrap;
+}
+.refuses {
+  border: 1px dashed var(--text-third);
+  background: var(--depth-0);
+}
+.failing {
+  border-color: var(--danger);
+  background: var(--danger-quiet);
+}
+.chosen {
+  border-color: var(--accent);
+  box-shadow: 0 0 0 1px var(--accent);
+}
+button {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  padding: 0 14px;
+  border-radius: 14px;
+  cursor: pointer;
+}
+.open {
+  flex: 1;
+  min-width: 0;
+}
+.open .mark {
+  flex: none;
+}
+b {
+  font-size: var(--size-4);
+  font-weight: 600;
+}
+.address {
+  font-family: var(--face-facts);
+}
+.facts {
+  margin-left: auto;
+  color: var(--text-second);
+}
+.send {
+  flex: none;
+  gap: 6px;
+  margin: 2px;
+  padding: 0 12px;
+  background: var(--depth-1);
+}
+.send:hover {
+  color: var(--accent-text);
+}
+</style>

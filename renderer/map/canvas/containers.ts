@@ -1,0 +1,33 @@
+import type { ContainerStatus, PodSpec, PodStatus } from '../../../main/api/generated/types.ts'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+
+export interface MapContainer {
+  readonly key: string
+  /** Its name or, if it has failed, the kubelet's reason. */
+  readonly text: string
+  readonly mark: HealthMark
+  readonly isTrouble: boolean
+}
+
+/** A pod's containers, without the init containers that have finished. `podMark` says whether waiting is a failure. */
+export function containersOf(pod: ApiObject, podMark: HealthMark): MapContainer[] {
+  const { initContainers = [], containers = [] } = (pod.spec ?? {}) as Partial<PodSpec>
+  const { initContainerStatuses = [], containerStatuses = [] } = (pod.status ?? {}) as PodStatus
+  const statuses = new Map([...initContainerStatuses, ...containerStatuses].map((each) => [each.name, each]))
+  const unfinished = initContainers.filter(({ name }) => statuses.get(name)?.state?.terminated?.exitCode !== 0)
+  return [...unfinished, ...containers].map(({ name }) => {
+    const status = statuses.get(name)
+    const mark = markOf(status, podMark)
+    const reason = status?.state?.waiting?.reason ?? status?.state?.terminated?.reason
+    return { key: name, text: (mark === 'failed' && reason) || name, mark, isTrouble: mark === 'failed' }
+  })
+}
+
+function markOf(status: ContainerStatus | undefined, podMark: HealthMark): HealthMark {
+  if (podMark === 'terminating' || podMark === 'unknown') return podMark
+  const { running, waiting, terminated } = status?.state ?? {}
+  if (terminated) return terminated.exitCode === 0 ? 'completed' : 'failed'
+  if (running && status?.ready) return 'running'
+  return podMark === 'failed' && !running && waiting?.reason !== 'PodInitializing' ? 'failed' : 'pending'
+}

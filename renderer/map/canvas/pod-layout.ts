@@ -1,0 +1,62 @@
+import { groupBy } from '../../shared/api/group-by.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { workloadOfPod } from '../../shared/design/workload-colour.ts'
+import { cellOf, clamp, type Rect } from './geometry.ts'
+
+/** `card`: a pod with its containers; `row`: a pod's name; `group`: a workload's pods; `rest`: all that are left. */
+export interface PodCell {
+  readonly style: 'card' | 'row' | 'group' | 'rest'
+  readonly rect: Rect
+  readonly pods: readonly [ApiObject, ...ApiObject[]]
+}
+
+/** A character of a name, in the monospace face at 13 px. */
+export const characterWidth = 7.85
+const styles = {
+  card: { height: 54, gap: { x: 12, y: 8 }, padding: 22 },
+  row: { height: 24, gap: { x: 12, y: 4 }, padding: 34 },
+}
+const widthMin = 116
+/** A pod's containers give way before its name gets fewer px than this. */
+const nameWidthKept = 190
+
+/** The most detailed way to draw the pods that fits: cards, rows, or a row for each workload. */
+export function layOutPods(pods: readonly ApiObject[], area: Rect): PodCell[] {
+  const longest = Math.max(0, ...pods.slice(0, 200).map(({ metadata }) => metadata.name.length))
+  const fit = (style: keyof typeof styles, count: number): Rect[] => {
+    const { height, gap, padding } = styles[style]
+    const across = (width: number): number => Math.floor((area.width + gap.x) / (width + gap.x))
+    const rows = Math.floor((area.height + gap.y) / (height + gap.y))
+    const wanted = clamp(longest * characterWidth + padding, 140, 340)
+    const columns = clamp(Math.max(across(wanted), Math.ceil(count / rows)), 1, Math.max(1, across(widthMin)))
+    const cells = Array.from({ length: Math.min(count, rows * columns) })
+    return cells.map((_, index) => cellOf(area, columns, height, gap, index))
+  }
+  const each = (style: 'card' | 'row', rects: readonly Rect[]): PodCell[] =>
+    pods.map((pod, index) => ({ style, rect: rects[index]!, pods: [pod] }))
+
+  const [cards, rows] = [fit('card', pods.length), fit('row', pods.length)]
+  const nameWidth = Math.min(nameWidthKept, longest * characterWidth + styles.card.padding, rows[0]?.width ?? 0)
+  if (cards.length === pods.length && cards.every(({ width }) => width >= nameWidth)) return each('card', cards)
+  if (rows.length === pods.length) return each('row', rows)
+
+  const groups = [
+    ...groupBy(pods, ({ metadata }) => [`${metadata.namespace}/${workloadOfPod(metadata.name)}`]).values(),
+  ]
+  const rects = fit('row', groups.length)
+  return rects.map((rect, index): PodCell => {
+    const isRest = index === rects.length - 1 && groups.length > rects.length
+    const own = (isRest ? groups.slice(index).flat() : groups[index]!) as [ApiObject, ...ApiObject[]]
+    return { style: isRest ? 'rest' : own.length > 1 ? 'group' : 'row', rect, pods: own }
+  })
+}
+
+/** A name that is too long is cut once, before the end that tells it from its siblings. */
+export function cutName(name: string, width: number): string {
+  const room = Math.floor(width / characterWidth)
+  if (name.length <= room) return name
+  const end = /-[^-]{1,6}$/.exec(name)?.[0] ?? name.slice(-3)
+  const workload = workloadOfPod(name)
+  const kept = Math.max(1, Math.min(room - end.length - 1, workload === name ? Infinity : workload.length))
+  return `${name.slice(0, kept)}…${end}`
+}

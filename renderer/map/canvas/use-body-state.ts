@@ -1,0 +1,86 @@
+import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import { counted } from '../../shared/format/number.ts'
+import { useActivity } from '../../shared/stores/activity.ts'
+import { healthProblem } from '../../shared/stores/api-server-health.ts'
+import { useComponents } from '../../shared/stores/components.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useLeader } from '../../shared/stores/leader.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
+import { componentSummary, leaderElected, summaryTopics } from './component-summary.ts'
+import { componentOfProcess } from './open-dashboard.ts'
+import { hub } from './orbit-layout.ts'
+
+export interface InstanceMark {
+  readonly machine: string
+  readonly mark: HealthMark
+  /** Absent while it simply runs. */
+  readonly state?: string | undefined
+}
+
+export interface BodyState {
+  readonly instances: ComputedRef<readonly InstanceMark[]>
+  /** The instance that needs attention, or else the one that leads. */
+  readonly shown: ComputedRef<InstanceMark>
+  /** Its present state in a few words. */
+  readonly words: ComputedRef<string>
+}
+
+/** A control-plane component with its instances. `quiet` leaves out live figures, as during a story. */
+export function useBodyState(body: {
+  readonly name: string
+  readonly machines: readonly string[]
+  readonly quiet: boolean
+}): BodyState {
+  const activity = useActivity()
+  const components = useComponents()
+  const lab = useLab()
+  const time = useTime()
+  const leader = leaderElected.has(body.name) ? useLeader(body.name) : undefined
+
+  function markOf(machine: string): InstanceMark {
+    const process = lab.process(`${body.name}@${machine}`)
+    const component = body.quiet && !isPast.value ? undefined : componentOfProcess(body.name)
+    const instance = component && components.instancesOf(component).find((each) => each.machine === machine)
+    const problem = process
+      ? (healthProblem(process) ?? (instance?.state === 'running' ? undefined : instance?.summary))
+      : 'not running'
+    if (problem)
+      return lab.isStarting
+        ? { machine, mark: 'pending', state: 'starting' }
+        : { machine, mark: 'failed', state: problem }
+    const isStandby = leader?.value !== undefined && leader.value !== process?.id
+    return isStandby ? { machine, mark: 'completed', state: 'standby' } : { machine, mark: 'running' }
+  }
+  const instances = computed(() => body.machines.map(markOf))
+  const working = computed(() => instances.value.find(({ mark }) => mark === 'running')?.machine)
+  const shown = computed(
+    () =>
+      instances.value.find(({ mark }) => mark === 'failed') ??
+      instances.value.find(({ mark }) => mark === 'running') ??
+      instances.value[0]!,
+  )
+
+  const topic = useTopic(
+    () => (summaryTopics[body.name] && working.value && !lab.isStarting ? `${body.name}@${working.value}` : undefined),
+    summaryTopics[body.name] ?? 'etcd',
+  )
+  // While the clock runs, the summary updates together with the rates, which saves frames.
+  const sampled = shallowRef(topic.value.value)
+  watch(
+    [() => activity.tick, topic.state, () => time.paused && topic.value.value],
+    () => (sampled.value = topic.value.value),
+  )
+
+  const words = computed(() => {
+    const failed = instances.value.filter(({ mark }) => mark === 'failed').length
+    if (failed > 0 && failed < instances.value.length) return `${failed} of ${instances.value.length} failing`
+    if (shown.value.state) return shown.value.state
+    if (body.quiet) return ''
+    if (body.name !== hub) return componentSummary(summaryTopics[body.name], sampled.value) || 'running'
+    return body.machines.length > 1 ? counted(body.machines.length, 'replica') : 'serving'
+  })
+  return { instances, shown, words }
+}

@@ -1,0 +1,90 @@
+import { computed, type ComputedRef } from 'vue'
+import type { EndpointSlice } from '../../../main/api/generated/types.ts'
+import type { TrafficTarget } from '../../../preload/contract/traffic.ts'
+import { referenceOf } from '../../experiments/traffic/actions.ts'
+import { useTraffic } from '../../experiments/traffic/store.ts'
+import { usePath, usePaths } from '../../shared/api/collection.ts'
+import type { ApiObject } from '../../shared/api/object.ts'
+import { isSystem } from '../../shared/api/workloads.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { targetKey } from './load.ts'
+
+export interface Endpoint {
+  readonly address: string
+  readonly ready: boolean
+  /** `namespace/name`. Absent for an address that is no pod's. */
+  readonly pod?: string | undefined
+}
+
+/** A Service, or an Ingress or route that gets traffic. */
+export interface MapService {
+  readonly key: string
+  readonly target: TrafficTarget
+  /** Only a Service has these. */
+  readonly object?: ApiObject | undefined
+  /** From its EndpointSlices, which may differ from its selector. Undefined while they cannot be read. */
+  readonly endpoints?: readonly Endpoint[] | undefined
+}
+
+const slicesPath = (namespace: string): string => `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`
+
+interface Candidate extends Omit<MapService, 'endpoints'> {
+  /** The selected one ranks highest, then those with traffic. */
+  readonly rank: number
+}
+
+/** The user's Services, and whatever else gets traffic. */
+export function useServiceCandidates(): ComputedRef<readonly Candidate[]> {
+  const navigation = useNavigation()
+  const traffic = useTraffic()
+  const services = usePath(() => '/api/v1/services')
+  const isSelected = (target: TrafficTarget): boolean => navigation.isSelected(referenceOf(target))
+  /** A string, so that each second's results do not redraw the Services. */
+  const targeted = computed(() =>
+    JSON.stringify(traffic.runs.flatMap(({ run }) => (run.stoppedAt === undefined ? run.target : []))),
+  )
+  return computed(() => {
+    const targets = new Map((JSON.parse(targeted.value) as TrafficTarget[]).map((each) => [targetKey(each), each]))
+    const own = services.items.value.flatMap((object): Candidate | [] => {
+      const { name, namespace = '' } = object.metadata
+      const target: TrafficTarget = { kind: 'Service', namespace, name }
+      const key = targetKey(target)
+      const rank = Number(targets.delete(key)) + 2 * Number(isSelected(target))
+      return rank > 0 || !isSystem(object) ? { key, target, object, rank } : []
+    })
+    return [...own, ...[...targets].map(([key, target]) => ({ key, target, rank: 1 }))]
+  })
+}
+
+/** As many candidates as have a place, with their endpoints. */
+export function useMapServices(
+  all: ComputedRef<readonly Candidate[]>,
+  places: () => number,
+): ComputedRef<readonly MapService[]> {
+  const chosen = computed(() => {
+    const kept = new Set(all.value.toSorted((a, b) => b.rank - a.rank).slice(0, places()))
+    return all.value.filter((each) => kept.has(each))
+  })
+  const paths = computed(() => [...new Set(chosen.value.map(({ target }) => slicesPath(target.namespace)))].join(' '))
+  const slices = usePaths(() => paths.value.split(' ').filter(Boolean))
+
+  function endpointsOf({ namespace, name }: TrafficTarget): Endpoint[] | undefined {
+    const collection = slices.value.get(slicesPath(namespace))
+    const items = collection?.items.value ?? []
+    if (!collection || collection.state.value === 'loading' || (collection.error.value && items.length === 0))
+      return undefined
+    const endpoints = items
+      .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
+      .flatMap((slice) => (slice as unknown as EndpointSlice).endpoints ?? [])
+      .map(({ addresses: [address = ''], conditions, targetRef }) => ({
+        address,
+        ready: conditions?.ready !== false,
+        pod: targetRef?.kind === 'Pod' ? `${targetRef.namespace ?? namespace}/${targetRef.name}` : undefined,
+      }))
+    // A dual-stack Service lists each pod twice.
+    return [...new Map(endpoints.map((each) => [each.pod ?? each.address, each])).values()]
+  }
+  return computed(() =>
+    chosen.value.map(({ key, target, object }) => ({ key, target, object, endpoints: object && endpointsOf(target) })),
+  )
+}

@@ -1,0 +1,63 @@
+import { computed, type ComputedRef } from 'vue'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { healthMarks } from '../../shared/api/health.ts'
+import type { ApiObject, ObjectReference } from '../../shared/api/object.ts'
+import { counted } from '../../shared/format/number.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+
+export interface NodeFacts {
+  readonly name: string
+  readonly node: ApiObject | undefined
+  readonly pods: readonly ApiObject[]
+  readonly off: boolean
+  /** What has not started on it, where the user installs the cluster. */
+  readonly absent?: readonly string[] | undefined
+}
+
+export interface NodeHealth {
+  readonly mark: HealthMark
+  /** Its own mark or, while that is fine, its worst pod's. */
+  readonly worst: HealthMark
+  /** A machine without a kubelet is not waiting to become a node. */
+  readonly isPlain: boolean
+  readonly label: string
+}
+
+export const nodeReference = (name: string): ObjectReference => ({ group: '', kind: 'Node', namespace: '', name })
+
+/** The worst of some pods' marks that deserves attention. */
+export const troubleOf = (marks: readonly HealthMark[]): HealthMark | undefined =>
+  (['failed', 'pending'] as const).find((mark) => marks.includes(mark))
+
+export function useNodeHealth(facts: NodeFacts): ComputedRef<NodeHealth> {
+  const cluster = useCluster()
+  const lab = useLab()
+  return computed(() => {
+    const { name, node, pods, off, absent } = facts
+    const isPlain = !node && !off && absent?.includes('kubelet') === true
+    const { mark, sentence } = ((): { mark: HealthMark; sentence: string } => {
+      if (off) return { mark: 'failed', sentence: 'The machine is powered off.' }
+      if (isPlain) return { mark: 'unknown', sentence: 'It runs no kubelet, so it is not a node.' }
+      if (lab.remote && cluster.nodesUnknown) return { mark: 'unknown', sentence: 'The node cannot be read.' }
+      if (!node) return { mark: 'pending', sentence: 'Its kubelet has not registered a node yet.' }
+      const own = cluster.health(node)
+      return lab.isStarting && own.mark !== 'running' ? { mark: 'pending', sentence: 'It is starting.' } : own
+    })()
+    const marks = pods.map((pod) => cluster.health(pod).mark)
+    const counts = healthMarks.flatMap((each) => {
+      const count = marks.filter((other) => other === each).length
+      return count > 0 ? `${count} ${each}` : []
+    })
+    const label = [`${name}: ${sentence} ${counted(pods.length, 'pod')}`, ...counts].join(', ')
+    return { mark, worst: mark === 'running' ? (troubleOf(marks) ?? mark) : mark, isPlain, label }
+  })
+}
+
+/** Moves close to a machine, with its Node in the inspector. */
+export function goCloser({ name, node }: Pick<NodeFacts, 'name' | 'node'>): void {
+  const navigation = useNavigation()
+  navigation.go('map', 'node', name)
+  if (node) navigation.selectObject(nodeReference(node.metadata.name))
+}

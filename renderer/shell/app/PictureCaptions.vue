@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent } from 'vue'
+import { componentDeclarations } from '../../../preload/contract/components.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { usePlayer } from '../../shared/stores/player.ts'
+import { useTimeline } from '../timeline/store.ts'
+import LabNotices from './LabNotices.vue'
+
+const RemoteNotices = defineAsyncComponent(() => import('../remote/RemoteNotices.vue'))
+const StoryCaption = defineAsyncComponent(() => import('../follow/StoryCaption.vue'))
+const TimelineCaption = defineAsyncComponent(() => import('../timeline/TimelineCaption.vue'))
+
+/** What stands under the picture. A view that can show a story keeps a line for it, so that a command moves nothing. */
+const props = defineProps<{ isViewShown: boolean }>()
+const lab = useLab()
+const player = usePlayer()
+const timeline = useTimeline()
+const hasStoryLine = computed(() => props.isViewShown && player.hasView && lab.can('simulation'))
+const idleText = computed(() =>
+  player.component
+    ? componentDeclarations[player.component].purpose
+    : 'Run a command, and follow it through the components here.',
+)
+</script>
+
+<template>
+  <div class="captions">
+    <RemoteNotices v-if="lab.remote" :remote="lab.remote" />
+    <LabNotices />
+    <div v-if="hasStoryLine" class="story-line">
+      <StoryCaption v-if="player.isShown" />
+      <p v-else class="idle second clip">{{ idleText }}</p>
+    </div>
+    <TimelineCaption v-if="timeline.isShown" />
+  </div>
+</template>
+
+<style scoped>
+.captions {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-1);
+  padding: 0 var(--space-3);
+}
+.captions:has(*) {
+  padding-bottom: var(--space-1);
+}
+.story-line {
+  height: 32px;
+}
+.idle {
+  line-height: 32px;
+  text-align: center;
+}
+/* A notice takes the place of the line that says least. */
+:deep(.caption-card) ~ .story-line:has(.idle) {
+  display: none;
+}
+</style>

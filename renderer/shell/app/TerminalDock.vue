@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import EmptyState from '../../shared/design/EmptyState.vue'
+import Splitter from '../../shared/design/Splitter.vue'
+import { lazyView } from '../../shared/design/view-content.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import type { TerminalPlace } from './arrangement.ts'
+
+const TerminalPanel = lazyView(() => import('../terminal/TerminalPanel.vue'))
+
+const props = defineProps<{ place: TerminalPlace; width: number }>()
+const lesson = useLesson()
+const settings = useSettings()
+const terminals = useTerminals()
+
+/** Until the user drags it, it has a quarter of the window, and more where the work is typing. */
+const height = computed({
+  get: () => settings.terminalHeight || Math.max(lesson.isPractising ? 228 : 168, Math.round(innerHeight * 0.23)),
+  set: (next) => (settings.terminalHeight = next),
+})
+const size = computed(() => {
+  if (props.place === 'beside') return { width: `${props.width}px` }
+  if (props.place !== 'below') return undefined
+  // An editor or a pager gets about 20 lines while it is open.
+  return { height: terminals.isEditing ? `min(${Math.max(height.value, 420)}px, 62vh)` : `min(${height.value}px, 100vh - 344px)` }
+})
+</script>
+
+<template>
+  <section v-show="place !== 'away'" class="terminal" :style="size" aria-label="Terminal">
+    <Splitter v-if="place === 'below'" v-model="height" label="Height of the terminal" side="bottom" :min="96" :max="640" />
+    <Splitter
+      v-else-if="place === 'beside'"
+      :model-value="width"
+      label="Width of the terminal"
+      side="right"
+      :min="360"
+      :max="1400"
+      @update:model-value="settings.terminalWidth = $event"
+    />
+    <TerminalPanel v-if="lesson.terminalAllowed" />
+    <EmptyState v-else-if="place === 'maximised'" title="Setting up the cluster" busy />
+  </section>
+</template>
+
+<style scoped>
+.terminal {
+  position: relative;
+  min-width: 0;
+  min-height: 96px;
+  background: var(--depth-1);
+}
+</style>

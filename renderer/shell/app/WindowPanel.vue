@@ -1,0 +1,88 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent } from 'vue'
+import { useReplay } from '../../experiments/rehearsal/replay-store.ts'
+import { useTraffic } from '../../experiments/traffic/store.ts'
+import ResumeOffer from '../../learning/exam/ResumeOffer.vue'
+import ContinueOffer from '../../learning/lessons/ContinueOffer.vue'
+import Welcome from '../../learning/lessons/Welcome.vue'
+import { isPast } from '../../shared/bridge/past.ts'
+import { panelSlot } from '../../shared/design/panel-slot.ts'
+import Splitter from '../../shared/design/Splitter.vue'
+import { lazyView } from '../../shared/design/view-content.ts'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useCards } from '../../shared/stores/cards.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+
+const BreakpointPanel = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointPanel.vue'))
+const Inspector = lazyView(() => import('../../objects/inspector/Inspector.vue'))
+const ReplayPanel = defineAsyncComponent(() => import('../../experiments/rehearsal/ReplayPanel.vue'))
+const TrafficPanel = defineAsyncComponent(() => import('../../experiments/traffic/TrafficPanel.vue'))
+
+/** The panel beside the picture. What is open shares its height, and it takes no room while nothing is. */
+defineProps<{ isViewShown: boolean }>()
+const branches = useBranches()
+const cards = useCards()
+const debug = useDebugger()
+const lab = useLab()
+const lesson = useLesson()
+const navigation = useNavigation()
+const replay = useReplay()
+const settings = useSettings()
+const traffic = useTraffic()
+const isOwnLab = computed(
+  () => lab.state && !lab.remote && lesson.state === null && !cards.round && !replay.exists && !branches.branch,
+)
+const setSlot = (element: unknown): void => void (panelSlot.value = element instanceof Element ? element : undefined)
+</script>
+
+<template>
+  <div class="window-panel" :style="{ '--width': `${settings.inspectorWidth}px` }">
+    <Splitter v-model="settings.inspectorWidth" label="Width of the panel" side="right" :min="300" :max="720" />
+    <div class="parts">
+      <Welcome v-if="lesson.showWelcome && !lab.remote && !replay.exists" class="offer" />
+      <ContinueOffer class="offer" />
+      <ResumeOffer v-if="isOwnLab" class="offer" />
+      <ReplayPanel v-if="replay.exists" />
+      <BreakpointPanel v-if="debug.state.hit && !isPast" :hit="debug.state.hit" />
+      <div :ref="setSlot" class="slot" />
+      <TrafficPanel v-if="traffic.exists && settings.trafficOpen" />
+      <aside v-if="navigation.selection" v-show="isViewShown" class="panel-part" tabindex="-1" aria-label="Inspector">
+        <Inspector />
+      </aside>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.window-panel {
+  position: relative;
+  width: var(--width);
+  min-height: 0;
+  background: var(--depth-1);
+}
+.window-panel:not(:has(.panel-part:not([style*='display: none']))) {
+  display: none;
+}
+.parts {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  overflow: hidden auto;
+}
+.slot {
+  display: contents;
+}
+/* An offer waits while the user works in the panel. */
+.parts:has(.panel-part:not(.offer)) :deep(.offer) {
+  display: none;
+}
+aside {
+  flex: 3 1 0;
+  min-height: 280px;
+  outline: none !important;
+}
+</style>

@@ -1,0 +1,55 @@
+import { computed, ref, type ComputedRef, type Ref } from 'vue'
+import { onResize } from '../../shared/design/on-resize.ts'
+import { useCards } from '../../shared/stores/cards.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useSettings } from '../../shared/stores/settings.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
+import { besideWidth, terminalPlace, type TerminalPlace } from './arrangement.ts'
+
+export interface Arrangement {
+  readonly hasTerminal: ComputedRef<boolean>
+  readonly terminalPlace: ComputedRef<TerminalPlace>
+  readonly terminalWidth: ComputedRef<number>
+  /** The inspector has the picture's place. */
+  readonly isFilled: ComputedRef<boolean>
+  /** A lesson or a card stands at the side. */
+  readonly isGuided: ComputedRef<boolean>
+}
+
+/** Where the window's parts stand. `room` is an element as wide as the picture and the terminal together. */
+export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrangement {
+  const cards = useCards()
+  const lab = useLab()
+  const lesson = useLesson()
+  const navigation = useNavigation()
+  const settings = useSettings()
+  const terminals = useTerminals()
+  const roomWidth = ref(Infinity)
+  onResize(
+    () => [room.value],
+    () => (roomWidth.value = room.value?.clientWidth ?? Infinity),
+  )
+
+  const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && lab.can('terminal'))
+  /** The view then shows how to recover, which the terminal must not cover. */
+  const isLabDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
+  const terminalWidth = computed(() => settings.terminalWidth || besideWidth(settings.terminalFontSize))
+  const place = computed(() =>
+    terminalPlace({
+      isShown: hasTerminal.value && terminals.isShown,
+      isMaximised: terminals.maximised && !isLabDown.value,
+      isBeside: settings.terminalBeside && !navigation.filled,
+      width: terminalWidth.value,
+      room: roomWidth.value,
+    }),
+  )
+  return {
+    hasTerminal,
+    terminalPlace: place,
+    terminalWidth,
+    isFilled: computed(() => navigation.filled !== undefined && place.value !== 'maximised'),
+    isGuided: computed(() => Boolean(lesson.state ?? cards.round)),
+  }
+}

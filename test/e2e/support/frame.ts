@@ -1,0 +1,31 @@
+import type { Locator, Page } from 'playwright-core'
+import { destinationTitles, viewDeclarations, type ViewName } from '../../../preload/contract/views.ts'
+
+/** Opens a view by the sidebar: first its destination, then its own entry if it has one. */
+export async function openView(page: Page, name: ViewName): Promise<void> {
+  const { title, destination } = viewDeclarations.find((view) => view.name === name)!
+  const sidebar = page.getByRole('navigation', { name: 'Views' })
+  const click = (label: string): Promise<void> => sidebar.getByRole('button', { name: label, exact: true }).click()
+  const first = viewDeclarations.find((view) => view.destination === destination)!
+  const isListed = (await sidebar.getByRole('button', { name: title, exact: true }).count()) > 0
+  if (destination && !isListed) await click(destinationTitles[destination])
+  if (isListed || destination === 'components' || first.name !== name) await click(title)
+}
+
+/** Shows the timeline, and returns its slider. */
+export async function openTimeline(page: Page): Promise<Locator> {
+  const clock = page.getByRole('button', { name: 'Show or hide the timeline' })
+  if ((await clock.getAttribute('aria-expanded')) !== 'true') await clock.click()
+  const slider = page.getByRole('slider', { name: 'Timeline' })
+  await slider.waitFor()
+  return slider
+}
+
+/** The side of a branch that the window shows. */
+export const shownSide = (page: Page, name: 'Branch' | 'Original'): Locator =>
+  page.getByRole('region', { name: 'Branch', exact: true }).getByRole('button', { name, exact: true, pressed: true })
+
+export async function chooseForBranch(page: Page, item: string): Promise<void> {
+  await page.getByRole('button', { name: 'Compare, keep or discard' }).click()
+  await page.getByRole('menuitem', { name: item }).click()
+}

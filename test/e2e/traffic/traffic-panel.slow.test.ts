@@ -1,0 +1,70 @@
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expectAccessible } from '../support/accessibility.ts'
+import { launchBrowser } from '../support/browser.ts'
+import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+import { openView } from '../support/frame.ts'
+
+let lab: LabProcess
+let browser: Browser
+
+async function kubectl(command: string): Promise<void> {
+  const result = await orrery(['kubectl', ...command.split(' ')], { KUBECONFIG: lab.facts.kubeconfig })
+  expect(result).toMatchObject({ code: 0 })
+}
+
+beforeAll(async () => {
+  ;[lab, browser] = await Promise.all([startLab(['--ephemeral', '--no-open']), launchBrowser()])
+})
+afterAll(async () => {
+  await browser?.close()
+  await lab?.stop()
+})
+
+test('send traffic from the graph, read why requests fail, stop, and maximise the terminal', async () => {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
+  const errors: string[] = []
+  page.on('pageerror', (error) => errors.push(error.message))
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const panel = page.getByRole('region', { name: 'Traffic', exact: true })
+  await kubectl('create service clusterip web --tcp=80')
+  await page.goto(lab.facts.window!)
+  await openView(page, 'graph')
+
+  await button('Send traffic').click()
+  await page.getByRole('spinbutton', { name: 'Requests per second' }).fill('10')
+  await page.getByRole('option', { name: '80' }).waitFor({ state: 'attached' })
+  await expectAccessible(page, '[role=dialog]')
+  await button('Start').click()
+  await panel
+    .getByRole('list', { name: 'Causes of failures' })
+    .getByText(/endpoint/)
+    .first()
+    .waitFor()
+  await button('Problems').getByRole('img').waitFor()
+
+  await kubectl('create deployment web --image=nginx')
+  await panel
+    .getByText(/web rev 1/)
+    .first()
+    .waitFor()
+  await page.locator('main .pod').getByTitle('Successful requests').waitFor()
+  await button('Hide the traffic results').click()
+  await panel.waitFor({ state: 'detached' })
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /Traffic$/ })
+    .click()
+  await button('Stop traffic').click()
+  await button('Send again').waitFor()
+  await expectAccessible(page, 'nav, main, [aria-label=Traffic]')
+  await button('Remove traffic results').click()
+  await panel.waitFor({ state: 'detached' })
+
+  await button('Maximise the terminal').click()
+  await page.locator('main').waitFor({ state: 'hidden' })
+  await page.locator('.xterm').click()
+  await page.keyboard.press('Control+Shift+Enter')
+  await page.locator('main').waitFor()
+  expect(errors).toEqual([])
+})
