@@ -64,6 +64,8 @@ export default defineConfig({
       target: 'chrome130',
       license: { fileName: 'LICENSES.md' },
       minify: true,
+      // The page's policy allows no fonts in data URLs.
+      assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
       rollupOptions: {
         checks,
         input: at('renderer/index.html'),

@@ -41,7 +41,7 @@ defineProps<{ stage: RequestStage; code: number; arrived: boolean; left: boolean
 .name {
   align-self: end;
   padding: 0 2px;
-  line-height: 12px;
+  line-height: 15px;
 }
 .question {
   height: var(--question);

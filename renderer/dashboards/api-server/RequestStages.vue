@@ -85,7 +85,7 @@ const note = computed(() => {
   flex: 1 0 auto;
 }
 .stages {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 .stage,

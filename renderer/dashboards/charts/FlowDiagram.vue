@@ -29,7 +29,7 @@ defineProps<{ label: string; steps: readonly FlowStep[]; loop?: string | undefin
 .flow {
   flex: none;
   padding: 10px var(--space-2);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   text-align: center;
   container-type: inline-size;
 }
@@ -64,7 +64,7 @@ li.skipped {
   color: var(--text-third);
 }
 b {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 .disc {
@@ -131,7 +131,7 @@ li + li::after {
 }
 @container (max-width: 780px) {
   b {
-    font-size: var(--size-1);
+    font-size: var(--size-text);
   }
 }
 @container (max-width: 344px) {

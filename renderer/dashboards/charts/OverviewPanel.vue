@@ -52,7 +52,7 @@ const settings = useSettings()
   width: 100%;
   height: 26px;
   padding: 0 10px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   outline-offset: -3px;
 }
 .toggle:hover {

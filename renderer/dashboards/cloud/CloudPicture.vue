@@ -182,7 +182,7 @@ const tracksIn = (width: number): string =>
   display: flex;
   align-items: center;
   gap: 5px;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .dependency-fault + .note {
   display: none;

@@ -25,6 +25,6 @@ const since = computed(() => Date.parse(lease.value?.acquireTime ?? ''))
 
 <style scoped>
 .lease {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

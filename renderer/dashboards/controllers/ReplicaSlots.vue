@@ -60,7 +60,7 @@ const open = (name: string): void =>
   gap: 3px 8px;
 }
 .fact {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   text-align: right;
 }
 .row {

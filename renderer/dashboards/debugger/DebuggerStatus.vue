@@ -61,7 +61,7 @@ const summary = computed(() => {
   border: 1px solid var(--held);
   border-radius: var(--radius);
   background: var(--held-quiet);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .holds :deep(button) {

@@ -133,7 +133,7 @@ const unknown = { Read: 'What will it look at?', Decided: 'What will it find?', 
 }
 @container main (min-width: 861px) {
   .reason {
-    font-size: var(--size-2);
+    font-size: var(--size-text);
   }
 }
 </style>

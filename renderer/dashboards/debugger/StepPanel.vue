@@ -139,7 +139,7 @@ const stepKey = commandKeyText('time.stepHeld')
   border-top: 1px solid var(--held);
   border-radius: 0 0 var(--radius-large) var(--radius-large);
   background: linear-gradient(var(--held-quiet) 0 0) var(--depth-1);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   line-height: 1.25;
 }
 .step-panel:not(.expanded):has(.report-columns) {

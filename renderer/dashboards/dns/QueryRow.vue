@@ -176,7 +176,7 @@ i {
     justify-content: start;
   }
   .name {
-    font-size: var(--size-1);
+    font-size: var(--size-text);
   }
   .note {
     display: none;

@@ -99,7 +99,7 @@ table {
   width: 100%;
   border-collapse: collapse;
   table-layout: fixed;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 th,
 td {

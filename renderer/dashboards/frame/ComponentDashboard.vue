@@ -174,7 +174,7 @@ h1 {
   align-items: center;
   align-self: center;
   gap: 5px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .bar {
@@ -197,7 +197,7 @@ h1 {
   min-height: calc(2lh + 2px);
   padding: 1px var(--space-3);
   box-shadow: inset 3px 0 var(--accent);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   line-height: 1.3;
   align-content: center;
 }

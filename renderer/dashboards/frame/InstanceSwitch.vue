@@ -44,7 +44,7 @@ const choose = (on: string): void => navigation.adjust({ on, path: [] })
   border: 1px solid var(--hairline);
   border-radius: var(--radius);
   background: var(--depth-1);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .switch button {
   display: flex;
@@ -64,7 +64,7 @@ const choose = (on: string): void => navigation.adjust({ on, path: [] })
   color: var(--text);
 }
 .leader {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 select {

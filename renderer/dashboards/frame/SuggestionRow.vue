@@ -43,8 +43,8 @@ button {
   min-height: 24px;
   padding: 1px var(--space-2);
   border-radius: var(--radius);
-  font-size: var(--size-1);
-  line-height: 14px;
+  font-size: var(--size-text);
+  line-height: 15px;
 }
 button:hover {
   background: var(--depth-2);
@@ -53,7 +53,7 @@ button:hover {
   white-space: nowrap;
 }
 code {
-  line-height: 12px;
+  line-height: 15px;
 }
 @container main (max-width: 860px) {
   code {

@@ -105,7 +105,7 @@ const settings = computed(() => {
 details {
   padding: 5px var(--space-3);
   border-top: 1px solid var(--hairline);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 summary {
@@ -119,7 +119,7 @@ pre {
   padding: var(--space-2);
   border-radius: var(--radius);
   background: var(--depth-0);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   white-space: pre-wrap;
 }
 @container main (max-width: 900px) {

@@ -139,8 +139,8 @@ function powerOn(): void {
   border: 1px solid color-mix(in srgb, var(--danger) 55%, transparent);
   border-radius: var(--radius-large);
   background: color-mix(in srgb, var(--danger) 5%, var(--depth-2));
-  font-size: var(--size-1);
-  line-height: 14px;
+  font-size: var(--size-text);
+  line-height: 15px;
 }
 .what {
   display: flex;
@@ -164,11 +164,11 @@ h2 {
   align-items: center;
   gap: 6px;
   color: var(--danger);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   line-height: 18px;
 }
 .cause {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   line-height: 17px;
 }
 .details {
@@ -207,7 +207,7 @@ h2 {
 }
 h3,
 dt {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 h3 {
@@ -220,8 +220,8 @@ h3 {
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 2;
   overflow: hidden;
-  font-size: var(--size-1);
-  line-height: 13px;
+  font-size: var(--size-text);
+  line-height: 15px;
   overflow-wrap: anywhere;
 }
 .log p:last-child {

@@ -128,7 +128,7 @@ const permissions = computed(() => {
   padding: var(--space-1) var(--space-1) 0;
 }
 table p.third {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .issuer {
   width: 18%;

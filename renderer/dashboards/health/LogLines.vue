@@ -42,7 +42,7 @@ function onScroll(): void {
   border: 1px solid var(--hairline);
   border-radius: var(--radius);
   background: var(--depth-1);
-  font-size: 11.5px;
+  font-size: var(--size-text);
   overflow: auto;
 }
 p {

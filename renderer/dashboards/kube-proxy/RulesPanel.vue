@@ -86,6 +86,6 @@ const columns: readonly DataColumn<ProxyRules>[] = [
 pre {
   margin: 0;
   padding: var(--space-3);
-  font-size: 11.5px;
+  font-size: var(--size-text);
 }
 </style>

@@ -101,7 +101,7 @@ const stages = computed(() =>
   border: 1.5px solid var(--track);
   border-radius: 11px;
   background: var(--track);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   line-height: 18px;
   white-space: nowrap;
 }
@@ -189,7 +189,7 @@ const stages = computed(() =>
     padding: 2px;
   }
   .outcome {
-    font-size: var(--size-1);
+    font-size: var(--size-text);
   }
 }
 </style>

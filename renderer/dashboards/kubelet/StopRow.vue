@@ -148,7 +148,7 @@ const bar = computed(() => {
   border: 1.5px solid var(--accent);
   border-radius: 11px;
   background: var(--depth-chosen);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   line-height: 18px;
 }
 .waiting .station {

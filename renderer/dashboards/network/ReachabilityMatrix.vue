@@ -103,7 +103,7 @@ const note = computed(() =>
 p,
 .scroll {
   padding: var(--space-2) var(--space-3);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .scroll {
   padding-top: 0;
@@ -124,7 +124,7 @@ tbody th {
 }
 small {
   display: block;
-  font: var(--size-1) var(--face-words);
+  font: var(--size-text) var(--face-words);
 }
 button {
   width: 100%;

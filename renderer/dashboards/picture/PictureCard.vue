@@ -90,7 +90,7 @@ figcaption :deep(.button) {
   padding: 0 var(--space-2);
 }
 time {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .badge {
   display: flex;
@@ -101,7 +101,7 @@ time {
   border-radius: 10px;
   background: var(--text-second);
   color: var(--depth-0);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 .last-known {
@@ -123,7 +123,7 @@ time {
   grid-template-columns: minmax(0, 1fr);
   min-height: 100%;
   padding: var(--space-2) var(--space-3);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   line-height: 1.3;
   isolation: isolate;
 }
@@ -149,7 +149,7 @@ time {
 }
 @container main (max-width: 860px) {
   figcaption {
-    font-size: var(--size-2);
+    font-size: var(--size-text);
   }
   time {
     display: none;

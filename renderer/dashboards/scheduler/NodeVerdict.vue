@@ -130,7 +130,7 @@ function drop(event: DragEvent): void {
   grid-template-columns: minmax(0, 1fr) 62px;
   align-items: center;
   gap: 0 6px;
-  line-height: 13px;
+  line-height: 15px;
   white-space: nowrap;
 }
 .rejection {

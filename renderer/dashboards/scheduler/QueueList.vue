@@ -49,12 +49,12 @@ header {
   justify-content: space-between;
 }
 .count {
-  font-size: var(--size-5);
+  font-size: var(--size-heading);
   line-height: 1.1;
 }
 li {
   overflow: hidden;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 button {
   max-width: 100%;

@@ -141,6 +141,6 @@ svg {
 .causes,
 h3,
 p {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

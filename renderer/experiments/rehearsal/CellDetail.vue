@@ -131,7 +131,7 @@ defineExpose({ open })
   overflow-wrap: anywhere;
 }
 h3 {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 h3 span {
@@ -141,7 +141,7 @@ summary {
   cursor: default;
 }
 ol {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   margin: var(--space-1) 0;
 }
 select {

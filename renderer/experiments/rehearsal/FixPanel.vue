@@ -63,7 +63,7 @@ async function edit(): Promise<void> {
 }
 h3 {
   flex: 1;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 pre {

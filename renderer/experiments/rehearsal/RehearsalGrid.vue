@@ -106,7 +106,7 @@ thead th {
   top: 0;
   background: var(--depth-1);
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .workload {
   width: 19%;
@@ -142,6 +142,6 @@ td:focus-visible {
 }
 .small {
   min-height: 1.45em;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -245,6 +245,6 @@ form .sigterm {
 }
 .small {
   min-height: 1.45em;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -110,7 +110,7 @@ function point(event: PointerEvent): void {
   flex-direction: column;
   min-width: 0;
   max-height: 100%;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .row {
   display: grid;
@@ -193,7 +193,7 @@ svg {
 .flags li::before {
   content: '▮' / 'Command:';
   margin-right: 3px;
-  font-size: 9px;
+  font-size: var(--size-text);
 }
 .flags .fault {
   color: var(--danger);

@@ -155,7 +155,7 @@ footer {
   white-space: nowrap;
 }
 h2 {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 header .icon-button {
   flex: none;

@@ -17,6 +17,6 @@ code {
   border-radius: 3px;
   background: var(--depth-hover);
   font-family: var(--face-facts);
-  font-size: 0.94em;
+  font-size: max(var(--size-text), 0.94em);
 }
 </style>

@@ -53,7 +53,7 @@ li p {
 }
 .verdict,
 .due {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .passed {

@@ -62,7 +62,7 @@ const openDocumentation = () => call('lab.openExternal', { url: 'https://kuberne
 }
 .title {
   flex: 1;
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   font-weight: 600;
 }
 .clock {

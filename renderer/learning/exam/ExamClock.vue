@@ -37,7 +37,7 @@ watch(warning, (minutes) => (announcement.value = minutes ? `${counted(minutes, 
   display: flex;
   align-items: center;
   gap: 6px;
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   white-space: nowrap;
 }
 .late {

@@ -155,7 +155,7 @@ li p {
 }
 .detail {
   display: block;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .passed {
   color: var(--added);

@@ -72,7 +72,7 @@ const emit = defineEmits<{ open: [number: number] }>()
 
 <style scoped>
 h1 {
-  font-size: var(--size-6);
+  font-size: var(--size-figure);
 }
 table {
   width: 100%;
@@ -83,7 +83,7 @@ table {
 }
 th {
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 400;
   text-align: left;
 }

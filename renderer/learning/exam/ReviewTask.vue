@@ -82,7 +82,7 @@ section {
 }
 h2 {
   margin-bottom: 6px;
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 .point {
   display: flex;

@@ -78,7 +78,7 @@ nav :deep(button[aria-current]) {
 }
 .weight {
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 400;
 }
 </style>

@@ -78,11 +78,11 @@ async function skipMinute(): Promise<void> {
 }
 h2 {
   flex: 1;
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 h2 span {
   margin-left: var(--space-2);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 400;
 }
 .flag[aria-pressed='true'] {
@@ -117,6 +117,6 @@ h2 span {
 }
 .rule {
   margin-top: var(--space-3);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -101,7 +101,7 @@ async function onClick(event: MouseEvent): Promise<void> {
   margin-bottom: 0;
 }
 .text :deep(:is(h1, h2, h3, h4)) {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 .text :deep(:is(ul, ol)) {
   padding-left: 20px;
@@ -129,7 +129,7 @@ async function onClick(event: MouseEvent): Promise<void> {
   vertical-align: top;
 }
 .text :deep(code) {
-  font: var(--size-2) / 1.5 var(--face-facts);
+  font: var(--size-text) / 1.5 var(--face-facts);
   white-space: pre-wrap;
 }
 .text :deep(:is(button, pre > code)) {

@@ -134,7 +134,7 @@ li .status {
 }
 .status,
 .count {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .count {

@@ -62,7 +62,7 @@ const count = (value: number | undefined): string => (value === undefined ? '–
   gap: var(--space-1);
   padding: var(--space-2) var(--space-4);
   border-bottom: 1px solid var(--hairline);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-variant-numeric: tabular-nums;
 }
 dl {
@@ -72,7 +72,7 @@ dl {
 }
 dd {
   margin: 0;
-  font-size: var(--size-5);
+  font-size: var(--size-heading);
   line-height: 1.3;
   color: var(--text-second);
 }

@@ -188,7 +188,7 @@ header {
   overflow-wrap: anywhere;
 }
 h3 {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   font-weight: 600;
 }
 .body {
@@ -215,7 +215,7 @@ h3 {
 }
 pre {
   margin: 0;
-  font: var(--size-2) / 1.5 var(--face-facts);
+  font: var(--size-text) / 1.5 var(--face-facts);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

@@ -90,7 +90,7 @@ strong {
   font-weight: 600;
 }
 .status {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .status,
 .started {
@@ -105,7 +105,7 @@ strong {
 .facts {
   display: grid;
   grid-template-columns: 60px 84px 52px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .kind,

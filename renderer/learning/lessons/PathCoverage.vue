@@ -91,7 +91,7 @@ li {
   gap: 6px;
   width: 100px;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .full {
   color: var(--added);

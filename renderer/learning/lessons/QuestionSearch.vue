@@ -49,7 +49,7 @@ const shownMax = 5
 }
 .question-results {
   margin-top: var(--space-1);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   padding: 6px;
   border: 1px solid var(--hairline-strong);
   border-radius: var(--radius-large);

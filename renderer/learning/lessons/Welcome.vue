@@ -31,7 +31,7 @@ async function choose(next?: () => unknown): Promise<void> {
 .welcome {
   padding-top: var(--space-5);
   border: 0;
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 .welcome h2 {
   font-size: 22px;

@@ -126,7 +126,7 @@ const labelStyle = computed(() => {
   justify-content: center;
 }
 .title {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   font-weight: 600;
   line-height: 19px;
 }

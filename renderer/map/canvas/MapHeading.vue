@@ -66,7 +66,7 @@ const isOff = (machine: string): boolean => lab.machines.some(({ name, poweredOn
 }
 b,
 .out {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 b {
   font-weight: 600;

@@ -152,7 +152,7 @@ const isLit = ({ pods }: PodCell): boolean => pods.some((pod) => props.highlight
   height: 26px;
 }
 .top :deep(.name) {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   font-weight: 600;
 }
 .top > :nth-child(2):not(.address) {

@@ -127,7 +127,7 @@ button {
   flex: none;
 }
 b {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   font-weight: 600;
 }
 .address {

@@ -55,7 +55,7 @@ function chooseNext(among: readonly string[]): void {
   gap: 6px;
   height: 34px;
   padding: 4px 14px 0;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 input {

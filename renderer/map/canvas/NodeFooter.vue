@@ -54,6 +54,6 @@ const navigation = useNavigation()
   margin-right: auto;
 }
 .button {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 </style>

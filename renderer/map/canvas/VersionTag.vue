@@ -21,7 +21,7 @@ defineProps<{ of: ComponentVersion }>()
   align-items: center;
   gap: 2px;
   color: var(--text-third);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .behind {

@@ -57,13 +57,13 @@ const progress = computed(() =>
   margin: 5px 14px 0;
   padding: 0 5px 0 10px;
   border-radius: var(--radius);
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   line-height: 17px;
   overflow-wrap: anywhere;
 }
 .failing {
   background: var(--danger-quiet);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .failing b {
   color: var(--danger);

@@ -41,7 +41,7 @@ button {
 }
 li {
   color: var(--text-third);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 li + li::before {
   content: '';

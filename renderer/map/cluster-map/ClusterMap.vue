@@ -91,7 +91,7 @@ const highlighted = computed(() => {
 
 <style scoped>
 .button {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .track:has(+ .strip .button + .button) :deep(span) {
   display: none;

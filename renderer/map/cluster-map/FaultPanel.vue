@@ -81,11 +81,11 @@ watch(chosen, () => (peer.value = ''))
   gap: 6px;
   padding: 12px 14px;
   overflow: auto;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 h3 {
   margin-top: 10px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .row {
   display: flex;

@@ -38,13 +38,13 @@ const failures = computed(() =>
   gap: 5px;
   padding-left: 10px;
   border-left: 2px solid var(--danger);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 h3 {
   color: var(--danger);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .error {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 </style>

@@ -79,7 +79,7 @@ select {
 }
 dd {
   margin-bottom: 4px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .row {
   display: flex;
@@ -93,6 +93,6 @@ li {
   margin-bottom: 7px;
   padding-left: 8px;
   border-left: 2px solid;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -66,7 +66,7 @@ const select = (name: string): void => navigation.selectObject({ group: '', kind
   grid-template-columns: minmax(0, 1fr);
   gap: 10px;
   padding: 6px 14px 12px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow: auto;
 }
 li {

@@ -85,10 +85,10 @@ function swatchOf(item: ApiObject): string | undefined {
 }
 .strip .button {
   border-color: transparent;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .strip :deep(.fact) {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .strip .name {
   max-width: 260px;

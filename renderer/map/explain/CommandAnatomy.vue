@@ -35,7 +35,7 @@ const hasSecretWords = computed(() => props.anatomy.parts.some(({ maskedWords })
   padding: var(--space-3) var(--space-4);
   overflow: auto;
   outline-offset: -2px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .main {
   display: grid;

@@ -41,7 +41,7 @@ dl {
   overflow-wrap: anywhere;
 }
 dt {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
   white-space: pre-wrap;
 }
 .program,

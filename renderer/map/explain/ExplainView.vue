@@ -96,8 +96,18 @@ function keydown(event: KeyboardEvent): void {
           <HiddenNotice v-else-if="(step.nearestRule || step.isDiagnosis) && !diagnosis.visible" />
         </div>
         <span v-if="step.offsetMs" class="offset third">after {{ durationText(step.offsetMs) }}</span>
-        <button v-if="isNarrow" class="button" :aria-pressed="panelOpen" @click="panelOpen = !panelOpen">Details</button>
-        <button v-if="isNarrow" class="icon-button" aria-label="Back to the live map" title="Back to the live map (Esc)" @click="player.close()"><X :size="15" /></button>
+        <button v-if="isNarrow" class="button" :aria-pressed="panelOpen" @click="panelOpen = !panelOpen">
+          Details
+        </button>
+        <button
+          v-if="isNarrow"
+          class="icon-button"
+          aria-label="Back to the live map"
+          title="Back to the live map (Esc)"
+          @click="player.close()"
+        >
+          <X :size="15" />
+        </button>
       </div>
     </template>
     <CommandAnatomy
@@ -159,10 +169,10 @@ function keydown(event: KeyboardEvent): void {
 .offset {
   flex: none;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .nearest {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .correction {
   display: block;
@@ -178,7 +188,7 @@ function keydown(event: KeyboardEvent): void {
 .partial {
   padding: 6px 14px 0;
   color: var(--warning);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .caption > button {
   flex: none;

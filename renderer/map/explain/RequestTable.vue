@@ -81,7 +81,7 @@ tbody {
 }
 .under {
   padding: 0 0 3px;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .rejected .status {
   color: var(--danger);

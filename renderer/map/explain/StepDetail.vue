@@ -56,7 +56,7 @@ const hasSecrets = computed(
   border-top: 1px solid var(--hairline);
   overflow: auto;
   outline-offset: -2px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 .object {

@@ -44,7 +44,7 @@ button {
   width: 100%;
   padding: 2px 10px;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   outline-offset: -2px;
 }
 button:hover {
@@ -55,7 +55,7 @@ i {
   width: 18px;
   border: 1px solid var(--hairline-strong);
   border-radius: 50%;
-  font-size: 10px;
+  font-size: var(--size-text);
   font-style: normal;
   line-height: 16px;
   text-align: center;
@@ -65,7 +65,7 @@ i {
 }
 .actor {
   color: var(--text-third);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   text-align: right;
 }
 .done i {

@@ -249,7 +249,7 @@ header {
   min-height: 38px;
   padding: 8px var(--space-3);
   border-bottom: 1px solid var(--hairline);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .scale,
 .row {
@@ -338,12 +338,12 @@ header label {
   gap: 6px;
   min-width: 0;
   margin-left: 6px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .what .where {
   flex: none;
   margin-left: auto;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .fold {
   flex: none;
@@ -370,7 +370,7 @@ header label {
 }
 .lane em {
   position: absolute;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   font-style: normal;
   line-height: 24px;
   white-space: nowrap;
@@ -393,6 +393,6 @@ footer {
   display: flex;
   flex-wrap: wrap;
   gap: 2px 14px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -115,10 +115,10 @@ function toggle(group: TraceGroup): void {
   align-items: baseline;
   justify-content: space-between;
   padding: 0 var(--space-3) 2px;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .title {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 .line {
@@ -127,7 +127,7 @@ function toggle(group: TraceGroup): void {
   overflow-wrap: anywhere;
   width: 100%;
   padding: 2px var(--space-3) 2px calc(var(--space-3) + 8px);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .line > :first-child {
   flex: 1;
@@ -138,7 +138,7 @@ function toggle(group: TraceGroup): void {
 }
 .sum {
   flex: none;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .here {
   background: var(--depth-chosen);
@@ -147,7 +147,7 @@ function toggle(group: TraceGroup): void {
 .secondary {
   padding: 1px var(--space-3) 1px calc(var(--space-3) + 8px);
   color: var(--text-third);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .secondary:hover {
   color: var(--text);
@@ -157,7 +157,7 @@ function toggle(group: TraceGroup): void {
   gap: 5px;
   align-items: center;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .check input {
   accent-color: var(--accent);

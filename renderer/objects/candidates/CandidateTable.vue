@@ -95,7 +95,7 @@ const groups = computed(() => {
   grid-template-columns: minmax(0, 1fr);
   gap: var(--space-1);
   container: candidates / inline-size;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 table,
 thead,
@@ -111,7 +111,7 @@ tr {
   border-bottom: 1px solid var(--hairline);
 }
 th {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   text-align: left;
 }
 .names {

@@ -23,7 +23,7 @@ defineProps<{ text: string }>()
   padding: 0 3px;
   border-radius: 3px;
   background: color-mix(in srgb, var(--text) 9%, transparent);
-  font-size: 0.9em;
+  font-size: max(var(--size-text), 0.9em);
   font-weight: 400;
 }
 </style>

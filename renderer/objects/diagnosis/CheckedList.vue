@@ -20,7 +20,7 @@ defineProps<{ checked: readonly string[]; hasSuspect?: boolean }>()
 <style scoped>
 .checked,
 h3 {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 
 h3 {

@@ -79,7 +79,7 @@ watch(
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr));
   gap: var(--space-3) var(--space-5);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 .wide {
@@ -88,7 +88,7 @@ watch(
 
 h3 {
   margin-bottom: var(--space-1);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 600;
 }
 dl {

@@ -82,7 +82,7 @@ const diffs = computed(() =>
   flex-wrap: wrap;
   align-items: center;
   gap: 6px var(--space-3);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 

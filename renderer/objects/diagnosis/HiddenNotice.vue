@@ -24,6 +24,6 @@ function reveal(event: Event): void {
   flex-wrap: wrap;
   align-items: center;
   gap: var(--space-2);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -78,6 +78,6 @@ const isVictim = computed(() => diagnosis.value && markOf(props.object, diagnosi
 }
 
 .effect {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

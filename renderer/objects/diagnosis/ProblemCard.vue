@@ -114,7 +114,7 @@ const isExpected = computed(() => denials.value.length > 0 && denials.value.ever
   gap: 1px;
 }
 .where {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .chevron {
   margin-top: 2px;
@@ -132,7 +132,7 @@ const isExpected = computed(() => denials.value.length > 0 && denials.value.ever
 .victims {
   display: grid;
   gap: 3px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 
 h3 {
@@ -144,14 +144,14 @@ h3 {
   display: flex;
   align-items: center;
   gap: var(--space-2);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 
 .objects {
   display: flex;
   flex-wrap: wrap;
   gap: var(--space-1);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .objects li {
   display: flex;

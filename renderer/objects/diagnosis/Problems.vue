@@ -150,7 +150,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
 
 summary {
   margin-bottom: var(--space-2);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 
 .problems {

@@ -24,7 +24,7 @@ const limit = ref(pageSize)
 .line {
   padding: 0 var(--space-4);
   color: var(--text-second);
-  font-size: 12px;
+  font-size: var(--size-text);
   white-space: pre-wrap;
 }
 .added {

@@ -171,7 +171,7 @@ onResize(
   align-items: center;
   gap: 5px;
   margin-right: var(--space-3);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 select {
   max-width: 180px;

@@ -122,7 +122,7 @@ function setUnschedulable(unschedulable: boolean): void {
   padding: 0 2px;
   flex: 1 0 auto;
   max-width: 80px;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .row :deep(svg) {
   display: none;

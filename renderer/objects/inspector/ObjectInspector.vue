@@ -161,11 +161,11 @@ watch(
   overflow-wrap: anywhere;
 }
 h1 {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   overflow-wrap: anywhere;
 }
 .long {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .state {
   display: flex;

@@ -116,7 +116,7 @@ function kill(): void {
   padding: 11px var(--space-4) 10px;
 }
 h1 {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 .label {
   min-height: 18px;
@@ -149,7 +149,7 @@ h1 {
   overflow: hidden;
 }
 .small {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .actions {
   display: flex;

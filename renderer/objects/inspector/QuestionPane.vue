@@ -76,7 +76,7 @@ nav {
   flex-wrap: wrap;
   gap: 4px;
   margin-bottom: 10px;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 nav button {
   padding: 2px 8px;
@@ -137,7 +137,7 @@ nav .more {
     top: 0;
     display: grid;
     width: 204px;
-    font-size: var(--size-2);
+    font-size: var(--size-text);
   }
   nav button {
     padding: 4px 8px;

@@ -26,11 +26,11 @@ const text = computed(() => {
   padding: var(--space-3) var(--space-4) 0;
 }
 h2 {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 pre {
   margin: 4px 0 0;
-  font-size: 11.5px;
+  font-size: var(--size-text);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

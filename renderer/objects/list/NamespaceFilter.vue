@@ -56,7 +56,7 @@ const title = computed(() =>
   border-radius: var(--radius);
   background: var(--depth-2);
   box-shadow: var(--shadow-float);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .names {
   max-height: 240px;

@@ -252,7 +252,7 @@ provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
   }
 }
 .badge {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   font-weight: 400;
 }
 .frame {
@@ -295,7 +295,7 @@ provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
   align-items: center;
   gap: 5px;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .check input {
   accent-color: var(--accent);

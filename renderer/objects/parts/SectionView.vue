@@ -85,7 +85,7 @@ function moveFocus(event: KeyboardEvent): void {
 <style scoped>
 .part {
   min-width: 0;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 h2 {
@@ -93,7 +93,7 @@ h2 {
   align-items: center;
   gap: var(--space-2);
   margin-bottom: 5px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 h2 span {
   font-weight: 400;
@@ -132,7 +132,7 @@ table {
   border-collapse: collapse;
 }
 th {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   font-weight: 400;
   text-align: left;
   overflow-wrap: normal;

@@ -61,7 +61,7 @@ function copy(): void {
   align-items: center;
   min-width: 0;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 code {
   min-width: 0;
@@ -73,7 +73,7 @@ code {
 .wrap code {
   flex: 1;
   padding: 4px 0;
-  font-size: 11px;
+  font-size: var(--size-text);
   line-height: 1.35;
   overflow-wrap: anywhere;
 }

@@ -54,7 +54,7 @@ li > button {
 .detail {
   max-height: 120px;
   overflow: auto;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 </style>

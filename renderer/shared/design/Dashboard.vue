@@ -73,11 +73,11 @@ p {
     gap: 0 var(--space-3);
   }
   h1 {
-    font-size: var(--size-4);
+    font-size: var(--size-lead);
   }
   p {
     margin: 0;
-    font-size: var(--size-2);
+    font-size: var(--size-text);
   }
   .content {
     padding-bottom: var(--space-2);

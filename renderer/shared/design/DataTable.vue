@@ -266,14 +266,14 @@ watch(() => props.columns.length, measure)
   position: relative;
   height: 100%;
   overflow: auto;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .ruler {
   position: absolute;
   width: 100ch;
   height: 0;
   overflow: hidden;
-  font: 12px var(--face-facts);
+  font: var(--size-text) var(--face-facts);
   visibility: hidden;
 }
 .table:focus-visible {
@@ -281,7 +281,7 @@ watch(() => props.columns.length, measure)
 }
 .rows {
   position: relative;
-  font: 12px var(--face-facts);
+  font: var(--size-text) var(--face-facts);
 }
 .row {
   display: grid;
@@ -291,7 +291,7 @@ watch(() => props.columns.length, measure)
   padding: 0 var(--space-3);
   border-bottom: 1px solid color-mix(in srgb, var(--hairline) 60%, transparent);
   font-family: var(--face-facts);
-  font-size: 12px;
+  font-size: var(--size-text);
 }
 .checkable .row {
   padding-left: calc(var(--space-3) + 22px);
@@ -329,7 +329,7 @@ input {
 }
 .head button {
   color: var(--text-third);
-  font: 500 var(--size-1) / 28px var(--face-words);
+  font: 500 var(--size-text) / 28px var(--face-words);
   white-space: nowrap;
 }
 .head button:hover {
@@ -343,7 +343,7 @@ input {
   font-family: var(--face-words);
 }
 [role='gridcell'] {
-  font-size: 12px;
+  font-size: var(--size-text);
 }
 .ends {
   display: flex;

@@ -33,7 +33,7 @@ onScopeDispose(() => clearTimeout(timer))
   text-align: center;
 }
 .title {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   font-weight: 600;
 }
 .body {

@@ -40,7 +40,7 @@ h2 {
 }
 .note {
   flex: 1 1 0;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .tools {
   display: flex;

@@ -52,7 +52,7 @@ button:hover {
   max-height: min(320px, 45vh);
   padding: 8px;
   color: var(--text);
-  font: var(--size-2) / 1.45 var(--face-words);
+  font: var(--size-text) / 1.45 var(--face-words);
   overflow-wrap: anywhere;
   text-align: left;
   white-space: normal;

@@ -44,7 +44,7 @@ button {
   position: relative;
   height: 32px;
   color: var(--text-second);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 button:hover {
   color: var(--text);

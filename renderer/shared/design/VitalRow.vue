@@ -39,13 +39,13 @@ defineProps<{
   background: var(--depth-1);
 }
 dd {
-  font-size: var(--size-5);
+  font-size: var(--size-heading);
   line-height: 1.3;
   white-space: nowrap;
 }
 small {
   margin-left: 4px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .alarm {
   color: var(--danger);

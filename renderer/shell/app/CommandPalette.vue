@@ -102,7 +102,7 @@ async function run(entry: PaletteEntry | undefined): Promise<void> {
   border: 0;
   border-bottom: 1px solid var(--hairline);
   background: none;
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
   outline: none;
 }
 .palette-sheet .query::placeholder {
@@ -126,7 +126,7 @@ async function run(entry: PaletteEntry | undefined): Promise<void> {
   background: var(--depth-hover);
 }
 .palette-sheet .hint {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .palette-sheet li[aria-disabled] {
   opacity: 0.5;

@@ -79,7 +79,7 @@ const groups = [...Object.values(others), go]
 }
 .sheet h2 {
   margin-bottom: 4px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .sheet dl > div {
   display: flex;

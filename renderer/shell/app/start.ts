@@ -1,3 +1,5 @@
+import '@fontsource-variable/inter/wght.css'
+import '@fontsource-variable/jetbrains-mono/wght.css'
 import '../../shared/design/tokens.css'
 import '../../shared/design/base.css'
 import { createPinia, disposePinia } from 'pinia'
@@ -17,7 +19,9 @@ export function startWindow(port: FramePort, selector: string): void {
   // The terminal comes first, and can load while the port opens. The view that shows it reports a failure.
   import('../terminal/TerminalPanel.vue').catch(() => {})
   kindsLoading.value = true
-  whenConnected(bridge, () => mount(bridge, selector))
+  // The terminal measures its characters once, when it opens.
+  const faces = ['Inter Variable', 'JetBrains Mono Variable'].map((face) => document.fonts.load(`1em '${face}'`))
+  whenConnected(bridge, () => void Promise.allSettled(faces).then(() => mount(bridge, selector)))
 }
 
 const connectWaitMs = 250

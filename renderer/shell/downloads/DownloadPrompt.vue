@@ -112,7 +112,7 @@ function answer(choice: DownloadAnswer): void {
   font-weight: normal;
 }
 .note {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 .buttons {

@@ -76,7 +76,7 @@ function focusDialog(event: Event): void {
 }
 .file-dialog :is(.button, .field) {
   min-height: 30px;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .file-dialog .button {
   padding: 0 14px;
@@ -85,6 +85,6 @@ function focusDialog(event: Event): void {
   opacity: 0.5;
 }
 .file-dialog .fact {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 </style>

@@ -76,7 +76,7 @@ li + li {
   align-items: center;
   align-self: center;
   gap: 4px;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .toggle {
   margin-left: var(--space-2);
@@ -88,7 +88,7 @@ li + li {
 .message {
   padding: 0 var(--space-3) var(--space-2);
   color: var(--warning);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .rejected {
   color: var(--danger);
@@ -98,7 +98,7 @@ li + li {
   background: var(--depth-0);
 }
 .yaml :deep(.line.fact) {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .yaml p,
 pre {

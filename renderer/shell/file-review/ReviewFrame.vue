@@ -40,6 +40,6 @@ footer {
 .status {
   flex: 1 1 160px;
   color: var(--text-second);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 </style>

@@ -42,7 +42,7 @@ svg {
   color: var(--accent);
 }
 .title {
-  font-size: var(--size-5);
+  font-size: var(--size-heading);
   font-weight: 600;
 }
 </style>

@@ -102,7 +102,7 @@ function keydown(event: KeyboardEvent): void {
   padding: 0 2px 0 4px;
   border-left: 1px solid var(--hairline-strong);
   color: var(--text-third);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   white-space: nowrap;
   cursor: pointer;
 }

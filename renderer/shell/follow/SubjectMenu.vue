@@ -25,7 +25,13 @@ const subject = useSubject()
       <ChevronDown v-if="commands.all.length > 0" :size="13" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent class="dropdown-menu command-menu" side="top" align="start" :side-offset="4" :collision-padding="8">
+      <DropdownMenuContent
+        class="dropdown-menu command-menu"
+        side="top"
+        align="start"
+        :side-offset="4"
+        :collision-padding="8"
+      >
         <DropdownMenuItem
           v-for="command in commands.all"
           :key="command.id"
@@ -74,7 +80,7 @@ b {
   max-width: min(640px, 90vw);
   max-height: min(360px, var(--reka-dropdown-menu-content-available-height));
   overflow: auto;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .command-menu .third {
   flex: none;

@@ -107,7 +107,7 @@ onScopeDispose(() => {
   border-radius: var(--radius);
   background: var(--depth-2);
   box-shadow: var(--shadow-float);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   pointer-events: none;
 }
 </style>

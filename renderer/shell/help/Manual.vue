@@ -152,7 +152,7 @@ li {
   overflow-wrap: anywhere;
 }
 li a {
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 mark {
   border-radius: 2px;

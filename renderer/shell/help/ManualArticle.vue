@@ -58,15 +58,15 @@ article :deep([data-anchor]) {
   scroll-margin-top: var(--space-5);
 }
 article :deep(h1) {
-  font-size: var(--size-6);
+  font-size: var(--size-figure);
 }
 article :deep(h2) {
   margin: var(--space-5) 0 var(--space-2);
-  font-size: var(--size-5);
+  font-size: var(--size-heading);
 }
 article :deep(:is(h3, h4)) {
   margin: var(--space-4) 0 var(--space-2);
-  font-size: var(--size-4);
+  font-size: var(--size-lead);
 }
 article :deep(:is(ul, ol)) {
   padding-left: 22px;
@@ -87,7 +87,7 @@ article :deep(blockquote) {
 article :deep(table) {
   width: 100%;
   border-collapse: collapse;
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 article :deep(:is(td, th)) {
   padding: 5px var(--space-3) 5px 0;
@@ -101,7 +101,7 @@ article :deep(code) {
   padding: 1px 4px;
   border-radius: 4px;
   background: var(--depth-2);
-  font: 0.9em var(--face-facts);
+  font: max(var(--size-text), 0.9em) var(--face-facts);
   font-variant-ligatures: none;
 }
 article :deep(.code) {

@@ -135,7 +135,7 @@ section {
   flex: 1;
 }
 small {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 p {
   width: 100%;

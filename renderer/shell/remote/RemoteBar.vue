@@ -79,7 +79,7 @@ strong {
   border-radius: var(--radius);
   background: var(--frame);
   color: var(--on-accent);
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   white-space: nowrap;
 }
 .context {

@@ -37,7 +37,6 @@ const terminal = new Terminal({
   cursorBlink: false,
   fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--face-facts') || 'monospace',
   fontSize: settings.terminalFontSize,
-  lineHeight: 1.2,
   scrollback: 10_000,
   macOptionIsMeta: true,
   screenReaderMode: settings.all.terminalScreenReader === true,

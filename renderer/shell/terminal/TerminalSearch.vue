@@ -66,7 +66,7 @@ input {
 }
 span {
   min-width: 76px;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
   text-align: center;
 }
 </style>

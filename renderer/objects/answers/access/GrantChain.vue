@@ -109,7 +109,7 @@ dd button {
     content: '→' / '';
     top: 6px;
     left: 8px;
-    font-size: var(--size-4);
+    font-size: var(--size-lead);
   }
 }
 </style>

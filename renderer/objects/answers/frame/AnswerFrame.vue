@@ -27,14 +27,14 @@ const diagnosis = useDiagnosisVisibility()
 
 <style scoped>
 .verdict {
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .verdict svg {
   margin-right: 6px;
 }
 @container answer (min-width: 640px) {
   .verdict {
-    font-size: var(--size-4);
+    font-size: var(--size-lead);
   }
 }
 </style>

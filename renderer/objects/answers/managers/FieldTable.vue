@@ -118,7 +118,7 @@ table {
   width: 100%;
   border-collapse: collapse;
   table-layout: fixed;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   overflow-wrap: anywhere;
 }
 tr {

@@ -151,6 +151,6 @@ select,
 }
 .diff :deep(.line) {
   padding: 0 var(--space-2);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 </style>

@@ -211,7 +211,7 @@ const gaps = computed(() => [
   color: var(--text-third);
 }
 .steps b {
-  font-size: var(--size-5);
+  font-size: var(--size-heading);
 }
 @container answer (min-width: 640px) {
   .halves {

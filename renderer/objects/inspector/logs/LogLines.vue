@@ -89,7 +89,7 @@ watch(
   border: 1px solid var(--hairline);
   border-radius: var(--radius);
   background: var(--depth-0);
-  font-size: 11.5px;
+  font-size: var(--size-text);
   line-height: 1.5;
   overflow: auto;
   overflow-wrap: anywhere;

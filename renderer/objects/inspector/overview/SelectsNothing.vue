@@ -37,6 +37,6 @@ section {
 }
 section,
 h2 {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 </style>

@@ -45,7 +45,7 @@ function start(next: number): void {
 
 <style scoped>
 h2 {
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 form {
   display: flex;

@@ -135,7 +135,7 @@ watchPostEffect((onCleanup) => {
   border: 1px solid var(--hairline);
   border-radius: var(--radius-large);
   outline: none;
-  font-size: var(--size-2);
+  font-size: var(--size-text);
 }
 .full {
   flex: 1;
@@ -156,7 +156,7 @@ figcaption {
 }
 .full figcaption {
   padding-left: var(--space-3);
-  font-size: var(--size-3);
+  font-size: var(--size-text);
 }
 .verdict {
   flex: 1;
@@ -217,7 +217,7 @@ figcaption :deep(.button) {
   border: 1px solid var(--accent);
   border-radius: var(--radius);
   background: var(--depth-chosen);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   pointer-events: none;
 }
 .full .excerpt {

@@ -64,7 +64,7 @@ const tie = computed(() => props.crossing.source && field(props.crossing.source.
   text-align: right;
 }
 .brief {
-  font-size: var(--size-1);
+  font-size: var(--size-text);
   line-height: 1.45;
 }
 button {
@@ -79,7 +79,7 @@ b {
 }
 .note {
   color: var(--text-third);
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .failing .note,
 .failing .second {

@@ -40,7 +40,7 @@ const shortKinds: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'C
   gap: 0 5px;
   min-width: 0;
   max-width: 100%;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 .picture .kind-names.tile {
   padding: 1px 5px;

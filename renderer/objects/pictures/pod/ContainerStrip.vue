@@ -94,6 +94,6 @@ const roles = {
 }
 b {
   max-width: 22ch;
-  font-size: var(--size-1);
+  font-size: var(--size-text);
 }
 </style>
