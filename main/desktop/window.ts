@@ -33,7 +33,7 @@ export interface WindowOptions {
 }
 
 const channel = 'orrery:frame'
-const permissions = new Set(['clipboard-read', 'clipboard-sanitized-write'])
+const permissions = new Set(['clipboard-read', 'clipboard-sanitized-write', 'fullscreen'])
 
 export function createWindow({ product, home, icon, open, log }: WindowOptions): BrowserWindow {
   const page = join(product, 'out', 'renderer', 'index.html')

@@ -51,6 +51,8 @@ const declared = {
     keywords: 'file manifest yaml replay import',
   },
   'file.openFolder': { title: 'Open folder…', keywords: 'chart kustomization lesson' },
+  'file.savePicture': { title: 'Save picture…', keywords: 'png image screenshot export' },
+  'file.copyPicture': { title: 'Copy picture', keywords: 'png image screenshot clipboard' },
   'file.showWorkspace': { title: 'Show the workspace folder', inMain: true, keywords: 'open' },
   'file.quit': { title: 'Quit', keys: ['mod+shift+q'], macKeys: ['mod+q'], inMain: true, keywords: 'exit close' },
 
@@ -93,6 +95,11 @@ const declared = {
   'view.palette': { ...keyOnly('Command palette', 'mod+k', 'mod+shift+k'), macKeys: ['mod+k'] },
   'view.menu': keyOnly('Menu', 'mod+shift+m'),
   'view.sidebar': { title: 'Collapse or expand the sidebar', keys: ['['] },
+  'view.present': {
+    title: 'Present, or stop presenting',
+    keys: ['mod+shift+p'],
+    keywords: 'projector talk full screen',
+  },
   'view.dark': { title: 'Dark theme' },
   'view.light': { title: 'Light theme' },
   'view.zoomIn': { title: 'Zoom in', keys: ['mod+=', 'mod++'], repeats: true, inMain: true },
@@ -178,13 +185,18 @@ export function keysOf(id: CommandId, isMac: boolean): readonly string[] {
 
 /** Each menu's sections. */
 export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> = {
-  File: [['file.open', 'file.openFolder', 'file.showWorkspace'], ['go.settings'], ['file.quit']],
+  File: [
+    ['file.open', 'file.openFolder', 'file.showWorkspace'],
+    ['file.savePicture', 'file.copyPicture'],
+    ['go.settings'],
+    ['file.quit'],
+  ],
   Edit: [
     ['edit.undo', 'edit.redo'],
     ['edit.cut', 'edit.copy', 'edit.paste', 'edit.selectAll'],
   ],
   View: [
-    ['view.palette', 'view.sidebar'],
+    ['view.palette', 'view.sidebar', 'view.present'],
     ['view.dark', 'view.light'],
     ['view.zoomIn', 'view.zoomOut', 'view.actualSize', 'view.fullScreen'],
     ['view.reload', 'view.devTools'],

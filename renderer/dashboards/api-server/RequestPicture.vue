@@ -90,7 +90,7 @@ const etcdFault = computed(() => {
   const isFailing = lab.process(props.instance.processId)?.failingChecks?.some((name) => name.startsWith('etcd'))
   return outage.value?.summary ?? (isFailing || props.instance.summary.includes('etcd') ? 'unreachable' : '')
 })
-const watcherRows = (height: number): number => fitting(height - (height > 230 ? 190 : 120), 27)
+const watcherRows = (height: number): number => fitting(height - (height > 230 ? 204 : 130), 27)
 const wires = computed((): Wire[] => {
   const stage = (index: number, isLit: boolean): Partial<Wire> => ({
     tone: isLit ? 'accent' : 'quiet',
@@ -219,7 +219,7 @@ const mark = computed(() => {
   --track: clamp(56px, 100cqh - 200px, 130px);
   --axis: calc(var(--above) + var(--question) + var(--track) / 2);
   display: grid;
-  grid-template-columns: 214px minmax(0, 1fr) 180px;
+  grid-template-columns: 224px minmax(0, 1fr) 204px;
   gap: 6px 38px;
 }
 .server {
@@ -278,16 +278,16 @@ i {
   flex-direction: column;
   justify-content: center;
   gap: 2px;
-  height: 86px;
-  margin-top: calc(var(--axis) - 43px);
+  height: 96px;
+  margin-top: calc(var(--axis) - 48px);
   border-radius: 50% / 12px;
   text-align: center;
 }
 .etcd .port {
-  top: 42px;
+  top: 47px;
 }
 .stored {
-  top: 68px;
+  top: 76px;
 }
 .etcd b {
   display: flex;
@@ -296,7 +296,7 @@ i {
   gap: 5px;
 }
 .key {
-  max-height: 43px;
+  max-height: 3lh;
   overflow: hidden;
   overflow-wrap: anywhere;
 }

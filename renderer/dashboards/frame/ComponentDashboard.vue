@@ -21,7 +21,8 @@ import LogTab from '../health/LogTab.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
 import InstanceSwitch from './InstanceSwitch.vue'
 import type { Suggestion } from './suggestion.ts'
-import SuggestionRow from './SuggestionRow.vue'
+import SuggestionMenu from './SuggestionMenu.vue'
+import TabMenu from './TabMenu.vue'
 import type { InstanceChoice } from './use-instance.ts'
 
 /** The frame of a component's dashboard. The default slot is its picture, and each tab has a slot named by its id. */
@@ -64,6 +65,10 @@ const isStandby = computed(() => {
   const { leader } = props.instance
   return declaration.value.electsLeader && isHealthy.value && leader !== undefined && leader !== chosen.value
 })
+const offered = computed(() => {
+  const canTry = tab.value === overview && isHealthy.value && !lesson.isPractising && !isPast.value
+  return canTry ? (early.value ?? props.suggestions) : []
+})
 // A replica that has restarted but cannot read its Lease still shows its predecessor's picture.
 const election = useTopic(
   () => (declaration.value.electsLeader ? chosen.value?.processId : undefined),
@@ -93,6 +98,7 @@ provide(
       </header>
       <div class="bar">
         <TabRow
+          v-if="tab !== overview"
           :tabs="allTabs.map(({ title }) => title)"
           :label="`${declaration.title} dashboard`"
           :model-value="tab.title"
@@ -101,10 +107,12 @@ provide(
         <div class="tools">
           <slot name="tools" />
           <InstanceSwitch v-if="instance.all.length > 1" :instance="instance" />
+          <SuggestionMenu v-if="offered.length > 0" :suggestions="offered" />
+          <TabMenu v-if="tab === overview" :tabs="tabs" @choose="navigation.adjust({ tab: $event })" />
         </div>
       </div>
     </div>
-    <div class="content" role="tabpanel" :aria-label="tab.title" tabindex="0">
+    <div class="content" :role="tab === overview ? 'group' : 'tabpanel'" :aria-label="tab.title" tabindex="0">
       <FailurePanel
         v-if="chosen && !isHealthy"
         :component="instance.component"
@@ -139,7 +147,6 @@ provide(
         <p v-if="step" class="step selectable" role="status" aria-label="This step">
           <b>{{ step.title }}.</b> {{ step.sentence }}
         </p>
-        <SuggestionRow v-else-if="isHealthy && !lesson.isPractising && !isPast" :suggestions="early ?? suggestions" />
       </template>
       <slot v-else :name="tab.id" />
     </div>
@@ -208,24 +215,32 @@ h1 {
   margin-left: auto;
 }
 .content {
+  --above: var(--space-2);
+  --below: var(--space-3);
   display: flex;
   flex: 1;
   flex-direction: column;
   gap: var(--space-3);
   min-height: 0;
-  padding: var(--space-2) var(--space-3) var(--space-3);
+  padding: var(--above) var(--space-3) var(--below);
   overflow: auto;
   outline-offset: -2px;
+}
+.content > :deep(.picture:only-child:not(.last-known)) {
+  margin: calc(-1 * var(--above)) calc(-1 * var(--space-3)) calc(-1 * var(--below));
+  border-width: 1px 0;
+  border-radius: 0;
 }
 @container main (max-height: 560px) {
   .bar .tabs :deep(button) {
     height: 26px;
   }
   .content {
+    --above: 4px;
+    --below: 5px;
     gap: 5px;
-    padding-block: 4px 5px;
   }
-  .content:has(.report-columns) > :is(.suggestions, .step) {
+  .content:has(.report-columns) > .step {
     display: none;
   }
 }

@@ -147,10 +147,13 @@ time {
     zoom: 1.3;
   }
 }
-@container main (max-width: 860px) {
+@container main (min-width: 1880px) and (min-height: 760px) {
+  .room,
   figcaption {
-    font-size: var(--size-text);
+    zoom: 1.55;
   }
+}
+@container main (max-width: 860px) {
   time {
     display: none;
   }

@@ -7,6 +7,7 @@ import StateMark from '../../shared/design/StateMark.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useVersions } from '../../shared/stores/versions.ts'
 import { place } from './geometry.ts'
 import type { Load } from './load.ts'
 import MapAgent from './MapAgent.vue'
@@ -38,6 +39,7 @@ const props = defineProps<{
 const cluster = useCluster()
 const faults = useFaults()
 const navigation = useNavigation()
+const versions = useVersions()
 
 const off = computed(() => props.machine?.poweredOn === false)
 const started = computed(() => props.box.agents.filter(({ name }) => !props.box.absent?.includes(name)))
@@ -70,7 +72,7 @@ const isLit = ({ pods }: PodCell): boolean => pods.some((pod) => props.highlight
       <span v-if="isCloseUp" class="second address">{{ machine?.address }}</span>
       <span v-if="fault" class="fault">{{ off ? 'off' : 'partitioned' }}</span>
       <button
-        v-else-if="folded.count > 0 && box.rect.width >= 230"
+        v-else-if="folded.count > 0 && box.rect.width >= (versions.differ ? 340 : 230)"
         class="folded second"
         data-map-item
         tabindex="-1"

@@ -50,10 +50,10 @@ const navigation = useNavigation()
   padding: 0 8px 4px 6px;
 }
 .requests {
+  z-index: 2;
   flex: 0 1 520px;
   margin-right: auto;
-}
-.button {
-  font-size: var(--size-text);
+  /* A Service's lines pass behind the figures. */
+  background: var(--depth-2);
 }
 </style>

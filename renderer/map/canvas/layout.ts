@@ -37,7 +37,7 @@ export const closeUpFooter = 44
 
 /** The size for which the parts' proportions were chosen. */
 const usual = { width: 1_180, height: 440 }
-const scaleMax = 1.5
+const scaleMax = 2
 /** Smaller text is unreadable, so the map scrolls instead. */
 const scaleMin = 0.6
 

@@ -119,9 +119,7 @@ function setUnschedulable(unschedulable: boolean): void {
 }
 .row .button {
   min-height: 24px;
-  padding: 0 2px;
-  flex: 1 0 auto;
-  max-width: 80px;
+  padding: 0 7px;
   font-size: var(--size-text);
 }
 .row :deep(svg) {
@@ -142,7 +140,6 @@ function setUnschedulable(unschedulable: boolean): void {
     padding: 6px var(--space-4);
   }
   .row .button {
-    max-width: none;
     padding: 0 10px;
   }
   .actions .command {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { CSSProperties } from 'vue'
+import { computed, type CSSProperties } from 'vue'
 import type { NamePiece } from './name-pieces.ts'
 import { useNamePieces, useNamespacePieces } from './shown-names.ts'
 
@@ -8,9 +8,15 @@ const props = defineProps<{ name: string; namespace?: string | undefined }>()
 const pieces = useNamePieces(() => props.name)
 const namespacePieces = useNamespacePieces(() => props.namespace)
 
+const slackOf = ({ text, kept }: NamePiece): number => text.length - kept - 1
+/** It gives way first, so that a name is cut once wherever that is enough. */
+const loosest = computed(() => pieces.value.toSorted((a, b) => slackOf(b) - slackOf(a))[0])
+
 /** The ellipsis takes one character, and rounding a little more. */
-const styleOf = ({ text, kept }: NamePiece): CSSProperties =>
-  text.length > kept + 1 ? { minWidth: `${kept + 1.2}ch` } : { flex: 'none' }
+const styleOf = (piece: NamePiece): CSSProperties =>
+  slackOf(piece) > 0
+    ? { minWidth: `${piece.kept + 1.2}ch`, flexShrink: piece === loosest.value ? 1e6 : 1 }
+    : { flex: 'none' }
 </script>
 
 <template>
@@ -30,7 +36,6 @@ const styleOf = ({ text, kept }: NamePiece): CSSProperties =>
     <span
       v-for="(piece, index) in pieces"
       :key="index"
-      :class="{ head: index === 0 }"
       aria-hidden="true"
       :data-text="piece.text"
       :style="styleOf(piece)"
@@ -58,7 +63,6 @@ const styleOf = ({ text, kept }: NamePiece): CSSProperties =>
   opacity: 0;
 }
 [data-text] {
-  flex-shrink: 4;
   overflow: hidden;
   text-overflow: ellipsis;
 }
@@ -67,9 +71,6 @@ const styleOf = ({ text, kept }: NamePiece): CSSProperties =>
 }
 [data-text]:last-child {
   margin-right: auto;
-}
-.head {
-  flex-shrink: 1;
 }
 .namespace {
   color: var(--text-second);

@@ -37,12 +37,13 @@ export class NameSet {
   }
 
   /** For each other name, the first position at which `name` differs from it, in ascending order. */
-  differences(name: string): number[] {
+  differences(name: string, { ofPrefixes = true } = {}): number[] {
     const positions: number[] = []
     let branch: Branch | undefined = this.#root
     for (let position = 0; branch && position < name.length; position++) {
       const next: Branch | undefined = branch.next.get(name.charAt(position))
-      if (branch.count > (next?.count ?? 0)) positions.push(position)
+      const others = ofPrefixes ? branch.count - (next?.count ?? 0) : branch.next.size - (next ? 1 : 0)
+      if (others > 0) positions.push(position)
       branch = next
     }
     return positions
@@ -88,7 +89,9 @@ function likelyDifference(name: string): number[] {
 
 /** Splits `name` so that, however far its pieces are shortened, it still differs from each of `others`. */
 export function piecesOf(name: string, others: NameSet): NamePiece[] {
-  const positions = [...others.differences(name), ...likelyDifference(name)].filter((position) => position > 0)
+  // A pod's suffix already tells it from its owners, whose names it starts with.
+  const differences = others.differences(name, { ofPrefixes: !generatedSuffix.test(name) })
+  const positions = [...differences, ...likelyDifference(name)].filter((position) => position > 0)
   const ranges = positions.map((position) => rangeAround(name, position)).sort((a, b) => a[0] - b[0])
   // A name that is alone, and has no number, is best recognised by its two ends.
   if (ranges.length === 0) ranges.push([Math.max(0, name.length - wholeWordMax), name.length])

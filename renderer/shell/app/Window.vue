@@ -4,13 +4,14 @@ import { useDiscovery } from '../../shared/api/discovery.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import Toasts from '../../shared/components/Toasts.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
-import { provideCommands } from '../../shared/stores/app-commands.ts'
+import { provideCommands, useAppCommands } from '../../shared/stores/app-commands.ts'
 import { useCards } from '../../shared/stores/cards.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
+import { isPresenting, presentationScale } from '../../shared/stores/presenting.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import DownloadPrompt from '../downloads/DownloadPrompt.vue'
 import { useCommandTable } from '../menu/use-command-table.ts'
@@ -34,6 +35,7 @@ const CardPanel = defineAsyncComponent(() => import('../../learning/cards/CardPa
 const navigation = useNavigation()
 const settings = useSettings()
 const components = useComponents()
+const commands = useAppCommands()
 const lab = useLab()
 const lesson = useLesson()
 const cards = useCards()
@@ -74,31 +76,45 @@ watchEffect((onCleanup) => {
 </script>
 
 <template>
-  <div ref="root" class="window" :class="{ real: lab.remote, writable: lab.remote?.writable }">
+  <div
+    ref="root"
+    class="window"
+    :class="{ real: lab.remote, writable: lab.remote?.writable, presenting: isPresenting }"
+  >
     <a class="skip" href="#main" @click.prevent="($refs['main'] as HTMLElement).focus()">Skip to the main view</a>
-    <TopBar />
+    <TopBar v-show="!isPresenting" />
     <div class="below" :class="[`terminal-${terminalPlace}`, { guided: isGuided, filled: isFilled }]">
-      <Sidebar :current="view" :counts-problems="isSettled || view.name === 'problems'" />
-          <main v-show="terminalPlace !== 'maximised' && !isFilled" id="main" ref="main" tabindex="-1" :aria-label="view.title">
-            <EmptyState
-              v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
-              :title="`Not connected to ${lab.remote.context} yet`"
-              :busy="lab.remote.status === 'connecting'"
-              >{{ lab.remote.server }}</EmptyState
-            >
-            <EmptyState v-else-if="components.awaitsApiServer && view.showsObjects" title="There is no API server yet"
-              >This view shows the cluster’s objects, and fills in once an API server runs.</EmptyState
-            >
-            <component :is="(lab.remote && view.remote) || view.component" v-else :key="view.name" />
-            <PresentNotice v-if="isPast && view.inPast" :text="view.inPast" />
-            <ConnectionNotice v-if="view.name !== 'manual'" />
-          </main>
-      <PictureCaptions :is-view-shown="terminalPlace !== 'maximised'" />
+      <Sidebar v-show="!isPresenting" :current="view" :counts-problems="isSettled || view.name === 'problems'" />
+      <main
+        v-show="terminalPlace !== 'maximised' && !isFilled"
+        id="main"
+        ref="main"
+        tabindex="-1"
+        :aria-label="view.title"
+      >
+        <EmptyState
+          v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
+          :title="`Not connected to ${lab.remote.context} yet`"
+          :busy="lab.remote.status === 'connecting'"
+          >{{ lab.remote.server }}</EmptyState
+        >
+        <EmptyState v-else-if="components.awaitsApiServer && view.showsObjects" title="There is no API server yet"
+          >This view shows the cluster’s objects, and fills in once an API server runs.</EmptyState
+        >
+        <component :is="(lab.remote && view.remote) || view.component" v-else :key="view.name" />
+        <PresentNotice v-if="isPast && view.inPast" :text="view.inPast" />
+        <ConnectionNotice v-if="view.name !== 'manual'" />
+      </main>
+      <PictureCaptions
+        :style="{ zoom: isPresenting ? presentationScale : 1 }"
+        :is-view-shown="terminalPlace !== 'maximised'"
+      />
       <WindowPanel :is-view-shown="terminalPlace !== 'maximised'" />
       <TerminalDock v-if="hasTerminal" :place="terminalPlace" :width="terminalWidth" />
       <div ref="room" class="floating">
         <DownloadPrompt />
         <Toasts />
+        <button v-if="isPresenting" class="button stop" @click="commands.run('view.present')">Stop presenting</button>
       </div>
       <LessonPanel v-if="lesson.state && !lesson.state.exam" class="guide" :state="lesson.state" />
       <CardPanel v-else-if="cards.round" class="guide" :round="cards.round" />
@@ -199,5 +215,16 @@ main:has(> .present-notice) {
   position: relative;
   grid-area: 1 / picture / -1 / side;
   pointer-events: none;
+}
+.stop {
+  position: absolute;
+  z-index: 5;
+  right: var(--space-4);
+  bottom: var(--space-3);
+  color: var(--text-second);
+  pointer-events: auto;
+}
+.presenting :deep(.terminal .tabs) {
+  display: none;
 }
 </style>

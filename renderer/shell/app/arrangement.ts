@@ -13,13 +13,13 @@ export interface Wishes {
 /** A narrower picture is no longer worth looking at. */
 const pictureWidthMin = 480
 const columns = 80
-/** A monospace character, as a share of its font size, rounded up. */
-const characterWidth = 0.61
+/** A monospace character, as a share of its font size. The terminal may round it up to whole pixels. */
+const characterWidth = 0.6
 /** The terminal's padding and scrollbar. */
-const marginPx = 36
+const marginPx = 48
 
 /** The width at which the terminal has 80 columns. */
-export const besideWidth = (fontSize: number): number => Math.ceil(columns * fontSize * characterWidth) + marginPx
+export const besideWidth = (fontSize: number): number => columns * Math.ceil(fontSize * characterWidth) + marginPx
 
 /** The terminal stands beside the picture only while both fit. */
 export function terminalPlace({ isShown, isMaximised, isBeside, width, room }: Wishes): TerminalPlace {

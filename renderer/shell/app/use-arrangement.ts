@@ -4,6 +4,7 @@ import { useCards } from '../../shared/stores/cards.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { isPresenting } from '../../shared/stores/presenting.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { besideWidth, terminalPlace, type TerminalPlace } from './arrangement.ts'
@@ -40,7 +41,7 @@ export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrange
     terminalPlace({
       isShown: hasTerminal.value && terminals.isShown,
       isMaximised: terminals.maximised && !isLabDown.value,
-      isBeside: settings.terminalBeside && !navigation.filled,
+      isBeside: settings.terminalBeside && !navigation.filled && !isPresenting.value,
       width: terminalWidth.value,
       room: roomWidth.value,
     }),

@@ -20,6 +20,7 @@ import { storyCommands } from '../follow/story-commands.ts'
 import { showLabs } from '../labs/labs.ts'
 import { useTimeline } from '../timeline/store.ts'
 import { leaveOrEnterTerminal } from './leave-terminal.ts'
+import { pictureCommands } from './picture-commands.ts'
 import { restartLab } from './restart-lab.ts'
 import { availableViews } from './views.ts'
 
@@ -36,6 +37,7 @@ export function windowCommands(): CommandHandlers {
     'inspector.back': { when: () => navigation.canGoBack, run: navigation.back },
     'inspector.forward': { when: () => navigation.canGoForward, run: navigation.forward },
     ...viewCommands(),
+    ...pictureCommands(),
     ...connectionCommands(),
     ...branchCommands(),
     ...onlyWhen(() => lab.can('terminal'), terminalCommands()),

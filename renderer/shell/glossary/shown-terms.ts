@@ -60,7 +60,7 @@ export function termsOf(focused: Element): ShownTerms | undefined {
       ? { terms: [...new Set(found)].slice(0, max), box: beside.getBoundingClientRect() }
       : undefined
 
-  if (focused.matches('[role=tabpanel]')) {
+  if (focused.matches('[role=tabpanel], .dashboard > .content')) {
     const words = [...focused.querySelectorAll(pictureWords)]
     return shown(words.flatMap(termsWithin), pictureTermsMax, words[0])
   }

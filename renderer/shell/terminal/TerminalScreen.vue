@@ -9,6 +9,7 @@ import { onResize } from '../../shared/design/on-resize.ts'
 import type { TerminalSession } from '../../../preload/contract/terminal.ts'
 import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
+import { isPresenting, presentationScale } from '../../shared/stores/presenting.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { labelOf, useTerminals } from '../../shared/stores/terminals.ts'
@@ -32,11 +33,13 @@ const searching = ref(false)
 const hasSelection = ref(false)
 const { windowsBuild } = props.session
 
+const fontSize = (): number => Math.round(settings.terminalFontSize * (isPresenting.value ? presentationScale : 1))
+
 const terminal = new Terminal({
   allowProposedApi: true,
   cursorBlink: false,
   fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--face-facts') || 'monospace',
-  fontSize: settings.terminalFontSize,
+  fontSize: fontSize(),
   scrollback: 10_000,
   macOptionIsMeta: true,
   screenReaderMode: settings.all.terminalScreenReader === true,
@@ -112,13 +115,10 @@ watch(
   () => settings.theme,
   () => nextTick(() => (terminal.options.theme = terminalTheme())),
 )
-watch(
-  () => settings.terminalFontSize,
-  (size) => {
-    terminal.options.fontSize = size
-    refit()
-  },
-)
+watch(fontSize, (size) => {
+  terminal.options.fontSize = size
+  refit()
+})
 watch(
   () => settings.all.terminalScreenReader,
   (on) => (terminal.options.screenReaderMode = on === true),

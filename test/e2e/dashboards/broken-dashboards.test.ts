@@ -44,7 +44,7 @@ test('without etcd, the dashboards name the cause and their common tabs work', a
     ['scheduler', 'identity', 'CN=system:kube-scheduler'],
   ] as const) {
     await lab.open(component, `?tab=${tab}`)
-    await lab.page.getByRole('tabpanel').getByText(text).first().waitFor()
+    await lab.page.locator('.dashboard > .content').getByText(text).first().waitFor()
     await expectAccessible(lab.page)
   }
   await lab.expectRepair(row)

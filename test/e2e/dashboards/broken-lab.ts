@@ -39,7 +39,7 @@ export async function openLab(browser: Browser, options: { ha?: boolean; home?: 
     orrery(['ssh', 'controlplane', `set -e; ${script}`], { ORRERY_HOME: lab.home, ORRERY_LAB: 'faults' })
   async function open(component: ComponentName, query = ''): Promise<void> {
     await page.evaluate((hash) => (location.hash = hash), `#/${viewOfComponent(component)}${query}`)
-    await page.getByRole('tablist', { name: `${componentDeclarations[component].title} dashboard` }).waitFor()
+    await page.getByRole('heading', { name: componentDeclarations[component].title, exact: true, level: 1 }).waitFor()
   }
   async function perform(actions: readonly Action[]): Promise<void> {
     await setSpeed(30)

@@ -123,10 +123,12 @@ test.each([
     .locator('.dashboard header')
     .getByRole('heading', { name: view.replace('-', ' ') })
     .waitFor()
-  const commands = named('group', 'Commands to try').locator('code')
-  await commands.first().waitFor()
-  expect(await commands.count()).toBe(captions.length)
-  for (const [index, command] of (await commands.allInnerTexts()).entries()) {
+  await named('button', 'Try it').click()
+  await page.getByRole('menu').waitFor()
+  const commands = await page.getByRole('menuitem').locator('code').allInnerTexts()
+  await page.keyboard.press('Escape')
+  expect(commands).toHaveLength(captions.length)
+  for (const [index, command] of commands.entries()) {
     await kubectl(...command.split(' ').slice(1))
     await caption(captions[index]!)
   }

@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
+import { openTab } from '../support/frame.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
 
 let lab: LabProcess
@@ -27,7 +28,8 @@ async function run(text: string): Promise<void> {
 }
 
 async function tryOffered(index: number): Promise<void> {
-  await named('group', 'Commands to try').getByRole('button').nth(index).click()
+  await named('button', 'Try it').click()
+  await page.getByRole('menuitem').nth(index).click()
   await terminalShows('kubectl')
   await run('')
 }
@@ -153,7 +155,7 @@ test('tabs and the node pageâ€™s routes show resources, CRI calls and a Serviceâ
   expect(await page.getByText('PullImage').count()).toBe(1)
   await expectAccessible(page)
   await go('nodes/worker-1/proxy')
-  await named('tab', 'Rules').click()
+  await openTab(page, 'Rules')
   await named('row', /default\/web/).click()
   const endpoints = async () => (await named('group', 'Endpoints').innerText()).match(/DNAT to \S+:80\s+web-/g)
   await expect.poll(endpoints).toHaveLength(2)

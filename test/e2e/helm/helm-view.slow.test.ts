@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { axeViolations } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
+import { openTab } from '../support/frame.ts'
 import { startLab } from '../support/lab-process.ts'
 
 test("the window shows a release's revisions, values and objects, and an image's layers", async () => {
@@ -45,7 +46,7 @@ test("the window shows a release's revisions, values and objects, and an image's
   await page.emulateMedia({ colorScheme: 'light' })
   await page.keyboard.press('Escape')
   await page.evaluate(() => (location.hash = '#/nodes/controlplane/runtime'))
-  await page.getByRole('tab', { name: 'Images' }).click()
+  await openTab(page, 'Images')
   await panel('Images').getByText('Catalogue').first().waitFor()
   await review('images')
   await panel('Images').getByText('Catalogue').first().click()

@@ -135,6 +135,10 @@ test('a round of what is due needs only the keyboard, and leaves the lab alone',
   await review('summary', 'main')
   await page.keyboard.press('Enter')
 
+  // The list of cards is a reading view, to which the terminal yields.
+  await card().waitFor({ state: 'detached' })
+  await page.locator('.xterm:visible').waitFor({ state: 'detached' })
+  await page.keyboard.press('Control+j')
   await terminalShows('configmap/mine created')
   await enter('echo found: $(kubectl get configmaps,pods,deploy -o name)')
   await terminalShows(/found: configmap\/kube-root-ca.crt configmap\/mine\s*root@/)

@@ -135,7 +135,7 @@ test('after a crash, Continue returns to the step, the objects, the files and th
 
   await start()
   await page.getByText('You stopped at Step 2 of 2').waitFor()
-  await review('offer', '.continue')
+  await review('offer', '[aria-label="Unfinished lesson"]')
   await button('Continue').click()
   await shows('Step 2 of 2')
   await shows('Use touch.')

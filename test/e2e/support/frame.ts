@@ -12,6 +12,12 @@ export async function openView(page: Page, name: ViewName): Promise<void> {
   if (isListed || destination === 'components' || first.name !== name) await click(title)
 }
 
+/** Goes from a dashboard's picture to one of its other tabs. */
+export async function openTab(page: Page, tab: string): Promise<void> {
+  await page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click()
+  await page.getByRole('menuitem', { name: tab, exact: true }).click()
+}
+
 /** Shows the timeline, and returns its slider. */
 export async function openTimeline(page: Page): Promise<Locator> {
   const clock = page.getByRole('button', { name: 'Show or hide the timeline' })

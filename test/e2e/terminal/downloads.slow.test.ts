@@ -10,6 +10,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
+import { openView } from '../support/frame.ts'
 import { root, run, startLab, type LabProcess } from '../support/lab-process.ts'
 
 const requests: string[] = []
@@ -129,6 +130,7 @@ test("a lesson from a folder prompts again, and cannot call the webhook that the
     clientConfig: {url: "${serverUrl.replace('http', 'https')}"},
     rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [secrets]}]}]}`.replace(/\n/g, '')
   const callWebhook = `printf -- '---\\n%s' '${webhook}' | kubectl apply -f -; sleep 1; kubectl create secret generic s`
+  await openView(page, 'map')
   await type(callWebhook)
   await terminalShows(/server\s+gave\s+HTTP\s+response/)
 

@@ -85,6 +85,7 @@ describe('the terminal in a browser', { timeout: 120_000 }, () => {
     await press('Control+z')
     await shows(/\[1\]\+ +Stopped +cat/)
     await enter('fg')
+    await shows(/fg\s+cat/)
     await enter('pong')
     await shows(/pong\s+pong/)
     await press('Control+c')

@@ -61,7 +61,8 @@ test('beside the picture the terminal has 80 columns, and it moves below while t
   const isBeside = async () => (await boxOf(terminal())).x > (await boxOf(picture())).x
   await button(page, 'Dock the terminal beside the picture').click()
   await expect.poll(() => page.locator('.xterm-rows > div').count(), soon).toBeGreaterThan(30)
-  await typeCommand(page, 'clear; [ "$(tput cols)" -ge 80 ] && echo "wide $((6*7))"', 'wide 42')
+  await typeCommand(page, "clear; printf '%080d\\n' 42", '042')
+  expect(await page.locator('.xterm-rows > div').first().innerText()).toContain('42'.padStart(80, '0'))
   expect(await layoutFaults(page)).toEqual([])
   await inspect()
   await expect.poll(isBeside, soon).toBe(false)

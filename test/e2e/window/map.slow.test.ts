@@ -75,6 +75,7 @@ test('explains a command with the keyboard alone', async () => {
 
 test('explains with one click, and links to the full trace', async () => {
   await type('kubectl expose deployment web --port 80')
+  await button('Service web: 3 of 3 pods ready').waitFor()
   await button('Explain kubectl expose').click()
   await button(/Service rules synced/).click()
   await caption('kube-proxy syncs the rules on 4 nodes')
@@ -138,7 +139,6 @@ test('draws workloads, revisions, requests and a Service’s endpoints', async (
   await count('.map .version').toBe(0)
 
   await button('Service web: 3 of 4 pods ready').click()
-  await page.getByText('3 ready endpoints, 1 not ready').waitFor()
   await count('svg.endpoints path.ready').toBe(3)
   await expectAccessible(page)
   await button('Close the inspector').click()
@@ -149,7 +149,7 @@ test('draws workloads, revisions, requests and a Service’s endpoints', async (
   await page.getByRole('img', { name: /^CPU requests: 1(\d00m)? of 4 \([23]\d%\)/ }).waitFor()
   await button(/^Pod kube-system\/kube-proxy-/).waitFor()
   await page.keyboard.press('Escape')
-  await page.waitForURL(({ hash }) => hash === '#/map')
+  await page.waitForURL(({ hash }) => /^#\/map(\?|$)/.test(hash))
   await count('.pod.system').toBe(0)
   await type('kubectl rollout undo deployment web; kubectl delete pod other')
   await count('.pod.old, .pod.new, svg.endpoints path:not(.ready)').toBe(0)

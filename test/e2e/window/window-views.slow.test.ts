@@ -211,7 +211,7 @@ describe('the views of the window', () => {
         rate: 1,
       })
       await page.getByRole('region', { name: 'Traffic', exact: true }).waitFor()
-      await page.getByTitle('shop/storefront: No ready endpoints').locator('.mark.pending').waitFor()
+      await page.getByTitle('shop/storefront: No ready endpoints').locator('.mark.failed').waitFor()
       await expect.poll(mapScale).toBeGreaterThan(0.85)
     })
 

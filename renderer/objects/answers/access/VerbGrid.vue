@@ -93,7 +93,7 @@ td {
   text-align: center;
 }
 .verb span {
-  max-height: 52px;
+  max-height: 64px;
   line-height: 1;
   text-align: left;
   vertical-align: bottom;

@@ -52,6 +52,6 @@ const verdict = computed(() => {
 
 <style scoped>
 .cards {
-  --card-width: clamp(150px, 22cqw, 200px);
+  --card-width: 200px;
 }
 </style>

@@ -67,8 +67,8 @@ const isShort = (change: { readonly before?: string; readonly after?: string }):
           >{{ ' ' }}<ins v-if="change.after !== undefined">{{ change.after }}</ins></span
         >
         <template v-else>
-          <pre v-if="change.before !== undefined" class="fact gone">{{ cut(change.before) }}</pre>
-          <pre v-if="change.after !== undefined" class="fact new">{{ cut(change.after) }}</pre>
+          <pre v-if="change.before !== undefined" class="fact gone" tabindex="0">{{ cut(change.before) }}</pre>
+          <pre v-if="change.after !== undefined" class="fact new" tabindex="0">{{ cut(change.after) }}</pre>
         </template>
       </li>
     </ul>

@@ -54,7 +54,7 @@ const labelOf = ({ resource, request, use, limit }: ResourceBar): string =>
 <style scoped>
 .resource {
   display: grid;
-  grid-template-columns: 50px minmax(0, 1fr);
+  grid-template-columns: 58px minmax(0, 1fr);
   align-items: center;
 }
 .bar {

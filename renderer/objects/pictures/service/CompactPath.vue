@@ -110,7 +110,7 @@ li::after {
 }
 .title {
   flex: none;
-  width: 82px;
+  width: 94px;
 }
 .answer {
   min-width: 0;
