@@ -115,7 +115,7 @@ function point(event: PointerEvent): void {
 .row {
   display: grid;
   flex: none;
-  grid-template-columns: clamp(108px, 30%, 170px) minmax(0, 1fr) 62px;
+  grid-template-columns: clamp(120px, 42%, 190px) minmax(0, 1fr) 72px;
   align-items: center;
   gap: 6px;
 }

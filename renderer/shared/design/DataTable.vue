@@ -71,7 +71,8 @@ const isName = (column: DataColumn<T>, row: T): boolean =>
 
 function onScroll(): void {
   scrollTop.value = scroller.value!.scrollTop
-  viewHeight.value = scroller.value!.clientHeight
+  // A hidden table has no height, and keeps its rows.
+  viewHeight.value = scroller.value!.clientHeight || viewHeight.value
 }
 
 function sortBy(column: number): void {

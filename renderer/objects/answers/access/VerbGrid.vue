@@ -88,13 +88,13 @@ td {
   padding: 2px 1px;
 }
 .verb {
-  width: min(25px, 66cqw / var(--verbs));
-  padding-bottom: 4px;
+  width: min(28px, 66cqw / var(--verbs));
+  padding: 0 0 4px;
   text-align: center;
 }
 .verb span {
-  max-height: 64px;
-  line-height: 1;
+  max-height: 70px;
+  line-height: 0.95;
   text-align: left;
   vertical-align: bottom;
   writing-mode: vertical-rl;

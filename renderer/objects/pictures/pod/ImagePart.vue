@@ -58,7 +58,7 @@ const image = computed(() => imageView(props.container))
   text-align: center;
 }
 .pull b {
-  min-width: 56px;
+  min-width: 72px;
   padding-inline: 4px;
   font-weight: 600;
 }

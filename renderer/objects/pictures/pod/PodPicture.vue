@@ -101,6 +101,14 @@ function shows(...parts: PartName[]): boolean {
   .whole .start {
     grid-template-columns: minmax(0, 10fr) minmax(0, 11fr) minmax(0, 9fr);
   }
+}
+/* Side by side, paths and values would be cut. */
+@container picture (width < 1000px) {
+  .life {
+    grid-auto-flow: row;
+  }
+}
+@container picture (min-width: 1000px) {
   .whole .life {
     grid-template-columns: minmax(0, 8fr) minmax(0, 7fr);
   }
@@ -111,7 +119,6 @@ function shows(...parts: PartName[]): boolean {
 @media (min-width: 1700px) and (min-height: 900px) {
   @container picture (min-width: 1000px) {
     .whole {
-      --size-1: 13px;
       margin-block: 0;
       line-height: 1.5;
     }

@@ -35,7 +35,8 @@ defineProps<{ model: PortModel }>()
 }
 .steps {
   display: flex;
-  gap: 16px;
+  flex-wrap: wrap;
+  gap: 4px 16px;
   margin-top: 2px;
 }
 .steps .tile {

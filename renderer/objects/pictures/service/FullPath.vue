@@ -129,7 +129,6 @@ defineProps<{ service: Service; model: PortModel; hops: readonly Hop[]; direct: 
 }
 .type {
   color: var(--text-third);
-  white-space: nowrap;
 }
 .policy {
   margin-top: var(--space-1);
