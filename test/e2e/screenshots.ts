@@ -275,12 +275,11 @@ async function lessons(lab: LabProcess, page: Page): Promise<void> {
   await page.getByText('Hint 1 of').waitFor()
   await typeCommand(page, `kubectl set image deployment/web '*=ngnix:1.27'`, 'image updated')
   await region(page, 'Checks').getByText('ngnix').first().waitFor()
-  await page.locator('.ground .mark.failed').first().waitFor()
+  await page.locator('.object-picture').getByText('ImagePullBackOff').first().waitFor()
   await picture(page, 'lesson')
   await click('Leave the lesson')
   await page.getByRole('complementary', { name: 'Lesson' }).waitFor({ state: 'detached' })
   await click('Learn')
-  await click(/^Hide the terminal/)
   await picture(page, 'paths')
   if (!isReview) return
   await click('Progress')
