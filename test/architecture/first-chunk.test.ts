@@ -30,7 +30,9 @@ test('the first chunk has the shell and the map', () => {
 })
 
 test('other libraries load on first use', () => {
-  expect(importsMatching((name) => isPackage(name) && !['vue', 'pinia', '@lucide/vue'].includes(name))).toEqual([])
+  const typefaces = ['inter', 'jetbrains-mono'].map((face) => `@fontsource-variable/${face}/wght.css`)
+  const forFirstPaint = ['vue', 'pinia', '@lucide/vue', ...typefaces]
+  expect(importsMatching((name) => isPackage(name) && !forFirstPaint.includes(name))).toEqual([])
 })
 
 test('the kinds, the diagnoses and the manual load on first use', () => {
