@@ -233,7 +233,9 @@ export class DesktopApp {
   #canSelect(text: string): Promise<boolean> {
     const isSelected = async (): Promise<boolean> => {
       await this.press('ctrl+a')
-      return (await this.display.run('xclip', '-selection', 'primary', '-out').catch(() => '')) === text
+      const selected = await this.display.run('xclip', '-selection', 'primary', '-out').catch(() => '')
+      // GTK completes a folder's name with a slash.
+      return selected === text || selected === `${text}/`
     }
     return succeeds(until('the text is selected', 5_000, isSelected))
   }
