@@ -38,7 +38,9 @@ async function removeAndContinue(): Promise<void> {
 
 <template>
   <section class="panel-part panel-card hit" aria-label="Breakpoint">
-    <h2 class="badge" :title="`Pauses when ${hit.breakpoint.title}`"><CircleDot :size="15" /> Paused at a breakpoint</h2>
+    <h2 class="badge" :title="`Pauses when ${hit.breakpoint.title}`">
+      <CircleDot :size="15" /> Paused at a breakpoint
+    </h2>
     <p role="status">
       <b>{{ hit.writer }}</b> {{ hit.type }} {{ hit.object.kind }} <ObjectLink :reference="hit.object" />
     </p>

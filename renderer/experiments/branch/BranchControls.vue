@@ -28,7 +28,9 @@ const description = computed(() => {
   const origin = branch.ofReplay ? ' from the replay' : ''
   return `The branch split${origin} at ${clockText(branch.splitAt)}${branch.label && `, ${branch.label}`}. ${fate}`
 })
-const progress = computed(() => (branches.replay?.time === undefined ? 'Starting' : `Reached ${clockText(branches.replay.time)}`))
+const progress = computed(() =>
+  branches.replay?.time === undefined ? 'Starting' : `Reached ${clockText(branches.replay.time)}`,
+)
 </script>
 
 <template>

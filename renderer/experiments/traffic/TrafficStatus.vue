@@ -11,7 +11,11 @@ const mark = computed(() => {
   if (traffic.runs.every(({ run }) => run.stoppedAt !== undefined)) return 'completed'
   return traffic.flows.some(({ failed }) => failed > 0) ? 'failed' : 'running'
 })
-const titles = { completed: 'The traffic has stopped', failed: 'Requests are failing', running: 'Requests are being sent' }
+const titles = {
+  completed: 'The traffic has stopped',
+  failed: 'Requests are failing',
+  running: 'Requests are being sent',
+}
 </script>
 
 <template>

@@ -16,15 +16,22 @@ onBeforeUnmount(() => panel.value?.contains(document.activeElement) && opener?.f
 
 <template>
   <Teleport :to="panelSlot" :disabled="!panelSlot">
-  <section ref="panel" v-bind="$attrs" class="panel-part side" tabindex="-1" :aria-label="label" @keydown.esc.prevent="navigation.go('map')">
-    <header>
-      <h2 class="clip" :class="{ fact: command }">{{ command ?? label }}</h2>
-      <button class="icon-button" aria-label="Close" title="Close (Esc)" @click="navigation.go('map')">
-        <X :size="15" />
-      </button>
-    </header>
-    <slot />
-  </section>
+    <section
+      ref="panel"
+      v-bind="$attrs"
+      class="panel-part side"
+      tabindex="-1"
+      :aria-label="label"
+      @keydown.esc.prevent="navigation.go('map')"
+    >
+      <header>
+        <h2 class="clip" :class="{ fact: command }">{{ command ?? label }}</h2>
+        <button class="icon-button" aria-label="Close" title="Close (Esc)" @click="navigation.go('map')">
+          <X :size="15" />
+        </button>
+      </header>
+      <slot />
+    </section>
   </Teleport>
 </template>
 

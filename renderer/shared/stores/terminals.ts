@@ -59,7 +59,8 @@ export const useTerminals = defineStore('terminals', () => {
   const canSplit = computed(() => (activeTab.value?.panes.length ?? panesMax) < panesMax)
 
   const navigation = useNavigation()
-  const isReading = (): boolean => viewDeclarations.some(({ name, isReading }) => isReading && name === navigation.place.view)
+  const isReading = (): boolean =>
+    viewDeclarations.some(({ name, isReading }) => isReading && name === navigation.place.view)
   /** The terminal makes room for a reading view, until it is asked for. */
   const isYielding = ref(isReading())
   watch(isReading, (next) => (isYielding.value = next), { flush: 'sync' })

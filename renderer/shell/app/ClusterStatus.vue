@@ -35,26 +35,27 @@ const health = computed(() => {
 </script>
 
 <template>
-      <button v-if="components.awaitsApiServer" class="status-button health" @click="navigation.go('map')">
-        <CircleDashed class="third" :size="13" aria-hidden="true" /><span class="second">No API server yet</span>
-      </button>
-      <button
-        v-else-if="outage"
-        class="status-button health"
-        title="Node and pod status may be out of date"
-        @click="navigation.go('problems')"
-      >
-        <StateMark mark="failed" />{{ outage }}
-      </button>
-      <button
-        v-else-if="!lab.remote || (lab.remote.status === 'connected' && !cluster.nodesUnknown)"
-        class="status-button health"
-        :aria-label="health.description"
-        :title="health.description"
-        @click="navigation.open({ view: 'nodes', path: [], tab: 'nodes' })"
-      >
-        <StateMark :mark="health.mark" /><span>{{ health.text }}</span><span class="wide">nodes</span>
-      </button>
+  <button v-if="components.awaitsApiServer" class="status-button health" @click="navigation.go('map')">
+    <CircleDashed class="third" :size="13" aria-hidden="true" /><span class="second">No API server yet</span>
+  </button>
+  <button
+    v-else-if="outage"
+    class="status-button health"
+    title="Node and pod status may be out of date"
+    @click="navigation.go('problems')"
+  >
+    <StateMark mark="failed" />{{ outage }}
+  </button>
+  <button
+    v-else-if="!lab.remote || (lab.remote.status === 'connected' && !cluster.nodesUnknown)"
+    class="status-button health"
+    :aria-label="health.description"
+    :title="health.description"
+    @click="navigation.open({ view: 'nodes', path: [], tab: 'nodes' })"
+  >
+    <StateMark :mark="health.mark" /><span>{{ health.text }}</span
+    ><span class="wide">nodes</span>
+  </button>
 </template>
 
 <style scoped>

@@ -24,13 +24,24 @@ const size = computed(() => {
   if (props.place === 'beside') return { width: `${props.width}px` }
   if (props.place !== 'below') return undefined
   // An editor or a pager gets about 20 lines while it is open.
-  return { height: terminals.isEditing ? `min(${Math.max(height.value, 420)}px, 62vh)` : `min(${height.value}px, 100vh - 344px)` }
+  return {
+    height: terminals.isEditing
+      ? `min(${Math.max(height.value, 420)}px, 62vh)`
+      : `min(${height.value}px, 100vh - 344px)`,
+  }
 })
 </script>
 
 <template>
   <section v-show="place !== 'away'" class="terminal" :style="size" aria-label="Terminal">
-    <Splitter v-if="place === 'below'" v-model="height" label="Height of the terminal" side="bottom" :min="96" :max="640" />
+    <Splitter
+      v-if="place === 'below'"
+      v-model="height"
+      label="Height of the terminal"
+      side="bottom"
+      :min="96"
+      :max="640"
+    />
     <Splitter
       v-else-if="place === 'beside'"
       :model-value="width"

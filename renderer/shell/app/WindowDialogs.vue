@@ -22,15 +22,15 @@ const branches = useBranches()
 </script>
 
 <template>
-    <GlossaryTip v-if="isSettled" />
-    <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />
-    <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
-    <ConnectDialog v-if="overlay === 'connect'" />
-    <TrafficDialog v-if="overlay === 'traffic'" />
-    <RehearseDialog v-if="overlay === 'rehearse'" />
-    <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
-    <BreakpointDialog v-if="overlay === 'breakpoints'" />
-    <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
-    <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
-    <BranchDialog v-if="branches.dialog" :key="branches.dialog.type" :dialog="branches.dialog" />
+  <GlossaryTip v-if="isSettled" />
+  <CommandPalette v-if="overlay === 'palette'" @close="overlay = undefined" />
+  <LabsDialog v-if="overlay === 'labs'" @close="overlay = undefined" />
+  <ConnectDialog v-if="overlay === 'connect'" />
+  <TrafficDialog v-if="overlay === 'traffic'" />
+  <RehearseDialog v-if="overlay === 'rehearse'" />
+  <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
+  <BreakpointDialog v-if="overlay === 'breakpoints'" />
+  <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
+  <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
+  <BranchDialog v-if="branches.dialog" :key="branches.dialog.type" :dialog="branches.dialog" />
 </template>

@@ -36,7 +36,11 @@ const idleText = computed(() =>
 </script>
 
 <template>
-  <section class="caption-card timeline-caption" :class="{ past: isPast }" :aria-label="isPast ? 'Past state' : 'Timeline'">
+  <section
+    class="caption-card timeline-caption"
+    :class="{ past: isPast }"
+    :aria-label="isPast ? 'Past state' : 'Timeline'"
+  >
     <div class="row">
       <button
         v-for="{ id, icon } in steps"
@@ -66,7 +70,13 @@ const idleText = computed(() =>
         /></template>
         <span v-else-if="!isPast" class="second clip">{{ idleText }}</span>
       </p>
-      <select v-if="timeline.marks.length" class="field" aria-label="Commands and faults" :value="chosen" @change="jump">
+      <select
+        v-if="timeline.marks.length"
+        class="field"
+        aria-label="Commands and faults"
+        :value="chosen"
+        @change="jump"
+      >
         <option :value="-1" disabled>Go to a command or fault…</option>
         <option v-for="(mark, index) in timeline.marks" :key="index" :value="index">
           {{ clockText(mark.time) }} {{ mark.text }}
