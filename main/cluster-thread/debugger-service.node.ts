@@ -1,6 +1,7 @@
 import type { DebuggerCalls, DebuggerState, DebuggerStreams, StepReport } from '../../preload/contract/debugger.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { onlyChanges } from '../observer/polling/only-changes.ts'
 import { debuggerLabel, type DebuggerInput } from '../debugger/debugger.ts'
 import { stepWaitMs, type Step } from '../debugger/step.ts'
 
@@ -56,15 +57,12 @@ async function finish(cluster: Cluster, step: Step): Promise<StepReport> {
 
 /** Polls, so that queues cost nothing more while a window is open. */
 function listen(cluster: Cluster, listeners: Set<() => void>, emit: (state: DebuggerState) => void): () => void {
-  let sent: string | undefined
+  const emitChange = onlyChanges(emit)
   let timer: ReturnType<typeof setTimeout> | undefined
   const send = (): void => {
     clearTimeout(timer)
     timer = setTimeout(send, cluster.debugger.isInUse ? pollMs : idlePollMs).unref()
-    const state = cluster.debugger.state()
-    const text = JSON.stringify(state)
-    if (text !== sent) emit(state)
-    sent = text
+    emitChange(cluster.debugger.state())
   }
   const forget = cluster.onTimeChange(send)
   listeners.add(send)

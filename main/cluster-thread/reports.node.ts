@@ -1,17 +1,13 @@
 import { getHeapStatistics } from 'node:v8'
 import type { Cluster } from '../cluster/cluster.ts'
 import { startupStatus } from '../cluster/startup/status.ts'
+import { onlyChanges } from '../observer/polling/only-changes.ts'
 import type { FromThread } from './thread.ts'
 
 /** Reports progress until the cluster is ready. */
 export function reportStartup(cluster: Cluster, post: (message: FromThread) => void): void {
-  let last = ''
-  const timer = setInterval(() => {
-    const status = startupStatus(cluster)
-    const text = JSON.stringify(status)
-    if (text !== last) post({ type: 'progress', ...status })
-    last = text
-  }, 500).unref()
+  const postChange = onlyChanges(post)
+  const timer = setInterval(() => postChange({ type: 'progress', ...startupStatus(cluster) }), 500).unref()
   void cluster.ready.then(() => clearInterval(timer))
 }
 

@@ -1,4 +1,5 @@
 import { Coalescer } from './coalesce.node.ts'
+import { onlyChanges } from './polling/only-changes.ts'
 
 /** Sends the value now, and after a poke if it differs from the last one. */
 export function sendChanges<T>(
@@ -6,13 +7,8 @@ export function sendChanges<T>(
   read: () => T,
   emit: (value: T) => void,
 ): { poke: () => void; stop: () => void } {
-  let sent = ''
-  const send = (): void => {
-    const value = read()
-    const text = JSON.stringify(value)
-    if (text !== sent) emit(value)
-    sent = text
-  }
+  const emitChange = onlyChanges(emit)
+  const send = (): void => void emitChange(read())
   send()
   const coalescer = new Coalescer(periodMs, send)
   return { poke: coalescer.poke, stop: () => coalescer.stop() }

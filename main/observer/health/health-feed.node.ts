@@ -4,6 +4,7 @@ import type {
   InstanceReport,
   InstanceSetup,
 } from '../../../preload/contract/component-health.ts'
+import { onlyChanges } from '../polling/only-changes.ts'
 import type { Poller } from '../polling/poller.node.ts'
 import { timelineAgeMs } from '../timeline/timeline.ts'
 import type { ObservedCluster } from './facts/cluster.ts'
@@ -61,7 +62,7 @@ export class HealthFeed {
 
   #follow<T>(read: (survey: Survey) => T, emit: (value: T) => void, end: End): () => void {
     let seen: Survey | undefined
-    let sent = ''
+    const emitChange = onlyChanges(emit)
     const stop = (): void => {
       this.#listeners.delete(send)
       if (this.#listeners.size > 0) return
@@ -70,18 +71,13 @@ export class HealthFeed {
     }
     const send = (): boolean => {
       try {
-        if (seen === this.#current()) return false
-        const value = read((seen = this.#current()))
-        const text = JSON.stringify(value)
-        if (text === sent) return false
-        sent = text
-        emit(value)
+        return seen !== this.#current() && emitChange(read((seen = this.#current())))
       } catch (error) {
         // An error in a timer would end the cluster's thread.
         stop()
         end(error)
+        return true
       }
-      return true
     }
     this.#listeners.add(send)
     const sendAll = (): boolean => [...this.#listeners].map((each) => each()).includes(true)

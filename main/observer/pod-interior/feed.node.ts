@@ -2,6 +2,7 @@ import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { PodInterior, PodInteriorQuery } from '../../../preload/contract/topics/pod-interior.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { ObjectCache } from '../../api/kinds/object-cache.ts'
+import { onlyChanges } from '../polling/only-changes.ts'
 import { PodReader } from './pod-reader.ts'
 
 const periodMs = 500
@@ -19,7 +20,7 @@ export function listenPod(
   const { kernel } = machine
   const reader = new PodReader(machine, machines, objects, query)
   let readAt = -1
-  let sent = ''
+  const emitChange = onlyChanges(emit)
   let isStopped = false
   const timer = setInterval(() => void send(), periodMs)
   function stop(): void {
@@ -31,9 +32,7 @@ export function listenPod(
     readAt = kernel.executed
     try {
       const interior = await reader.read()
-      const text = JSON.stringify(interior)
-      if (text !== sent && !isStopped) emit(interior)
-      sent = text
+      if (!isStopped) emitChange(interior)
     } catch (error) {
       if (!isStopped) end(error)
       stop()

@@ -1,3 +1,5 @@
+import { onlyChanges } from './only-changes.ts'
+
 const periodMs = 500
 const quietPeriodMs = 5_000
 /** A poll keeps its full rate for this long after it found a change. */
@@ -40,17 +42,10 @@ export class Poller {
   follow<T>(
     read: () => T,
     emit: (value: T) => void,
-    { versionOf = (value) => value, ...options }: PollOptions & { readonly versionOf?: (value: T) => unknown } = {},
+    { versionOf, ...options }: PollOptions & { readonly versionOf?: (value: T) => unknown } = {},
   ): () => void {
-    let sent: string | undefined
-    const check = (): boolean => {
-      const value = read()
-      const version = JSON.stringify(versionOf(value))
-      if (version === sent) return false
-      sent = version
-      emit(value)
-      return true
-    }
+    const emitChange = onlyChanges(emit, versionOf)
+    const check = (): boolean => emitChange(read())
     check()
     return this.add(check, options)
   }

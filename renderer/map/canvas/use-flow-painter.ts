@@ -62,6 +62,7 @@ export function useFlowPainter(canvas: Readonly<Ref<HTMLCanvasElement | null>>, 
     })
     onBeforeUnmount(() => {
       leave()
+      clearTimeout(pointerTimer)
       painter?.stop()
     })
   })
