@@ -24,7 +24,7 @@ function masked(text: string): string {
   // These come first, because `normalise` would take a part such as `404d` for an age.
   const named = shown
     .replace(/kubectl-edit-\w+/g, 'kubectl-edit-0')
-    .replace(/[0-9a-f-]{36}(?=_)|(?<=gw-[\w-]+-)[0-9a-f]{8}\b/g, 'UID')
+    .replace(/[0-9a-f-]{36}(?=_)|(?<=gw-[\w-]+-|\bdisk-)[0-9a-f]{8}\b/g, 'UID')
   return normalise(named, '$NS', '$FILES')
     .replace(/\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}/g, 'DATE')
     .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d+)?( \+0000( UTC)?)? */g, 'TIME ')
