@@ -64,7 +64,7 @@ export function lessonSubjects(): Subject[] {
         const observations: Record<string, Observation> = {}
         for (const [index, page] of [lesson.intro, ...steps].entries()) {
           if (index > 1) await cluster.settle()
-          const { error } = await runner.setUp(page && { ...page, traffic: undefined })
+          const { error } = await runner.setUp(page && { ...page, traffic: undefined, load: undefined })
           if (error) throw new Error(`step ${index}: ${error}`)
           const solution = page?.solution
           if (solution) observations[`${id} step ${index}`] = await cluster.observeScript(() => runner.script(solution))
