@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { vFocus } from '../../shell/labs/labs.ts'
+import { vFocus } from '../../shared/design/v-focus.ts'
 
 defineEmits<{ open: [host: number, port: number] }>()
 const host = ref(1)

@@ -4,7 +4,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { chooseAndOpen } from '../../shell/files/open.ts'
-import { vFocus } from '../../shell/labs/labs.ts'
+import { vFocus } from '../../shared/design/v-focus.ts'
 import { useStudyPlan } from './plan.ts'
 
 /** `movedFrom` is the course that this folder replaces. */

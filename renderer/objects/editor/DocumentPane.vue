@@ -11,6 +11,7 @@ import { call } from '../../shared/bridge/bridge.ts'
 import { buildCommand } from '../../../main/wording/build-command.ts'
 import Dashboard from '../../shared/design/Dashboard.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import { vFocus } from '../../shared/design/v-focus.ts'
 import DraftEditor from './DraftEditor.vue'
 import { draftKey, drafts, nodeFileOf, setDraft, shortName, type DraftSource } from './drafts.ts'
 

@@ -5,7 +5,8 @@ import type { LabSummary } from '../../../preload/contract/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { saveLab } from '../files/save.ts'
-import { freeName, nameInput, vFocus } from './labs.ts'
+import { vFocus } from '../../shared/design/v-focus.ts'
+import { freeName, nameInput } from './labs.ts'
 
 const props = defineProps<{ lab: LabSummary; run: (change: () => Promise<unknown>) => Promise<boolean> }>()
 

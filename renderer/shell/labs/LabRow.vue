@@ -3,7 +3,8 @@ import { computed, ref } from 'vue'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import CheckpointList from './CheckpointList.vue'
-import { describeLab, freeName, nameInput, vFocus } from './labs.ts'
+import { vFocus } from '../../shared/design/v-focus.ts'
+import { describeLab, freeName, nameInput } from './labs.ts'
 
 const props = defineProps<{
   lab: LabSummary

@@ -2,7 +2,8 @@
 import { computed, ref } from 'vue'
 import { defaultRelease, releases } from '../../../main/api/machinery/releases.ts'
 import type { LabSummary, NewLab } from '../../../preload/contract/lab.ts'
-import { freeName, nameInput, vFocus } from './labs.ts'
+import { vFocus } from '../../shared/design/v-focus.ts'
+import { freeName, nameInput } from './labs.ts'
 
 const props = defineProps<{ initial: NewLab['template']; labs: readonly LabSummary[] }>()
 const emit = defineEmits<{ create: [lab: NewLab]; cancel: [] }>()

@@ -21,13 +21,6 @@ export const nameInput = {
   autocomplete: 'off',
 }
 
-export const vFocus = {
-  mounted(element: HTMLElement): void {
-    element.focus()
-    if (element instanceof HTMLInputElement) element.select()
-  },
-}
-
 export function freeName(base: string, taken: readonly { readonly name: string }[]): string {
   for (let number = 1; ; number++) {
     const name = number === 1 ? base : `${base}-${number}`
