@@ -56,9 +56,9 @@ const view = computed(() => availableViews().find((candidate) => candidate.name 
 watchEffect(
   () => (document.title = `${view.value.title} · ${lab.remote ? `${lab.remote.context} (real cluster) · ` : ''}Orrery`),
 )
-// `orrery connect` opens this URL.
+// `orrery connect` opens this URL. If it stayed, the dialog would open again once connected.
 if (location.hash === '#/connect') {
-  navigation.go('map')
+  location.replace('#/map')
   overlay.value = 'connect'
 }
 /** Background work waits this long after the lab has started, so that it does not compete with the first view. */

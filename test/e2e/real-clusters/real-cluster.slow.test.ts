@@ -115,6 +115,7 @@ test('an administrator sees every view and copies a namespace, and the audit log
   const terminal = await bridge.call('terminal.open', { target: { kind: 'shell' }, columns: 80, rows: 24 })
   await click('Connect to production')
   await see('Real cluster · read-only')
+  expect(await page.getByRole('dialog').count()).toBe(0)
   for (const [view, text] of Object.entries({
     map: 'Lease held',
     graph: 'uploads',
