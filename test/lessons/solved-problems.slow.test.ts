@@ -23,6 +23,7 @@ const leftBroken = {
   'tasks/etcd-member': ['Unschedulable'],
   'tasks/ha-control-plane': ['NotReady'],
   'tasks/priority-class': ['Unschedulable'],
+  'tour/06-kubelet': ['ErrImagePull', 'ImagePullBackOff'],
 }
 
 test.each(lessonsToTest(3))('%s has no false error once it is solved', async (id) => {
