@@ -24,6 +24,7 @@ const leftBroken = {
   'tasks/ha-control-plane': ['NotReady'],
   'tasks/priority-class': ['Unschedulable'],
   'tour/06-kubelet': ['ErrImagePull', 'ImagePullBackOff'],
+  'tour/build-2-api-server': ['Replicas missing'],
 }
 
 test.each(lessonsToTest(3))('%s has no false error once it is solved', async (id) => {
