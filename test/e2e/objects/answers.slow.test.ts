@@ -156,6 +156,7 @@ test('why a request was Forbidden', async () => {
   await page.keyboard.insertText('kubectl get pods --as=jane')
   await page.keyboard.press('Enter')
   await page.locator('.xterm', { hasText: 'Forbidden' }).waitFor()
+  await page.getByRole('button', { name: 'Map', exact: true }).click()
   await openStory(page, 'kubectl get pods --as=jane')
   await shows(currentChapter(page), /no RBAC rule allows jane to list pods/)
   await shows(storyPanel(page), /Nearest rule:.*Role release grants get, not list/)

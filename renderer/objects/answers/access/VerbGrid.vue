@@ -93,10 +93,9 @@ td {
   text-align: center;
 }
 .verb span {
-  max-height: 70px;
-  line-height: 0.95;
   text-align: left;
   vertical-align: bottom;
+  white-space: nowrap;
   writing-mode: vertical-rl;
   rotate: 180deg;
 }
@@ -124,6 +123,7 @@ td {
     width: calc(74cqw / var(--verbs));
   }
   .verb span {
+    white-space: normal;
     writing-mode: initial;
     rotate: none;
   }
