@@ -65,4 +65,8 @@ const size = computed(() => {
   min-height: 96px;
   background: var(--depth-1);
 }
+/* With a hint as well, the notice of a missing image would leave a single row. */
+.terminal:has(.notice) {
+  min-height: 176px;
+}
 </style>
