@@ -47,8 +47,6 @@ export default tseslint.config(
       '@typescript-eslint/consistent-type-imports': 'error',
       eqeqeq: ['error', 'always', { null: 'ignore' }],
       'no-console': 'error',
-      'vue/no-undef-components': 'error',
-      'vue/no-undef-directives': 'error',
       'vue/max-attributes-per-line': 'off',
       'vue/singleline-html-element-content-newline': 'off',
       'vue/html-self-closing': 'off',
@@ -61,6 +59,7 @@ export default tseslint.config(
       'vue/multi-word-component-names': 'off',
     },
   },
+  { files: ['**/*.vue'], rules: { 'vue/no-undef-components': 'error', 'vue/no-undef-directives': 'error' } },
   { files: ['**/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   { files: ['test/**', 'main/cli/**', 'main/server/**', 'main/desktop/**', '**/*bench*.test.ts', '**/testing/**'], rules: { 'no-console': 'off' } },
 )
