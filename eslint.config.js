@@ -36,7 +36,7 @@ export default tseslint.config(
   {
     files: ['**/*.vue'],
     languageOptions: { parser: vueParser, parserOptions: { parser: tseslint.parser, extraFileExtensions: ['.vue'] } },
-    rules: { 'no-undef': 'off' },
+    rules: { 'no-undef': 'off', 'vue/no-undef-components': 'error', 'vue/no-undef-directives': 'error' },
   },
   {
     rules: {
@@ -59,7 +59,6 @@ export default tseslint.config(
       'vue/multi-word-component-names': 'off',
     },
   },
-  { files: ['**/*.vue'], rules: { 'vue/no-undef-components': 'error', 'vue/no-undef-directives': 'error' } },
   { files: ['**/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   { files: ['test/**', 'main/cli/**', 'main/server/**', 'main/desktop/**', '**/*bench*.test.ts', '**/testing/**'], rules: { 'no-console': 'off' } },
 )
