@@ -23,7 +23,7 @@ const leftBroken = {
   'tasks/etcd-member': ['Unschedulable'],
   'tasks/ha-control-plane': ['NotReady'],
   'tasks/priority-class': ['Unschedulable'],
-  'tour/06-kubelet': ['ErrImagePull', 'ImagePullBackOff'],
+  'tour/06-kubelet': ['ImagePullBackOff'],
   'tour/build-2-api-server': ['Replicas missing'],
 }
 
