@@ -71,7 +71,10 @@ export class HealthFeed {
     }
     const send = (): boolean => {
       try {
-        return seen !== this.#current() && emitChange(read((seen = this.#current())))
+        const survey = this.#current()
+        if (survey === seen) return false
+        seen = survey
+        return emitChange(read(survey))
       } catch (error) {
         // An error in a timer would end the cluster's thread.
         stop()
