@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
+import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
 import { isSystem } from '../../../main/objects/workloads.ts'
 import StateMark from '../../shared/design/StateMark.vue'
@@ -48,6 +49,8 @@ const player = usePlayer()
 
 const name = computed(() => props.pod.metadata.name)
 const health = computed(() => cluster.health(props.pod))
+/** A deletion is known without a report from the machine. */
+const shownMark = (mark: HealthMark): HealthMark => (props.stale && mark !== 'terminating' ? 'unknown' : mark)
 const system = computed(() => isSystem(props.pod))
 const placeholder = computed(() => images.placeholdersOf(props.pod).length > 0)
 const key = computed(() => `Pod/${props.pod.metadata.namespace}/${name.value}` as const)
@@ -125,7 +128,7 @@ const label = computed(
     :title="label"
     @click="quiet ? navigation.selectObject(referenceTo(pod)) : goToPod(pod)"
   >
-    <StateMark v-if="!isCard" :mark="stale ? 'unknown' : health.mark" :size="11" />
+    <StateMark v-if="!isCard" :mark="shownMark(health.mark)" :size="11" />
     <span class="name"
       ><span class="second">{{ shown.namespace }}</span
       >{{ shown.text }}</span
@@ -133,11 +136,11 @@ const label = computed(
     <span class="inside">
       <template v-if="isCard && !isAlone">
         <span v-for="{ key: container, text, mark } in containers.shown" :key="container" class="container">
-          <StateMark :mark="stale ? 'unknown' : mark" :size="10" /><span class="clip">{{ text }}</span>
+          <StateMark :mark="shownMark(mark)" :size="10" /><span class="clip">{{ text }}</span>
         </span>
         <span v-if="containers.more" class="second">+{{ containers.more }}</span>
       </template>
-      <StateMark v-else-if="isAlone && spare >= 12" class="state" :mark="stale ? 'unknown' : health.mark" :size="10" />
+      <StateMark v-else-if="isAlone && spare >= 12" class="state" :mark="shownMark(health.mark)" :size="10" />
       <MapCountdown
         v-if="countdown && countdownFit"
         :class="countdownFit.place"

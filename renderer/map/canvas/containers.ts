@@ -4,7 +4,7 @@ import type { ApiObject } from '../../../main/objects/object.ts'
 
 export interface MapContainer {
   readonly key: string
-  /** Its name or, if it has failed, the kubelet's reason. */
+  /** Its name, the kubelet's reason if it has failed, or that its pod is terminating. */
   readonly text: string
   readonly mark: HealthMark
   readonly isTrouble: boolean
@@ -20,7 +20,8 @@ export function containersOf(pod: ApiObject, podMark: HealthMark): MapContainer[
     const status = statuses.get(name)
     const mark = markOf(status, podMark)
     const reason = status?.state?.waiting?.reason ?? status?.state?.terminated?.reason
-    return { key: name, text: (mark === 'failed' && reason) || name, mark, isTrouble: mark === 'failed' }
+    const text = mark === 'terminating' ? 'Terminating' : (mark === 'failed' && reason) || name
+    return { key: name, text, mark, isTrouble: mark === 'failed' }
   })
 }
 

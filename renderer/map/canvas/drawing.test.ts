@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 import { rangeName } from './close-up.ts'
+import { containersOf } from './containers.ts'
 import { FlowPainter } from './flow-painter.ts'
 import { layOut } from './layout.ts'
 import { sumLoad, targetKey } from './load.ts'
@@ -133,4 +134,16 @@ it('sums the requests of a Service and a node, and counts those that reach no po
   ])
   expect(load.targets.get(targetKey(from.target))).toMatchObject({ ok: 6, failed: 4 })
   expect(load.nodes.get('w1')).toEqual({ ok: 6, failed: 1 })
+})
+
+it('says in words that a pod is terminating', () => {
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web' },
+    spec: { containers: [{ name: 'nginx' }] },
+    status: { containerStatuses: [{ name: 'nginx', ready: true, state: { running: {} } }] },
+  }
+  expect(containersOf(pod, 'running')).toMatchObject([{ text: 'nginx', mark: 'running' }])
+  expect(containersOf(pod, 'terminating')).toMatchObject([{ text: 'Terminating', mark: 'terminating' }])
 })
