@@ -76,6 +76,8 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
     >
       {{ text }}
     </p>
+    <ChapterTrack v-if="story && !isEmpty && (subject.isOpen || player.stage === undefined)" />
+    <!-- After the track, which grows, so that it stays under the pointer. -->
     <button
       v-if="isOutcome && next && !subject.isOnMap && countdowns.isInReach(next)"
       class="button"
@@ -85,7 +87,6 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
     >
       Skip
     </button>
-    <ChapterTrack v-if="story && !isEmpty && (subject.isOpen || player.stage === undefined)" />
     <div v-if="hasBegun || (story && !isEmpty)" class="player" role="group" aria-label="Player">
       <button
         v-if="hasBegun"
