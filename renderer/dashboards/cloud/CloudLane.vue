@@ -163,7 +163,7 @@ function choose(pair: Pair, side: Side): void {
   justify-content: center;
   justify-self: center;
   width: min(100%, 180px);
-  padding: 1px 3px;
+  padding: 1px 2px;
   overflow: hidden;
 }
 /* A pod range differs in the middle, so it must fit whole. */

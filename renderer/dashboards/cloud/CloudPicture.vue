@@ -73,8 +73,10 @@ const failsHealthChecks = computed(
   () => proxyOutage.value && pairs.value.service.some(({ resource }) => resource?.failed),
 )
 const columnsIn = (width: number) => shareColumns(pairs.value, fitting(width - 150, 97))
+/** A lane with one pair needs room only for its heading, and leaves the rest to long names. */
+const shareOf = (columns: number, count: number): number => Math.min(columns, Math.max(1.6, count))
 const tracksIn = (width: number): string =>
-  lanes.map(({ kind }) => `minmax(108px, ${columnsIn(width)[kind]}fr)`).join(' ')
+  lanes.map(({ kind }) => `minmax(108px, ${shareOf(columnsIn(width)[kind], pairs.value[kind].length)}fr)`).join(' ')
 </script>
 
 <template>
