@@ -72,7 +72,13 @@ function describe({ savedAt, bytes }: CheckpointSummary): string {
   <section aria-label="Checkpoints">
     <form class="line" @submit.prevent="save(newName)">
       <b class="name">Checkpoints</b>
-      <input v-model="newName" class="field fact" aria-label="Checkpoint name" v-bind="nameInput" />
+      <input
+        v-model="newName"
+        class="field fact"
+        aria-label="Checkpoint name"
+        v-bind="nameInput"
+        @focus="typedName === undefined && ($event.target as HTMLInputElement).select()"
+      />
       <button class="button" :title="`orrery lab save ${lab.name} ${newName}`">Save checkpoint</button>
       <button type="button" class="button" :title="`orrery lab export ${lab.name} FILE`" @click="exportLab()">
         Export lab
