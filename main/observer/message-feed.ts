@@ -3,7 +3,7 @@ import type { Kernel } from '../kernel/kernel.ts'
 import type { Delivery, Network } from '../kernel/network/network.ts'
 import type { NetworkStack } from '../kernel/network/stack.ts'
 import type { MessageBatch, MessageFlow, MessageQuery, PathEnd } from '../../preload/contract/observe.ts'
-import { isEventful } from '../../preload/contract/eventful.ts'
+import { isEventful, liveMs } from '../../preload/contract/eventful.ts'
 import { hasNoPodObject } from '../node/network/policy/node-policies.ts'
 import { untracedClient } from '../node-commands/clients/request-trace.ts'
 import { Coalescer } from './coalesce.node.ts'
@@ -11,7 +11,6 @@ import { Coalescer } from './coalesce.node.ts'
 const batchPeriodMs = 100
 /** Each batch wakes the window, so heartbeats and probes alone are sent less often. */
 const routinePeriodMs = 500
-const liveMs = 4_000
 const flowsMax = 400
 /** Beyond this many distinct flows in one batch, flows that differ only in their label are merged. */
 const distinctMax = 200

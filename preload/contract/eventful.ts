@@ -1,5 +1,8 @@
 import type { MessageFlow } from './observe.ts'
 
+/** How long heartbeats and probes are still shown after an eventful message. */
+export const liveMs = 4_000
+
 /** A review of a token or of access stores nothing, and a response follows its request. */
 const storesNothing = /reviews$|^\d{3}$/
 

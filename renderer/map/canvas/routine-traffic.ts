@@ -1,7 +1,5 @@
-import { isEventful } from '../../../preload/contract/eventful.ts'
+import { isEventful, liveMs } from '../../../preload/contract/eventful.ts'
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
-
-export const liveMs = 4_000
 
 /** A cluster never stops sending heartbeats and probes. They are drawn only while something else happens. */
 export class RoutineTraffic {

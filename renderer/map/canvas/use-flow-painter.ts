@@ -1,4 +1,5 @@
 import { nextTick, onBeforeUnmount, onMounted, ref, watch, type Ref } from 'vue'
+import { liveMs } from '../../../preload/contract/eventful.ts'
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
 import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
 import { isPast } from '../../shared/bridge/past.ts'
@@ -9,7 +10,7 @@ import { trafficGroups, type TrafficGroup } from '../../shared/stores/traffic-gr
 import { FlowPainter } from './flow-painter.ts'
 import type { LoadLink } from './load.ts'
 import type { Route } from './route.ts'
-import { liveMs, RoutineTraffic } from './routine-traffic.ts'
+import { RoutineTraffic } from './routine-traffic.ts'
 
 export interface PaintedMap {
   /** The part that is on screen. Its height is 0 while the map is covered. */
