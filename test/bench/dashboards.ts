@@ -19,6 +19,8 @@ async function measure({ app, page, kubectl }: DesktopLab): Promise<void> {
     await page.getByRole('heading', { name: title, level: 1 }).waitFor()
   }
   await open('settings', 'Settings')
+  // The app compiles and collects for a while after its start.
+  await sleep(60_000)
   const still = await idlePercent()
   console.log(`${nodes} nodes, ${pods} pods. Settings, a view that never changes: ${still.toFixed(1)} % of a core`)
   for (const name of components) {
