@@ -120,7 +120,7 @@ const others = {
     `k delete networkpolicy admit-web; ${webhook('hook-plain', { name: 'api', port: 80 })}; sleep 3; ! k create secret generic a`,
   ],
   budget: [
-    `k create pdb strict --selector=app=web --min-available=1; sleep 3
+    `k create pdb strict --selector=app=web --min-available=1; sleep 13
     ! kubectl drain $(k get pod -l app=web -o jsonpath='{.items[0].spec.nodeName}') --pod-selector=pod-template-hash,budget --timeout=20s`,
   ],
 }
@@ -155,7 +155,8 @@ beforeAll(async () => {
   await run('kubectl -n budget label pod -l app=web budget=yes')
   for (const [namespace, [script]] of [...Object.entries(changes), ...Object.entries(others)])
     await run(inNamespace(namespace, `${script} && k annotate networkpolicy,role --all note=harmless`))
-  await lab.cluster.kernel.runFor(55_000)
+  // The drain runs last, and its refusals count for only a minute.
+  await lab.cluster.kernel.runFor(45_000)
   snapshot = await readLabSnapshot(lab)
   problems = findProblems(snapshot)
 }, 600_000)
