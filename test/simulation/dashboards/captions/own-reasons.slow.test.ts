@@ -45,7 +45,7 @@ test('a rolling update names maxSurge, maxUnavailable and the available pods', a
   await run('kubectl expose deployment web --port=80 --type=LoadBalancer')
   const story = await run('kubectl rollout restart deployment web', 60_000)
   expect(story).toContain('because maxSurge allows 4 replicas and the total is 3')
-  expect(story).toContain('because 4 pods are available and maxUnavailable requires 3')
+  expect(story).toContain('because 4 pods are available, and maxUnavailable lets that fall to 3')
 })
 
 test('admission charges a quota, and a namespace’s deletion draws each kind', async () => {
