@@ -1,4 +1,5 @@
 import { isMap } from '../../api/machinery/go-template/values.ts'
+import { withMistake, wrongForm } from '../common/mistake.ts'
 import { own, put, type Values } from './values.ts'
 
 const indexMax = 65_536
@@ -63,7 +64,10 @@ export function setValues(values: Values, line: string, { convert, extent }: Set
       } else {
         const [key, found] = until('=[,.')
         if (found === undefined || found === ',')
-          throw new Error(`key ${JSON.stringify(key)} has no value${found ? ' (cannot end with ,)' : ''}`)
+          throw withMistake(
+            new Error(`key ${JSON.stringify(key)} has no value${found ? ' (cannot end with ,)' : ''}`),
+            wrongForm(key, 'KEY=VALUE'),
+          )
         path.push(key)
         stop = found
       }

@@ -107,6 +107,20 @@ function wrongArguments(reading: Reading): Advice {
   )
 }
 
+/** Helm may refuse either of the two first. */
+function swappedNameAndChart({ argv, files }: Scene, { command, args }: Reading): Advice | undefined {
+  const [first, second] = args
+  if (!first || !second || args.length > 2 || !['install', 'upgrade', 'template'].includes(command.name))
+    return undefined
+  const isChart = ({ text }: { readonly text: string }): boolean =>
+    text.includes('/') || files.kindOf(`${text}/Chart.yaml`) !== undefined
+  if (!isChart(first) || isChart(second) || /=|\.tgz$/.test(second.text)) return undefined
+  return syntax(
+    "The release's name comes before the chart",
+    argv.with(first.index, second.text).with(second.index, first.text),
+  )
+}
+
 /** Helm heads each document with its template's path. A rendered line has no fixed place in the template. */
 function wrongRendering({ cluster }: Scene, manifest: string): Advice | undefined {
   for (const document of manifest.length > manifestBytesMax ? [] : documentsOf(cluster, '', manifest)) {
@@ -127,12 +141,15 @@ export function helmAdvice(scene: Scene): Advice | undefined {
   if (wrong) return wrong
   const error = scene.client?.error
   const mistake = mistakeOf(error)
-  const [first, second] = reading.args
+  const swapped = swappedNameAndChart(scene, reading)
+  if (swapped) return swapped
   switch (mistake?.reason) {
     case 'arguments':
       return wrongArguments(reading)
     case 'missing-file':
       return missingFile(scene, mistake.path)
+    case 'wrong-form':
+      return syntax(`A value is set as ${code(mistake.form)}, and ${code(mistake.value)} has no ${code('=')}`)
     case 'wrong-rendering':
       return wrongRendering(scene, mistake.manifest)
     case 'unknown-release':
@@ -152,12 +169,6 @@ export function helmAdvice(scene: Scene): Advice | undefined {
         : (repairs[0] ?? otherwise)
     }
     case 'chart-without-repository': {
-      const isSwapped = first && second && (first.text.includes('/') || scene.files.kindOf(`${first.text}/Chart.yaml`))
-      if (isSwapped)
-        return syntax(
-          "The release's name comes before the chart",
-          argv.with(first.index, second.text).with(second.index, first.text),
-        )
       const near = missingFile(scene, mistake.name)
       return near.argv
         ? near

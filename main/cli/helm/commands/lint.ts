@@ -1,4 +1,5 @@
 import type { Chart } from '../chart/chart.ts'
+import { withMistake } from '../../common/mistake.ts'
 import { refusalIn } from '../../common/unsimulated-flags.ts'
 import { loadChart } from '../chart/load.ts'
 import { withEnabledSubcharts } from '../chart/subcharts.ts'
@@ -108,6 +109,9 @@ export const lintCommand: HelmCommand = {
       helm.print([`==> Linting ${path}`, ...findings, ''].join('\n'))
     }
     const summary = `${paths.length} chart(s) linted, ${failed} chart(s) failed`
+    const missing = paths.find((path) => !helm.connector.kindOfPath(path))
+    if (missing !== undefined && failed > 0)
+      throw withMistake(new Error(summary), { reason: 'missing-file', path: missing })
     if (failed > 0) throw new Error(summary)
     if (printed > 0) helm.print(summary)
   },
