@@ -131,13 +131,18 @@ export function hostPortTaken(pod: Pod, node: string | undefined, snapshot: Snap
   return undefined
 }
 
-export function repelledBy(pod: Pod, snapshot: Snapshot): Rivalry | undefined {
+export function repelledBy(pod: Pod, node: string | undefined, snapshot: Snapshot): Rivalry | undefined {
   const own = workloadOf(pod, snapshot)
   const { namespace = '', labels } = pod.metadata
+  const domainOf = (name: string, key: string): string | undefined => snapshot.get('Node', name)?.metadata.labels?.[key]
   for (const rival of podsWith(snapshot.list('Pod'), 'anti-affinity')) {
+    const home = rival.spec?.nodeName ?? ''
+    const barred = node ?? home
     const term = antiAffinityOf(rival).find(
-      ({ labelSelector, namespaces, namespaceSelector }) =>
+      ({ labelSelector, namespaces, namespaceSelector, topologyKey }) =>
         labelSelector &&
+        domainOf(home, topologyKey) !== undefined &&
+        domainOf(home, topologyKey) === domainOf(barred, topologyKey) &&
         (namespaceSelector || (namespaces?.length ? namespaces : [rival.metadata.namespace]).includes(namespace)) &&
         matchesSelector(selectorOf(labelSelector), labels),
     )
@@ -145,7 +150,7 @@ export function repelledBy(pod: Pod, snapshot: Snapshot): Rivalry | undefined {
     const key = Object.keys(term.labelSelector?.matchLabels ?? {})[0] ?? term.labelSelector?.matchExpressions?.[0]?.key
     const label = podField(pod, ['metadata', 'labels', ...present(key)], snapshot)
     const rule = withoutValue(podField(rival, 'spec.affinity.podAntiAffinity', snapshot))
-    const why = `the anti-affinity of ${titleOf(workloadOf(rival, snapshot))} keeps it from node ${code(rival.spec?.nodeName)}`
+    const why = `the anti-affinity of ${titleOf(workloadOf(rival, snapshot))} keeps it from node ${code(barred)}`
     return between(pod, label, rival, rule, why, 'Make the anti-affinity and the label miss each other', snapshot)
   }
   return undefined

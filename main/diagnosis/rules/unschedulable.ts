@@ -91,7 +91,7 @@ function rivalryOf(
 ): Rivalry | undefined {
   if (rejection?.filter === 'NodeResourcesFit') return preemptedBy(pod, rejection.detail, snapshot)
   if (rejection?.filter === 'NodePorts') return hostPortTaken(pod, node, snapshot)
-  return rejection?.detail === 'other-pods' ? repelledBy(pod, snapshot) : undefined
+  return rejection?.detail === 'other-pods' ? repelledBy(pod, node, snapshot) : undefined
 }
 
 function obstacleOf(

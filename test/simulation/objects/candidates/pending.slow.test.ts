@@ -86,3 +86,21 @@ test(
     expect(seen.size).toBeGreaterThan(3)
   },
 )
+
+test('the pod whose anti-affinity is blamed is in the zone of the nearest node', async () => {
+  const lab = await CandidatesLab.boot()
+  const term = { topologyKey: 'zone', labelSelector: { matchLabels: { app: 'api' } } }
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } }
+  await lab.kubectl('label node worker-1 zone=east')
+  await lab.kubectl('label node worker-2 worker-3 zone=west')
+  await lab.kubectl('taint node worker-1 worker-2 team:NoSchedule')
+  await lab.create(podWith('east', [], '0', { nodeName: 'worker-1', affinity }))
+  await lab.create(podWith('west', [], '0', { nodeName: 'worker-2', affinity }))
+  await lab.kubectl('run api --image=nginx --labels=app=api --overrides=\'{"spec":{"nodeSelector":{"disk":"ssd"}}}\'')
+  await lab.kubectl('label node worker-3 disk=ssd')
+  await lab.wait(30_000)
+  const snapshot = await readLabSnapshot(lab.lab)
+  const { cause } = createDiagnoser(snapshot)(snapshot.get('Pod', 'api', 'default')!)!
+  expect(cause).toMatch(/west.*worker-3/)
+  expect(cause).not.toMatch(/east|worker-[12]/)
+})
