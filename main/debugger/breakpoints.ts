@@ -16,6 +16,7 @@ import { invalid } from './breakpoint-spec.ts'
 import type { Causes } from './causes.ts'
 import { fieldChanges, fieldDiffers, parseField } from './fields.ts'
 import { refOf } from './objects.ts'
+import { marksForDeletion } from '../api/machinery/deletion.ts'
 
 /** Lets the write's response and watch events arrive. It is too short for etcd to commit anything that they cause. */
 const deliveryMs = 0.45
@@ -125,7 +126,7 @@ export class Breakpoints {
 function typesOf({ before, after }: ObjectChange): ChangeType[] {
   if (!before) return ['created']
   if (!after) return ['deleted']
-  return after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp ? ['deleted', 'changed'] : ['changed']
+  return marksForDeletion(before, after) ? ['deleted', 'changed'] : ['changed']
 }
 
 function matches(spec: Breakpoint, change: ObjectChange, writer: () => Target | undefined): boolean {

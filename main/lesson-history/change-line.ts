@@ -1,5 +1,6 @@
 import type { ObjectChange } from '../api/contracts/object-change.ts'
 import { byIndex, changesBetween, type Pairing } from '../api/machinery/object-changes.ts'
+import { marksForDeletion } from '../api/machinery/deletion.ts'
 import type { RequestContext } from '../control-plane/apiserver/pipeline/request-context.ts'
 
 const fieldsMax = 30
@@ -19,7 +20,7 @@ export function changeLine(
 ): string | undefined {
   if (record?.attributes?.resource !== changed) return undefined
   const { verb, subresource } = record.attributes
-  const isDeletion = !after || (after.metadata.deletionTimestamp !== undefined && !before?.metadata.deletionTimestamp)
+  const isDeletion = !after || marksForDeletion(before, after)
   if (subresource === 'eviction' && !isDeletion) return undefined
   const { name, namespace } = (after ?? before)!.metadata
   const fields: string[] = []

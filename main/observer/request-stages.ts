@@ -9,6 +9,7 @@ import { clientName } from './client-name.ts'
 import { nearestRuleText, requiredRule, ruleText } from './story/rejection.ts'
 import { shortened } from './story/words/shorten.ts'
 import { mainChange, requestSummary } from './request-summary.ts'
+import { marksForDeletion } from '../api/machinery/deletion.ts'
 
 export interface ObservedRequest {
   readonly span: Span
@@ -151,7 +152,7 @@ function watches(request: ObservedRequest): Result | undefined {
 function effectOf({ before, after }: ObjectChange): RequestDetail['effect'] {
   if (!before) return 'created'
   if (!after) return 'deleted'
-  return after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp ? 'terminating' : 'updated'
+  return marksForDeletion(before, after) ? 'terminating' : 'updated'
 }
 
 /** Without `withObjects`, deltas have only their labels. */

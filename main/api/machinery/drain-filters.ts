@@ -1,7 +1,7 @@
 /** Which pods `kubectl drain` removes, skips or refuses. Follows the filters of kubectl's pkg/drain, in their order. */
 import type { Pod } from '../generated/types.ts'
 import { controllerOf } from './object.ts'
-import { isPodTerminal } from './pod.ts'
+import { isMirrorPod, isPodTerminal } from './pod.ts'
 
 export const drainFlags = ['ignore-daemonsets', 'delete-emptydir-data', 'force'] as const
 export type DrainFlag = (typeof drainFlags)[number]
@@ -26,8 +26,7 @@ export function drainDecision(pod: Pod, has: (flag: DrainFlag) => boolean, daemo
     if (!has('force')) return { action: 'refuse', filter: 'missingDaemonSet' }
     decision = { action: 'remove', filter: 'missingDaemonSet' }
   }
-  if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined)
-    return { action: 'skip', filter: 'mirror' }
+  if (isMirrorPod(pod)) return { action: 'skip', filter: 'mirror' }
   if (isPodTerminal(pod)) return decision
   if (pod.spec?.volumes?.some(({ emptyDir }) => emptyDir)) {
     if (!has('delete-emptydir-data')) return { action: 'refuse', filter: 'localStorage' }

@@ -1,6 +1,7 @@
 /** Pod helpers for controllers, proxies and printers (upstream's podutil). Times are ms since the epoch. */
 import type { Container, Pod, PodCondition, Volume } from '../generated/types.ts'
 import { conditionOf } from './conditions.ts'
+import type { KubeObject } from './object.ts'
 import { timeOr0 } from './time.ts'
 
 export function podCondition(pod: Pod, type: string): PodCondition | undefined {
@@ -39,6 +40,12 @@ export function isPodTerminating(pod: Pod): boolean {
 /** Neither terminal nor being deleted. */
 export function isPodActive(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined
+}
+
+export const mirrorAnnotation = 'kubernetes.io/config.mirror'
+
+export function isMirrorPod({ metadata }: KubeObject): boolean {
+  return metadata.annotations?.[mirrorAnnotation] !== undefined
 }
 
 /** Init, then app containers (ephemeral ones left out). */

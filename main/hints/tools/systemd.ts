@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/generated/types.ts'
 import { nearestNames } from '../../api/machinery/nearest-name.ts'
+import { isMirrorPod } from '../../api/machinery/pod.ts'
 import { verbs } from '../../node/systemd/systemctl.ts'
 import { code, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
@@ -17,7 +18,7 @@ function unknownUnit(scene: Scene, typed: string): Advice | undefined {
     .list<Pod>('Pod', 'kube-system')
     .find(({ spec }) => spec?.containers.some((each) => [name, `kube-${name}`].includes(each.name)))
   if (pod) {
-    const isStatic = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined
+    const isStatic = isMirrorPod(pod)
     const manifest = `/etc/kubernetes/manifests/${pod.spec?.containers[0]?.name}.yaml`
     const logs = ['kubectl', 'logs', '-n', 'kube-system', pod.metadata.name]
     const what = isStatic

@@ -55,12 +55,13 @@ import type { NodeLogs } from './server/node-logs.ts'
 import type { KubeletCertificates } from './server/request.ts'
 import { serveKubelet } from './server/server.ts'
 import { kubeletTls } from './certificates/serving-certificate.ts'
-import { isMirrorPod, isStaticPod, MirrorPods, staticPod, type ManifestSource } from './pod-workers/static-pods.ts'
+import { isStaticPod, MirrorPods, staticPod, type ManifestSource } from './pod-workers/static-pods.ts'
 import { StatusManager } from './status/status-manager.ts'
 import { admitSysctls } from './lifecycle/sysctls.ts'
 import { TokenCache } from './volumes/token-cache.ts'
 import { VolumeExpansion } from './volumes/volume-expansion.ts'
 import { reportFailure } from '../../api/machinery/typed-failure.ts'
+import { isMirrorPod, mirrorAnnotation } from '../../api/machinery/pod.ts'
 import { lastLines } from './pleg/last-lines.ts'
 import { staysStopped } from './events/container-decisions.ts'
 
@@ -486,7 +487,7 @@ export class Kubelet implements Program {
       return
     }
     this.#reconcileMirror(objectKey(pod.metadata.namespace, pod.metadata.name))
-    const own = pod.metadata.annotations?.['kubernetes.io/config.mirror']
+    const own = pod.metadata.annotations?.[mirrorAnnotation]
     if (own !== undefined) this.#dependencies.status.reconcile(own)
   }
 
@@ -541,7 +542,7 @@ export class Kubelet implements Program {
     const api = this.#pods.get(own.metadata.namespace, own.metadata.name)
     if (!api) return undefined
     if (isStaticPod(own))
-      return isMirrorPod(api) && api.metadata.annotations?.['kubernetes.io/config.mirror'] === uid ? api : undefined
+      return isMirrorPod(api) && api.metadata.annotations?.[mirrorAnnotation] === uid ? api : undefined
     return api.metadata.uid === uid ? api : undefined
   }
 

@@ -4,6 +4,7 @@ import type { ExactMoment } from '../../../preload/contract/moment.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { ObjectChange } from '../../api/contracts/object-change.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { marksForDeletion } from '../../api/machinery/deletion.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Span } from '../../kernel/trace.ts'
 import type { FileEdit, FileEdited } from '../../node/runtime/files/edit-log.ts'
@@ -93,8 +94,8 @@ export class ChangeLog {
     const object = after ?? before
     if (!source || !attributes || !object || !['', 'scale'].includes(attributes.subresource)) return
     const change = this.#changeOf(source)
-    const { name, namespace = '', deletionTimestamp } = object.metadata
-    const isDeletion = deletionTimestamp !== undefined && !before?.metadata.deletionTimestamp
+    const { name, namespace = '' } = object.metadata
+    const isDeletion = marksForDeletion(before, object)
     if (!this.#admits(change, before ? bytes : 0)) return
     change.writes.push({
       object: { group: attributes.group, kind: object.kind ?? '', namespace, name },

@@ -1,6 +1,7 @@
 import type { ObjectWrite } from '../../../preload/contract/evidence.ts'
 import type { ObjectChange } from '../../api/contracts/object-change.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { marksForDeletion } from '../../api/machinery/deletion.ts'
 import { Queue } from '../../kernel/queue.ts'
 import { programOf, type WatchedRequest } from './api-calls.ts'
 import type { Sender } from '../../kernel/sender.ts'
@@ -77,8 +78,7 @@ const workloadOf = ({ pod }: Sender): string => (pod ? `Pod ${pod.namespace}/${p
 
 function verbOf(before: KubeObject | undefined, after: KubeObject | undefined): ObjectWrite['verb'] {
   if (!before) return 'created'
-  const isMarked = after?.metadata.deletionTimestamp !== undefined && !before.metadata.deletionTimestamp
-  return !after || isMarked ? 'deleted' : 'changed'
+  return !after || marksForDeletion(before, after) ? 'deleted' : 'changed'
 }
 
 function withoutStatus(object: object | undefined): object | undefined {

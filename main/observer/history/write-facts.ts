@@ -5,8 +5,9 @@ import type { Job, Node, PersistentVolume, PersistentVolumeClaim, Pod, Taint } f
 import { conditionOf } from '../../api/machinery/conditions.ts'
 import { jsonEqual } from '../../api/machinery/equality.ts'
 import { controllerOf, type KubeObject } from '../../api/machinery/object.ts'
-import { isPodReady, isPodTerminal } from '../../api/machinery/pod.ts'
+import { isMirrorPod, isPodReady } from '../../api/machinery/pod.ts'
 import { filterResults } from '../../api/machinery/scheduler-message.ts'
+import { marksForDeletion } from '../../api/machinery/deletion.ts'
 import { shortText } from '../../kernel/short-text.ts'
 import { endpointChanges, type EndpointChanges } from './endpoint-changes.ts'
 import type { Standing } from './standing.ts'
@@ -65,6 +66,8 @@ export interface WriteFacts {
   readonly endpoints?: EndpointChanges | undefined
   /** A pod's node. */
   readonly node: string | undefined
+  /** A mirror pod only lists a static pod, which runs with or without it. */
+  readonly isMirror: boolean
   /** It changes what is wanted of the object, or where a node stands, so what happens next follows from it. */
   readonly isTrigger: boolean
   /** An update changed more than annotations. */
@@ -102,9 +105,6 @@ export function isNews({ before, after }: ObjectChange): boolean {
 export const objectsOf = ({ object, endpoints }: WriteFacts): ObjectKey[] =>
   endpoints ? [object, ...endpoints.added, ...endpoints.removed] : [object]
 
-/** A mirror pod only lists a static pod, which runs with or without it. */
-export const isMirror = ({ kind, owner }: WriteFacts): boolean => kind === 'Pod' && owner?.startsWith('Node/') === true
-
 export function writeFacts(change: ObjectChange, subresource: string): WriteFacts {
   const { before, after, key: etcdKey, revision } = change
   const written = after ?? before
@@ -133,6 +133,7 @@ export function writeFacts(change: ObjectChange, subresource: string): WriteFact
     effect,
     endpoints: kind === 'EndpointSlice' ? endpointChanges(before, after) : undefined,
     node: kind === 'Pod' ? (written as Pod).spec?.nodeName : undefined,
+    isMirror: kind === 'Pod' && isMirrorPod(written!),
     isTrigger,
     isContent: isTrigger || (effect.type === 'updated' && !jsonEqual(contentOf(before!), contentOf(after!))),
     standing: undefined,
@@ -149,15 +150,10 @@ function changesSpec(before: KubeObject | undefined, after: KubeObject | undefin
   return specOf(before) !== specOf(after)
 }
 
-/** A second deletion may shorten a pod's grace period. Once the pod has ended, that is only the kubelet's confirmation. */
-const isDeletion = (before: KubeObject, after: KubeObject): boolean =>
-  after.metadata.deletionTimestamp !== before.metadata.deletionTimestamp &&
-  (!before.metadata.deletionTimestamp || !isPodTerminal(after as Pod))
-
 function effectOf(before: KubeObject | undefined, after: KubeObject | undefined, subresource: string): WriteEffect {
   if (!before) return { type: 'created' }
   if (!after) return { type: 'deleted' }
-  if (isDeletion(before, after)) return { type: 'terminating' }
+  if (marksForDeletion(before, after)) return { type: 'terminating' }
   if (after.kind === 'Pod' && (subresource === 'status' || subresource === 'binding'))
     return podEffect(before as Pod, after as Pod)
   const special = after.kind === 'Node' ? nodeEffect(before as Node, after as Node) : reached(before, after)

@@ -75,6 +75,17 @@ test('wording: deleting a mirror pod stops and replaces no container', async () 
   expect(text).not.toMatch(/have stopped|s to stop|replaced/)
 })
 
+test('wording: a pod that a Node owns is no mirror pod', async () => {
+  const uid = (await ok('kubectl get node worker-1 -o jsonpath={.metadata.uid}')).trim()
+  const metadata = { name: 'owned', ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'worker-1', uid }] }
+  await run(
+    applying({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'a', image: 'nginx' }] } }),
+  )
+  const { steps } = await run('kubectl delete pod owned')
+  expect(codesOf(steps)).toMatch(inOrder('Pod terminating', 'Pod deleted'))
+  expect(steps.map(({ sentence }) => sentence).join('\n')).not.toMatch(/mirror|no container stops/)
+})
+
 test('starts a pod only after its claim is bound and it is scheduled', async () => {
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
   const containers = [{ name: 'a', image: 'nginx', volumeMounts: [{ name: 'f', mountPath: '/data' }] }]

@@ -2,6 +2,7 @@ import type { Container, Pod } from '../../../api/generated/types.ts'
 import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { ageOf } from '../../../api/machinery/time.ts'
+import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import { describeContainers, describeResources } from './containers.ts'
 import { Description, timeText } from './description.ts'
 import type { DescribeContext } from './describer.ts'
@@ -9,8 +10,6 @@ import { describeEvents, searchEvents } from './events.ts'
 import { describeAnnotations, describeLabels, describeTolerations } from './labels.ts'
 import { describeSchedulingGroup, describeSpreadConstraints } from './pod-template.ts'
 import { describeVolumes } from './volumes.ts'
-
-const mirrorAnnotation = 'kubernetes.io/config.mirror'
 
 export async function describePod(pod: Pod, describing: DescribeContext): Promise<string> {
   // The kubelet records a static pod's events under its config hash, not under the mirror pod's UID.

@@ -1,6 +1,7 @@
 import type { Node, Pod, PodCertificateRequest, ServiceAccount } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { internalError, notFound } from '../../../api/machinery/status-error.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
 import { admissionForbidden, type AdmissionAttributes } from './admission.ts'
 
 export interface PodCertificateParts {
@@ -44,8 +45,7 @@ export function admitPodCertificateRequest(
   const pod = named(parts.pod(namespace, spec.podName), 'pods', spec.podName, spec.podUID)
   if (pod.spec?.nodeName !== nodeName)
     throw forbidden(`pod ${podKey} is not running on node ${quote(nodeName)} named in the PodCertificateRequest`)
-  if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined)
-    throw forbidden(`pod ${podKey} is a mirror pod`)
+  if (isMirrorPod(pod)) throw forbidden(`pod ${podKey} is a mirror pod`)
   const account = pod.spec.serviceAccountName ?? ''
   if (spec.serviceAccountName !== account)
     throw forbidden(

@@ -11,6 +11,7 @@ import type {
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { notFound } from '../../../api/machinery/status-error.ts'
+import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import { nodeNameOf } from '../authn/user.ts'
 import type { SyncAuthorizer } from '../authz/attributes.ts'
 import { referencesOf } from '../authz/pod-references.ts'
@@ -19,7 +20,6 @@ import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
 import { forbiddenLabelChanges } from '../../../api/kinds/core/cluster/node-labels.ts'
 import { admitPodCertificateRequest, type PodCertificateParts } from './node-pod-certificates.ts'
 
-const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const leaseNamespace = 'kube-node-lease'
 
 export interface NodeRestrictionParts extends PodCertificateParts {

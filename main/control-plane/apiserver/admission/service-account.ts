@@ -1,6 +1,7 @@
 import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../../api/generated/types.ts'
 import { tokenVolumePrefix } from '../../../api/kinds/core/pod/admission-defaults.ts'
 import { isNotFound, notFound, serverTimeout } from '../../../api/machinery/status-error.ts'
+import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import { targetsResource, lookupProblem, admissionForbidden } from './admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
 import { referencesOf } from '../authz/pod-references.ts'
@@ -11,7 +12,6 @@ const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount'
  * WarnOnlyBoundTokenExpirationSeconds).
  */
 const tokenExpirationSeconds = 3_607
-const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const enforceAnnotation = 'kubernetes.io/enforce-mountable-secrets'
 
 export interface ServiceAccountParts {

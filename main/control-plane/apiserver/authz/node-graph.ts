@@ -6,11 +6,10 @@ import type {
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
+import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { CacheEvent, WatchCache } from '../storage/watch-cache.ts'
 import { referencesOf, volumeSecrets } from './pod-references.ts'
-
-const mirrorAnnotation = 'kubernetes.io/config.mirror'
 
 /**
  * Upstream's graph of nodes, their pods and the objects that those reference. It is kept up to date from the watch

@@ -11,7 +11,7 @@ import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { podDisruptionBudgetKind } from '../../../api/kinds/policy/pod-disruption-budget.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
-import { isPodTerminal } from '../../../api/machinery/pod.ts'
+import { isMirrorPod, isPodTerminal } from '../../../api/machinery/pod.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { HttpClient, textResponse, type HttpTransport } from '../../../kernel/http.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
@@ -21,7 +21,7 @@ import { instanceIdOf, type Instance, type NodeGroup } from '../cloud-api.ts'
 import { cloudClient, type Cloud } from '../cloud-client.ts'
 import { statusText } from './autoscaler-status.ts'
 import { keepsNode } from './keep-decision.ts'
-import { isMirror, isOfDaemonSet, unremovableReason } from './scale-down.ts'
+import { isOfDaemonSet, unremovableReason } from './scale-down.ts'
 import { planScaleUp } from './scale-up.ts'
 import { Simulation } from './simulation.ts'
 import { templateNode } from './template-node.ts'
@@ -312,7 +312,7 @@ export class Autoscaler {
       // The node's pods, and pods already planned to move to it, must fit elsewhere along with those of the other nodes
       // being removed.
       const moving = [
-        ...pods.filter((pod) => !isMirror(pod) && !isOfDaemonSet(pod) && !pod.metadata.deletionTimestamp),
+        ...pods.filter((pod) => !isMirrorPod(pod) && !isOfDaemonSet(pod) && !pod.metadata.deletionTimestamp),
         ...(incomingPods.get(nodeName) ?? []),
       ]
       const others = new Set(
@@ -387,7 +387,7 @@ export class Autoscaler {
     try {
       await this.#taint(nodeName, true)
       this.#events.event(node, 'Normal', 'ScaleDown', 'marked the node as toBeDeleted/unschedulable')
-      const moving = (): Pod[] => this.#podsOn(nodeName).filter((pod) => !isMirror(pod) && !isOfDaemonSet(pod))
+      const moving = (): Pod[] => this.#podsOn(nodeName).filter((pod) => !isMirrorPod(pod) && !isOfDaemonSet(pod))
       const drained = moving()
       for (const pod of drained) this.#events.event(pod, 'Normal', 'ScaleDown', 'deleting pod for node scale down')
       const deadline = clock.now() + drainMsMax

@@ -2,16 +2,13 @@ import type { Node, Pod, PodDisruptionBudget } from '../../../api/generated/type
 import { controllerOf } from '../../../api/machinery/object.ts'
 import { cachedSelectorOf, matchesSelector } from '../../../api/machinery/labels.ts'
 import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
 
 const safeToEvict = 'cluster-autoscaler.kubernetes.io/safe-to-evict'
 const safeLocalVolumes = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes'
 const scaleDownDisabled = 'cluster-autoscaler.kubernetes.io/scale-down-disabled'
 /** --scale-down-utilization-threshold. */
 const utilizationMax = 0.5
-
-export function isMirror(pod: Pod): boolean {
-  return pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined
-}
 
 export function isOfDaemonSet(pod: Pod): boolean {
   return controllerOf(pod)?.kind === 'DaemonSet'
@@ -40,7 +37,7 @@ export function utilizationOf(node: Node, pods: readonly Pod[]): number {
 export function drainBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[]): string | undefined {
   const { annotations, namespace } = pod.metadata
   if (
-    isMirror(pod) ||
+    isMirrorPod(pod) ||
     isOfDaemonSet(pod) ||
     pod.metadata.deletionTimestamp ||
     pod.status?.phase === 'Succeeded' ||

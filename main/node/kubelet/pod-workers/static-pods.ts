@@ -4,6 +4,7 @@ import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { canonicalJson, fnv32a } from '../../../api/machinery/hash.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { isAlreadyExists, isNotFound } from '../../../api/machinery/status-error.ts'
+import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import type { Process } from '../../../kernel/machine.ts'
 
 /** The source of static pods: the manifests at staticPodPath. */
@@ -14,7 +15,6 @@ export interface ManifestSource {
 }
 
 const hashAnnotation = 'kubernetes.io/config.hash'
-const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const sourceAnnotation = 'kubernetes.io/config.source'
 const seenAnnotation = 'kubernetes.io/config.seen'
 
@@ -22,10 +22,6 @@ export function isStaticPod(pod: Pod): boolean {
   return (
     pod.metadata.annotations?.[sourceAnnotation] === 'file' && pod.metadata.annotations[mirrorAnnotation] === undefined
   )
-}
-
-export function isMirrorPod(pod: Pod): boolean {
-  return pod.metadata.annotations?.[mirrorAnnotation] !== undefined
 }
 
 /**

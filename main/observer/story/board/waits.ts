@@ -5,7 +5,6 @@ import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
 import { lengthText } from '../../../wording/time.ts'
 import { objectText } from '../../history/causes.ts'
-import { isMirror } from '../../history/write-facts.ts'
 import { waitMs, type StoryEvent } from '../events/event.ts'
 import { actorNamed } from '../read/actors.ts'
 import { whom } from '../words/phrases.ts'
@@ -32,7 +31,7 @@ function waitedText({ act, actor, write }: StoryEvent): string | undefined {
     case 'called':
       return act.isRestart ? 'of back-off' : act.call.method === 'StopContainer' ? 'of grace period' : undefined
     case 'deleted':
-      return actor === 'kubelet' && !isMirror(write!) ? 'for the containers to stop' : undefined
+      return actor === 'kubelet' && !write!.isMirror ? 'for the containers to stop' : undefined
     case 'terminating':
       if (actor.startsWith('ttl')) return 'of time to live'
       return actor === 'taint eviction controller' ? 'of toleration' : undefined

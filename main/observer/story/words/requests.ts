@@ -1,5 +1,5 @@
 import { shortText } from '../../../kernel/short-text.ts'
-import { isMirror, type WriteFacts } from '../../history/write-facts.ts'
+import type { WriteFacts } from '../../history/write-facts.ts'
 import { revisionOf, type ActOf, type Answer, type StoryEvent } from '../events/event.ts'
 import { changesOf, changesText, updateText } from '../../../objects/change-words.ts'
 import { gistText } from './gist.ts'
@@ -142,7 +142,7 @@ const storage: Readonly<Partial<Record<WriteFacts['effect']['type'], Storage>>> 
 /** What a deletion waits for, or what a taint means. */
 function consequenceText(write: WriteFacts): string {
   const { kind, effect, change } = write
-  if (isMirror(write) && (effect.type === 'terminating' || effect.type === 'deleted'))
+  if (write.isMirror && (effect.type === 'terminating' || effect.type === 'deleted'))
     return '. The object only mirrors a static pod, so no container stops'
   const { finalizers = [], deletionGracePeriodSeconds } = change?.after?.metadata ?? {}
   if (effect.type === 'terminating' && finalizers.length > 0)

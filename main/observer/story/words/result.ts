@@ -4,7 +4,6 @@ import { changesOf, sideTexts } from '../../../objects/change-words.ts'
 import { counted } from '../../../wording/number.ts'
 import { objectText } from '../../history/causes.ts'
 import { gone } from '../../history/standing.ts'
-import { isMirror } from '../../history/write-facts.ts'
 import type { Ending } from '../outcome/ending.ts'
 import { objectsText } from './phrases.ts'
 
@@ -26,7 +25,7 @@ function resultOf({ edits, targets, results, unreplaced }: Ending): string | und
   ]
   if (edits.every((each) => each.effect.type === 'deleted' || each.effect.type === 'terminating')) {
     const isReplaced = kind === 'Pod' && unreplaced.length === 0 && results.some(({ standing }) => standing !== gone)
-    const again = edits.every(isMirror) ? 'listed again' : 'replaced'
+    const again = edits.every(({ isMirror }) => isMirror) ? 'listed again' : 'replaced'
     return `${subject} ${is} ${isReplaced ? again : 'gone'}`
   }
   const cordon = edits.find((each) => each.effect.type === 'cordoned')

@@ -1,7 +1,7 @@
 /** The words for components' writes. */
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { objectText } from '../../history/causes.ts'
-import { isMirror, type WriteEffect } from '../../history/write-facts.ts'
+import type { WriteEffect } from '../../history/write-facts.ts'
 import { isUsers, type ActOf } from '../events/event.ts'
 import { updateText } from '../../../objects/change-words.ts'
 import { listed, named, oneOr, reasoned, who, type Group, type Words } from './phrases.ts'
@@ -36,7 +36,7 @@ export function writeWords(group: Group<WriteEffect>): Words {
     case 'deleted': {
       if (!isPod || actor !== 'kubelet')
         return { ...plain('deleted', `deletes ${objects}`), result: ['is deleted', 'are deleted'] }
-      if (isMirror(shown.write!))
+      if (shown.write!.isMirror)
         return {
           ...plain('deleted', `removes the mirror ${objects} from the API. Only its manifest file decides what runs`),
           result: ['is deleted', 'are deleted'],

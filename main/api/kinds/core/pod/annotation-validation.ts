@@ -4,14 +4,12 @@ import { DecodeError, parseJson } from '../../../machinery/codec/json.ts'
 import { fieldForbidden, fieldInvalid, fieldPath } from '../../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
 import { isObject } from '../../../machinery/json-value.ts'
+import { mirrorAnnotation } from '../../../machinery/pod.ts'
 import { appArmorPrefix, profileAnnotationErrors } from './profile-annotations.ts'
 import { validateTolerations } from './toleration-validation.ts'
 
-const mirrorKey = 'kubernetes.io/config.mirror'
 const deletionCostKey = 'controller.kubernetes.io/pod-deletion-cost'
 const tolerationsKey = 'scheduler.alpha.kubernetes.io/tolerations'
-
-export const isMirrorPod = ({ metadata }: Pod): boolean => metadata.annotations?.[mirrorKey] !== undefined
 
 export function podAnnotationErrors(
   annotations: Readonly<Record<string, string>> | undefined,
@@ -20,9 +18,11 @@ export function podAnnotationErrors(
 ): FieldError[] {
   if (!annotations) return []
   const errors: FieldError[] = []
-  const { [mirrorKey]: mirror, [tolerationsKey]: tolerations, [deletionCostKey]: cost } = annotations
+  const { [mirrorAnnotation]: mirror, [tolerationsKey]: tolerations, [deletionCostKey]: cost } = annotations
   if (mirror !== undefined && !spec.nodeName)
-    errors.push(fieldInvalid(at.key(mirrorKey), mirror, 'must set spec.nodeName if mirror pod annotation is set'))
+    errors.push(
+      fieldInvalid(at.key(mirrorAnnotation), mirror, 'must set spec.nodeName if mirror pod annotation is set'),
+    )
   if (tolerations) errors.push(...tolerationsErrors(tolerations, at))
   if (cost !== undefined && (!/^(?:0|-\d+|[1-9]\d*)$/.test(cost) || Number(cost) !== (Number(cost) | 0)))
     errors.push(fieldInvalid(at.key(deletionCostKey), cost, 'must be a 32bit integer'))
@@ -65,7 +65,7 @@ export function podAnnotationUpdateErrors(pod: Pod, old: Pod): FieldError[] {
   const refuse = (key: string, change: string): void => {
     if (key.startsWith(appArmorPrefix))
       errors.push(fieldForbidden(at.key(key), `may not ${change} AppArmor annotations`))
-    if (key === mirrorKey) errors.push(fieldForbidden(at.key(key), `may not ${change} mirror pod annotation`))
+    if (key === mirrorAnnotation) errors.push(fieldForbidden(at.key(key), `may not ${change} mirror pod annotation`))
   }
   for (const key in was) if (is[key] !== was[key]) refuse(key, 'remove or update')
   for (const key in is) if (was[key] === undefined) refuse(key, 'add')

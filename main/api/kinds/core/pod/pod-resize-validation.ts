@@ -3,8 +3,8 @@ import type { Container, Pod, PodSpec, ResourceRequirements } from '../../../gen
 import { decodedEqual, semanticEqual } from '../../../machinery/equality.ts'
 import { emptyPath, fieldForbidden, fieldInvalid, fieldPath } from '../../../machinery/field-error.ts'
 import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
+import { isMirrorPod } from '../../../machinery/pod.ts'
 import { isGateOn } from '../../serving-release.ts'
-import { isMirrorPod } from './annotation-validation.ts'
 import { podQosClass } from './pod-qos.ts'
 import { validatePodMetadataAndSpec } from './pod-validation.ts'
 

@@ -5,11 +5,12 @@ import type { FieldError, FieldPath } from '../../../machinery/field-error.ts'
 import { decodedEqual, jsonEqual } from '../../../machinery/equality.ts'
 import { internalForm } from '../../../machinery/internal-form.ts'
 import { inclusiveRangeError } from '../../../machinery/names.ts'
+import { isMirrorPod } from '../../../machinery/pod.ts'
 import { unifiedDiff } from './pod-diff.ts'
 import { validatePodMetadataAndSpec } from './pod-validation.ts'
 import { validateTolerations } from './toleration-validation.ts'
 import { imageSpaceErrors } from '../container/container-validation.ts'
-import { isMirrorPod, podAnnotationUpdateErrors } from './annotation-validation.ts'
+import { podAnnotationUpdateErrors } from './annotation-validation.ts'
 import { gatedPodErrors, withNodeAffinityOf } from './gated-pod-validation.ts'
 
 const specPath = fieldPath('spec')

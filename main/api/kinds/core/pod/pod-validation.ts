@@ -2,9 +2,10 @@
 import type { Pod } from '../../../generated/types.ts'
 import { fieldForbidden, fieldPath } from '../../../machinery/field-error.ts'
 import type { FieldError } from '../../../machinery/field-error.ts'
+import { isMirrorPod } from '../../../machinery/pod.ts'
 import { validatePodSpec } from './pod-spec-validation.ts'
 import { imageSpaceErrors } from '../container/container-validation.ts'
-import { isMirrorPod, podAnnotationErrors } from './annotation-validation.ts'
+import { podAnnotationErrors } from './annotation-validation.ts'
 import { profileMismatchErrors } from './profile-annotations.ts'
 
 const specPath = fieldPath('spec')
