@@ -22,16 +22,10 @@ export const tiers = [
   'namePrefix',
   /** The wish has the same key words as its name or one of its phrasings. */
   'phrasing',
-  /** Its name and phrasings have all key words, and one of them has most. */
+  /** Its name and phrasings have all key words. */
   'allWords',
-  /** A phrasing is the wish without the names of objects, as a lesson's "autoscale it" is for "autoscale web". */
-  'inGeneral',
-  /** One phrasing has most key words, and those that it lacks are not the rare ones. */
+  /** They have more than half, where a rare word counts for more. */
   'mostWords',
-  /** It has all key words, but no phrasing has most. Many phrasings have them by chance. */
-  'scattered',
-  /** It has more than half only because a rare word counts for more. */
-  'rareWords',
   /** It has all key words only with its text. */
   'text',
   /** It does not fit, and is shown only as near. */
@@ -152,13 +146,8 @@ export class SearchIndex {
       const anywhere = share(keyTerms, (term) => fieldsOf(id, term).length > 0 || isSubject(term))
       const closeness = closenessOf(phrasings, isGiven)
       if (isSame) return { tier: 'phrasing', closeness }
-      // Its name goes with each phrasing.
-      const inName = document.name ? (phrasings[0]?.terms ?? []) : []
-      const hasMost = (some: readonly string[]): boolean =>
-        2 * asked.filter((term) => some.includes(term) || inName.includes(term)).length > asked.length
-      const isTogether = asked.length <= 1 || phrasings.some((each) => hasMost(each.terms))
-      if (inPhrasings === 1) return { tier: isTogether ? 'allWords' : 'scattered', closeness }
-      if (inPhrasings > 1 - inPhrasings) return { tier: isTogether ? 'mostWords' : 'rareWords', closeness }
+      if (inPhrasings === 1) return { tier: 'allWords', closeness }
+      if (inPhrasings > 1 - inPhrasings) return { tier: 'mostWords', closeness }
       if (anywhere === 1) return { tier: 'text', closeness: hits.get(id)!.score }
       return { tier: 'someWords', closeness: closeness + anywhere }
     }

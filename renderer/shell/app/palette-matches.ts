@@ -33,10 +33,9 @@ export function matchName(query: string, entry: Omit<PaletteEntry, 'id' | 'run'>
 /** A lesson or view knows no object by name, and may still be about what the wish asks of one. */
 function generalMatch({ inGeneral }: Search, { document, subject, reading }: PaletteEntry): Match | undefined {
   const found = document && !subject && reading !== 'manual' ? inGeneral?.match(document) : undefined
-  if (found?.tier === 'phrasing') return { ...found, tier: 'inGeneral' }
-  if (!reading || !found || byTier(found.tier, 'mostWords') > 0) return undefined
+  if (!found || byTier(found.tier, reading ? 'mostWords' : 'phrasing') > 0) return undefined
   // The names are words that it lacks.
-  return { ...found, tier: found.tier === 'allWords' ? 'mostWords' : 'rareWords' }
+  return { ...found, tier: 'mostWords' }
 }
 
 function matchOf(query: string, search: Search, entry: PaletteEntry): Match | undefined {

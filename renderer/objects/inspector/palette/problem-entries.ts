@@ -7,7 +7,7 @@ import { describeFailures, isFailedRead } from '../../../shared/api/watched-list
 import { isAvailable } from '../../../shared/bridge/availability.ts'
 import type { FoundEntry, PaletteEntry } from '../../../shared/design/palette-entry.ts'
 import { phrased } from '../../../shared/search/phrasings.ts'
-import { bestFirst, byTier, type Search, type SearchDocument } from '../../../shared/search/search.ts'
+import { bestFirst, type Search, type SearchDocument } from '../../../shared/search/search.ts'
 import { isKindTerm, termsOf } from '../../../shared/search/terms.ts'
 import { nameTerm } from '../../../shared/search/wish.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
@@ -130,9 +130,7 @@ const firstIfExact = (entry: FoundEntry): FoundEntry =>
 
 /** Nothing shows the symptom, so having its words is little: "mount a volume in web" is no complaint. */
 const lateUnlessExact = (entry: FoundEntry): FoundEntry =>
-  entry.match.tier !== 'phrasing' && byTier(entry.match.tier, 'rareWords') < 0
-    ? { ...entry, match: { ...entry.match, tier: 'rareWords' } }
-    : entry
+  entry.match.tier === 'allWords' ? { ...entry, match: { ...entry.match, tier: 'mostWords' } } : entry
 
 /** Trouble of any sort, or with one symptom. */
 const troubleTopic = (id: string, symptom?: RegExp): Topic => ({
