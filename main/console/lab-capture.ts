@@ -3,6 +3,7 @@ import type { Unstructured } from '../api/machinery/object.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { ClusterNode } from '../cluster/nodes/cluster-node.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
+import { isInstalling } from '../cluster/startup/bootstrap.ts'
 import { inodeAt } from '../node/runtime/files/archive.ts'
 import type { Inode } from '../node/runtime/files/inode.ts'
 import { runtimeState } from '../node/runtime/state.ts'
@@ -20,6 +21,8 @@ export interface MachineCapture {
 /** A lab at one moment. It holds the lab's keys, so it must not reach a window or a file. */
 export interface LabCapture {
   readonly spec: ClusterSpec
+  /** It lacks some of the objects that the lab starts with. */
+  readonly isInstalling: boolean
   readonly objects: readonly Unstructured[]
   readonly machines: readonly MachineCapture[]
   readonly partitions: readonly (readonly [string, string])[]
@@ -41,6 +44,7 @@ export function captureLab({ load, nodes, network, options }: Cluster): LabCaptu
   const kinds = load.objects.kinds().filter(({ kind, custom }) => custom || (kind !== 'Event' && kind !== 'Lease'))
   return {
     spec: options.spec,
+    isInstalling: [...nodes.values()].some(({ machine }) => isInstalling(machine)),
     objects: kinds.flatMap((kind) =>
       load.objects
         .list(kind)

@@ -9,7 +9,7 @@ import { kindFor } from '../../api/kinds/registry.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { isAlreadyExists } from '../../api/machinery/status-error.ts'
 import { HttpClient } from '../../kernel/http.ts'
-import type { Process, Program } from '../../kernel/machine.ts'
+import type { Machine, Process, Program } from '../../kernel/machine.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import { adminCertificate } from '../../external-input/external-inputs.ts'
 import { awaitDaemonSet } from './await-daemon-set.ts'
@@ -61,6 +61,10 @@ const retryMs = 250
 const superAdmin = { commonName: 'kubernetes-super-admin', organizations: ['system:masters'] }
 /** A file on the node's disk with the UID of kube-system, which changes if etcd loses its data. */
 const installedMarker = 'cluster-installed'
+
+/** Add-ons are still being created, which goes on for a moment after the lab is ready. */
+export const isInstalling = (machine: Machine): boolean =>
+  machine.process('kubeadm') !== undefined && machine.disk.read(installedMarker) === undefined
 
 /**
  * Bootstraps a preinstalled cluster, as `kubeadm init` does once the static pods have started: waits for the API

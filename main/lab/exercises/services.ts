@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   exerciseLimits,
   type ExerciseCalls,
@@ -36,6 +37,7 @@ interface Work {
 }
 
 const commandsMax = 200
+const installWaitMs = 20_000
 
 const consoleOf = ({ bridge }: Lab): ConsoleBridge | undefined => bridge as unknown as ConsoleBridge | undefined
 
@@ -47,7 +49,12 @@ async function capture(lab: Lab): Promise<LabCapture> {
     throw new LabUsageError(`an exercise has at most ${exerciseLimits.nodes} nodes`)
   const bridge = consoleOf(lab)
   if (!bridge || !lab.state.server) throw new LabUsageError('the lab is not running')
-  return unlessBlocked(lab, () => bridge.call('console.capture', null))
+  // What the lab installs after the mark would count as part of the repair.
+  for (const deadline = Date.now() + installWaitMs; Date.now() < deadline; await sleep(250)) {
+    const captured = await unlessBlocked(lab, () => bridge.call('console.capture', null))
+    if (!captured.isInstalling) return captured
+  }
+  throw new LabUsageError('the lab has not finished starting')
 }
 
 /** Holds the one exercise that is being made. It outlasts a reload of the window, and waits while another lab is shown. */
