@@ -6,6 +6,7 @@ import EmptyState from '../../shared/design/EmptyState.vue'
 import { counted } from '../../../main/wording/number.ts'
 import DiagnosisGate from './DiagnosisGate.vue'
 import ProblemCard from './ProblemCard.vue'
+import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
 import type { Problem } from '../../../main/diagnosis/problems.ts'
 import { useProblems } from './use-problems.ts'
 import { describeFailures, isFailedRead } from '../../shared/api/watched-lists.ts'
@@ -41,6 +42,26 @@ const matching = computed(() => {
     )
     return [reason, cause, ...names].some(matches)
   })
+})
+/** A component's fault keeps its card, and what is open in it, while its pod comes and goes. */
+const cards = computed(() => {
+  const taken = new Set<string>()
+  function keyOf({ instance }: Finding, own: string): string {
+    const shared = instance && `${instance.component}@${instance.name}`
+    if (!shared || taken.has(shared)) return own
+    taken.add(shared)
+    return shared
+  }
+  return [
+    ...matchingOthers.value.map((finding, index) => ({
+      key: keyOf(finding, finding.cause),
+      card: { finding, initiallyOpen: index === 0 },
+    })),
+    ...matching.value.slice(0, limit.value).map((problem) => ({
+      key: keyOf(problem.diagnosis, problem.id),
+      card: { finding: problem.diagnosis, problem, initiallyOpen: problems.value.length === 1 || hasRemedy(problem) },
+    })),
+  ]
 })
 const sentence = computed(() => {
   if (all.value.length === 0) return `What is broken in ${scope.value}, grouped by root cause.`
@@ -82,25 +103,13 @@ function moveFocus(event: KeyboardEvent, by: number): void {
         Could not check the objects: {{ store.check.error.message }}
       </p>
       <ul
-        v-if="matchingOthers.length || matching.length"
+        v-if="cards.length"
         class="problems"
         aria-label="Root causes"
         @keydown.down.prevent="moveFocus($event, 1)"
         @keydown.up.prevent="moveFocus($event, -1)"
       >
-        <ProblemCard
-          v-for="(finding, index) in matchingOthers"
-          :key="finding.cause"
-          :finding="finding"
-          :initially-open="index === 0"
-        />
-        <ProblemCard
-          v-for="problem in matching.slice(0, limit)"
-          :key="problem.id"
-          :finding="problem.diagnosis"
-          :problem="problem"
-          :initially-open="problems.length === 1 || hasRemedy(problem)"
-        />
+        <ProblemCard v-for="{ key, card } in cards" :key="key" v-bind="card" />
       </ul>
       <EmptyState v-else-if="store.check?.error" title="The check failed" />
       <EmptyState v-else-if="components.awaitsApiServer && !all.length" title="No problems found"
