@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import type { Application, Call } from '../../../main/application/application.ts'
 import { textWidth } from '../../../main/storyboard/text-width.ts'
+import { countText } from '../../../main/wording/number.ts'
+import { useSize } from '../../dashboards/picture/use-size.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import ScrollRow from '../../shared/design/ScrollRow.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { isFailing, labelForms } from './call-words.ts'
 import { isBroken } from './card-words.ts'
@@ -18,6 +19,10 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ open: [call: Call]; reveal: [card: string] }>()
 const shownMax = 3
+/** A button's mark, padding and gap. */
+const frameWidth = 44
+const moreWidth = textWidth('and 999 more')
+const size = useSize(useTemplateRef('row'))
 
 const entries = computed(() => {
   const { cards, calls } = props.application
@@ -42,25 +47,38 @@ const entries = computed(() => {
       })),
   ]
 })
+/** Only whole entries are shown. */
+const shownCount = computed(() => {
+  let room = size.width
+  const left = entries.value.slice(0, shownMax).map(({ text }) => (room -= textWidth(text) + frameWidth))
+  return left.findLastIndex((rest, index) => rest >= (index + 1 < entries.value.length ? moreWidth : 0)) + 1
+})
 </script>
 
 <template>
-  <ScrollRow class="troubles" role="group" aria-label="What is broken">
-    <button v-for="{ id, text, run } in entries.slice(0, shownMax)" :key="id" class="button" @click="run">
+  <div ref="row" class="troubles" role="group" aria-label="What is broken">
+    <button v-for="{ id, text, run } in entries.slice(0, shownCount)" :key="id" class="button" @click="run">
       <StateMark mark="failed" :size="11" />{{ text }}
     </button>
-    <MoreItems :count="entries.length - shownMax" label="What else is broken">
-      <button v-for="{ id, text, run } in entries.slice(shownMax)" :key="id" class="link" @click="run">
+    <MoreItems
+      :count="entries.length - shownCount"
+      :text="shownCount === 0 ? `${countText(entries.length)} broken` : undefined"
+      label="What else is broken"
+    >
+      <button v-for="{ id, text, run } in entries.slice(shownCount)" :key="id" class="link" @click="run">
         {{ text }}
       </button>
     </MoreItems>
-  </ScrollRow>
+  </div>
 </template>
 
 <style scoped>
 .troubles {
+  display: flex;
   flex: 1;
-  min-width: 0;
+  align-items: center;
+  gap: var(--space-1);
+  min-width: 80px;
   white-space: nowrap;
 }
 .button {
