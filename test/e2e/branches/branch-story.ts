@@ -29,7 +29,9 @@ export async function runInPalette(page: Page, title: string): Promise<void> {
 }
 
 export async function typeCommand(page: Page, command: string, answer: string): Promise<void> {
-  await page.locator('.xterm', { hasText: 'root@' }).click()
+  // The middle may show an earlier command, and a click on that opens its story.
+  const terminal = page.locator('.xterm', { hasText: 'root@' })
+  await terminal.click({ position: { x: (await terminal.boundingBox())!.width - 30, y: 8 } })
   await page.keyboard.insertText(command)
   await page.keyboard.press('Enter')
   await page.locator('.xterm', { hasText: answer }).waitFor()

@@ -74,7 +74,8 @@ test('the first screen has few controls, and explains its terms on hover and foc
   await openView(page, 'map')
 })
 
-test('the map shows namespaces, and opens the rest of its workloads', async () => {
+test('the map shows namespaces, and opens the rest of its Services', async () => {
+  await page.getByRole('group', { name: 'Pictures' }).getByRole('button', { name: 'Cluster' }).click()
   await run(`kubectl create ns shop; kubectl -n shop create deployment web --image=nginx
     kubectl create deployment payments-gateway-eu-west-internal --image=nginx --replicas=5
     for n in $(seq 24); do kubectl create service clusterip payments-gateway-eu-west-$n-internal --tcp=80; done
@@ -83,8 +84,11 @@ test('the map shows namespaces, and opens the rest of its workloads', async () =
   const workloads = page.getByRole('group', { name: 'Your workloads' })
   await workloads.getByRole('button', { name: /Deployment shop\/web/ }).waitFor()
   await screenshot('map')
-  await workloads.getByRole('button', { name: /^and \d+ more/ }).click()
-  const rest = page.getByRole('group', { name: 'Your other workloads' })
+  await page
+    .locator('main figure')
+    .getByRole('button', { name: /^\d+ more/ })
+    .click()
+  const rest = page.getByRole('group', { name: 'Other Services' })
   await rest.getByRole('button', { name: 'payments-gateway-eu-west-24-internal' }).click()
   await page.getByRole('heading', { name: 'payments-gateway-eu-west-24-internal' }).waitFor()
   await screenshot('more')

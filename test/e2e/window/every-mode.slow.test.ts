@@ -44,6 +44,7 @@ const faults = [
 const subjects = [
   'map/application',
   'map/application/policies',
+  'map/application/of/default/locked/Pod',
   'scheduler?follow=Pod/default/picky',
   'nodes?follow=Pod/default/typo',
   'runtime?follow=Pod/default/typo',

@@ -20,19 +20,19 @@ const claim = `echo '${JSON.stringify({
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 })}' | kubectl apply -f -`
 const components = ['api-server', 'etcd', 'scheduler', 'controllers', 'cloud', 'nodes', 'kube-proxy', 'runtime', 'dns']
-const views = ['map', ...components, 'network']
+const views = ['map/cluster', ...components, 'network']
 const clusters = {
   empty: { flags: '--nodes 0', script: 'true', routes: views },
   'busy, broken and with long names': {
     flags: '--nodes 3',
     script: `${claim}; ${deploy('web', 30)}; ${deploy('job', 2, 'busybox')}; ${deploy('payments-gateway-eu-west-internal', 5)}; kubectl run shop --image=nginx`,
-    routes: [...views, 'storage', 'map/node/worker-1', 'map/pod/default/shop'],
+    routes: [...views, 'map/application', 'storage', 'map/node/worker-1', 'map/pod/default/shop'],
   },
   'with three control planes and a cloud': { flags: '--spec ha --cloud', script: deploy('web', 3), routes: views },
   'of 50 nodes': {
     flags: '--nodes 50',
     script: deploy('web', 20),
-    routes: ['map', 'map/nodes/worker-11/10', 'scheduler', 'nodes'],
+    routes: ['map/cluster', 'map/nodes/worker-11/10', 'scheduler', 'nodes'],
   },
 }
 const sizes = [
@@ -74,7 +74,7 @@ test.each(Object.entries(clusters))(
     }
 
     for (const route of routes) await check(route, false)
-    await page.evaluate(() => (location.hash = '#/map'))
+    await page.evaluate(() => (location.hash = '#/map/cluster'))
     await button(page, /^controlplane\S*: /)
       .first()
       .click()
