@@ -177,17 +177,17 @@ async function debugInPlace(
       `Targeting container ${JSON.stringify(target)}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
     )
   const name = flags.text('container') || (await newName(context, pod))
-  const container = customized(
-    profiledContainer(describedContainer(context, name, command), profileNamed(flags.text('profile')), 'ephemeral'),
-    custom,
-  )
+  const profiled = (each: Container): Container =>
+    profiledContainer(each, profileNamed(flags.text('profile')), 'ephemeral')
+  const container = customized(profiled(describedContainer(context, name, command)), custom)
   warnOfNonRoot(context, pod, container)
   const changed = {
     ...pod,
     spec: {
       ...pod.spec,
       ephemeralContainers: [
-        ...(pod.spec?.ephemeralContainers ?? []),
+        // kubectl finds the container by name, so it changes an earlier one, which the API server refuses.
+        ...(pod.spec?.ephemeralContainers ?? []).map((each) => (each.name === name ? profiled(each) : each)),
         { ...container, ...(target === '' ? {} : { targetContainerName: target }) },
       ],
     },

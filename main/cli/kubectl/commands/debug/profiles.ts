@@ -33,7 +33,7 @@ interface Security {
 function securityOf(profile: ProfileName, style: DebugStyle, before: Security | undefined): Security | undefined {
   const adding = (...names: string[]): Security => ({
     ...before,
-    capabilities: { ...before?.capabilities, add: [...new Set([...(before?.capabilities?.add ?? []), ...names])] },
+    capabilities: { ...before?.capabilities, add: [...(before?.capabilities?.add ?? []), ...names] },
   })
   switch (profile) {
     case 'legacy':
