@@ -102,6 +102,8 @@ const missingFrom = (screens: readonly Screen[]): string[] =>
   Object.keys(diagnoses).filter((name) => !screens.some(({ text }) => diagnoses[name]!.test(text)))
 
 async function lookBack(): Promise<void> {
+  // Health is not recorded during a long step, so the moment must come after it.
+  await bridge.call('time.step', { durationMs: 2_000 })
   await (await openTimeline(page)).press('ArrowLeft')
   await page.getByText('ago, read-only').waitFor()
 }
