@@ -75,6 +75,12 @@ test('wording: deleting a mirror pod stops and replaces no container', async () 
   expect(text).not.toMatch(/have stopped|s to stop|replaced/)
 })
 
+test('wording: an outcome does not repeat its heading', async () => {
+  await run('kubectl create service clusterip spare --tcp=80', 1_000)
+  const { outcome } = await run('kubectl delete service spare', 5_000)
+  expect(outcome).toMatchObject({ title: 'Service spare is gone', sentence: expect.not.stringContaining('is gone') })
+})
+
 test('wording: a pod that a Node owns is no mirror pod', async () => {
   const uid = (await ok('kubectl get node worker-1 -o jsonpath={.metadata.uid}')).trim()
   const metadata = { name: 'owned', ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'worker-1', uid }] }
@@ -171,7 +177,7 @@ test('wording: titles, a repetition and outcomes', () => {
   )
   expect(deletion.outcome.title).toBe('Namespace shop is gone')
   const claims = ({ outcome }: LabStory, pattern: RegExp) =>
-    [...outcome.sentence.matchAll(pattern)].map(([, ...groups]) => groups)
+    [...`${outcome.title}. ${outcome.sentence}`.matchAll(pattern)].map(([, ...groups]) => groups)
   expect(claims(restart, outcomeClaims.ready)).toEqual([['Deployment', 'web', '3']])
   expect(claims(removal, outcomeClaims.gone)).toEqual([['CustomResourceDefinition', 'boxes.example.com']])
 })

@@ -20,7 +20,7 @@ export interface Verdict {
   readonly lengths: readonly (readonly [string, number])[]
 }
 
-/** What only an outcome's sentence claims. A test of wording in `commands.slow.test.ts` fails if a rewording keeps one from matching. */
+/** What only an outcome's words claim. A test of wording in `commands.slow.test.ts` fails if a rewording keeps one from matching. */
 export const outcomeClaims = { gone: /([A-Z]\w+) (\S+) is gone/g, ready: /([A-Z]\w+) (\S+): (\d+) of \d+ replicas? /g }
 
 /** Chapters may overlap by this much, since work that is under way together is told part by part. */
@@ -163,7 +163,7 @@ export class StoryJudge {
     }
     for (const node of this.brokenNodes)
       if (command.origin === 'fault' && command.title.includes(node)) check(caption, false, `${node} is still broken`)
-    for (const [, gone = '', named = ''] of sentence.matchAll(outcomeClaims.gone)) {
+    for (const [, gone = '', named = ''] of caption.matchAll(outcomeClaims.gone)) {
       const keys = api.named(gone, named)
       // A static pod's mirror stays while the API cannot be written.
       if (keys.some((key) => api.now(key)?.metadata.annotations?.['kubernetes.io/config.mirror'])) continue

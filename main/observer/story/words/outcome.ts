@@ -179,7 +179,8 @@ function headOf(ending: Ending, command: Command | undefined): Head {
       if (finding) return ['done', 'Done, with a warning', `${sentence} ${cause} ${consequence}`, true]
       const done = tookMs >= 1_000 ? `Done after ${lengthText(tookMs)}` : 'Done'
       const result = command && resultText(ending)
-      return result ? ['done', result, `${done}. ${sentence}`] : ['done', done, sentence]
+      const more = sentence === `${result}.` ? '' : sentence
+      return result ? ['done', result, `${done}. ${more}`] : ['done', done, sentence]
     }
   }
 }
