@@ -1,5 +1,5 @@
 /** Pod helpers for controllers, proxies and printers (upstream's podutil). Times are ms since the epoch. */
-import type { Container, Pod, PodCondition, Volume } from '../generated/types.ts'
+import type { Container, ObjectMeta, Pod, PodCondition, Volume } from '../generated/types.ts'
 import { conditionOf } from './conditions.ts'
 import type { KubeObject } from './object.ts'
 import { timeOr0 } from './time.ts'
@@ -46,6 +46,11 @@ export const mirrorAnnotation = 'kubernetes.io/config.mirror'
 
 export function isMirrorPod({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[mirrorAnnotation] !== undefined
+}
+
+/** The UID by which components know an object. A mirror pod has that of its static pod in an annotation. */
+export function sourceUid({ uid = '', annotations }: Pick<ObjectMeta, 'uid' | 'annotations'>): string {
+  return annotations?.[mirrorAnnotation] ?? uid
 }
 
 /** Init, then app containers (ephemeral ones left out). */

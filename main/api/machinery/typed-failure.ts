@@ -6,11 +6,6 @@ export interface FailureReport extends ObjectFailure {
   readonly name: 'object-failure'
 }
 
-interface SubjectMetadata {
-  readonly uid?: string | undefined
-  readonly annotations?: Readonly<Record<string, string>> | undefined
-}
-
 const causes = new WeakMap<object, Pick<ObjectFailure, 'stage' | 'failure'>>()
 
 export function withFailure<E extends object, S extends Stage>(error: E, stage: S, failure: Failures[S]): E {
@@ -28,11 +23,6 @@ export function withFailureOf<E extends object>(error: E, source: unknown): E {
 export function failureIn<S extends Stage>(error: unknown, stage: S): Failures[S] | undefined {
   const cause = causes.get(error as object)
   return cause?.stage === stage ? (cause.failure as Failures[S]) : undefined
-}
-
-/** A kubelet knows a static pod by a UID of its own, which the mirror pod has in an annotation. */
-export function failureSubject({ uid = '', annotations }: SubjectMetadata): string {
-  return annotations?.['kubernetes.io/config.mirror'] ?? uid
 }
 
 export function reportFailure<S extends Stage>(

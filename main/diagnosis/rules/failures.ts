@@ -1,5 +1,5 @@
 import type { Failures, ObjectFailure, Stage } from '../../../preload/contract/object-failure.ts'
-import { failureSubject } from '../../api/machinery/typed-failure.ts'
+import { sourceUid } from '../../api/machinery/pod.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { failureInMessages, type FailureSubject } from './failure-messages.ts'
@@ -24,7 +24,5 @@ export function reportedFailure<S extends Stage>(
 /** The last failure at a stage. It may be over, so ask only when the object's status shows that it is not. */
 export function failureOf<S extends Stage>(subject: FailureSubject, stage: S): Failures[S] | undefined {
   const { object, snapshot, container } = subject
-  return (
-    reportedFailure(snapshot, failureSubject(object.metadata), stage, container) ?? failureInMessages(subject, stage)
-  )
+  return reportedFailure(snapshot, sourceUid(object.metadata), stage, container) ?? failureInMessages(subject, stage)
 }

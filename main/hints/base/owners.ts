@@ -1,6 +1,7 @@
 /** Where a user changes an object that something else manages. */
 import type { Pod } from '../../api/generated/types.ts'
 import { controllerOf, type KubeObject } from '../../api/machinery/object.ts'
+import { isMirrorPod } from '../../api/machinery/pod.ts'
 import { code, plain } from './advice.ts'
 import type { ClusterState, Resource } from './cluster-state.ts'
 
@@ -22,8 +23,9 @@ export function workloadOf(
 }
 
 /** The manifest of a mirror pod, as part of a sentence. */
-export function staticManifestOf({ metadata, spec }: Pod): string | undefined {
-  if (metadata.annotations?.['kubernetes.io/config.mirror'] === undefined) return undefined
+export function staticManifestOf(pod: Pod): string | undefined {
+  if (!isMirrorPod(pod)) return undefined
+  const { metadata, spec } = pod
   const [folder, node] = ['/etc/kubernetes/manifests', code(spec?.nodeName ?? '')]
   // The API does not have the file's name, but kubeadm names it after the component.
   const component = metadata.labels?.['tier'] === 'control-plane' && metadata.labels['component']

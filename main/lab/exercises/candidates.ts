@@ -1,6 +1,7 @@
 /** The outcomes that a repair might bring about. None says how an object is written. */
 import type { ClusterRole, Ingress, Pod, RoleBinding, Service } from '../../api/generated/types.ts'
 import type { Unstructured } from '../../api/machinery/object.ts'
+import { isMirrorPod } from '../../api/machinery/pod.ts'
 import { isInfrastructure } from '../../application/system.ts'
 import type { LabCapture } from '../../console/lab-capture.ts'
 import type { ApiObject } from '../../objects/object.ts'
@@ -38,9 +39,7 @@ export function candidatesOf(comparison: Comparison, repair: Repair, rebuilt: La
   const { start, end } = comparison
   const objects = [...end.objects.values()]
   const { clusterDomain, dnsAddress } = end.capture.spec
-  const staticPods = end.capture.objects.filter(
-    ({ kind, metadata }) => kind === 'Pod' && metadata.annotations?.['kubernetes.io/config.mirror'],
-  )
+  const staticPods = end.capture.objects.filter((object) => object.kind === 'Pod' && isMirrorPod(object))
   const isRepaired = (object: Unstructured): boolean => repair.written.includes(object)
   return [
     { role: 'check', text: 'The API server is ready', command: 'kubectl get --raw /readyz --request-timeout=3s' },

@@ -2,6 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import type { Pod } from '../../../main/api/generated/types.ts'
 import type { PodInterior } from '../../../preload/contract/topics/pod-interior.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import { sourceUid } from '../../../main/api/machinery/pod.ts'
 
 /** What a pod's kubelet and runtime have of it. There is none in the past, or on a real cluster. */
 export function usePodInterior(pod: () => Pod): {
@@ -9,10 +10,10 @@ export function usePodInterior(pod: () => Pod): {
   readonly loading: ComputedRef<boolean>
 } {
   const query = computed(() => {
-    const { name, namespace = '', uid = '', annotations } = pod().metadata
+    const { name, namespace = '' } = pod().metadata
     const machine = pod().spec?.nodeName
     if (!machine) return undefined
-    return { machine, namespace, name, uid: annotations?.['kubernetes.io/config.mirror'] ?? uid }
+    return { machine, namespace, name, uid: sourceUid(pod().metadata) }
   })
   const { value, ended } = useLatest('observe.pod', () => query.value)
   return {

@@ -6,6 +6,7 @@ import { withFieldSelector } from '../../../shared/api/field-selector.ts'
 import type { ApiObject } from '../../../../main/objects/object.ts'
 import { whyUnavailable } from '../../../shared/bridge/availability.ts'
 import type { TopicState } from '../../../shared/stores/topic.ts'
+import { sourceUid } from '../../../../main/api/machinery/pod.ts'
 
 /** Why a component's published state is missing, as the start of a gap. */
 export function unpublished(component: string, state: string): string {
@@ -28,14 +29,10 @@ export function useEvents(object: () => ApiObject | undefined): {
   const { items, error } = usePath(() => {
     const known = object()
     const path = `/api/v1/namespaces/${encodeURIComponent(known?.metadata.namespace ?? '')}/events`
-    return known && withFieldSelector(path, { 'involvedObject.uid': sourceUid(known) })
+    return known && withFieldSelector(path, { 'involvedObject.uid': sourceUid(known.metadata) })
   })
   return {
     items: computed(() => sortEvents(items.value) as readonly CoreEvent[]),
     gaps: computed(() => (error.value ? ['its Events could not be read.'] : [])),
   }
 }
-
-/** The UID by which components know an object. For a mirror pod, that of its static pod. */
-export const sourceUid = ({ metadata }: ApiObject): string =>
-  metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid ?? ''

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
-import { hasCriticalPriority, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
+import { hasCriticalPriority, isMirrorPod, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
 import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
 import { memoryText } from '../../../shared/format/resources.ts'
 import MeterBar from '../../../dashboards/picture/MeterBar.vue'
@@ -67,7 +67,7 @@ const groups = computed((): { title: string; rows: readonly Row[] }[] => {
       name: each.metadata.name,
       qosClass: each.status?.qosClass ?? '',
       priority: each.spec?.priority ?? 0,
-      critical: hasCriticalPriority(each) || each.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined,
+      critical: hasCriticalPriority(each) || isMirrorPod(each),
       requested: requestsOf(each).memory,
     }))
     .sort((a, b) => a.priority - b.priority)

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { choiceReason, victimsText } from '../../../../main/api/machinery/decision-reason.ts'
 import { rejectedNodes } from '../../../../main/api/machinery/node-fit.ts'
-import { podCondition } from '../../../../main/api/machinery/pod.ts'
+import { isMirrorPod, podCondition } from '../../../../main/api/machinery/pod.ts'
 import { filterResults } from '../../../../main/api/machinery/scheduler-message.ts'
 import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { Decision, PodTrial } from '../../../../preload/contract/topics/scheduler.ts'
@@ -100,7 +100,7 @@ function originText({ metadata: { managedFields } }: Pod, node: string): string 
 /** The nodes for a pod that has one. */
 export function whyThisNode(pod: Pod, { decision, trial, preemption }: Evidence): Selection {
   const node = pod.spec?.nodeName ?? ''
-  if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
+  if (isMirrorPod(pod)) {
     const verdict = `It is a static pod: the kubelet of ${node} runs it from a file, without the scheduler.`
     return { verdict, noun, candidates: [] }
   }

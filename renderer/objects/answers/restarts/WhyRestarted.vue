@@ -11,16 +11,17 @@ import { useTopic } from '../../../shared/stores/topic.ts'
 import { usePodInterior } from '../../parts/use-pod-interior.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { sourceUid, outdated, unpublished, useEvents } from '../frame/sources.ts'
+import { outdated, unpublished, useEvents } from '../frame/sources.ts'
 import RunLane from './RunLane.vue'
 import { nextStartText, responsibleText, whyFinal } from './restart-text.ts'
 import { runsOf, withEarlierEvents } from './runs.ts'
+import { sourceUid } from '../../../../main/api/machinery/pod.ts'
 
 const props = defineProps<{ object: ApiObject }>()
 const time = useTime()
 const pod = computed(() => props.object as Pod)
 const { value: published, state } = useTopic(() => `kubelet@${pod.value.spec?.nodeName}`, 'restarts')
-const recorded = computed(() => (published.value ?? []).filter(({ uid }) => uid === sourceUid(props.object)))
+const recorded = computed(() => (published.value ?? []).filter(({ uid }) => uid === sourceUid(props.object.metadata)))
 // A kubelet that has restarted no longer knows why it killed a container, but the Events may.
 const events = useEvents(() => props.object)
 const { interior, loading } = usePodInterior(() => pod.value)
