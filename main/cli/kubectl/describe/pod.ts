@@ -2,7 +2,7 @@ import type { Container, Pod } from '../../../api/generated/types.ts'
 import { podQosClass } from '../../../api/kinds/core/pod/pod-qos.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { ageOf } from '../../../api/machinery/time.ts'
-import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
+import { sourceUid } from '../../../api/machinery/pod.ts'
 import { describeContainers, describeResources } from './containers.ts'
 import { Description, timeText } from './description.ts'
 import type { DescribeContext } from './describer.ts'
@@ -13,7 +13,7 @@ import { describeVolumes } from './volumes.ts'
 
 export async function describePod(pod: Pod, describing: DescribeContext): Promise<string> {
   // The kubelet records a static pod's events under its config hash, not under the mirror pod's UID.
-  const uid = pod.metadata.annotations?.[mirrorAnnotation] ?? pod.metadata.uid
+  const uid = sourceUid(pod.metadata)
   const events = await searchEvents({ name: pod.metadata.name, namespace: pod.metadata.namespace, uid }, describing)
   const out = new Description()
   describeHead(out, pod, describing.now)

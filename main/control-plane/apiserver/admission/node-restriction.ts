@@ -11,7 +11,7 @@ import type {
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { notFound } from '../../../api/machinery/status-error.ts'
-import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
+import { isMirrorPod, mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import { nodeNameOf } from '../authn/user.ts'
 import type { SyncAuthorizer } from '../authz/attributes.ts'
 import { referencesOf } from '../authz/pod-references.ts'
@@ -101,7 +101,7 @@ function admitMirrorPod(attributes: AdmissionAttributes, node: string, parts: No
   const refuse = (message: string): never => {
     throw admissionForbidden(attributes, `node ${quote(node)} ${message}`)
   }
-  if (pod.metadata.annotations?.[mirrorAnnotation] === undefined)
+  if (!isMirrorPod(pod))
     throw admissionForbidden(
       attributes,
       `pod does not have ${quote(mirrorAnnotation)} annotation, node ${quote(node)} can only create mirror pods`,

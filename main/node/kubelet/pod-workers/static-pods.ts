@@ -4,7 +4,7 @@ import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { canonicalJson, fnv32a } from '../../../api/machinery/hash.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { isAlreadyExists, isNotFound } from '../../../api/machinery/status-error.ts'
-import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
+import { isMirrorPod, mirrorAnnotation } from '../../../api/machinery/pod.ts'
 import type { Process } from '../../../kernel/machine.ts'
 
 /** The source of static pods: the manifests at staticPodPath. */
@@ -19,9 +19,7 @@ const sourceAnnotation = 'kubernetes.io/config.source'
 const seenAnnotation = 'kubernetes.io/config.seen'
 
 export function isStaticPod(pod: Pod): boolean {
-  return (
-    pod.metadata.annotations?.[sourceAnnotation] === 'file' && pod.metadata.annotations[mirrorAnnotation] === undefined
-  )
+  return pod.metadata.annotations?.[sourceAnnotation] === 'file' && !isMirrorPod(pod)
 }
 
 /**
