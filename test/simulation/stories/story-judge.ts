@@ -170,7 +170,7 @@ export class StoryJudge {
       const wasDeleted = keys.flatMap(since).some(({ object }) => !object)
       check(caption, wasDeleted, 'it was not deleted')
     }
-    for (const [, of = '', named = '', ready] of sentence.matchAll(outcomeClaims.ready)) {
+    for (const [, of = '', named = '', ready] of caption.matchAll(outcomeClaims.ready)) {
       const counts = api
         .named(of, named)
         .flatMap(since)
