@@ -46,6 +46,7 @@ const markups = [
   `</title></style><img src=x onerror="alert(1)"><script>alert('a')</script> &amp;`,
   '1. ![a](b) *c* _d_ `e` ``` | ~~f~~ \\ <http://g.example> http://h.example www.i.example j@k.example #',
   '- [ ] a',
+  '`@a`|#1@b\\@c *:+1:*',
 ]
 
 test.each(markups)('in the web page, this stays text: %s', (words) => {
@@ -57,8 +58,19 @@ test.each(markups)('in the web page, this stays text: %s', (words) => {
 
 test.each(markups)('in Markdown, this stays text: %s', (words) => {
   const page = parsed(marked(markdownOf(sharedStory(storyOf(2, words), words)), { async: false }))
-  expect(textsOf(page, 'h1, code, h1 + p + p, li, td')).toEqual(Array(9).fill(words))
+  expect(textsOf(page, 'h1, h1 + p + p, li, td')).toEqual(Array(8).fill(words))
+  expect(textsOf(page, 'p')[0]).toBe(`The story of ${words}`)
   expect(textsOf(page, 'img, script, a, em, del, input, ul')).toEqual([])
+})
+
+test('in Markdown, what GitHub would take for a mention, an issue or an emoji is code', () => {
+  const words = 'Ask @octocat (of @a/team) about a/b#12, #7, GH-3 and :tada: in web@sha256:0f, not # 1.'
+  const page = parsed(marked(markdownOf(sharedStory(storyOf(1, words), 'kubectl')), { async: false }))
+  const references = ['@octocat', '@a/team', 'a/b#12', '#7', 'GH-3', ':tada:', 'web@sha256:0f']
+  for (const place of ['h1', 'h1 + p + p', 'li', 'td:first-child', 'td:last-child']) {
+    expect(textsOf(page, place)).toEqual([words])
+    expect(textsOf(page, `${place} code`)).toEqual(references)
+  }
 })
 
 test('every text is scrubbed, also in the picture', () => {

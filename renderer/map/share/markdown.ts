@@ -1,10 +1,23 @@
 import { code } from '../../../main/wording/marked-text.ts'
 import { credit, type SharedStory } from './shared-story.ts'
 
-/** Also what GitHub would make into a link, a mention, an emoji or a formula. */
-const marks = /[\\`*_[\]<>&|~#$@]|:(?=\/\/|[\w+-]+:)|(?<=\bwww)\.|^[-+=]|(?<=^\d+)[.)]/gi
+/** Also what GitHub would make into a link or a formula. */
+const marks = /[\\`*_[\]<>&|~#$]|:(?=\/\/)|(?<=\bwww)\.|^[-+=]|(?<=^\d+)[.)]/gi
 
-const escaped = (text: string): string => text.trim().replace(marks, '\\$&')
+/** GitHub finds mentions, mail addresses, issue numbers and emoji after it has removed backslashes, but not in code. */
+const reference = /@\w|#\d|\bGH-\d|:[\w+-]+:/i
+
+function escaped(text: string): string {
+  let written = ''
+  let plain = ''
+  for (const part of text.trim().split(/([\w./:+@#-]*[\w:])/)) {
+    if (reference.test(part)) {
+      written += plain.replace(marks, '\\$&') + code(part)
+      plain = ''
+    } else plain += part
+  }
+  return written + plain.replace(marks, '\\$&')
+}
 
 /** The picture becomes a table of each row's states. */
 export function markdownOf({ heading, subject, summary, captions, board }: SharedStory): string {
