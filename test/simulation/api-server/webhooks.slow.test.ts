@@ -88,7 +88,7 @@ describe('webhooks in a cluster', () => {
   })
 
   test('are called inside and outside the cluster, and the run replays from the recorded responses', async () => {
-    const live = createLab({ seed: 41, workers: 1, performOutbound: performer.perform })
+    const live = createLab({ seed: 41, workers: 1, performOutbound: performer.perform, digest: true })
     const { reviewed } = serveInside(live)
     live.cluster.boot()
     await live.cluster.kernel.runFor(20_000)
@@ -182,7 +182,7 @@ describe('webhooks in a cluster', () => {
     const liveRun = live.fingerprint()
     const recorded = JSON.parse(JSON.stringify(live.cluster.kernel.inputs.recorded)) as RecordedInput[]
     const calls = outside.seen.length
-    const again = createLab({ seed: 41, workers: 1, performOutbound: performer.perform })
+    const again = createLab({ seed: 41, workers: 1, performOutbound: performer.perform, digest: true })
     serveInside(again)
     again.cluster.boot()
     replayRun(again.cluster, recorded)

@@ -27,7 +27,7 @@ const service = {
 } as Service
 
 function untouchedLab(): SimulatedLab {
-  const lab = createLab({ spec: withCloud(standardSpec('cloud', 17)) })
+  const lab = createLab({ spec: withCloud(standardSpec('cloud', 17)), digest: true })
   lab.cluster.machines.get('controlplane')!.process('tester')!.crash()
   lab.cluster.boot()
   return lab

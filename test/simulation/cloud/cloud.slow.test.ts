@@ -193,7 +193,7 @@ describe('a cluster on cloud instances', () => {
 
   test('the same seed gives the same run', async () => {
     const run = async (): Promise<string> => {
-      const lab = createLab({ spec: cloudSpec(7) })
+      const lab = createLab({ spec: cloudSpec(7), digest: true })
       lab.cluster.boot()
       await lab.cluster.kernel.runFor(20_000)
       return lab.traceDigest()

@@ -196,7 +196,7 @@ describe('three control-plane nodes', () => {
 
   test('give the same trace twice for a seed', async () => {
     const digest = async (seed: number): Promise<string> => {
-      const lab = await booted(seed)
+      const lab = await bootedLab({ spec: haSpec('ha', seed), digest: true })
       await lab.settle(lab.client.create(deploymentKind, web(3)))
       await lab.cluster.kernel.runFor(2_000)
       lab.cluster.fault({ type: 'kill', processId: 'kube-apiserver@controlplane-2' })
@@ -241,7 +241,7 @@ describe('three control-plane nodes', () => {
 describe('a recorded run with three servers', () => {
   test('replays identically, whichever server each input reached', async () => {
     const stopTester = (lab: SimulatedLab): void => lab.cluster.machines.get('controlplane')!.process('tester')!.crash()
-    const live = createLab({ spec: haSpec('ha', 31) })
+    const live = createLab({ spec: haSpec('ha', 31), digest: true })
     stopTester(live)
     const { cluster } = live
     cluster.boot()
@@ -298,7 +298,7 @@ describe('a recorded run with three servers', () => {
     const sources = recorded.filter(({ label }) => label === 'apiserver').length
     expect(sources).toBeGreaterThanOrEqual(11)
 
-    const again = createLab({ spec: haSpec('ha', 31) })
+    const again = createLab({ spec: haSpec('ha', 31), digest: true })
     stopTester(again)
     again.cluster.boot()
     replayRun(again.cluster, recorded)

@@ -47,7 +47,7 @@ describe('a whole cluster', () => {
 
   test('the same seed gives the same trace, and a different seed a different one', async () => {
     const digest = async (seed: number): Promise<string> => {
-      const lab = await bootedLab({ seed })
+      const lab = await bootedLab({ seed, digest: true })
       await deployed(lab)
       return lab.traceDigest()
     }
@@ -80,7 +80,7 @@ describe('a whole cluster', () => {
     const recorded = [...cluster.kernel.inputs.recorded]
     expect(recorded.map((input) => input.label)).toEqual(['api', 'api', 'api', 'fault'])
 
-    const again = createLab({ seed: 11 })
+    const again = createLab({ seed: 11, digest: true })
     stopTester(again)
     again.cluster.boot()
     replayRun(
@@ -95,7 +95,7 @@ describe('a whole cluster', () => {
 
 describe('a run paced by the wall clock', () => {
   test('replays from its inputs event for event, despite their arbitrary timing', async () => {
-    const live = createLab({ seed: 21 })
+    const live = createLab({ seed: 21, digest: true })
     stopTester(live)
     const { cluster } = live
     const pki = createPki({ now: Date.now() })
@@ -147,7 +147,7 @@ describe('a run paced by the wall clock', () => {
     const recorded = JSON.parse(JSON.stringify(cluster.kernel.inputs.recorded)) as RecordedInput[]
     expect(recorded.map((input) => input.label)).toEqual(expect.arrayContaining(['apiserver', 'fault', 'console']))
 
-    const again = createLab({ seed: 21 })
+    const again = createLab({ seed: 21, digest: true })
     stopTester(again)
     again.cluster.boot()
     replayRun(again.cluster, recorded)
@@ -158,7 +158,7 @@ describe('a run paced by the wall clock', () => {
 
 /** A booted lab that receives only recorded inputs. */
 async function withoutTester(seed: number): Promise<SimulatedLab> {
-  const lab = createLab({ seed })
+  const lab = createLab({ seed, digest: true })
   stopTester(lab)
   lab.cluster.boot()
   await lab.cluster.kernel.runFor(30_000)

@@ -12,7 +12,7 @@ const pathOf = (kind: string) => `/apis/apps/v1/namespaces/default/${kind.toLowe
 
 /** A paused lab that is driven as the window drives it, so that all of its inputs are recorded. */
 async function pausedLab(spec: ClusterSpec) {
-  const lab = createLab({ spec, freeze: false })
+  const lab = createLab({ spec, freeze: false, digest: true })
   const { cluster } = lab
   cluster.boot()
   await cluster.kernel.runFor(30_000)
@@ -42,7 +42,7 @@ async function pausedLab(spec: ClusterSpec) {
     async expectExactReplay() {
       await cluster.stepDuration(1)
       cluster.pacer.stop()
-      const again = createLab({ spec, freeze: false })
+      const again = createLab({ spec, freeze: false, digest: true })
       again.cluster.boot()
       replayRun(again.cluster, JSON.parse(JSON.stringify(cluster.kernel.inputs.recorded)))
       await again.cluster.kernel.runUntil(cluster.kernel.now())

@@ -13,8 +13,8 @@ import { advanceUntil } from '../../support/advance-until.ts'
 import { createLab } from '../support/simulated-lab.ts'
 
 /** A booting lab. Each survey is new, as for a window that has just opened. */
-export function healthLab(spec: ClusterSpec) {
-  const lab = createLab({ spec, freeze: false })
+export function healthLab(spec: ClusterSpec, { digest = false } = {}) {
+  const lab = createLab({ spec, freeze: false, digest })
   const { cluster } = lab
   const { kernel } = cluster
   const observed = observedCluster(cluster)

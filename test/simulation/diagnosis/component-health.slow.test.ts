@@ -111,7 +111,7 @@ test.each([
 
 test('a scheduler’s last decisions outlast its crash loop, and reading changes nothing', async () => {
   const run = async (reads: boolean) => {
-    const lab = healthLab(singleSpec('test', 1))
+    const lab = healthLab(singleSpec('test', 1), { digest: true })
     for (const action of [
       'sleep 30; kubectl run kept --image=nginx; sleep 1',
       ...faultNamed('scheduler: bad flag').break,

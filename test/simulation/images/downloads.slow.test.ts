@@ -153,7 +153,7 @@ test('a run with downloads, a refusal and a grant replays without the gate', asy
     return origins
   }
   const download = new DownloadGate({ allow, transport }).download
-  const first = await bootedLab({ workers: 0, download })
+  const first = await bootedLab({ workers: 0, download, digest: true })
   const terminal = new TestTerminal(first, { machine: 'controlplane' })
   await terminal.type('kubectl apply -f https://k8s.io/examples/map.yaml; curl https://example.net\r')
   await terminal.type('curl -so b https://example.org/binary; kubectl create secret generic s --from-file=b\r')
@@ -162,7 +162,7 @@ test('a run with downloads, a refusal and a grant replays without the gate', asy
   expect(terminal.text).toMatch(/downloaded created[^]*orrery: downloads[^]*secret\/s created/)
 
   sent.splice(0)
-  const second = createLab({ workers: 0, download })
+  const second = createLab({ workers: 0, download, digest: true })
   const granted = watchGrants(second)
   replayRun(second.cluster, first.cluster.kernel.inputs.recorded)
   second.cluster.boot()

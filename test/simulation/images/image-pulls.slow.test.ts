@@ -374,7 +374,7 @@ test('a stored image runs without its registry, and a damaged blob is downloaded
 })
 
 test('a run with a pull and a placeholder replays without the registry', async () => {
-  const { cluster } = (lab = createLab(online))
+  const { cluster } = (lab = createLab({ ...online, digest: true }))
   cluster.boot()
   await cluster.kernel.runFor(30_000)
   const containers = ['course/web:v1', 'myapp:v1'].map((image, index) => ({ name: `c${index}`, image }))
@@ -387,7 +387,7 @@ test('a run with a pull and a placeholder replays without the registry', async (
   cluster.images.choose({ image: 'myapp:v1', placeholder: true })
   await cluster.kernel.runFor(10_000)
 
-  const again = createLab({ workers: 1, unknownImages: 'ask' })
+  const again = createLab({ workers: 1, unknownImages: 'ask', digest: true })
   again.cluster.boot()
   replayRun(again.cluster, structuredClone(cluster.kernel.inputs.recorded))
   await again.cluster.kernel.runUntil(cluster.kernel.now())

@@ -132,7 +132,7 @@ test("a node traces a packet hop by hop, and shows its rules in the format of ku
 }, 60_000)
 
 test('a packet trace from the window is a recorded input, and the run replays to the same trace', async () => {
-  const lab = await bootedLab({ workers: 1, seed: 5 })
+  const lab = await bootedLab({ workers: 1, seed: 5, digest: true })
   const runTrace = (request: Partial<Parameters<typeof tracePacket>[1]>) =>
     lab.settle(
       tracePacket(lab.cluster, {
@@ -173,7 +173,7 @@ test('a packet trace from the window is a recorded input, and the run replays to
   const end = lab.cluster.kernel.now()
   const recorded = JSON.parse(JSON.stringify(lab.cluster.kernel.inputs.recorded)) as RecordedInput[]
   expect(recorded.filter(({ label }) => label === packetLabel)).toHaveLength(5)
-  const again = createLab({ workers: 1, seed: 5 })
+  const again = createLab({ workers: 1, seed: 5, digest: true })
   replayRun(again.cluster, recorded)
   again.cluster.boot()
   await again.cluster.kernel.runUntil(end)

@@ -200,7 +200,7 @@ describe('a login on a node', () => {
 })
 
 test('a run with a session in it replays to the same trace', async () => {
-  const first = await bootedLab({ workers: 1, seed: 11 })
+  const first = await bootedLab({ workers: 1, seed: 11, digest: true })
   const terminal = new TestTerminal(first)
   await terminal.type('ps -ef | grep -c kubelet; systemctl restart kubelet\r')
   await terminal.type('sleep 50 & echo $RANDOM\r')
@@ -208,7 +208,7 @@ test('a run with a session in it replays to the same trace', async () => {
   await first.cluster.kernel.runFor(5_000)
   const end = first.cluster.kernel.now()
   const recorded = JSON.parse(JSON.stringify(first.cluster.kernel.inputs.recorded)) as RecordedInput[]
-  const again = createLab({ workers: 1, seed: 11 })
+  const again = createLab({ workers: 1, seed: 11, digest: true })
   replayRun(again.cluster, recorded)
   again.cluster.boot()
   await again.cluster.kernel.runUntil(end)

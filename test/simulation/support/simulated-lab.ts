@@ -13,6 +13,7 @@ import type { DiskBacking } from '../../../main/kernel/disk.ts'
 import { nodeHost } from '../../../main/kernel/host.node.ts'
 import { HttpClient } from '../../../main/kernel/http.ts'
 import type { Machine } from '../../../main/kernel/machine.ts'
+import type { Trace } from '../../../main/kernel/trace.ts'
 import { advanceUntil } from '../../support/advance-until.ts'
 
 /** The virtual time at which these runs start. Any fixed value works. */
@@ -30,7 +31,7 @@ export interface SimulatedLab {
   /** Like `until`, for a slow condition that settles its own requests. */
   pollEachSecond(condition: () => boolean | Promise<boolean>, limitMs: number, what?: string): Promise<void>
   settle<T>(promise: Promise<T>): Promise<T>
-  /** A digest of every span so far, with its place, time and parent. */
+  /** A digest of every span so far, with its place, time and parent. Needs the option `digest`. */
   traceDigest(): string
   /** The event count and trace digest, read together because a paced run may continue after it is stopped. */
   fingerprint(): { readonly executed: number; readonly digest: string }
@@ -43,6 +44,8 @@ export function createLab(
     workers?: number
     spec?: ClusterSpec
     freeze?: boolean
+    /** Hashes every span, for `traceDigest` and `fingerprint`. This slows the run. */
+    digest?: boolean
     backingOf?: (machine: string) => DiskBacking
     performOutbound?: OutboundTransport
     pki?: Pki
@@ -72,14 +75,7 @@ export function createLab(
     ...(options.backingOf ? { backingOf: options.backingOf } : {}),
     ...(options.performOutbound ? { performOutbound: options.performOutbound } : {}),
   })
-  const hash = createHash('sha256')
-  let spans = 0
-  cluster.kernel.trace.onSpan((span, phase) => {
-    spans++
-    hash.update(
-      `${phase} ${span.id} ${span.parent} ${span.where} ${span.name} ${span.start} ${span.end ?? ''} ${JSON.stringify(span.attributes)}\n`,
-    )
-  })
+  const traceDigest = options.digest ? digestSpans(cluster.kernel.trace) : noDigest
   let client!: ApiClient
   const settle = <T>(promise: Promise<T>): Promise<T> => cluster.kernel.settle(promise)
   const controlPlane = cluster.machines.get(cluster.options.spec.machines[0]!.name) as Machine
@@ -91,8 +87,8 @@ export function createLab(
     cluster,
     client,
     settle,
-    fingerprint: () => ({ executed: cluster.kernel.executed, digest: `${spans} spans ${hash.copy().digest('hex')}` }),
-    traceDigest: () => `${spans} spans ${hash.copy().digest('hex')}`,
+    fingerprint: () => ({ executed: cluster.kernel.executed, digest: traceDigest() }),
+    traceDigest,
     until: (condition, limitMs = 120_000, what = 'the condition') =>
       advanceUntil(cluster.kernel, what, limitMs, () => {
         const outcome = condition()
@@ -101,6 +97,22 @@ export function createLab(
     pollEachSecond: (condition, limitMs, what = 'the condition') =>
       advanceUntil(cluster.kernel, what, limitMs, condition, 1_000),
   }
+}
+
+function digestSpans(trace: Trace): () => string {
+  const hash = createHash('sha256')
+  let spans = 0
+  trace.onSpan((span, phase) => {
+    spans++
+    hash.update(
+      `${phase} ${span.id} ${span.parent} ${span.where} ${span.name} ${span.start} ${span.end ?? ''} ${JSON.stringify(span.attributes)}\n`,
+    )
+  })
+  return () => `${spans} spans ${hash.copy().digest('hex')}`
+}
+
+function noDigest(): never {
+  throw new Error('this lab was created without `digest: true`')
 }
 
 /** A lab with every node Ready. */

@@ -10,7 +10,7 @@ describe.each([
   ['standard', standardSpec('test', 1, 1)],
   ['HA', haSpec('test', 1, 1)],
 ])('a paused %s lab', (preset, spec) => {
-  const lab = createLab({ spec })
+  const lab = createLab({ spec, digest: true })
   const { cluster } = lab
   const { kernel, pacer, timeline } = cluster
   const time = timeCalls(cluster)
@@ -109,7 +109,7 @@ describe.each([
   })
 
   test('the run replays event for event', async () => {
-    const again = createLab({ spec })
+    const again = createLab({ spec, digest: true })
     again.cluster.boot()
     replayRun(again.cluster, [...kernel.inputs.recorded])
     await again.cluster.kernel.runUntil(kernel.now())

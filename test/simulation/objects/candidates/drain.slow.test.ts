@@ -135,7 +135,7 @@ test(
 
 test('a forecast changes nothing in the run', { timeout: 300_000 }, async () => {
   async function digestOf(looks: boolean): Promise<string> {
-    const lab = await CandidatesLab.boot()
+    const lab = await CandidatesLab.boot({ digest: true })
     await lab.kubectl('create deployment web --image=nginx --replicas=4')
     for (const replicas of [6, 9]) {
       await lab.wait(5_000)

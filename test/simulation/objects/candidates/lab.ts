@@ -20,9 +20,9 @@ export class CandidatesLab {
     this.lab = lab
   }
 
-  static async boot(): Promise<CandidatesLab> {
+  static async boot({ digest = false } = {}): Promise<CandidatesLab> {
     await loadKinds()
-    const lab = await bootedLab({ seed })
+    const lab = await bootedLab({ seed, digest })
     await lab.cluster.kernel.runFor(20_000)
     return new CandidatesLab(lab)
   }
