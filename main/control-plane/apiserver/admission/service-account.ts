@@ -1,7 +1,7 @@
 import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../../api/generated/types.ts'
 import { tokenVolumePrefix } from '../../../api/kinds/core/pod/admission-defaults.ts'
 import { isNotFound, notFound, serverTimeout } from '../../../api/machinery/status-error.ts'
-import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
 import { targetsResource, lookupProblem, admissionForbidden } from './admission.ts'
 import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts'
 import { referencesOf } from '../authz/pod-references.ts'
@@ -37,7 +37,7 @@ export function serviceAccountAdmission(parts: ServiceAccountParts): AdmissionPl
       const pod = attributes.object as Pod
       const { spec } = pod
       if (!spec) return
-      if (pod.metadata.annotations?.[mirrorAnnotation]) return checkMirror(attributes, pod)
+      if (isMirrorPod(pod)) return checkMirror(attributes, pod)
       spec.serviceAccountName ||= 'default'
       const account = parts.cached(attributes.namespace, spec.serviceAccountName)
       if (account) return admitWith(pod, account, parts)
@@ -60,8 +60,9 @@ export function serviceAccountAdmission(parts: ServiceAccountParts): AdmissionPl
       )
     },
     validate(attributes) {
-      const { metadata, spec } = attributes.object as Pod
-      if (metadata.annotations?.[mirrorAnnotation] || !spec) return
+      const pod = attributes.object as Pod
+      const { spec } = pod
+      if (isMirrorPod(pod) || !spec) return
       if (!spec.serviceAccountName) throw admissionForbidden(attributes, 'no service account specified for pod')
       const account = parts.cached(attributes.namespace, spec.serviceAccountName)
       const problem =

@@ -237,7 +237,7 @@ describe("a kubelet's write access", () => {
     )
   })
 
-  it('includes creating mirror pods, but no other pods', async () => {
+  it.each(['x', ''])('includes creating mirror pods with the annotation %j, but no other pods', async (mirror) => {
     const { send, call } = await start()
     const { json } = await call('POST', '/api/v1/nodes', node('worker-1'), {}, kubelet)
     await call('POST', '/api/v1/namespaces/kube-system/serviceaccounts', {
@@ -248,7 +248,7 @@ describe("a kubelet's write access", () => {
     const pod = (more: object, spec: object = {}) => ({
       apiVersion: 'v1',
       kind: 'Pod',
-      metadata: { name: 'm', annotations: { 'kubernetes.io/config.mirror': 'x' }, ...more },
+      metadata: { name: 'm', annotations: { 'kubernetes.io/config.mirror': mirror }, ...more },
       spec: { nodeName: 'worker-1', containers: [{ name: 'c', image: 'i' }], ...spec },
     })
     const owner = { apiVersion: 'v1', kind: 'Node', name: 'worker-1', uid: json.metadata.uid, controller: true }
@@ -273,6 +273,23 @@ describe("a kubelet's write access", () => {
       ),
     ).toBe(forbidden('pods "m"', 'a mirror pod may not reference secrets'))
     expect(await send('POST', path, pod({ ownerReferences: [owner] }))).toBe(201)
+    expect((await call('GET', `${path}/m`)).json.spec.serviceAccountName).toBeUndefined()
+  })
+
+  it.each(['x', ''])('excludes what a mirror pod with the annotation %j refers to', async (mirror) => {
+    const { call } = await start()
+    const made = await call('POST', '/api/v1/namespaces/default/pods', {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'm', annotations: { 'kubernetes.io/config.mirror': mirror } },
+      spec: {
+        nodeName: 'worker-1',
+        containers: [{ name: 'c', image: 'i' }],
+        volumes: [{ name: 'v', configMap: { name: 'unused' } }],
+      },
+    })
+    expect(made.status).toBe(201)
+    expect((await call('GET', '/api/v1/namespaces/default/configmaps/unused', undefined, {}, kubelet)).status).toBe(403)
   })
 
   it('includes tokens for its own pods, for the audiences that they request', async () => {

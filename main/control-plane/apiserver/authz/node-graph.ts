@@ -6,7 +6,7 @@ import type {
   VolumeAttachment,
 } from '../../../api/generated/types.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
-import { mirrorAnnotation } from '../../../api/machinery/pod.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { CacheEvent, WatchCache } from '../storage/watch-cache.ts'
 import { referencesOf, volumeSecrets } from './pod-references.ts'
@@ -102,7 +102,7 @@ export class NodeGraph {
   #count(pod: Pod, by: number): void {
     const node = pod.spec?.nodeName
     // Mirror pods grant no access, because the node creates them itself.
-    if (!node || pod.metadata.annotations?.[mirrorAnnotation]) return
+    if (!node || isMirrorPod(pod)) return
     let references = this.#references.get(node)
     if (!references) this.#references.set(node, (references = new Map()))
     for (const key of referencesOf(pod)) {
