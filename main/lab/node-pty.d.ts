@@ -5,6 +5,11 @@ declare module 'node-pty' {
     readonly pid: number
     /** On Unix, the master's non-blocking descriptor. It is closed at the `close` event. */
     readonly fd: number
+    /** Private, and only on Windows. `exitCode` is set as soon as the process has ended. */
+    readonly _agent?: {
+      readonly inSocket: { on(event: 'error', listener: () => void): unknown }
+      readonly exitCode: number | undefined
+    }
     on(event: 'close', listener: () => void): void
     onData(listener: (data: string) => void): { dispose(): void }
     onExit(listener: (event: { exitCode: number; signal?: number }) => void): { dispose(): void }

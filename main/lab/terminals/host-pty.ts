@@ -1,10 +1,10 @@
-import { existsSync, mkdirSync, writeSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import { closingDescriptors } from '../host/close-descriptors.ts'
 import { userEnvironment } from '../host/user-environment.ts'
 import type { Backend, BackendListener, TerminalSize } from './backend.ts'
 import { hostShell, type TerminalPlace } from './host-shell.ts'
-import { PtyInput } from './pty-input.ts'
+import { unixControls, windowsControls } from './pty-controls.ts'
 
 /** On Windows node-pty takes up to 5 s to list the console's processes, and then drains their output for 1 s. */
 const hangUpGraceMs = process.platform === 'win32' ? 10_000 : 1_000
@@ -29,8 +29,7 @@ export async function openHostPty(
     cwd: place.workspace,
     env: environment,
   })
-  const input = process.platform === 'win32' ? undefined : new PtyInput((data) => writeSync(pty.fd, data))
-  pty.on('close', () => input?.close())
+  const controls = process.platform === 'win32' ? windowsControls(pty) : unixControls(pty)
   pty.onData((data) => listener.onData(data))
   pty.onExit(({ exitCode }) => listener.onExit(exitCode))
   const exitsOn = (signal?: string): Promise<boolean> =>
@@ -52,8 +51,7 @@ export async function openHostPty(
     get hostPid() {
       return pty.pid
     },
-    write: (data) => (input ?? pty).write(data),
-    resize: ({ columns, rows }) => pty.resize(columns, rows),
+    ...controls,
     setPaused: (paused) => (paused && !closing ? pty.pause() : pty.resume()),
     close: () => (closing ??= hangUp()),
   }
