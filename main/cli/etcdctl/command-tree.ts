@@ -12,6 +12,7 @@ function nodeOf(name: string, declared: Command | Readonly<Record<string, Comman
     summary: groupSummaries[name],
     flags: [],
     subcommands: Object.entries(declared).map((entry) => nodeOf(...entry)),
+    matchesPrefixes: true,
     takesArguments: false,
   }
 }
@@ -30,5 +31,6 @@ export const etcdctlTree: CommandNode = {
       takesArguments: true,
     })),
   ],
+  matchesPrefixes: true,
   takesArguments: false,
 }

@@ -114,6 +114,24 @@ describe('etcdctl', () => {
     expect((await ours(['version'])).stdout).toBe('etcdctl version: 3.6.8\nAPI version: 3.6\n')
   })
 
+  it('takes an unambiguous prefix for the name of a command', async () => {
+    expect(await ours(['mem', 'l'])).toEqual(await ours(['member', 'list']))
+    expect((await ours(['compact', '--help'])).stdout).toContain('etcdctl compaction')
+    expect(await ours(['comp', '1'])).toMatchObject({ stderr: 'Error: unknown command "comp" for "etcdctl"\n' })
+  })
+
+  it.skipIf(!found).each(['compact', 'mem l', 'end stat', 'lease k', 'snap sa', 'de', 'm', 'del', 'mo'])(
+    'selects the same command for "%s" as the installed etcdctl',
+    async (line) => {
+      const argv = [...line.split(' '), '--help']
+      const selected = ({ stdout, stderr }: Result): string | undefined =>
+        (/USAGE:\n\tetcdctl ((?:[a-z-]+ )+)/.exec(stdout) ?? /(unknown command.*)/.exec(stderr))?.[1]
+      const expected = selected(await real(argv))
+      expect(expected).toBeDefined()
+      expect(selected(await ours(argv))).toBe(expected)
+    },
+  )
+
   it('watches until it is interrupted', async () => {
     const watching = ours(['watch', '/w/', '--prefix', '--rev', '1'], '', (stdout, interrupt) => {
       if (stdout.includes('DELETE')) interrupt()

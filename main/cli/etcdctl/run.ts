@@ -2,6 +2,7 @@ import { errorMessage } from '../../kernel/thrown.ts'
 import { readFlags } from './flags.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
+import { completedName } from '../../api/machinery/flags/reading.ts'
 import { notSimulated, type Environment, type Streams } from '../streams.ts'
 import { checkSimulated, refused, withoutEffect } from '../common/unsimulated-flags.ts'
 import { CliError, exitCodes } from './cli-error.ts'
@@ -144,18 +145,18 @@ function choose(argv: readonly string[]): {
   readonly path: string
 } {
   const rest = [...argv]
-  const take = (): string | undefined => {
+  const take = (names: readonly string[]): string | undefined => {
     for (let index = 0; index < rest.length; index++) {
       const word = rest[index]!
       if (word === '--') return undefined
-      if (!word.startsWith('-')) return rest.splice(index, 1)[0]
+      if (!word.startsWith('-')) return completedName(rest.splice(index, 1)[0]!, names)
       const spec = globalFlags.find(({ name, short }) => word === `--${name}` || word === `-${short}`)
       if (spec && spec.type !== 'bool') index++
     }
     return undefined
   }
-  const moved = argv.find((_, index) => argv[index - 1] === 'snapshot')
-  const first = take()
+  const moved = argv.find((_, index) => completedName(argv[index - 1] ?? '', ['snapshot']) === 'snapshot')
+  const first = take([...Object.keys(commands), ...refusedCommands, 'help', 'version'])
   if ((moved === 'restore' || moved === 'status') && first !== undefined && (first === 'snapshot' || !commands[first]))
     throw new CliError(
       `etcdctl 3.6 has no "snapshot ${moved}"; use "etcdutl snapshot ${moved}" on a control-plane node`,
@@ -167,7 +168,7 @@ function choose(argv: readonly string[]): {
   const found = Object.hasOwn(commands, first) ? commands[first] : undefined
   if (!found) throw new CliError(`unknown command ${JSON.stringify(first)} for "etcdctl"`)
   if ('run' in found) return { command: found as Command, words: rest, path: first }
-  const second = take()
+  const second = take(Object.keys(found))
   if (second === undefined) return { command: undefined, words: rest, path: first }
   const nested = (found as Readonly<Record<string, Command>>)[second]
   if (!nested) throw new CliError(`unknown command ${JSON.stringify(second)} for "etcdctl ${first}"`)

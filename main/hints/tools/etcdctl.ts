@@ -87,7 +87,7 @@ export function etcdctlAdvice(scene: Scene): Advice | undefined {
   const isUnreachable =
     (error instanceof RpcError && error.code === deadlineExceeded) ||
     mistake?.reason === 'missing-flag' ||
-    reading.path[0]?.text === 'endpoint'
+    reading.name.startsWith('etcdctl endpoint')
   const usage =
     mistake?.reason === 'arguments'
       ? syntax(`${code(reading.name)} takes the file to write as its one argument`)

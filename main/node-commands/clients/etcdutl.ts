@@ -2,7 +2,7 @@ import { readFlags, urlsOf } from '../../cli/etcdctl/flags.ts'
 import { parseFlags } from '../../api/machinery/flags/parse.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import type { Flag } from '../../api/machinery/flags/flag.ts'
-import type { CommandNode } from '../../api/machinery/flags/reading.ts'
+import { completedName, type CommandNode } from '../../api/machinery/flags/reading.ts'
 import { badArguments, CliError, exitCodes } from '../../cli/etcdctl/cli-error.ts'
 import { flag } from '../../cli/etcdctl/command.ts'
 import { humanBytes } from '../../cli/etcdctl/printing/printer.ts'
@@ -56,6 +56,7 @@ const leaf = (name: string, flags: readonly Flag[] = []): CommandNode => ({
   takesArguments: true,
 })
 const snapshot = { ...leaf('snapshot'), subcommands: [leaf('restore', restoreFlags), leaf('status')] }
+const refusedCommands = ['completion', 'defrag', 'hashkv', 'migrate']
 const tree = { ...leaf('etcdutl', globalFlags), subcommands: [snapshot, leaf('version')] }
 
 export const etcdutl: Program = async (context) => {
@@ -72,11 +73,16 @@ export const etcdutl: Program = async (context) => {
 }
 
 async function run(context: ProcessContext): Promise<string> {
-  const [first = ''] = parseFlags(globalFlags, context.argv.slice(1), { allowUnknown: true }).args
-  if (['completion', 'defrag', 'hashkv', 'migrate'].includes(first))
-    throw new NotSimulatedError(`etcdutl ${first}`, 'the command fails', { manual: 'administration.md#etcd' })
+  const [first = 'help'] = parseFlags(globalFlags, context.argv.slice(1), { allowUnknown: true }).args
+  const names = [...refusedCommands, 'help', 'snapshot', 'version']
+  if (refusedCommands.includes(completedName(first, names)))
+    throw new NotSimulatedError(`etcdutl ${completedName(first, names)}`, 'the command fails', {
+      manual: 'administration.md#etcd',
+    })
   const { flags, args } = readFlags(context.argv.slice(1), [...globalFlags, ...restoreFlags], {})
-  const [group = 'help', command, ...files] = args
+  const group = completedName(args[0] ?? 'help', names)
+  const command = args[1] && completedName(args[1], ['restore', 'status'])
+  const files = args.slice(2)
   if (flags.bool('help') || group === 'help' || (group === 'snapshot' && command === undefined)) return usage()
   if (group === 'version') return `etcdutl version: ${etcdctlVersion}\nAPI version: 3.6\n`
   if (group !== 'snapshot' || (command !== 'status' && command !== 'restore'))

@@ -17,6 +17,8 @@ export interface CommandNode {
   /** Its own flags. The root's are the global ones. */
   readonly flags: readonly DeclaredFlag[]
   readonly subcommands: readonly CommandNode[]
+  /** An unambiguous prefix of a subcommand's name selects it. */
+  readonly matchesPrefixes?: boolean | undefined
   /** A word that is no subcommand is its argument. */
   readonly takesArguments: boolean
   /** The least and the most, if they are declared. */
@@ -54,8 +56,17 @@ export interface Reading {
 
 export const takesValue = (flag: DeclaredFlag): boolean => flag.type !== 'bool' && flag.bare === undefined
 
-export const subcommandOf = (command: CommandNode, word: string): CommandNode | undefined =>
-  command.subcommands.find(({ name, aliases }) => name === word || aliases?.includes(word))
+/** Cobra's prefix matching: the only name that starts with the word, or else the word itself. */
+export function completedName(word: string, names: readonly string[]): string {
+  const [only, other] = names.filter((name) => name.startsWith(word))
+  return only === undefined || other !== undefined || word === '' ? word : only
+}
+
+export function subcommandOf({ subcommands, matchesPrefixes }: CommandNode, word: string): CommandNode | undefined {
+  const names = matchesPrefixes ? subcommands.map(({ name }) => name) : []
+  const full = completedName(word, names)
+  return subcommands.find(({ name, aliases }) => name === full || aliases?.includes(word))
+}
 
 function flagAt(argv: readonly string[], index: number, declared: readonly DeclaredFlag[]): FlagUse {
   const text = argv[index] ?? ''
