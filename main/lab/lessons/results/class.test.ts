@@ -99,6 +99,14 @@ test.each(['=1+1', '007'])('%s is text in the table and in its export', (text) =
   }
 })
 
+test('the marks inside a cell are not shown, and do not pile up', () => {
+  const table = readClass([folderOf({ 'a.csv': exported('T;=1', 'csv', ['first', '=2']) })])
+  expect(table.rows).toMatchObject([{ learner: 'T;=1', stuckOn: ['first', '=2'] }])
+  expect(parse(classCsv(table), { bom: true, columns: true })).toMatchObject([
+    { learner: "T;'=1", stuck_on: "first\n'=2" },
+  ])
+})
+
 test('a file that a spreadsheet has saved reads the same, or is left out with the cell', () => {
   const saved = (seconds: string) =>
     `sep=;\r\nLearner;Kind;ID;Title;Passed;Percent;Seconds\r\nBo;repair;shop-1;Shop;FALSE;66,7;${seconds}\r\n;;;;;;\r\n`

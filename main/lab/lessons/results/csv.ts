@@ -31,15 +31,22 @@ const convertible = new RegExp(
 /** The library looks only at the first character, but some programs trim a cell first. */
 const indentedFormula = /^\s+[=+@-]/
 
+/** Where the separator is `;` or a tab, a spreadsheet ignores our quotes, and starts a cell after each of these. */
+const innerCell = String.raw`([;\t\r\n])`
+const formula = String.raw`(?=(?:[^\S\t\r\n]|["'])*[=+@＝＋－＠-])`
+const innerFormula = new RegExp(`${innerCell}${formula}`, 'g')
+const markedInnerFormula = new RegExp(`${innerCell}'${formula}`, 'g')
+
+const needsMark = (text: string): boolean => convertible.test(text.trim()) || indentedFormula.test(text)
+
 /** Quotes do not stop a spreadsheet from converting a cell; a leading apostrophe does. */
-function asText(text: string): string {
-  return convertible.test(text.trim()) || indentedFormula.test(text) ? `'${text}` : text
-}
+const asText = (text: string): string => `${needsMark(text) ? "'" : ''}${text.replace(innerFormula, "$1'")}`
 
 /** Undoes `asText`, and the library's escape of a formula. */
 export function cellText(cell: string): string {
-  const text = cell.slice(1)
-  return cell.startsWith("'") && (asText(text) !== text || /^[=+@\t\r＝＋－＠-]/.test(text)) ? text : cell
+  const whole = cell.replace(markedInnerFormula, '$1')
+  const text = whole.slice(1)
+  return whole.startsWith("'") && (needsMark(text) || /^[=+@\t\r＝＋－＠-]/.test(text)) ? text : whole
 }
 
 /** One table: a row for each lesson, and for each exam, its domains and its tasks. */
@@ -56,7 +63,7 @@ export function csvTable(rows: readonly object[], names: readonly string[]): str
     // Without it, Excel reads the file in the system's legacy encoding.
     bom: true,
     record_delimiter: 'windows',
-    // Also keeps `;` and tabs in their cell where those are the separator.
+    // Also keeps `;` and tabs in their cell in a spreadsheet that splits at those and at commas.
     quoted_match: /[;\t\r\n]/,
     escape_formulas: true,
     cast: {

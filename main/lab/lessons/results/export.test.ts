@@ -7,7 +7,7 @@ import { afterAll, expect, test } from 'vitest'
 import { lessonSpec, type Lesson } from '../format/lesson.ts'
 import { ProgressFile } from '../progress/progress-file.ts'
 import type { Results } from './collect.ts'
-import { resultsCsv } from './csv.ts'
+import { cellText, resultsCsv } from './csv.ts'
 import { exportResults } from './export.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'orrery-results-'))
@@ -69,7 +69,7 @@ test('a damaged file is named, and a bad request is refused', () => {
 })
 
 test.each([
-  ...['=1+1', '+1', '-A1', '@SUM(A1)', '\t=1', '\r=1', ' =1', '\n=1', '＝1'],
+  ...['=1+1', '+1', '-A1', '@SUM(A1)', ' =1', '\tA', '\rA', '＝1'],
   ...['007', '1.10', '3-1', '1/2', '1e5', '12:30 PM', '50%', '$5', '(3)', 'May 5', '2-March', 'TRUE', '#N/A'],
 ])('a spreadsheet is told that %j is text', (text) => {
   expect(rowsOf(csvWith(text))).toMatchObject([{ title: `'${text}`, learner: `'${text}` }])
@@ -82,14 +82,32 @@ test.each(['1. Pods', 'May', 'etcd 3', 'Say "hi", twice', 'a\r\nb\nc', '日本�
   },
 )
 
-test('any text stays in its cell, and none starts a formula', () => {
+/** As spreadsheets split a file: a quote counts only at a cell's start, and what follows its end joins the cell. */
+function cellsOf(csv: string, separator: string): string[] {
+  const cell = new RegExp(`(?:"((?:[^"]|"")*)"?)?([^${separator}\\r\\n]*)`, 'g')
+  return Array.from(csv.matchAll(cell), ([, quoted = '', rest]) => quoted.replaceAll('""', '"') + rest)
+}
+
+test.each([
+  ['T;=1+1;', "T;'=1+1;"],
+  ['a\t @b', "a\t' @b"],
+  ['first\r\n-2+2', "first\r\n'-2+2"],
+  ['a;"=1"', 'a;\'"=1"'],
+])('in %j, what another separator would make a formula is marked', (text, title) => {
+  expect(rowsOf(csvWith(text))).toMatchObject([{ title }])
+})
+
+test('any text is read back from its cell, and starts no formula with any separator', () => {
   const unit = fc.constantFrom(...'=+-@\t\r\n",; \'1aé🚀')
   fc.assert(
     fc.property(fc.string({ unit }), (text) => {
-      const rows = rowsOf(csvWith(text))
+      const csv = csvWith(text)
+      const rows = rowsOf(csv)
       expect(rows).toHaveLength(1)
-      expect([text, `'${text}`]).toContain(rows[0]!['title'])
-      expect(rows[0]!['title']).not.toMatch(/^\s*[=+@-]/)
+      // A leading apostrophe of the text's own cannot be told from a mark.
+      if (!text.startsWith("'")) expect(cellText(rows[0]!['title']!)).toBe(text)
+      for (const separator of ',;\t')
+        expect(cellsOf(csv, separator).filter((cell) => /^\s*[=+@-]/.test(cell))).toEqual([])
     }),
     { seed: 1, numRuns: 300 },
   )
