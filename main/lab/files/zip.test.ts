@@ -7,6 +7,7 @@ import type { OpenedFile } from '../../../preload/contract/files.ts'
 import { keepUnzippedLesson } from './keep-lesson.ts'
 import { Opener } from './opener.ts'
 import { readFiles } from './read.ts'
+import { readZip } from './zip.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-zip-'))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -25,6 +26,19 @@ const renamed = (rename: (name: string) => string): Record<string, string> =>
 function patched(archive: Buffer, patch: (entry: Buffer) => unknown): Buffer {
   for (let at = -1; (at = archive.indexOf('PK\x01\x02', at + 1)) >= 0;) patch(archive.subarray(at))
   return archive
+}
+
+/** Without the UTF-8 flag, and with one byte for each letter that is not ASCII. */
+function inCodePage(files: Record<string, string>, bytes: Record<string, number>): Buffer {
+  const ascii = (name: string): string => name.replace(/[^ -~]/g, '?')
+  const names = Object.keys(files)
+  let text = zip(Object.fromEntries(names.map((name) => [ascii(name), files[name]!]))).toString('latin1')
+  for (const name of names)
+    text = text.replaceAll(
+      ascii(name),
+      name.replace(/[^ -~]/g, (letter) => String.fromCharCode(bytes[letter]!)),
+    )
+  return Buffer.from(text, 'latin1')
 }
 
 async function open(archive: Uint8Array, name = 'a.orrery-lesson', bytes = archive.length) {
@@ -46,6 +60,16 @@ test.each([
     'its folder, as macOS zips it',
     patched(zip({ ...renamed((name) => `web/${name}`), '__MACOSX/web/._x': '' }), (entry) => entry.writeUInt16LE(0, 8)),
   ],
+  [
+    'the code page 437 of Windows Explorer',
+    inCodePage(
+      renamed((name) => `Übung/${name}`),
+      { Ü: 0x9a, ö: 0x94, ß: 0xe1 },
+    ),
+  ],
+  ['names in Latin-1', inCodePage(lesson, { ö: 0xf6, ß: 0xdf })],
+  ['decomposed names', zip(renamed((name) => name.normalize('NFD')))],
+  ['decomposed names in its index', zip({ ...lesson, 'index.json': lesson['index.json'].replace('ö', 'o\u0308') })],
   ['the backslashes of PowerShell', zip(renamed((name) => `web/${name}`.replaceAll('/', '\\')))],
   [
     'names that start with ./',
@@ -56,6 +80,11 @@ test.each([
   ],
 ])('an archive with %s opens as a lesson', async (_, archive) => {
   expect((await open(archive, 'web.zip')).state).toMatchObject({ type: 'lesson', title: 'Zürich', name: 'web.zip' })
+})
+
+test('names come out composed, and a name with the UTF-8 flag is not decoded again', () => {
+  writeFileSync(join(root, 'names.zip'), zip({ 'Zoe\u0308.csv': '', 'Ã©.csv': '' }))
+  expect(readZip(join(root, 'names.zip')).map(({ path }) => path)).toEqual(['names.zip/Zoë.csv', 'names.zip/Ã©.csv'])
 })
 
 test('a lesson is kept in one place whatever its file is called, and the unpacked copy goes', async () => {

@@ -3,13 +3,15 @@ import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { unzipSync, type UnzipFileInfo } from 'fflate'
 import { fileLimits } from '../../../preload/contract/files.ts'
-import { decodeTextStrictly } from '../../kernel/text-file.ts'
 import { fileErrorReason } from '../errors/file-error.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { UnzippedFile } from './contents.ts'
+import { decodeUnflaggedName, normalizedPath } from './zip-names.ts'
 
 const directoryHeader = Buffer.from('PK\x01\x02', 'latin1')
 const directoryHeaderBytes = 46
+const encryptedFlag = 0x1
+const utf8Flag = 0x800
 const nameLengthMax = 500
 const limitText = `the limit of ${fileLimits.uploadBytes / 1024 ** 2} MiB`
 /** What macOS and Git add to a folder. */
@@ -27,12 +29,14 @@ export function readZip(path: string): UnzippedFile[] {
 }
 
 function unzip(archive: Buffer): UnzippedFile[] {
-  const { checksums, isEncrypted } = scanDirectory(archive)
+  const { checksums, isEncrypted, unflaggedNames } = scanDirectory(archive)
+  const pathOf = (name: string): string =>
+    normalizedPath(unflaggedNames.has(name) ? decodeUnflaggedName(Buffer.from(name, 'latin1')) : name)
   const unreadable = (): Error =>
     new Error(isEncrypted ? 'it has a password; zip the folder without one' : 'it is damaged, or was not copied whole')
   let entries: [string, Uint8Array][]
   try {
-    entries = Object.entries(unzipSync(archive, { filter: entryFilter() }))
+    entries = Object.entries(unzipSync(archive, { filter: entryFilter(pathOf) }))
   } catch (error) {
     throw error instanceof LabUsageError ? error : unreadable()
   }
@@ -42,7 +46,7 @@ function unzip(archive: Buffer): UnzippedFile[] {
 }
 
 /** Refuses by the sizes that the archive declares. fflate never unpacks more than those. */
-function entryFilter(): (entry: UnzipFileInfo) => boolean {
+function entryFilter(pathOf: (name: string) => string): (entry: UnzipFileInfo) => boolean {
   const seen = new Set<string>()
   let bytes = 0
   return ({ name, size, originalSize, compression }) => {
@@ -62,27 +66,29 @@ function entryFilter(): (entry: UnzipFileInfo) => boolean {
   }
 }
 
-/** Windows PowerShell writes backslashes, and macOS writes UTF-8 without saying so. */
-function pathOf(name: string): string {
-  let text = name
-  try {
-    if (!/[^\0-\xff]/.test(name)) text = decodeTextStrictly(Buffer.from(name, 'latin1'))
-  } catch {
-    // It is not UTF-8.
-  }
-  return text.replaceAll('\\', '/').replace(/(?<=^|\/)(\.\/)+|(?<=\/)\/+/g, '')
+interface Directory {
+  readonly checksums: ReadonlySet<number>
+  readonly isEncrypted: boolean
+  /** The names without the UTF-8 flag, as Latin-1. */
+  readonly unflaggedNames: ReadonlySet<string>
 }
 
-/** fflate neither verifies checksums nor reports encryption. */
-function scanDirectory(archive: Buffer): { checksums: Set<number>; isEncrypted: boolean } {
+/** fflate neither verifies checksums nor reports encryption, and it reads a name without the UTF-8 flag as Latin-1. */
+function scanDirectory(archive: Buffer): Directory {
   const checksums = new Set<number>()
+  const unflaggedNames = new Set<string>()
   let isEncrypted = false
   let at = -1
   while ((at = archive.indexOf(directoryHeader, at + 1)) >= 0 && at + directoryHeaderBytes <= archive.length) {
+    const flags = archive.readUInt16LE(at + 8)
     checksums.add(archive.readUInt32LE(at + 16))
-    isEncrypted ||= (archive.readUInt16LE(at + 8) & 1) === 1
+    isEncrypted ||= (flags & encryptedFlag) !== 0
+    const nameAt = at + directoryHeaderBytes
+    const nameBytes = archive.readUInt16LE(at + 28)
+    if (!(flags & utf8Flag) && nameBytes <= 4 * nameLengthMax)
+      unflaggedNames.add(archive.toString('latin1', nameAt, nameAt + nameBytes))
   }
-  return { checksums, isEncrypted }
+  return { checksums, isEncrypted, unflaggedNames }
 }
 
 function unwrapped(files: readonly UnzippedFile[]): readonly UnzippedFile[] {

@@ -47,6 +47,22 @@ test.each([
   expect(() => load(fields, files)).toThrow(`index.json: ${message}`)
 })
 
+test('names that the disk has decomposed are found, and reach the node as the index spells them', () => {
+  const assets = {
+    host01: [
+      { file: 'menü.yaml', target: '/root' },
+      { file: 'é*', target: '/srv' },
+    ],
+  }
+  const files = { 'übung/größe.md': 'Text', 'assets/menü.yaml': '', 'assets/été': '' }
+  const lesson = load(
+    { details: { steps: [{ text: 'übung/größe.md' }], assets } },
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [name.normalize('NFD'), text])),
+  )
+  expect(lesson.steps).toMatchObject([{ text: 'Text' }])
+  expect(lesson.assets.map(({ path }) => path)).toEqual(['/root/menü.yaml', '/srv/été'])
+})
+
 test.each(['utf8', 'utf16le'] as const)('files in %s with a BOM and CRLF load', (encoding) => {
   const encode = (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, encoding)
   const lesson = load({ details: { steps: [{ verify: 'v.sh' }] } }, { 'v.sh': 'a\nb\n' }, encode)

@@ -21,6 +21,13 @@ function missingHint(path: string): string {
   return existsSync(folder) || folder === path ? caseHint(basename(path), namesIn(folder)) : missingHint(folder)
 }
 
+/** The path as the disk spells it. An accented letter may be composed in a name and decomposed on disk, or the reverse. */
+export function asOnDisk(path: string): string {
+  if (existsSync(path) || dirname(path) === path) return path
+  const [folder, name] = [asOnDisk(dirname(path)), basename(path)]
+  return join(folder, namesIn(folder).find((each) => each.normalize() === name.normalize()) ?? name)
+}
+
 /** Whether the folder has the file in any letter case. If the case is wrong, reading the file says so. */
 export function hasFile(folder: string, name: string): boolean {
   return existsSync(join(folder, name)) || otherCase(name, namesIn(folder)) !== undefined
@@ -95,9 +102,9 @@ export class LessonFolder {
 
   /** The real path of a name. Throws if it is missing or outside the folder. */
   resolve(name: string): string {
-    if (!existsSync(join(this.#path, name)))
-      throw new Error(`"${name}" does not exist${missingHint(join(this.#path, name))}`)
-    const path = realpathSync(join(this.#path, name))
+    const spelled = asOnDisk(join(this.#path, name))
+    if (!existsSync(spelled)) throw new Error(`"${name}" does not exist${missingHint(spelled)}`)
+    const path = realpathSync(spelled)
     const inside = relative(realpathSync(this.#path), path)
     if (inside.split(sep)[0] === '..' || isAbsolute(inside)) throw new Error(`"${name}" is outside the lesson's folder`)
     return path

@@ -116,17 +116,20 @@ function assetsOf(folder: LessonFolder, hosts: IndexFile['details']['assets'], s
     const names = folder.assetNames()
     return entries.flatMap(({ file, target, chmod }, index) => {
       const field = `details.assets.${host}[${index}].file`
-      const pattern = posix.normalize(file)
+      const spelled = posix.normalize(file)
+      const pattern = spelled.normalize('NFC')
       const matches = folder.inField(field, () =>
         picomatch([pattern, posix.join(pattern, '**')], { dot: true, noextglob: true }),
       )
-      const found = names.filter((name) => matches(name))
+      const found = names.filter((name) => matches(name.normalize('NFC')))
       if (found.length === 0 && !file.includes('*')) throw folder.error(field, `"assets/${file}" does not exist`)
       return found.map((name) => {
         const source = `assets/${name}`
         // A script saved on Windows has to run; other assets stay byte for byte.
         const content = name.endsWith('.sh') ? Buffer.from(folder.text(source, field)) : folder.bytes(source, field)
-        return { machine, path: nodePath(target, name), content, chmod }
+        // The lesson's scripts spell an accented name as its index does.
+        const composed = name.normalize('NFC')
+        return { machine, path: nodePath(target, composed === pattern ? spelled : composed), content, chmod }
       })
     })
   })

@@ -5,7 +5,7 @@ import type { LessonSummary } from '../../../../preload/contract/lesson-summary.
 import type { PathSection, StudyPath } from '../../../../preload/contract/study.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { findLessons } from '../format/catalogue.ts'
-import { hasFile, LessonFolder } from '../format/lesson-folder.ts'
+import { asOnDisk, hasFile, LessonFolder } from '../format/lesson-folder.ts'
 import type { Progress } from './progress-file.ts'
 import { brokenSummary, summarize } from './summaries.ts'
 
@@ -39,7 +39,7 @@ export function readCourse(root: string, progress: Progress): StudyPath | undefi
     const folder = new LessonFolder(path, 'structure.json')
     if ((count += items.length) > itemsMax) throw new LabUsageError(`${root} has more than ${itemsMax} entries`)
     for (const [index, item] of items.entries()) {
-      const id = join(path, item.path).replace(/[\\/]$/, '')
+      const id = asOnDisk(join(path, item.path)).replace(/[\\/]$/, '')
       let inner: Structure | undefined
       try {
         folder.inField(`items[${index}].path`, () => {
