@@ -43,7 +43,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: testsIn('{main,preload,test/architecture,test/runner}'),
+          include: testsIn('{main,preload,test/architecture,test/runner,test/transcripts}'),
           setupFiles,
           experimental,
           execArgv,

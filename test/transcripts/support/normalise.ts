@@ -1,0 +1,79 @@
+/** Replaces what differs from run to run: generated names, addresses, identifiers and measured times. */
+import { withoutAges } from './table-ages.ts'
+
+/** The characters of Kubernetes' generated suffixes and template hashes. */
+const generated = '[bcdfghjklmnpqrstvwxz2456789]'
+const wordsLikeSuffixes = /^(https|pgsql|\d+)$/
+const twoDigits = (number: number): string => String(number).padStart(2, '0')
+
+interface Kind {
+  readonly pattern: RegExp
+  /** `number` counts this kind's values from 1, in the order of their first appearance. */
+  readonly standIn: (number: number) => string
+}
+
+// A name's stand-in is as long as the name, so that tables and pictures keep their layout.
+const hashes: Kind = {
+  pattern: new RegExp(String.raw`(?<=[-=…]|hash: )${generated}{7,10}(?!\w)`, 'g'),
+  standIn: (number) => `hhhhhhhh${twoDigits(number)}`,
+}
+const suffixes: Kind = {
+  // A picture can show a pod by its suffix alone.
+  pattern: new RegExp(String.raw`(?<=[\w]-|…-?)${generated}{5}(?![\w-])|\bzz${generated}{3}\b`, 'g'),
+  standIn: (number) => `xxx${twoDigits(number)}`,
+}
+const kinds: readonly Kind[] = [
+  { pattern: /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, standIn: (number) => `UID${number}` },
+  { pattern: /\b(?=\d*[a-f])(?:[\da-f]{64}|[\da-f]{12,13})\b/g, standIn: (number) => `ID${number}` },
+  { pattern: /\b10\.244\.\d+\.(?![01]\b)\d+\b/g, standIn: (number) => `POD-IP${number}` },
+  { pattern: /\b10\.(?:9[6-9]|10\d|11[01])\.(?!0\.(?:0|1|10)\b)\d+\.\d+\b/g, standIn: (number) => `SVC-IP${number}` },
+  // A CronJob names its Jobs after the minute for which they were scheduled.
+  { pattern: /(?<=\w-)[23]\d{7}\b/g, standIn: (number) => `mmmmmm${twoDigits(number)}` },
+  hashes,
+  suffixes,
+]
+
+const times: readonly (readonly [pattern: RegExp, standIn: string])[] = [
+  [/\b\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|\+00:?00| \+0000(?: UTC)?)?/g, 'DATE'],
+  [/\b[A-Z][a-z]{2},? (?:\d\d [A-Z][a-z]{2} \d{4} [\d:]{8} \S+|[A-Z][a-z]{2} +\d+ [\d:]{8}(?: UTC)? \d{4})/g, 'DATE'],
+  [/\b([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+/g, '$1DATE'],
+  [/\b\d\d:\d\d:\d\d(?:\.\d+)?\b/g, 'HH:MM:SS'],
+  [/\b([Ii]n) \d+:\d\d\b/g, '$1 M:SS'],
+  // A whole multiple of five seconds is nearly always a setting, such as a grace period or a back-off.
+  [/(?<![\w.])(?!\d*[05] s\b)\d+(?:\.\d+)? (?:µs|ms|s)\b/g, 'N s'],
+  [/\b\d+m[1-9]\d?s\b/g, 'N s'],
+  [/\b\d+[smh]( ago)\b/g, 'N s$1'],
+  [/\b(after|took) \d+(?:\.\d+)? ?m?s\b/g, '$1 N s'],
+  [/\b([Rr]evision|resourceVersion:?) "?\d{3,}"?/g, '$1 REV'],
+  [/(POD-IP\d+|192\.168\.64\.\d+|127\.0\.0\.1):[3-6]\d{4}(?=->|-\\>)/g, '$1:PORT'],
+]
+
+export interface Normaliser {
+  (text: string): string
+  /** Puts the real names and addresses back, so that a command can use what an earlier one printed. */
+  restore(text: string): string
+}
+
+/** Each value keeps its stand-in for as long as the normaliser is used. */
+export function normaliser(): Normaliser {
+  const standIns = new Map(kinds.map((kind) => [kind, new Map<string, string>()]))
+  const real = new Map<string, string>()
+  function replaced(text: string, kind: Kind): string {
+    const known = standIns.get(kind)!
+    return text.replace(kind.pattern, (found) => {
+      if (kind === suffixes && wordsLikeSuffixes.test(found)) return found
+      if (!known.has(found)) real.set(known.set(found, kind.standIn(known.size + 1)).get(found)!, found)
+      return known.get(found)!
+    })
+  }
+  const knownName = (word: string): string =>
+    standIns.get(suffixes)!.get(word) ?? standIns.get(hashes)!.get(word) ?? word
+  const cell = (text: string): string =>
+    times
+      .reduce((rest, [pattern, standIn]) => rest.replace(pattern, standIn), kinds.reduce(replaced, text))
+      .replace(/\b\w{5,10}\b/g, knownName)
+  return Object.assign((text: string): string => withoutAges(text, cell), {
+    restore: (text: string): string =>
+      text.replace(/\b(?:(?:POD|SVC)-IP|U?ID|x{3}|h{8}|m{6})\d+\b/g, (standIn) => real.get(standIn) ?? standIn),
+  })
+}
