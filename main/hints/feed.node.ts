@@ -1,12 +1,5 @@
 import { noHints, type HintState } from '../../preload/contract/hints.ts'
-import {
-  isWorthExamining,
-  logLines,
-  mayMissAim,
-  mayShowWait,
-  type FinishedLine,
-  type HintedCluster,
-} from './line-log.ts'
+import { logLines, mayNeedHint, type FinishedLine, type HintedCluster } from './line-log.ts'
 
 const recentMax = 50
 /** A hint shares the cluster's thread, so it waits until the next prompt has been sent. */
@@ -51,10 +44,7 @@ export class HintFeed {
   }
 
   #ended(line: FinishedLine): void {
-    const isSuspect = line.runs.some(
-      (run) => isWorthExamining(run) || mayMissAim(run, line) || mayShowWait(run, this.#cluster),
-    )
-    if (line.exitCode === 0 && !isSuspect) return
+    if (!mayNeedHint(line, this.#cluster)) return
     const lineNumber = this.#lineCount
     this.#working = this.#working
       .then(() => new Promise((resolve) => setTimeout(resolve, promptFirstMs).unref()))

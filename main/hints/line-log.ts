@@ -66,6 +66,11 @@ export function mayShowWait({ argv }: CommandRun, { load }: HintedCluster): bool
   )
 }
 
+/** False for a line that worked and shows nothing suspect, for which no rule is loaded. */
+export const mayNeedHint = (line: FinishedLine, cluster: HintedCluster): boolean =>
+  line.exitCode !== 0 ||
+  line.runs.some((run) => isWorthExamining(run) || mayMissAim(run, line) || mayShowWait(run, cluster))
+
 /** Calls the listeners inside events. Returns a function that stops them. */
 export function logLines(
   { kernel }: HintedCluster,

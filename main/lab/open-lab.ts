@@ -12,7 +12,7 @@ import { MemoryLog } from './help/app-log.ts'
 import { helpCalls } from './help/services.ts'
 import { Lab, type LabOptions } from './lifecycle/lab.ts'
 import { startLab } from './lifecycle/start-lab.ts'
-import { answerProblems } from './problems/control-request.ts'
+import { answerRead } from './problems/control-request.ts'
 import { fixServices } from './problems/fix-services.ts'
 import { rehearsalServices } from './rehearsal/services.ts'
 import { withRemoteClusters, type RemoteOptions, type SimulationServices } from './remote/services.ts'
@@ -73,7 +73,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const exercises = exerciseServices(current)
   const simulation = labServices(current, shownTerminals, settings, shell, branches, rehearsals, fixes, exercises)
   const closeControl = serveControl(current, (request, client) =>
-    answerProblems(request, current, lessonOf(simulation), settings.get(), client),
+    answerRead(request, current, lessonOf(simulation), settings.get(), client),
   )
   const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell

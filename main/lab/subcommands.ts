@@ -3,6 +3,7 @@ const ownCommands = [
   'serve',
   'connect',
   'problems',
+  'story',
   'rehearse',
   'replay',
   'lab',

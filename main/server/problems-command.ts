@@ -1,16 +1,13 @@
-import { dirname, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { ListOptions, ProblemList } from '../diagnosis/problem-list.ts'
-import { askHolder, holderOf, type ProblemsAnswer } from '../lab/checkpoints/control.ts'
+import { askHolder, type ReadAnswer } from '../lab/checkpoints/control.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
-import { homeFolder } from '../lab/host/paths.ts'
 import { problemsText } from '../lab/problems/text.ts'
 import { printable } from '../lab/rehearsal/reports/printable.ts'
 import { validNamespace } from '../lab/remote/client/connection.ts'
 import { kubeconfigPaths } from '../lab/remote/client/kubeconfig.ts'
-import { LabStore } from '../lab/store/lab-store.ts'
-import { lockHolder } from '../lab/store/lock.ts'
+import { answerTimeoutMs, labBeside, runningLab, type RunningLab } from './running-lab.ts'
 
 const usage = `Print what is broken, with its cause and its fix, as the window's Problems does.
 
@@ -45,8 +42,6 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const
 
-const answerTimeoutMs = 60_000
-
 /** `orrery problems`. */
 export async function problemsCommand(argv: readonly string[]): Promise<number> {
   try {
@@ -76,50 +71,11 @@ export async function problemsCommand(argv: readonly string[]): Promise<number> 
   }
 }
 
-interface RunningLab {
-  readonly name: string
-  readonly folder: string
-  readonly pid: number
-}
-
-function storedLab(name: string): RunningLab {
-  const folder = new LabStore(homeFolder()).folderOf(name)
-  const pid = lockHolder(homeFolder(), name)
-  // A lab that started for a moment would restart its containers, and most findings take a minute to appear.
-  if (pid === undefined) throw new Error(`lab "${name}" is not running; start it with: orrery serve --lab ${name}`)
-  if (holderOf(folder) !== pid) throw new Error(`lab "${name}" is in use by process ${pid} and has not started`)
-  return { name, folder, pid }
-}
-
-/** The lab whose folder holds one of these files. It may be a lesson's, a branch or an ephemeral lab. */
-function labBeside(files: readonly string[]): RunningLab | undefined {
-  return files.flatMap((file) => {
-    const folder = dirname(resolve(file))
-    const pid = holderOf(folder)
-    return pid === undefined ? [] : { name: folder, folder, pid }
-  })[0]
-}
-
-function defaultLab(): RunningLab {
-  const { ORRERY_CONSOLE, ORRERY_LAB, KUBECONFIG } = process.env
-  if (ORRERY_CONSOLE) {
-    const lab = labBeside([ORRERY_CONSOLE])
-    if (!lab) throw new Error('the lab of this shell is not running')
-    return lab
-  }
-  const lab = ORRERY_LAB ? storedLab(ORRERY_LAB) : labBeside(KUBECONFIG ? kubeconfigPaths() : [])
-  if (lab) return lab
-  const names = new LabStore(homeFolder()).list().flatMap(({ name, usedBy }) => (usedBy ? name : []))
-  if (names.length > 1) throw new LabUsageError(`several labs are running; name one of ${names.join(', ')}`)
-  if (!names[0]) throw new Error('no lab is running; start one, or pass --kubeconfig or --context for a real cluster')
-  return storedLab(names[0])
-}
-
 async function ask(
   { name, folder, pid }: RunningLab,
   problems: ListOptions | null,
   bisect?: boolean,
-): Promise<ProblemsAnswer> {
+): Promise<ReadAnswer> {
   // Each search has a time limit of its own.
   const signal = bisect ? undefined : AbortSignal.timeout(answerTimeoutMs)
   const answer = await askHolder(folder, name, pid, { folder, problems, bisect }, signal)
@@ -128,7 +84,8 @@ async function ask(
 }
 
 async function ofLab(name: string | undefined, wanted: ListOptions, bisect?: boolean): Promise<ProblemList> {
-  return (await ask(name === undefined ? defaultLab() : storedLab(name), wanted, bisect)).problems!
+  const lab = runningLab(name, ', or pass --kubeconfig or --context for a real cluster')
+  return (await ask(lab, wanted, bisect)).problems!
 }
 
 async function ofRealCluster(

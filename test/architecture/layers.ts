@@ -36,7 +36,14 @@ const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel', 'main
 /** The parts of the API that the window may import too. */
 const apiDeclarations = ['main/api/kinds', 'main/api/workloads', 'main/api/machinery', 'main/api/generated']
 /** Diagnosis, and the helpers that it shares with the window. */
-const diagnosis = ['main/wording', 'main/objects', 'main/diagnosis', 'main/storyboard', 'main/application']
+const diagnosis = [
+  'main/wording',
+  'main/objects',
+  'main/diagnosis',
+  'main/storyboard',
+  'main/story-text',
+  'main/application',
+]
 /** etcd's gRPC messages, shared by the server and etcdctl. */
 const etcdApi = 'main/api/etcd'
 const cliBase = [
@@ -325,6 +332,12 @@ export const layers: readonly Layer[] = [
     may: [...apiDeclarations, 'main/wording', 'main/objects', 'main/storyboard', 'preload/contract'],
     packages: [],
     instead: 'the window draws storyboards too: pass in the objects’ versions',
+  },
+  {
+    path: 'main/story-text',
+    may: ['main/wording', 'main/objects', 'main/storyboard', 'main/story-text', 'preload/contract'],
+    packages: [],
+    instead: 'the window and the orrery command share this text: pass in the story',
   },
   {
     path: 'main/application',
@@ -658,6 +671,7 @@ const pureFolders = [
   'main/objects/',
   'main/diagnosis/',
   'main/storyboard/',
+  'main/story-text/',
   'main/application/',
   'main/observer/',
   'main/debugger/',

@@ -13,6 +13,7 @@ import { performOnCurrent, type CheckpointRequest } from './requests.ts'
 import type { AddonState } from '../../../preload/contract/addons.ts'
 import { performAddonRequest, type AddonRequest } from '../addons/requests.ts'
 import type { ListOptions, ProblemList } from '../../diagnosis/problem-list.ts'
+import type { ListedStory } from '../../story-text/bridge.ts'
 
 const controlFile = 'control.json'
 
@@ -30,6 +31,14 @@ export interface ProblemsRequest {
   readonly bisect?: boolean | undefined
 }
 
+/** From `orrery story`. */
+export interface StoryRequest {
+  readonly folder: string
+  readonly story: { readonly list?: boolean | undefined; readonly id?: string | undefined }
+}
+
+export type ReadRequest = ProblemsRequest | StoryRequest
+
 /** The command that waits for an answer. */
 export interface ControlClient {
   /** Aborted when it has gone. */
@@ -38,14 +47,16 @@ export interface ControlClient {
   readonly notify: (line: string) => void
 }
 
-export interface ProblemsAnswer {
+export interface ReadAnswer {
   readonly isHidden?: boolean
   readonly problems?: ProblemList
+  readonly stories?: readonly ListedStory[]
+  readonly markdown?: string | null
 }
 
-type Request = CheckpointRequest | AddonRequest | ProblemsRequest
+type Request = CheckpointRequest | AddonRequest | ReadRequest
 
-interface Answer extends ProblemsAnswer {
+interface Answer extends ReadAnswer {
   readonly skipped: readonly string[]
   /** Absent from the replies of older releases. */
   readonly notes?: readonly string[]
@@ -59,10 +70,10 @@ interface Notice {
 
 type Reply = Answer | { readonly error: string; readonly usage: boolean }
 
-/** Lets `orrery lab`, `addon` and `problems` reach the process that has a lab open. Returns how to stop listening. */
+/** Lets `orrery lab`, `addon`, `problems` and `story` reach the process that has a lab open. Returns how to stop listening. */
 export function serveControl(
   current: CurrentLab<Lab>,
-  problems: (request: ProblemsRequest, client: ControlClient) => Promise<ProblemsAnswer>,
+  read: (request: ReadRequest, client: ControlClient) => Promise<ReadAnswer>,
 ): () => void {
   const token = randomBytes(24).toString('hex')
   const answer = async (incoming: IncomingMessage, response: ServerResponse): Promise<Reply> => {
@@ -73,10 +84,9 @@ export function serveControl(
       const { lab, request } = (await json(incoming)) as { lab: string; request: Request }
       const notify = (blocked: string): void => void response.write(`${JSON.stringify({ blocked } satisfies Notice)}\n`)
       const isForOwn =
-        'problems' in request ? resolve(request.folder) === resolve(current.own.folder) : 'addon' in request
+        'folder' in request ? resolve(request.folder) === resolve(current.own.folder) : 'addon' in request
       if (isForOwn) await current.startOwn()
-      if ('problems' in request)
-        return { skipped: [], ...(await problems(request, { signal: abandoned.signal, notify })) }
+      if ('folder' in request) return { skipped: [], ...(await read(request, { signal: abandoned.signal, notify })) }
       if ('addon' in request) {
         if (current.own.state.name !== lab) throw new LabUsageError(`lab "${lab}" was closed; try again`)
         response.once('close', reportBlocked(current.own, response))
@@ -152,7 +162,7 @@ export async function askHolder(
     const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]
     reply = await readReply(response)
   } catch (cause) {
-    if ('problems' in request) throw new Error(`lab "${lab}" (process ${pid}) did not answer`, { cause })
+    if ('folder' in request) throw new Error(`lab "${lab}" (process ${pid}) did not answer`, { cause })
     if ('addon' in request) throw new Error(`lab "${lab}" (process ${pid}) stopped; run the command again`, { cause })
     const problem = `lab "${lab}" (process ${pid}) stopped before it confirmed the ${request.action}`
     throw new Error(`${problem}; ${afterInterruption(lab, request)}`, { cause })

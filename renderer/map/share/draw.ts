@@ -2,7 +2,7 @@ import { h, render } from 'vue'
 import type { Drawing } from '../../../main/storyboard/drawing.ts'
 import { layOut } from '../../../main/storyboard/layout.ts'
 import StoryboardDrawing from '../../shared/components/storyboard/StoryboardDrawing.vue'
-import type { SharedStory } from './shared-story.ts'
+import type { SharedStory } from '../../../main/story-text/shared-story.ts'
 
 /** A file looks the same whatever the size of the window that made it. */
 const room = { width: 940, height: 440 }

@@ -1,5 +1,6 @@
 /** Saves the window's story as a file. */
 import type { Upcoming } from '../../../main/storyboard/layout.ts'
+import { upcomingOf } from '../../../main/story-text/caption.ts'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNextEvent } from '../../shared/stores/next-event.ts'
@@ -8,10 +9,10 @@ import { useSubject } from '../../shared/stores/subject.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { saveFile } from '../../shell/files/save.ts'
 import { htmlOf } from './html.ts'
-import { markdownOf } from './markdown.ts'
+import { markdownOf } from '../../../main/story-text/markdown.ts'
 import { maskedStory } from './masked-story.ts'
 import { pngOf } from './png.ts'
-import { fileStem, sharedStory, type SharedStory } from './shared-story.ts'
+import { fileStem, sharedStory, type SharedStory } from '../../../main/story-text/shared-story.ts'
 import { svgOf } from './svg.ts'
 
 export type Format = 'html' | 'svg' | 'png' | 'md'
@@ -30,9 +31,7 @@ const writers: Readonly<Record<Format, Writer>> = {
 
 function upcomingEvent(): Upcoming | undefined {
   const next = useNextEvent().value
-  return (
-    next && { row: next.object, state: next.label, wait: next.wait, when: `in ${useCountdowns().remainingText(next)}` }
-  )
+  return next && upcomingOf(next, useCountdowns().remainingText(next))
 }
 
 export async function share(format: Format): Promise<void> {

@@ -3,7 +3,7 @@ import { markRadius } from '../../../main/storyboard/drawing.ts'
 import { drawFrames } from './draw.ts'
 import { escaped, fontFace } from './markup.ts'
 import { colourReader, factsFamily, resolveStyles, wordsFamily } from './resolve-styles.ts'
-import { credit, type SharedStory } from './shared-story.ts'
+import { credit, type SharedStory } from '../../../main/story-text/shared-story.ts'
 import { wrap } from './wrap.ts'
 
 interface Type {

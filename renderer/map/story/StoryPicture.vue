@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
+import { upcomingOf } from '../../../main/story-text/caption.ts'
 import StoryboardPicture from '../../shared/components/storyboard/StoryboardPicture.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
@@ -13,16 +14,9 @@ const next = useNextEvent()
 const frame = useTemplateRef('frame')
 const board = computed(() => player.story?.board)
 /** Its own value, so that the picture is laid out only when the text changes. */
-const when = computed(() => next.value && `in ${countdowns.remainingText(next.value)}`)
+const remaining = computed(() => next.value && countdowns.remainingText(next.value))
 const upcoming = computed(
-  () =>
-    next.value && {
-      row: next.value.object,
-      state: next.value.label,
-      when: when.value!,
-      wait: next.value.wait,
-      number: player.chapters.length + 1,
-    },
+  () => next.value && { ...upcomingOf(next.value, remaining.value!), number: player.chapters.length + 1 },
 )
 
 watch(

@@ -3,15 +3,8 @@ import { computed } from 'vue'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { soughtAt } from '../bridge/past.ts'
 import { useLatest } from '../bridge/stream.ts'
-import { quoteWord } from '../../../main/wording/quote.ts'
 import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
 import { useLesson } from './lessons.ts'
-
-export const wordsText = (words: readonly string[]): string =>
-  words.map((word) => (/^[\w./•-][\w./:=,@+{}*•-]*$/.test(word) ? word : quoteWord(word, 'posix'))).join(' ')
-
-/** The command as the user typed it, without its secret values. */
-export const commandText = ({ argv, title }: CommandSummary): string => (argv ? wordsText(argv) : title)
 
 /** The user's recent commands, and the other beginnings of stories. Every list is newest first. */
 export const useCommands = defineStore('commands', () => {

@@ -6,7 +6,8 @@ import type { CommandSummary, ShownStory, StoryQuery, Subject } from '../../../p
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { soughtAt } from '../bridge/past.ts'
 import { useLatest } from '../bridge/stream.ts'
-import { commandText, useCommands } from './commands.ts'
+import { commandText } from '../../../main/story-text/command-text.ts'
+import { useCommands } from './commands.ts'
 import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
 
 export type FollowedObject = Omit<ObjectReference, 'group'>

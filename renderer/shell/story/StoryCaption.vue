@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight, Pause, Play, X } from '@lucide/vue'
 import { computed } from 'vue'
+import { captionText } from '../../../main/story-text/caption.ts'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
 import StateMark from '../../shared/design/StateMark.vue'
@@ -19,15 +20,7 @@ const next = useNextEvent()
 const story = computed(() => subject.offered.story)
 const hasBegun = computed(() => subject.isOpen || player.stage !== undefined)
 const isEmpty = computed(() => story.value?.chapters.length === 0)
-const outcomeText = computed(() => {
-  if (!story.value) return ''
-  if (isEmpty.value && story.value.partial) return 'Its history was dropped, or is older than this run of the lab.'
-  if (isEmpty.value) return 'Nothing has happened yet.'
-  const { title, sentence } = story.value.outcome
-  if (!next.value) return `${title}. ${sentence}`
-  const { sentence: event, condition } = next.value
-  return `In ${countdowns.remainingText(next.value)}, ${event}${condition ? `, ${condition}` : ''}.`
-})
+const outcomeText = computed(() => (story.value ? captionText(story.value, next.value, countdowns.remainingText) : ''))
 /** A dashboard's picture has its own sentence. */
 const text = computed(() => {
   if (player.stage !== undefined) return `Stage ${player.stage + 1} of ${player.stages.length}`

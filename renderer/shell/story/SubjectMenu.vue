@@ -8,7 +8,8 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import { clockText } from '../../../main/wording/time.ts'
-import { commandText, useCommands } from '../../shared/stores/commands.ts'
+import { commandText } from '../../../main/story-text/command-text.ts'
+import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 
 const commands = useCommands()

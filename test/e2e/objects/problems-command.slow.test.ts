@@ -224,5 +224,6 @@ test.each([
   expect(await problems([], { KUBECONFIG: shown.kubeconfigPath })).toEqual(hidden)
   expect(await problems(['--kubeconfig', shown.kubeconfigPath])).toEqual(hidden)
   expect(await problems(['--bisect'], { KUBECONFIG: shown.kubeconfigPath })).toEqual(hidden)
+  expect(await orrery(['story'], { ...inHome, KUBECONFIG: shown.kubeconfigPath })).toEqual({ ...hidden, code: 1 })
   expect(await problems(['shop'])).toMatchObject({ code: 1 })
 })

@@ -1,6 +1,6 @@
-import { join } from 'node:path'
 import type { ClusterSpec } from '../../../main/cluster/spec/spec.ts'
 import { Addons } from '../../../main/lab/addons/addons.ts'
+import { productFolder } from '../../../main/lab/host/paths.ts'
 import { ObjectClient } from '../../../main/addons/shared/object-client.ts'
 import type { AddonName } from '../../../preload/contract/addons.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
@@ -15,7 +15,7 @@ export function addonsOf(lab: SimulatedLab, spec: ClusterSpec): Addons {
     },
     () => new Promise<void>((resolve) => lab.cluster.kernel.schedule(200, resolve)),
   )
-  return new Addons(client, join(import.meta.dirname, '../../..'), spec)
+  return new Addons(client, productFolder(), spec)
 }
 
 /** Resolves when the add-on's pods are available. */

@@ -1,4 +1,4 @@
-import { code } from '../../../main/wording/marked-text.ts'
+import { code } from '../wording/marked-text.ts'
 import { credit, type SharedStory } from './shared-story.ts'
 
 /** Also what GitHub would make into a link or a formula. */

@@ -1,8 +1,8 @@
 /** All that a shared file may hold. The formats read nothing else, so every text in them has been scrubbed. */
-import type { Upcoming } from '../../../main/storyboard/layout.ts'
-import type { Story } from '../../../preload/contract/story.ts'
-import type { Storyboard } from '../../../preload/contract/storyboard.ts'
-import { wordsText } from '../../shared/stores/commands.ts'
+import type { Upcoming } from '../storyboard/layout.ts'
+import type { Story } from '../../preload/contract/story.ts'
+import type { Storyboard } from '../../preload/contract/storyboard.ts'
+import { wordsText } from './command-text.ts'
 import { scrubber } from './scrub.ts'
 
 export interface Caption {
@@ -37,18 +37,24 @@ const partialNote = 'Part of this story was dropped, so steps may be missing and
 const identifiers: ReadonlySet<string> = new Set(['key', 'row', 'chapter'])
 
 /** `subject` is a command's words, or a title. */
+export function sharedSubject(subject: readonly string[] | string, labFolder?: string): string {
+  return typeof subject === 'string'
+    ? scrubber([], labFolder).text(subject)
+    : wordsText(scrubber(subject, labFolder).argv)
+}
+
 export function sharedStory(
   story: Story,
   subject: readonly string[] | string,
   { labFolder, upcoming }: Context = {},
 ): SharedStory {
-  const { text, argv } = scrubber(typeof subject === 'string' ? [] : subject, labFolder)
+  const { text } = scrubber(typeof subject === 'string' ? [] : subject, labFolder)
   const { outcome, chapters, board, partial } = story
   const scrubbed = (name: string, value: unknown): unknown =>
     typeof value === 'string' && !identifiers.has(name) ? text(value) : value
   return {
     heading: text(outcome.title),
-    subject: typeof subject === 'string' ? text(subject) : wordsText(argv),
+    subject: sharedSubject(subject, labFolder),
     summary: [text(outcome.sentence), partial ? partialNote : ''].join(' ').trim(),
     captions: chapters.map(({ key, sentence, failed }) => ({ key, sentence: text(sentence), failed })),
     board: board?.rows.length ? (JSON.parse(JSON.stringify(board), scrubbed) as Storyboard) : undefined,

@@ -1,4 +1,4 @@
-import type { CommandSummary } from '../../../preload/contract/history.ts'
+import type { CommandSummary } from '../../preload/contract/history.ts'
 
 /**
  * The story to show by default: the newest, or without one the newest command. A read does not replace a change, but it

@@ -1,6 +1,6 @@
 /** Removes what must not leave the computer from a story's text. The lab has already masked Secrets' values. */
-import { redactSentence } from '../../../main/wording/redact-text.ts'
-import { mask, maskedArguments } from '../../../preload/contract/secret-values.ts'
+import { redactSentence } from '../wording/redact-text.ts'
+import { mask, maskedArguments } from '../../preload/contract/secret-values.ts'
 
 /** A path of the computer can begin anywhere, so only these stay: a node's, a container's and the API's. */
 const clusterFolders = String.raw`etc usr/s?bin usr/share usr/local/bin s?bin proc sys dev opt/cni var/log var/www

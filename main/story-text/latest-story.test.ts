@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { CommandSummary } from '../../../preload/contract/history.ts'
+import type { CommandSummary } from '../../preload/contract/history.ts'
 import { latestStory } from './latest-story.ts'
 
 const command = (id: string, fields: Partial<CommandSummary> = {}): CommandSummary =>

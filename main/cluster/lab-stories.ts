@@ -1,0 +1,36 @@
+import type { CommandSummary, ShownStory } from '../../preload/contract/history.ts'
+import { shownCommands, shownStory } from '../observer/history-feed.ts'
+import type { ListedStory } from '../story-text/bridge.ts'
+import { latestStory } from '../story-text/latest-story.ts'
+import { markdownOf } from '../story-text/markdown.ts'
+import { sharedStory, sharedSubject } from '../story-text/shared-story.ts'
+import type { Cluster } from './cluster.ts'
+import { storySnapshots } from './lab-snapshot.ts'
+
+/** What the window lists as stories, newest first and with Secrets' values masked. */
+export const storyCommands = ({ observer }: Cluster): CommandSummary[] =>
+  shownCommands(observer).filter(({ notable }) => notable)
+
+export const listStories = (cluster: Cluster): ListedStory[] =>
+  storyCommands(cluster).map(({ id, startedAt, argv, title }) => ({
+    id,
+    startedAt,
+    subject: sharedSubject(argv ?? title),
+  }))
+
+/** A story with its picture, as Share asks for it. */
+export const readStory = (cluster: Cluster, id: string): ShownStory =>
+  shownStory(
+    cluster.observer,
+    { subject: { type: 'command', id }, deltas: false, board: true },
+    storySnapshots(cluster),
+  )
+
+/** Without an id, the story that the window offers. Null if there is no such story. */
+export function storyMarkdown(cluster: Cluster, id?: string, labFolder?: string): string | null {
+  const all = shownCommands(cluster.observer)
+  const typed = all.filter(({ origin }) => origin === 'command')
+  const command = id === undefined ? latestStory(storyCommands(cluster), typed) : all.find((each) => each.id === id)
+  if (!command) return null
+  return markdownOf(sharedStory(readStory(cluster, command.id), command.argv ?? command.title, { labFolder }))
+}

@@ -1,0 +1,31 @@
+/** The line under the map, and the timer that it and the picture announce. */
+import type { Story } from '../../preload/contract/story.ts'
+import type { Countdown } from '../../preload/contract/topics/countdown.ts'
+import { isSystemNamespace } from '../objects/workloads.ts'
+import type { Upcoming } from '../storyboard/layout.ts'
+
+/** The soonest countdown of the objects that a story waits for. `countdowns` is sorted, soonest first. */
+export function nextEventOf(story: Story | undefined, countdowns: readonly Countdown[]): Countdown | undefined {
+  const watched = new Set(story?.watched)
+  const own = countdowns.filter(({ object }) => watched.has(object))
+  return own.find(({ object }) => !isSystemNamespace(object.split('/')[1] ?? '')) ?? own[0]
+}
+
+export const upcomingOf = ({ object, label, wait }: Countdown, remaining: string): Upcoming => ({
+  row: object,
+  state: label,
+  wait,
+  when: `in ${remaining}`,
+})
+
+/** `remainingText` is called only if there is a next event, so that a caption without one does not read the clock. */
+export function captionText(
+  { chapters, partial, outcome }: Story,
+  next: Countdown | undefined,
+  remainingText: (countdown: Countdown) => string,
+): string {
+  if (chapters.length === 0)
+    return partial ? 'Its history was dropped, or is older than this run of the lab.' : 'Nothing has happened yet.'
+  if (!next) return `${outcome.title}. ${outcome.sentence}`
+  return `In ${remainingText(next)}, ${next.sentence}${next.condition ? `, ${next.condition}` : ''}.`
+}
