@@ -5,8 +5,9 @@ import { labSnapshot } from '../cluster/lab-snapshot.ts'
 import { observedCluster } from '../cluster/observed-cluster.ts'
 import { fixOf } from '../diagnosis/brief.ts'
 import { restartOf } from '../diagnosis/history/undo.ts'
+import { offerable } from '../diagnosis/offered-commands.ts'
 import { problemId } from '../diagnosis/problems.ts'
-import { maskOf, withMaskedLine } from '../diagnosis/secret-masking.ts'
+import { maskOf } from '../diagnosis/secret-masking.ts'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { keyOf } from '../objects/object.ts'
 import type { LoggedChange } from '../observer/changes/change-log.ts'
@@ -72,7 +73,7 @@ export function bisectCalls(cluster: Cluster): BisectCalls {
         })),
         guess: entry.finding.history?.change?.time ?? symptom.since,
         repair: runsUnattended
-          ? fix.commands.map(({ line, masked, source }) => ({ ...(source ?? { words: ['bash', '-c', line] }), masked }))
+          ? fix.commands.map(({ line, hasSecrets, source }) => ({ ...(source ?? { words: ['bash', '-c', line] }), hasSecrets }))
           : undefined,
       }
     },
@@ -84,7 +85,7 @@ export function bisectCalls(cluster: Cluster): BisectCalls {
       const snapshot = labSnapshot(cluster)
       const undo = undoOf(withIds(ids), snapshot)
       const masked = maskOf(snapshot)
-      return { ...undo, commands: undo.commands.map((command) => withMaskedLine(command, masked)) }
+      return { ...undo, commands: undo.commands.map((command) => offerable(command, snapshot, masked)) }
     },
     'bisect.restart'({ symptom, ids }) {
       const snapshot = labSnapshot(cluster)

@@ -9,8 +9,6 @@ import { isSecret } from '../observer/health/facts/file-fields.ts'
 import { findFile, readFile } from '../observer/health/facts/files.ts'
 import { editing } from '../observer/health/history/file-history.ts'
 import { hunksOf, revertingScript } from '../observer/health/history/line-edits.ts'
-import { commandText } from '../wording/shell-command.ts'
-import { mask } from '../../preload/contract/secret-values.ts'
 import { revertedText } from './revert.ts'
 
 type Edit = LoggedChange['edits'][number]
@@ -38,11 +36,10 @@ function writing(node: ObservedNode, path: string, text: string, current: string
   if (current && hunks.length > 0 && !isSecretText)
     return [editing(path, hunks, onNode(node, 'sed', '-i', ...revertingScript(hunks), path))]
   const command = { node: node.spec.name, words: ['dd', 'status=none', `of=${path}`], input: text }
-  const masked = isSecret(text) ? commandText({ ...command, input: mask }) : undefined
   const folder = path.slice(0, path.lastIndexOf('/'))
   return [
     ...(current === undefined && !findFile(node, folder) ? [onNode(node, 'mkdir', '-p', folder)] : []),
-    editing(path, hunks, { ...command, ...(masked && { masked }) }),
+    editing(path, hunks, { ...command, ...(isSecret(text) && { hasSecrets: true }) }),
   ]
 }
 

@@ -1,29 +1,19 @@
 /** The short form of a finding, which the window's card and `orrery problems` share. */
-import type { Change, History, ShellCommand, Suspect } from '../../preload/contract/finding.ts'
-import { maskedCommand } from '../../preload/contract/secret-values.ts'
-import { commandText } from '../wording/shell-command.ts'
+import type { Change, History, Suspect } from '../../preload/contract/finding.ts'
 import { code, type Diagnosis, type Finding, type NextStep } from './diagnosis.ts'
 import { counted } from '../wording/number.ts'
 import { clockText } from '../wording/time.ts'
 import { referenceTo, sameReference, type ApiObject } from '../objects/object.ts'
 import { problemId, type Problem } from './problems.ts'
 import { templatePathOf } from '../objects/relations/pod-template.ts'
-import { maskedCommandLine } from './secret-masking.ts'
-
-export interface FixCommand {
-  readonly line: string
-  /** The line without secret values. */
-  readonly masked: string
-  /** Set for a command of an undo. */
-  readonly source?: ShellCommand
-}
+import { lineHasSecrets, offered, type OfferedCommand } from './offered-commands.ts'
 
 export interface Fix {
   /** `undo` and `repair` run unattended, so they can be tried. The user makes an `edit`, and a `check` only reads. */
   readonly type: 'undo' | 'repair' | 'edit' | 'check'
   readonly purpose: string
   /** To run in order. */
-  readonly commands: readonly FixCommand[]
+  readonly commands: readonly OfferedCommand[]
 }
 
 const nouns: Readonly<Record<Change['verb'], string>> = { created: 'creation', changed: 'change', deleted: 'deletion' }
@@ -84,8 +74,8 @@ export function historyText(history: History): string {
   return `It has not worked since the lab started at ${clockText(history.since)}. Earlier changes are not known.`
 }
 
-export function adviceOf({ type, purpose, command: line, masked = maskedCommandLine(line) }: NextStep): Fix {
-  return { type: type ?? 'check', purpose, commands: [{ line, masked }] }
+export function adviceOf({ type, purpose, command: line, hasSecrets = lineHasSecrets(line) }: NextStep): Fix {
+  return { type: type ?? 'check', purpose, commands: [{ line, hasSecrets }] }
 }
 
 /** The undo of the change that caused it, or else the rule's advice. */
@@ -95,10 +85,6 @@ export function fixOf({ history, next }: Finding): Fix {
   return {
     type: 'undo',
     purpose: `Undo the ${nouns[change.verb]} made at ${clockText(change.time)}`,
-    commands: change.undo.map((source) => ({
-      line: commandText(source),
-      masked: source.masked ?? commandText(maskedCommand(source)),
-      source,
-    })),
+    commands: change.undo.map(offered),
   }
 }

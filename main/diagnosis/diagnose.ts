@@ -140,7 +140,7 @@ export function createDiagnoser(snapshot: Snapshot): Diagnoser {
   let revisions: readonly Revision[] | undefined
   const allRevisions = (): readonly Revision[] => (revisions ??= revisionsOf(snapshot.sources.writes(), snapshot))
   const mask = lazy(() => maskOf(snapshot))
-  const masked = <T extends Finding>(finding: T): T => withoutSecrets(finding, mask())
+  const masked = <T extends Finding>(finding: T): T => withoutSecrets(finding, snapshot, mask())
   const withPast = (found: Diagnosis | undefined): Diagnosis | undefined => {
     if (!found || snapshot.sources.hidesDiagnoses()) return undefined
     const diagnosis = withWarnings(found, snapshot)

@@ -4,6 +4,7 @@ import type { Change, ObjectId, Suspect } from '../../preload/contract/finding.t
 import { effectOf, findingId, fixOf, historyText, remedyText, victimsOf, type Fix } from './brief.ts'
 import type { Evidence, Finding } from './diagnosis.ts'
 import { referenceTo } from '../objects/object.ts'
+import { listedCommands, type ListedCommands } from './offered-commands.ts'
 import type { Problem } from './problems.ts'
 import type { Report } from './report.ts'
 
@@ -15,7 +16,7 @@ export interface ListedProblem {
   readonly cause: string
   readonly effect?: string | undefined
   readonly remedy?: string | undefined
-  readonly fix: Pick<Fix, 'type' | 'purpose'> & { readonly commands: readonly string[] }
+  readonly fix: Pick<Fix, 'type' | 'purpose'> & ListedCommands
   readonly culprit?: Suspect | undefined
   readonly otherEnds: readonly Suspect[]
   readonly object?: ObjectId | undefined
@@ -34,7 +35,7 @@ export interface ListedSearch {
   readonly detail: string
   readonly change?: Omit<UserChange, 'story'> | undefined
   readonly otherChange?: Omit<OtherChange, 'story'> | undefined
-  readonly undo?: { readonly faults: readonly string[]; readonly commands: readonly string[] } | undefined
+  readonly undo?: ({ readonly faults: readonly string[] } & ListedCommands) | undefined
 }
 
 export interface ProblemList {
@@ -86,7 +87,7 @@ function listed(finding: Finding, problem: Problem | undefined, showSecrets: boo
     cause,
     effect: effectOf(shown(finding), problem && { ...problem, members }),
     remedy: remedyText(finding),
-    fix: { type, purpose, commands: commands.map(({ line, masked }) => (showSecrets ? line : masked)) },
+    fix: { type, purpose, ...listedCommands(commands, showSecrets) },
     culprit,
     otherEnds,
     object: problem && referenceTo(problem.diagnosis.origin),

@@ -28,7 +28,7 @@ import { typographicQuotes } from './typographic-quotes.ts'
 import { hostPort } from '../kernel/network/connection.ts'
 import { dockerAdvice } from './tools/docker.ts'
 import { writtenSecrets } from '../../preload/contract/secret-values.ts'
-import { maskedCommandLine } from '../diagnosis/secret-masking.ts'
+import { lineHasSecrets } from '../diagnosis/offered-commands.ts'
 
 type Rule = (scene: Scene) => Advice | undefined | Promise<Advice | undefined>
 
@@ -58,8 +58,8 @@ export async function findHint(cluster: HintedCluster, line: FinishedLine): Prom
   if (!hint) return undefined
   const commands = line.runs.map(({ argv }) => argv)
   const masked = cluster.observer.secrets.mask(commands, manifests.flatMap(writtenSecrets))
-  const shown = hint.correction && maskedCommandLine(hint.correction, masked)
-  return { ...hint, text: masked(hint.text), ...(shown !== hint.correction && { maskedCorrection: shown }) }
+  const hasSecrets = hint.correction !== undefined && lineHasSecrets(hint.correction, masked)
+  return { ...hint, text: masked(hint.text), ...(hasSecrets && { hasSecrets }) }
 }
 
 async function unmaskedHint(

@@ -454,7 +454,7 @@ export interface RehearseReport {
 export interface ProblemsOptions {
   /** Leaves out the problems that concern only other namespaces. Rejects if it does not exist. */
   readonly namespace?: string
-  /** Does not mask the values of Secrets. */
+  /** Does not mask the values of Secrets, or withhold the commands that hold them. */
   readonly showSecrets?: boolean
   /** Searches branches of the lab for the change behind each of the first five problems. The lab does not change. */
   readonly bisect?: boolean
@@ -514,7 +514,7 @@ export interface ProblemSearch {
   /** `exposed` the fault later, fails only `together` with `change`, `also` breaks it, or `created` what fails. */
   readonly otherChange?: (SearchedChange & { readonly role: 'exposed' | 'together' | 'also' | 'created' }) | undefined
   /** What ended the problem in a branch: first the `faults`, such as `Power on worker-1`, and then the shell lines. */
-  readonly undo?: { readonly faults: readonly string[]; readonly commands: readonly string[] } | undefined
+  readonly undo?: ({ readonly faults: readonly string[] } & Pick<Problem['fix'], 'commands' | 'withheld'>) | undefined
 }
 
 /** One root cause. Its sentences are for people, and their wording can change. Backticks mark names and values. */
@@ -533,8 +533,10 @@ export interface Problem {
     /** `undo` and `repair` run unattended, `edit` opens an editor, and `check` only reads. */
     readonly type: 'undo' | 'repair' | 'edit' | 'check'
     readonly purpose: string
-    /** Shell lines for the first control-plane node, to run in order. */
+    /** Shell lines for the first control-plane node, to run in order until one fails. Empty if they are `withheld`. */
     readonly commands: readonly string[]
+    /** A remark for people, set if a command holds a secret value. The option `showSecrets` gives the commands. */
+    readonly withheld?: string | undefined
   }
   /** What to edit. */
   readonly culprit?: ProblemField | undefined

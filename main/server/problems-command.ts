@@ -25,7 +25,7 @@ Flags:
   --bisect               find the change behind each problem, by experiments in branches of the lab
   -v, --verbose          also print the evidence, and long commands
   --json                 print everything as JSON
-  --show-secrets         do not mask the values of a lab's Secrets
+  --show-secrets         print the values of a lab's Secrets, and the commands that hold them
   --help                 show this help
 
 Exit codes: 0 no problems or only warnings, 1 errors, 2 wrong usage, 3 the check failed or is incomplete
@@ -59,7 +59,7 @@ export async function problemsCommand(argv: readonly string[]): Promise<number> 
       ? await ofRealCluster(kubeconfig, context, wanted)
       : await ofLab(positionals[0], wanted, flags.bisect)
     const json = (): string => printable(JSON.stringify(list, null, 2).split('\n'))
-    process.stdout.write(flags.json ? json() : problemsText(list, flags.verbose === true))
+    process.stdout.write(flags.json ? json() : problemsText(list, { ...wanted, isVerbose: flags.verbose }))
     if (list.errors > 0) return 1
     if (list.incomplete) throw new Error('the cluster could not be read in full, so it may have problems')
     return 0

@@ -17,7 +17,11 @@ function forNode(words: readonly string[]): string {
 /** The command line for a command that the lab suggests. */
 export function commandText(command: ShellCommand): string {
   if ('script' in command) return buildCommand('ssh', [command.node, command.script])
-  const { node, words, input } = command
+  const { node, words, input, pipedFrom = [] } = command
   const line = node === undefined ? words.map(quote).join(' ') : `ssh ${quote(node)} ${forNode(words)}`
-  return input === undefined ? line : `printf %s ${quote(input)} | ${line}`
+  if (input !== undefined) return `printf %s ${quote(input)} | ${line}`
+  return [...pipedFrom.map((each) => each.map(quote).join(' ')), line].join(' | ')
 }
+
+/** Several command lines as one, in which a step that fails stops the rest. */
+export const chained = (lines: readonly string[], gap = ' '): string => lines.join(` &&${gap}`)

@@ -15,14 +15,16 @@ export type ShellCommand = (
       readonly words: readonly string[]
       readonly node?: string
       readonly input?: string
+      /** Instead of `input`: the earlier commands of its pipeline. */
+      readonly pipedFrom?: readonly (readonly string[])[]
       readonly edit?: LineEdit
       /** The object to which the last word, a JSON patch, applies. */
       readonly patches?: ObjectId
     }
   | { readonly script: string; readonly node: string }
 ) & {
-  /** The line to show, if it repeats a Secret's value. */
-  readonly masked?: string
+  /** It holds a secret value, so it is shown only on request. */
+  readonly hasSecrets?: boolean
 }
 
 /** What a command does to a file on its node, so that an editor can show it. */
@@ -97,8 +99,8 @@ export interface NextStep {
   readonly type?: 'repair' | 'edit' | undefined
   readonly purpose: string
   readonly command: string
-  /** The line to show, if it repeats a Secret's value. */
-  readonly masked?: string
+  /** The command holds a secret value, so it is shown only on request. */
+  readonly hasSecrets?: boolean
 }
 
 export interface LogSource {

@@ -10,8 +10,8 @@ export interface Hint {
   readonly text: string
   /** A quoted command line without control characters, for the terminal in which the mistake was made. */
   readonly correction?: string | undefined
-  /** Shown in its place, if it has secret values. */
-  readonly maskedCorrection?: string | undefined
+  /** The correction holds a secret value, so it is typed but not shown. */
+  readonly hasSecrets?: boolean | undefined
   /** The line of a manifest that the text is about, counted from 1. `path` is `-` for standard input. */
   readonly place?: { readonly path: string; readonly line: number } | undefined
 }

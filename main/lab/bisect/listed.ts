@@ -1,8 +1,8 @@
 /** `orrery problems --bisect` and `problems({ bisect: true })`. */
 import type { BisectResult } from '../../../preload/contract/bisect.ts'
 import { bisectText, testedUndo } from '../../diagnosis/bisect-text.ts'
+import { listedCommands, offered } from '../../diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../diagnosis/problem-list.ts'
-import { commandText } from '../../wording/shell-command.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'
 
@@ -28,7 +28,7 @@ function listed(result: BisectResult, showSecrets: boolean): ListedSearch {
     otherChange: 'title' in other ? other : undefined,
     undo: undo && {
       faults: undo.recoveries.map(({ title }) => title),
-      commands: undo.commands.map((command) => (showSecrets ? undefined : command.masked) ?? commandText(command)),
+      ...listedCommands(undo.commands.map(offered), showSecrets),
     },
   }
 }

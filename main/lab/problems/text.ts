@@ -1,10 +1,18 @@
 import type { Change, Suspect } from '../../../preload/contract/finding.ts'
 import { readableCommandMax } from '../../../preload/contract/fixes.ts'
 import { counted } from '../../wording/number.ts'
+import { chained } from '../../wording/shell-command.ts'
 import { clockText } from '../../wording/time.ts'
 import { groupBy } from '../../objects/group-by.ts'
+import type { ListedCommands } from '../../diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../diagnosis/problem-list.ts'
 import { printable } from '../rehearsal/reports/printable.ts'
+
+export interface TextOptions {
+  readonly isVerbose?: boolean | undefined
+  /** A withheld command names `--show-secrets`, so that prints it whatever its length. */
+  readonly showSecrets?: boolean | undefined
+}
 
 const labelWidth = 10
 const affectedMax = 12
@@ -52,29 +60,29 @@ function evidenceRows({
   ]
 }
 
-const commandLines = (commands: readonly string[], isVerbose: boolean): string[] =>
-  commands.map((command) =>
-    isVerbose || command.length <= readableCommandMax
-      ? `$ ${command}`
-      : `(a command of ${counted(command.length, 'character')}; --verbose prints it)`,
-  )
+/** One command, or none of its steps. */
+function commandText({ commands, withheld }: ListedCommands, { isVerbose, showSecrets }: TextOptions): string | undefined {
+  if (commands.length === 0) return withheld && `(${withheld})`
+  if (isVerbose || showSecrets || commands.every(({ length }) => length <= readableCommandMax))
+    return `$ ${chained(commands, '\n  ')}`
+  return `(a command of ${counted(chained(commands).length, 'character')}; --verbose prints it)`
+}
 
-function searchRows({ verdict, detail, change, otherChange, undo }: ListedSearch, isVerbose: boolean): string[] {
+function searchRows({ verdict, detail, change, otherChange, undo }: ListedSearch, options: TextOptions): string[] {
   const effects = [change, otherChange]
     .flatMap((each) => each?.effects ?? [])
     .flatMap(({ target, verb, fields }) => [
       `${suspectText({ target })} was ${verb}.`,
-      ...(isVerbose ? fieldLines(fields) : []),
+      ...(options.isVerbose ? fieldLines(fields) : []),
     ])
   return [
     ...row('Bisect', `${verdict}.`, detail, ...effects),
-    ...(undo ? row('Tested', ...undo.faults, ...commandLines(undo.commands, isVerbose)) : []),
+    ...(undo ? row('Tested', ...undo.faults, commandText(undo, options)) : []),
   ]
 }
 
-function problemLines(problem: ListedProblem, isVerbose: boolean): string[] {
+function problemLines(problem: ListedProblem, options: TextOptions): string[] {
   const { severity, reason, cause, effect, culprit, object, checked, fix, bisect } = problem
-  const commands = commandLines(fix.commands, isVerbose)
   return [
     `${severity}: ${reason}`,
     ...row('Cause', cause),
@@ -83,9 +91,9 @@ function problemLines(problem: ListedProblem, isVerbose: boolean): string[] {
       : row('Object', object && `${suspectText({ target: object })}${checked ? ' (cause not known)' : ''}`)),
     ...row('Effect', effect),
     ...row('Remedy', problem.remedy),
-    ...row(fix.type === 'check' ? 'Next' : 'Fix', `${fix.purpose}:`, ...commands),
-    ...(bisect ? searchRows(bisect, isVerbose) : []),
-    ...(isVerbose ? evidenceRows(problem) : []),
+    ...row(fix.type === 'check' ? 'Next' : 'Fix', `${fix.purpose}:`, commandText(fix, options)),
+    ...(bisect ? searchRows(bisect, options) : []),
+    ...(options.isVerbose ? evidenceRows(problem) : []),
     '',
   ]
 }
@@ -108,6 +116,6 @@ function summaryLines({ namespace, errors, warnings, expected, unchecked, incomp
 }
 
 /** For a terminal: no control character of the cluster's passes through. */
-export function problemsText(list: ProblemList, isVerbose: boolean): string {
-  return printable([...list.problems.flatMap((each) => problemLines(each, isVerbose)), ...summaryLines(list)])
+export function problemsText(list: ProblemList, options: TextOptions = {}): string {
+  return printable([...list.problems.flatMap((each) => problemLines(each, options)), ...summaryLines(list)])
 }

@@ -74,7 +74,10 @@ function keydown(event: KeyboardEvent): void {
         </p>
         <p v-if="hint">
           <b>Hint:</b> <CauseText :text="hint.text" />
-          <code v-if="hint.correction" class="fact">{{ hint.maskedCorrection ?? hint.correction }}</code>
+          <template v-if="hint.hasSecrets && !subject.showsSecrets">
+            The corrected command holds a secret value. <SecretsButton v-model="subject.showsSecrets" />
+          </template>
+          <code v-else-if="hint.correction" class="fact">{{ hint.correction }}</code>
         </p>
       </div>
       <ChapterSteps v-if="player.chapter && player.inner" :chapter="player.chapter" :step="player.inner" />
@@ -82,7 +85,7 @@ function keydown(event: KeyboardEvent): void {
         <StoryOutcome :outcome="story.outcome" />
         <ChapterList />
         <div class="more">
-          <SecretsButton v-if="story.hasSecrets" v-model="subject.showsSecrets" />
+          <SecretsButton v-if="story.hasSecrets || (hint?.hasSecrets && subject.showsSecrets)" v-model="subject.showsSecrets" />
           <BranchBeforeButton v-if="subject.command?.rootIds.length" :command="subject.command" />
         </div>
       </div>

@@ -2,8 +2,8 @@
 import { computed, ref, watch } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { bisectText, testedUndo } from '../../../main/diagnosis/bisect-text.ts'
+import { offered } from '../../../main/diagnosis/offered-commands.ts'
 import { counted } from '../../../main/wording/number.ts'
-import { commandText } from '../../../main/wording/shell-command.ts'
 import { clockText } from '../../../main/wording/time.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -34,12 +34,7 @@ const change = computed(() => (result.value && 'change' in result.value ? result
 const other = computed(() => (result.value?.state === 'found' ? result.value.other : undefined))
 const undo = computed(() => result.value && testedUndo(result.value))
 const noun = computed(() => (result.value?.state === 'found' ? 'undo' : 'repair'))
-const commands = computed(() =>
-  (undo.value?.commands ?? []).map((source) => {
-    const line = commandText(source)
-    return { line, masked: source.masked ?? line, source }
-  }),
-)
+const commands = computed(() => (undo.value?.commands ?? []).map(offered))
 
 const showsUndo = ref(false)
 const isApplying = ref(false)

@@ -2,6 +2,7 @@
 import type { LineEdit, ShellCommand } from '../../../preload/contract/finding.ts'
 import { applyJsonPatch, type JsonPatchOperation } from '../../../main/api/machinery/json-patch.ts'
 import { buildCommand } from '../../../main/wording/build-command.ts'
+import { chained } from '../../../main/wording/shell-command.ts'
 import { resourcePath } from '../../../main/objects/resources.ts'
 import { readJson } from '../../shared/api/client.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
@@ -26,7 +27,7 @@ function withSplices(text: string, splices: LineEdit['splices']): string {
 
 const labName = (): string => useLab().state?.name ?? ''
 const comments = (label: string, commands: readonly string[]): string =>
-  commands.map((command) => `# ${label}: ${command.replaceAll('\n', ' ')}\n`).join('')
+  commands.length > 0 ? `# ${label}: ${chained(commands).replaceAll('\n', ' ')}\n` : ''
 
 function show(source: DraftSource, base: string, text: string): void {
   const draft = drafts.get(draftKey(source))

@@ -83,13 +83,13 @@ test.each([
       .find((button) => (button.attributes('aria-label') ?? button.text()).startsWith(name))!
       .trigger('click')
   await click('Undo')
-  expect(view.text()).toMatch(/password.*••••••/)
+  expect(view.find('code').exists()).toBe(false)
   expect(view.html()).not.toContain(value)
   await click('Copy')
   expect(write).toHaveBeenLastCalledWith(expect.stringContaining(value))
   await expect
     .poll(() => useToasts().toasts)
-    .toMatchObject([{ title: 'Copied', detail: expect.stringContaining('••••••') }])
+    .toMatchObject([{ title: 'Copied', detail: expect.not.stringContaining(value) }])
   await expect.poll(() => view.find('[title="Type into the terminal"]').exists()).toBe(true)
   await click('Type')
   expect(type).toHaveBeenCalledWith(expect.stringContaining(value))
@@ -134,6 +134,18 @@ test('a long undo of a deletion opens as a new manifest, which names the command
   const { type, text } = await openDraft()
   expect([type, parseManifests(text)]).toEqual(['new', [object]])
   expect(text).toContain('# Then run: kubectl rollout restart deploy/a')
+})
+
+test('several steps are one command, which stops at a step that fails', async () => {
+  withLab()
+  const { view } = await openUndo([{ words: ['first'] }, { words: ['second'] }])
+  expect(view.findAll('code').map((each) => each.text())).toEqual(['$ first && second'])
+})
+
+test('no step is shown if one holds a secret value', async () => {
+  withLab()
+  const { view } = await openUndo([{ words: ['first'], hasSecrets: true }, { words: ['second'] }])
+  expect(view.html()).not.toMatch(/first|>[^<]*second/)
 })
 
 test('a Secret opens in the editor only after its values were asked for', async () => {

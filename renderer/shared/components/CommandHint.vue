@@ -11,8 +11,8 @@ import { withContext, withElidedContext } from '../commands/with-context.ts'
 const props = defineProps<{
   /** Fixed text, or the result of `buildCommand`. */
   command: string
-  /** Shown in place of a command with secret values. Copying and typing use the real one. */
-  masked?: string
+  /** Words to show in place of a command with secret values. Copying and typing still use the command. */
+  withheld?: string | undefined
   /** Wrap the command instead of truncating it. */
   wrap?: boolean
   /** Hides the type button. For host commands, because the window never types into the host shell. */
@@ -22,15 +22,16 @@ const props = defineProps<{
 }>()
 const lab = useLab()
 const text = computed(() => withContext(props.command, lab.state))
-const shown = computed(() => withContext(props.masked ?? props.command, lab.state))
-const parts = computed(() => withElidedContext(props.masked ?? props.command, lab.state).split(/(\s+)/))
+const shown = computed(() => props.withheld ?? text.value)
+const parts = computed(() => withElidedContext(props.command, lab.state).split(/(\s+)/))
 const terminals = useTerminals()
 const toasts = useToasts()
 </script>
 
 <template>
   <div v-if="!changes || isAvailable('api.request')" class="hint" :class="{ wrap }">
-    <code class="fact selectable" :class="{ clip: !wrap }" :title="shown"
+    <span v-if="withheld" class="withheld second">{{ withheld }}</span>
+    <code v-else class="fact selectable" :class="{ clip: !wrap }" :title="shown"
       ><span class="third">$ </span
       ><template v-for="(part, index) in parts" :key="index"
         ><span v-if="wrap && part.includes('-')" class="word">{{ part }}</span
@@ -63,6 +64,10 @@ const toasts = useToasts()
 code {
   min-width: 0;
   margin-right: 4px;
+}
+.withheld {
+  flex: 1;
+  padding: 4px 4px 4px 0;
 }
 .wrap {
   align-items: flex-start;

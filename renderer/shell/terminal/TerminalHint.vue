@@ -11,6 +11,7 @@ import { isAvailable } from '../../shared/bridge/availability.ts'
 const hints = useHints()
 const commands = useCommands()
 const keys = commandKeyText('terminal.correct')
+const withheld = 'the corrected command, which holds a secret value'
 // It needs the diagnoses, which a new terminal should not wait for.
 const ConsequenceLine = defineAsyncComponent(() => import('./ConsequenceLine.vue'))
 
@@ -30,11 +31,12 @@ watch(
       <button
         v-if="hints.current.correction"
         class="correction"
-        :title="`Type ${hints.current.maskedCorrection ?? hints.current.correction}`"
+        :title="`Type ${hints.current.hasSecrets ? withheld : hints.current.correction}`"
         @click="hints.typeCorrection()"
       >
         <kbd>{{ keys }}</kbd> <span class="second">types</span>
-        <bdi class="fact">{{ hints.current.maskedCorrection ?? hints.current.correction }}</bdi>
+        <span v-if="hints.current.hasSecrets" class="words">{{ withheld }}</span>
+        <bdi v-else class="fact words">{{ hints.current.correction }}</bdi>
       </button>
     </HintLine>
     <ConsequenceLine
@@ -56,12 +58,12 @@ watch(
 .correction kbd {
   flex: none;
 }
-.correction .fact {
+.correction .words {
   overflow: hidden;
   color: var(--accent);
   text-overflow: ellipsis;
 }
-.correction:hover .fact {
+.correction:hover .words {
   text-decoration: underline;
 }
 </style>

@@ -66,24 +66,24 @@ test('an error exits with 1, and the values of Secrets are masked until asked fo
     await problems(['--show-secrets', '-v']),
   ]
   expect(text).toMatchObject({ code: 1, stderr: '' })
-  expect(text.stdout).toMatch(/^error: Secret not found\n {2}Cause .*`db`.*Fix +Undo the deletion.*••••••/s)
+  expect(text.stdout).toMatch(/^error: Secret not found\n {2}Cause .*`db`.*Fix +Undo the deletion.*--show-secrets/s)
   expect(json.code).toBe(1)
   expect(JSON.parse(json.stdout)).toMatchObject({
     errors: 1,
     warnings: 1,
-    problems: [{ culprit: { target: { kind: 'Secret', name: 'db' } }, fix: { type: 'undo' } }, { severity: 'warning' }],
+    problems: [{ culprit: { target: { kind: 'Secret', name: 'db' } }, fix: { type: 'undo', commands: [] } }, { severity: 'warning' }],
   })
   for (const value of [password, btoa(password)]) expect(text.stdout + json.stdout).not.toContain(value)
   expect(revealed.stdout).toContain(btoa(password))
 })
 
-test('--bisect finds the change and masks its undo, and a real cluster has no experiments', async () => {
+test('--bisect finds the change and withholds its undo, and a real cluster has no experiments', async () => {
   const { code, stdout, stderr } = await problems(['--bisect', '--json', '-n', 'default'])
   expect(code, stderr).toBe(1)
   expect(JSON.parse(stdout).problems[0].bisect).toMatchObject({
     state: 'found',
     change: { title: 'kubectl delete secret db', effects: [{ verb: 'deleted' }] },
-    undo: { commands: expect.arrayContaining([expect.stringContaining('kubectl create')]) },
+    undo: { commands: [], withheld: expect.stringContaining('--show-secrets') },
   })
   expect(stdout).not.toContain(btoa(password))
   expect(await problems(['--bisect', '--kubeconfig', lab.facts.kubeconfig])).toMatchObject({ code: 2, stdout: '' })

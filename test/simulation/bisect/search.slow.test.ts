@@ -193,6 +193,6 @@ test('a Secret’s values stay out of the answer', async () => {
     kubectl rollout restart deployment web; sleep 90`)
   const { undo, ...result } = (await lab.search()) as never as { undo }
   expect(result).toMatchObject({ state: 'found', change: titled('patch secret') })
-  const shown = JSON.stringify([result, undo.commands.map((each) => each.masked ?? commandText(each))])
+  const shown = JSON.stringify([result, undo.commands.filter(({ hasSecrets }) => !hasSecrets).map(commandText)])
   expect(shown).not.toMatch(new RegExp(`toner|no-such|${btoa('first-magenta-toner').slice(0, 12)}`))
 })

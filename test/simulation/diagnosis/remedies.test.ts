@@ -91,7 +91,7 @@ test.each([
   const { offer } = findingOn(kind, name)!.remedy!
   expect(offer).toMatch(naming(...names))
   expect(remedyFor(kind, name)).toContain(offer)
-  expect(problemsText(problems(), false)).toContain(offer)
+  expect(problemsText(problems())).toContain(offer)
   expect(await hintAfter(`kubectl get ${word} ${name}`)).toContain(offer)
 })
 
@@ -129,7 +129,7 @@ test('the same objects on a real cluster get none', () => {
     expect.objectContaining({ code: 'no-address', origin: expect.objectContaining({ kind: 'Service' }) }),
   )
   expect(findings.filter(({ code, remedy }) => remedy || code === 'not-simulated')).toEqual([])
-  expect(problemsText(problemList(report), true)).not.toMatch(/orrery addon|placeholder|minikube/)
+  expect(problemsText(problemList(report), { isVerbose: true })).not.toMatch(/orrery addon|placeholder|minikube/)
 })
 
 test('kubeadm init in an installed cluster names the bare lab', async () => {

@@ -7,6 +7,7 @@ import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
 import { maskFor, shownCommands, shownRecords, shownStory } from '../../../main/observer/history-feed.ts'
 import { quoteWord } from '../../../main/wording/quote.ts'
 import type { Subject } from '../../../preload/contract/history.ts'
+import { mask } from '../../../preload/contract/secret-values.ts'
 import { leakIn, secretValues } from '../../support/planted-secrets.ts'
 import { apply } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
@@ -37,7 +38,7 @@ const pods = values.flatMap((_, index) =>
 )
 
 let lab: SimulatedLab
-const hints: { readonly text: string; readonly correction?: string; readonly maskedCorrection?: string }[] = []
+const hints: { readonly text: string; readonly correction?: string; readonly hasSecrets?: boolean }[] = []
 
 beforeAll(async () => {
   lab = await bootedLab({ workers: 0 })
@@ -85,7 +86,8 @@ test.each([
 })
 
 test('hints show no value, and type the real one', () => {
-  expectNoLeak(hints.map(({ text, correction, maskedCorrection }) => [text, maskedCorrection ?? correction]))
+  expectNoLeak(hints.map(({ text, correction, hasSecrets }) => [text, hasSecrets ? '' : correction]))
+  for (const { correction = '' } of hints) expect(correction).not.toContain(mask)
   for (const value of [values[0]!, unstored]) expect(leakIn(hints, value)).toBeDefined()
 })
 
