@@ -1,5 +1,5 @@
 /** What a search asks a cluster's thread. Only the lab can call these, and none of them changes the run. */
-import type { Undo, UserChange } from '../../preload/contract/bisect.ts'
+import type { HistoryGap, Undo, UserChange } from '../../preload/contract/bisect.ts'
 import type { InstanceKey } from '../../preload/contract/component-health.ts'
 import type { Finding, ObjectId, ShellCommand } from '../../preload/contract/finding.ts'
 import type { ExactMoment } from '../../preload/contract/moment.ts'
@@ -55,6 +55,7 @@ export interface SearchStart {
   readonly symptom: Symptom
   /** Oldest first. */
   readonly candidates: readonly Candidate[]
+  readonly gap: HistoryGap | undefined
   /** When the rules suspect that it broke. */
   readonly guess: number | undefined
   /** The finding's own fix, if it runs unattended. */

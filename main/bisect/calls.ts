@@ -1,4 +1,4 @@
-import type { Undo } from '../../preload/contract/bisect.ts'
+import type { HistoryGap, Undo } from '../../preload/contract/bisect.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { labReport } from '../cluster/lab-problems.ts'
 import { labSnapshot } from '../cluster/lab-snapshot.ts'
@@ -14,7 +14,7 @@ import type { LoggedChange } from '../observer/changes/change-log.ts'
 import { commandText } from '../wording/shell-command.ts'
 import type { BisectCalls, Symptom } from './bridge.ts'
 import { describe } from './describe.ts'
-import { fileUndo, unitRestarts, unitUndo } from './node-undo.ts'
+import { fileUndo, signalUndo, unitRestarts, unitUndo } from './node-undo.ts'
 import { objectUndo, revisionsOf } from './object-undo.ts'
 import { entriesOf, readSymptom, symptomOf, type Entry } from './symptom.ts'
 
@@ -30,10 +30,17 @@ export function bisectCalls(cluster: Cluster): BisectCalls {
     const recoveries = whole.flatMap(({ recovery }) => recovery ?? []).reverse()
     const commands = [
       ...fileUndo(whole, changes, nodes()),
-      ...whole.toReversed().flatMap(unitUndo),
+      ...whole.toReversed().flatMap((change) => [...unitUndo(change), ...signalUndo(change)]),
       ...objectUndo(revisionsOf(whole, cluster.load.objects), snapshot),
     ]
     return { recoveries, commands }
+  }
+
+  function gapOf(): HistoryGap | undefined {
+    const [first] = changes
+    if (first && first.id > 0) return { reason: 'limit', until: first.before.time }
+    const { isNew, recordsSince } = observedCluster(cluster)
+    return isNew ? undefined : { reason: 'restart', until: recordsSince }
   }
 
   function commandAt(time: number): string | undefined {
@@ -71,9 +78,13 @@ export function bisectCalls(cluster: Cluster): BisectCalls {
           hasUndo: Object.values(undoOf([change], snapshot)).some(({ length }) => length > 0),
           createsVictim: change.writes.some(({ object, before }) => !before && victims.has(keyOf(object))),
         })),
+        gap: gapOf(),
         guess: entry.finding.history?.change?.time ?? symptom.since,
         repair: runsUnattended
-          ? fix.commands.map(({ line, hasSecrets, source }) => ({ ...(source ?? { words: ['bash', '-c', line] }), hasSecrets }))
+          ? fix.commands.map(({ line, hasSecrets, source }) => ({
+              ...(source ?? { words: ['bash', '-c', line] }),
+              hasSecrets,
+            }))
           : undefined,
       }
     },

@@ -6,6 +6,7 @@ import { fieldChangesOf } from '../diagnosis/history/history.ts'
 import { shortText } from '../kernel/short-text.ts'
 import { maskedData } from '../objects/secret-mask.ts'
 import type { LoggedChange } from '../observer/changes/change-log.ts'
+import type { ProgramRun } from '../observer/changes/programs.ts'
 import { verbOf } from '../observer/health/history/file-history.ts'
 import { changesOf, hunksOf, shown } from '../observer/health/history/line-edits.ts'
 import { commandText } from '../wording/shell-command.ts'
@@ -40,6 +41,13 @@ function effectsOf({ writes, edits }: LoggedChange, all: readonly LoggedChange[]
     .map((effect) => ({ ...effect, fields: effect.fields.slice(0, fieldsMax) }))
 }
 
+function lineOf({ argv, output }: ProgramRun, node: string | undefined): string {
+  const words = maskedArguments(argv)
+  if (output === undefined) return commandText({ words, node })
+  const script = `${commandText({ words })} > ${commandText({ words: [output] })}`.trim()
+  return node === undefined ? script : commandText({ script, node })
+}
+
 /** A logged change as users read it. */
 export function describe(
   change: LoggedChange,
@@ -49,7 +57,7 @@ export function describe(
 ): UserChange {
   const { before, run, title = '' } = change
   const isRemote = run && run.machine !== nodes.keys().next().value
-  const line = run && commandText({ words: maskedArguments(run.argv), ...(isRemote && { node: run.machine }) })
+  const line = run && lineOf(run, isRemote ? run.machine : undefined)
   return {
     time: before.time,
     title: shortText(masked(line ?? title), titleMax),

@@ -67,6 +67,19 @@ export function unitUndo({ run }: LoggedChange): ShellCommand[] {
   return [{ node: run.machine, words: ['systemctl', ...words.map((word) => opposites.get(word) ?? word)] }]
 }
 
+/** Continues the processes that a command stopped. */
+export function signalUndo({ run }: LoggedChange): ShellCommand[] {
+  if (!run || !['kill', 'pkill', 'killall'].includes(programOf(run.argv))) return []
+  const { argv, machine } = run
+  const at = argv.findIndex((word, index) => {
+    const isValue = /^(-s|-n|--signal)$/.test(argv[index - 1] ?? '')
+    return (isValue ? /^((SIG)?STOP|19)$/i : /^(-|--signal=)((SIG)?STOP|19)$/i).test(word)
+  })
+  // A job's number means nothing to another shell.
+  if (at < 0 || argv.some((word) => word.startsWith('%'))) return []
+  return [{ node: machine, words: argv.with(at, argv[at]!.replace(/STOP/i, 'CONT').replace('19', '18')) }]
+}
+
 /** Restarts the units that may have read an edited file: those that have started or failed since. */
 export function unitRestarts(changes: readonly LoggedChange[], nodes: Nodes): ShellCommand[] {
   const byMachine = groupBy(

@@ -1,5 +1,12 @@
 /** A search's answer in words, which the window's card and `orrery problems` share. */
-import type { BisectResult, OtherChange, Undo, UserChange } from '../../preload/contract/bisect.ts'
+import type {
+  BisectProgress,
+  BisectResult,
+  HistoryGap,
+  OtherChange,
+  Undo,
+  UserChange,
+} from '../../preload/contract/bisect.ts'
 import { code } from '../wording/marked-text.ts'
 import { counted } from '../wording/number.ts'
 import { clockText } from '../wording/time.ts'
@@ -10,7 +17,7 @@ export interface BisectText {
   readonly detail: string
 }
 
-const named = ({ title, time }: UserChange): string => `${code(title)} at ${clockText(time)}`
+export const named = ({ title, time }: UserChange): string => `${code(title)} at ${clockText(time)}`
 
 function foundText(change: UserChange, other: OtherChange | undefined): string {
   const undo = 'Undoing it alone ends the problem.'
@@ -28,10 +35,27 @@ function foundText(change: UserChange, other: OtherChange | undefined): string {
   }
 }
 
+function gapText({ reason, until }: HistoryGap, changes: number): string {
+  const time = clockText(until)
+  if (reason === 'limit') return `It failed before ${time}, and the lab has had too many changes to keep earlier ones.`
+  const since = changes > 0 ? 'It fails without any change made since.' : 'Nothing has been changed since.'
+  return `The lab restarted at ${time}, and earlier changes cannot be searched. ${since}`
+}
+
+export function progressText({ state, experiments, changes }: BisectProgress): BisectText {
+  return {
+    verdict: state === 'searching' ? 'Looking for when it broke' : 'Undoing the suspects in hidden branches',
+    detail: `${counted(experiments, 'experiment')} done, on ${counted(changes, 'change')}`,
+  }
+}
+
 export function bisectText(result: BisectResult): BisectText {
   if (result.state === 'refused') return { verdict: 'The change cannot be searched for', detail: result.message }
   const tried = `${counted(result.experiments, 'experiment')} on ${counted(result.changes, 'change')}`
-  const told = (verdict: string, detail: string): BisectText => ({ verdict: `${verdict} (${tried})`, detail })
+  const told = (verdict: string, detail: string): BisectText => ({
+    verdict: result.changes > 0 ? `${verdict} (${tried})` : verdict,
+    detail,
+  })
   switch (result.state) {
     case 'found':
       return told('Found the change', foundText(result.change, result.other))
@@ -48,8 +72,11 @@ export function bisectText(result: BisectResult): BisectText {
         'It has never worked',
         `It has failed since ${named(result.change)}. Undoing earlier changes does not help.`,
       )
-    case 'older':
-      return told('No change found', 'It fails without any of the recorded changes. They begin when the lab starts.')
+    case 'older': {
+      const { gap, changes } = result
+      if (!gap) return told('No change found', 'It fails without any of the changes made since the lab was created.')
+      return told(gap.reason === 'restart' ? 'A restart erased the history' : 'No change found', gapText(gap, changes))
+    }
     case 'passing':
       return told('No change found', 'It ended in a branch in which nothing was undone, so it may end by itself.')
   }

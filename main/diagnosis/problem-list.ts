@@ -14,6 +14,7 @@ export interface ListedProblem {
   readonly severity: 'error' | 'warning'
   readonly reason: string
   readonly cause: string
+  readonly symptom?: string | undefined
   readonly effect?: string | undefined
   readonly remedy?: string | undefined
   readonly fix: Pick<Fix, 'type' | 'purpose'> & ListedCommands
@@ -85,6 +86,7 @@ function listed(finding: Finding, problem: Problem | undefined, showSecrets: boo
     severity: warning ? 'warning' : 'error',
     reason,
     cause,
+    symptom: shown(finding).symptom,
     effect: effectOf(shown(finding), problem && { ...problem, members }),
     remedy: remedyText(finding),
     fix: { type, purpose, ...listedCommands(commands, showSecrets) },

@@ -32,12 +32,13 @@ export function withoutSecrets<T extends Finding>(finding: T, snapshot: Snapshot
   if (finding.revealed) return finding
   let result = maskedData(finding, masked, kept)
   if (result !== finding) {
-    const { cause, consequence, evidence, suspects, checked, history } = finding
+    const { cause, symptom, consequence, evidence, suspects, checked, history } = finding
     const { effect } = finding as { readonly effect?: string }
-    result = { ...result, revealed: { cause, consequence, effect, evidence, suspects, checked, history } }
+    result = { ...result, revealed: { cause, symptom, consequence, effect, evidence, suspects, checked, history } }
   }
   const { next, history } = result
-  if (!next.hasSecrets && lineHasSecrets(next.command, masked)) result = { ...result, next: { ...next, hasSecrets: true } }
+  if (!next.hasSecrets && lineHasSecrets(next.command, masked))
+    result = { ...result, next: { ...next, hasSecrets: true } }
   const change = history?.change && withOfferableUndo(history.change, snapshot, masked)
   return history && change !== history.change ? { ...result, history: { ...history, change } } : result
 }

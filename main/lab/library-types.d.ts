@@ -506,7 +506,7 @@ export interface SearchedChange {
 
 export interface ProblemSearch {
   /** Only `found` is confirmed by an undo. `unconfirmed`: it broke after `change`. `never-worked`: `change` created what
-   *  fails. `older`: it fails without any recorded change. `passing`: it ended without an undo. */
+   *  fails. `older`: it fails without any recorded change, as after a restart. `passing`: it ended without an undo. */
   readonly state: 'found' | 'unconfirmed' | 'never-worked' | 'older' | 'passing' | 'refused'
   readonly verdict: string
   readonly detail: string
@@ -526,6 +526,8 @@ export interface Problem {
   /** A short label: Kubernetes' own reason, where it has one. */
   readonly reason: string
   readonly cause: string
+  /** The start of `cause`, if the rest only says where else to look. */
+  readonly symptom?: string | undefined
   readonly effect?: string | undefined
   /** What Orrery offers for something that the lab lacks, such as an add-on. Never set for a real cluster. */
   readonly remedy?: string | undefined

@@ -36,6 +36,12 @@ export interface OtherChange extends UserChange {
   readonly role: 'exposed' | 'together' | 'also' | 'created'
 }
 
+/** Why the changes before `until` are not known: the lab restarted, or its log has dropped them. */
+export interface HistoryGap {
+  readonly reason: 'restart' | 'limit'
+  readonly until: number
+}
+
 export type BisectAnswer =
   /** `undo` ended the problem in a branch, and the problem stayed in a branch without it. */
   | { readonly state: 'found'; readonly change: UserChange; readonly other?: OtherChange; readonly undo: Undo }
@@ -44,7 +50,7 @@ export type BisectAnswer =
   /** It has failed since `change` created it. */
   | { readonly state: 'never-worked'; readonly change: UserChange }
   /** It fails without any of the recorded changes. */
-  | { readonly state: 'older' }
+  | { readonly state: 'older'; readonly gap?: HistoryGap | undefined }
   /** It ended in a branch in which nothing was undone. */
   | { readonly state: 'passing' }
 

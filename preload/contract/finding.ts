@@ -119,6 +119,8 @@ export interface Finding {
   readonly reason: string
   /** Whole sentences. Backticks mark names and values. */
   readonly cause: string
+  /** The start of `cause`, if the rest only says where else to look. */
+  readonly symptom?: string | undefined
   /** For a component: what the cause does to it. */
   readonly consequence?: string | undefined
   /** What to edit. The first is the culprit, and the others are the far ends of a mismatch. */
@@ -168,6 +170,6 @@ export interface Finding {
   readonly revealed?: Revealed | undefined
 }
 
-type Revealed = Pick<Finding, 'cause' | 'consequence' | 'evidence' | 'suspects' | 'checked' | 'history'> & {
+type Revealed = Pick<Finding, 'cause' | 'symptom' | 'consequence' | 'evidence' | 'suspects' | 'checked' | 'history'> & {
   readonly effect?: string | undefined
 }

@@ -41,6 +41,7 @@ export function asSymptom(
   const since = named.length > 0 ? ` Before it stopped, ${named.join(' and ')}${more}.` : ''
   return {
     cause: `${cause} It has worked with this ${field ? 'setting' : 'object'}, so the cause may lie elsewhere.${since}`,
+    symptom: cause,
     suspects: undefined,
     checked: [`${place} has not changed since it worked`, ...checked],
     evidence: [...facts, ...evidence(`Unchanged: ${place.replaceAll('`', '')}`, value)],

@@ -13,7 +13,11 @@ import type { Revision } from './revisions.ts'
 const irreplaceable = ['Namespace', 'Node', 'PersistentVolume', 'PersistentVolumeClaim', 'CustomResourceDefinition']
 const restartable = ['Deployment', 'StatefulSet', 'DaemonSet']
 
-export function onObject(verb: string, { apiVersion, kind, metadata }: ApiObject, ...rest: string[]): { words: string[] } {
+export function onObject(
+  verb: string,
+  { apiVersion, kind, metadata }: ApiObject,
+  ...rest: string[]
+): { words: string[] } {
   const group = groupOf(apiVersion)
   const type = kind.toLowerCase() + (group.includes('.') && !group.endsWith('.k8s.io') ? `.${group}` : '')
   const scope = metadata.namespace ? ['-n', metadata.namespace] : []

@@ -1,8 +1,9 @@
 /** `orrery problems --bisect` and `problems({ bisect: true })`. */
-import type { BisectResult } from '../../../preload/contract/bisect.ts'
-import { bisectText, testedUndo } from '../../diagnosis/bisect-text.ts'
+import type { BisectProgress, BisectResult } from '../../../preload/contract/bisect.ts'
+import { bisectText, progressText, testedUndo } from '../../diagnosis/bisect-text.ts'
 import { listedCommands, offered } from '../../diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../diagnosis/problem-list.ts'
+import { provenCause } from '../../diagnosis/proven-cause.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'
 
@@ -33,17 +34,31 @@ function listed(result: BisectResult, showSecrets: boolean): ListedSearch {
   }
 }
 
+/** The entry with a search's answer. */
+export function withSearch(problem: ListedProblem, result: BisectResult, showSecrets: boolean): ListedProblem {
+  const bisect = listed(result, showSecrets)
+  const proven = provenCause(
+    { ...problem, suspects: problem.culprit && [problem.culprit, ...problem.otherEnds] },
+    result,
+  )
+  if (!proven) return { ...problem, bisect }
+  const { suspects: [culprit, ...otherEnds] = [], ...words } = proven
+  return { ...problem, ...words, culprit, otherEnds, nearbyChange: undefined, bisect }
+}
+
 /** Adds a search's answer to each problem. */
 export async function withSearches(lab: Lab, list: ProblemList, options: SearchOptions): Promise<ProblemList> {
   const { showSecrets = false, signal = new AbortController().signal, onProgress } = options
   const problems: ListedProblem[] = []
   for (const [index, problem] of list.problems.entries()) {
     const tooMany = { state: 'refused', message: `Only the first ${searchesMax} problems are searched.` } as const
-    if (index < searchesMax)
-      onProgress?.(`searching for the change behind problem ${index + 1} of ${list.problems.length}`)
-    const result = index < searchesMax ? await findChange(lab, problem.id, { signal }) : tooMany
+    const report = (progress: BisectProgress): void => {
+      const { verdict, detail } = progressText(progress)
+      onProgress?.(`problem ${index + 1} of ${list.problems.length}: ${verdict.toLowerCase()} (${detail})`)
+    }
+    const result = index < searchesMax ? await findChange(lab, problem.id, { signal, onProgress: report }) : tooMany
     signal.throwIfAborted()
-    problems.push({ ...problem, bisect: listed(result, showSecrets) })
+    problems.push(withSearch(problem, result, showSecrets))
   }
   return { ...list, problems }
 }

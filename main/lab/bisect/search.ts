@@ -45,7 +45,7 @@ export class Search {
     const fails = async (count: number): Promise<boolean> => (await this.#after(count)).state === 'fails'
     const count = await boundary(-1, changes.length, fails, guessed)
     const last = changes[count - 1]
-    if (!last) return { state: 'older' }
+    if (!last) return { state: 'older', gap: this.#start.gap }
     this.#stage = 'confirming'
     this.#causedAt = last.before.time
     this.#report()

@@ -61,7 +61,10 @@ function evidenceRows({
 }
 
 /** One command, or none of its steps. */
-function commandText({ commands, withheld }: ListedCommands, { isVerbose, showSecrets }: TextOptions): string | undefined {
+function commandText(
+  { commands, withheld }: ListedCommands,
+  { isVerbose, showSecrets }: TextOptions,
+): string | undefined {
   if (commands.length === 0) return withheld && `(${withheld})`
   if (isVerbose || showSecrets || commands.every(({ length }) => length <= readableCommandMax))
     return `$ ${chained(commands, '\n  ')}`

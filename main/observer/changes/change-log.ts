@@ -8,9 +8,9 @@ import { marksForDeletion } from '../../api/machinery/deletion.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Span } from '../../kernel/trace.ts'
 import type { FileEdit, FileEdited } from '../../node/runtime/files/edit-log.ts'
-import type { ProgramStart } from '../../node/runtime/processes/user-commands.ts'
+import type { ProgramStart, ShellAction } from '../../node/runtime/processes/user-commands.ts'
 import type { WatchedRequest } from '../evidence/api-calls.ts'
-import { isClient, mayChangeUnseen, type ProgramRun } from './programs.ts'
+import { isClient, isKernelSetting, mayChangeUnseen, type ProgramRun } from './programs.ts'
 
 // These limits are stated in docs/limits.md.
 const changesMax = 200
@@ -75,6 +75,7 @@ export class ChangeLog {
     this.#kernel = kernel
     this.#stops = [
       trace.on<ProgramStart>('program-start', (_, start) => this.#started(start)),
+      trace.on<ShellAction>('shell-action', (_, action) => this.#acted(action)),
       trace.on<FileEdited>('file-edited', (_, edited) => this.#edited(edited)),
       trace.onSpan((span) => span.parent === 0 && span.attributes.user === true && this.#requested(span), 'start'),
     ]
@@ -119,6 +120,13 @@ export class ChangeLog {
     const source = { run, process, before: this.#moment() }
     if (this.#programs.unshift(source) > runsMax) this.#programs.pop()
     if (mayChangeUnseen(argv)) this.#changeOf(source)
+  }
+
+  /** The shell lives on, so it does not join the programs, to which later edits are attributed. */
+  #acted({ process: { cwd, terminal }, machine, words, output }: ShellAction): void {
+    if (output !== undefined && !isKernelSetting(output.startsWith('/') ? output : `${cwd}/${output}`)) return
+    const run = { machine, argv: words, output, cwd, line: terminal?.commandLine?.text, time: this.#kernel.now() }
+    this.#changeOf({ run, before: this.#moment() })
   }
 
   #runningClient(machine?: string): Source | undefined {

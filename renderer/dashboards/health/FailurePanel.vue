@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
+import { useChangeSearches } from '../../objects/diagnosis/change-searches.ts'
 import CheckedList from '../../objects/diagnosis/CheckedList.vue'
 import FindingFix from '../../objects/diagnosis/FindingFix.vue'
 import FindingHistory from '../../objects/diagnosis/FindingHistory.vue'
@@ -32,6 +33,7 @@ const props = defineProps<{
 const components = useComponents()
 const lab = useLab()
 const navigation = useNavigation()
+const searches = useChangeSearches()
 const time = useTime()
 const toasts = useToasts()
 
@@ -96,7 +98,11 @@ function powerOn(): void {
           <p v-if="fault.consequence" class="consequence selectable"><CauseText :text="fault.consequence" /></p>
           <p v-if="fault.error" class="consequence selectable"><CauseText :text="code(fault.error)" /></p>
           <SuspectList v-if="fault.suspects?.length" :suspects="fault.suspects" />
-          <CheckedList v-if="fault.checked" :checked="fault.checked" :has-suspect="!!fault.suspects?.length" />
+          <CheckedList
+            v-if="fault.checked && searches.proven(fault).checked"
+            :checked="fault.checked"
+            :has-suspect="!!fault.suspects?.length"
+          />
           <FindingHistory v-if="fault.history" :history="fault.history" />
           <FindingFix v-if="fault.history?.change?.undo" :finding="fault" />
         </div>

@@ -85,7 +85,10 @@ function keydown(event: KeyboardEvent): void {
         <StoryOutcome :outcome="story.outcome" />
         <ChapterList />
         <div class="more">
-          <SecretsButton v-if="story.hasSecrets || (hint?.hasSecrets && subject.showsSecrets)" v-model="subject.showsSecrets" />
+          <SecretsButton
+            v-if="story.hasSecrets || (hint?.hasSecrets && subject.showsSecrets)"
+            v-model="subject.showsSecrets"
+          />
           <BranchBeforeButton v-if="subject.command?.rootIds.length" :command="subject.command" />
         </div>
       </div>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { bisectText, testedUndo } from '../../../main/diagnosis/bisect-text.ts'
+import { bisectText, progressText, testedUndo } from '../../../main/diagnosis/bisect-text.ts'
 import { offered } from '../../../main/diagnosis/offered-commands.ts'
-import { counted } from '../../../main/wording/number.ts'
 import { clockText } from '../../../main/wording/time.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -24,11 +23,8 @@ const words = computed((): { mark: HealthMark; verdict: string; detail: string }
   const { search } = props
   if (!search) return undefined
   if (!isSearching(search)) return { mark: search.state === 'found' ? 'running' : 'unknown', ...bisectText(search) }
-  return {
-    mark: 'pending',
-    verdict: search.state === 'searching' ? 'Looking for when it broke' : 'Undoing the suspects in hidden branches',
-    detail: `${counted(search.experiments, 'experiment')} done, on ${counted(search.changes, 'change')}. Your lab does not change.`,
-  }
+  const { verdict, detail } = progressText(search)
+  return { mark: 'pending', verdict, detail: `${detail}. Your lab does not change.` }
 })
 const change = computed(() => (result.value && 'change' in result.value ? result.value.change : undefined))
 const other = computed(() => (result.value?.state === 'found' ? result.value.other : undefined))

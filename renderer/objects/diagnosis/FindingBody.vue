@@ -5,16 +5,19 @@ import { fixOf, subjectOf } from '../../../main/diagnosis/brief.ts'
 import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
 import type { ApiObject } from '../../../main/objects/object.ts'
 import CauseText from './CauseText.vue'
+import { useChangeSearches } from './change-searches.ts'
 import FindingEvidence from './FindingEvidence.vue'
 import FindingFix from './FindingFix.vue'
 import SuspectText from './SuspectText.vue'
 
 /** What follows a finding's cause, in Problems and in the inspector. The slot holds further actions. */
 const props = defineProps<{ finding: Finding; effect?: string | undefined; victims?: readonly ApiObject[] }>()
-const subject = computed(() => subjectOf(props.finding))
+const searches = useChangeSearches()
+const shown = computed(() => searches.proven(props.finding))
+const subject = computed(() => subjectOf(shown.value))
 const subjectLabel = computed(() => {
-  if (!props.finding.suspects?.length) return 'Object'
-  return props.finding.checked ? 'Suspect' : 'Culprit'
+  if (!shown.value.suspects?.length) return 'Object'
+  return shown.value.checked ? 'Suspect' : 'Culprit'
 })
 const showsEvidence = ref(false)
 </script>
@@ -26,7 +29,7 @@ const showsEvidence = ref(false)
         <dt class="third">{{ subjectLabel }}</dt>
         <dd class="second selectable">
           <SuspectText :suspect="subject" linked />
-          <template v-if="finding.checked && !finding.suspects?.length"> · cause not known</template>
+          <template v-if="shown.checked && !shown.suspects?.length"> · cause not known</template>
         </dd>
       </template>
       <template v-if="effect">
@@ -42,7 +45,7 @@ const showsEvidence = ref(false)
       </button>
       <slot />
     </div>
-    <FindingEvidence v-if="showsEvidence" :finding="finding" :victims="victims ?? []" />
+    <FindingEvidence v-if="showsEvidence" :finding="shown" :victims="victims ?? []" />
   </div>
 </template>
 

@@ -50,7 +50,13 @@ function open(edit: UndoEdit): void {
         <span>{{ edit.title }}</span>
         <button class="button" @click="open(edit)"><FilePen :size="13" aria-hidden="true" />Open in the editor</button>
       </p>
-      <CommandHint v-else :command="chained(lines)" :withheld="isWithheld ? 'The command holds a secret value.' : undefined" :wrap="isWithheld || lines.every(({ length }) => length <= readableCommandMax)" class="command" />
+      <CommandHint
+        v-else
+        :command="chained(lines)"
+        :withheld="isWithheld ? 'The command holds a secret value.' : undefined"
+        :wrap="isWithheld || lines.every(({ length }) => length <= readableCommandMax)"
+        class="command"
+      />
     </template>
     <button v-if="hasSecrets" class="reveal" @click="showsSecrets = !showsSecrets">
       {{ showsSecrets ? 'Hide' : 'Show' }} secret values

@@ -58,7 +58,9 @@ const words = computed(() => props.trial && wordsOf(props.trial))
 const newProblems = computed(() => (props.trial && 'newProblems' in props.trial ? props.trial.newProblems : []))
 const output = computed(() => (props.trial && 'output' in props.trial ? props.trial.output : ''))
 /** The API server quotes a request that it rejects. */
-const mayQuoteSecrets = computed(() => props.fix.commands.some(({ hasSecrets, source }) => hasSecrets || (source && 'pipedFrom' in source)))
+const mayQuoteSecrets = computed(() =>
+  props.fix.commands.some(({ hasSecrets, source }) => hasSecrets || (source && 'pipedFrom' in source)),
+)
 const showsSecrets = ref(false)
 watch(output, () => (showsSecrets.value = false))
 </script>

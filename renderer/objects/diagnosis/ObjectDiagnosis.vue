@@ -3,6 +3,7 @@ import { computed, toRaw } from 'vue'
 import { referenceTo, sameReference, type ApiObject } from '../../../main/objects/object.ts'
 import { effectOf } from '../../../main/diagnosis/brief.ts'
 import CauseText from './CauseText.vue'
+import { useChangeSearches } from './change-searches.ts'
 import { createDiagnoser } from '../../../main/diagnosis/diagnose.ts'
 import FindingBody from './FindingBody.vue'
 import DiagnosisGate from './DiagnosisGate.vue'
@@ -17,6 +18,7 @@ const props = defineProps<{ object: ApiObject }>()
 const visibility = useDiagnosisVisibility()
 const { snapshot } = useSnapshot()
 const lab = useLab()
+const searches = useChangeSearches()
 // Outside the listed namespace, everything that the object refers to would look missing.
 const inScope = computed(() => lab.covers(props.object.metadata.namespace))
 const caused = computed(() =>
@@ -40,7 +42,7 @@ const isVictim = computed(() => diagnosis.value && markOf(props.object, diagnosi
       <template v-if="diagnosis">
         <div class="summary" :class="{ warning: diagnosis.warning, victim: isVictim }">
           <h2><ReasonLabel :finding="diagnosis" :is-victim="isVictim" /></h2>
-          <p class="selectable"><CauseText :text="diagnosis.cause" /></p>
+          <p class="selectable"><CauseText :text="searches.proven(diagnosis).cause" /></p>
         </div>
         <FindingBody :key="diagnosis.origin.metadata.name" :finding="diagnosis" :effect="effect" />
       </template>

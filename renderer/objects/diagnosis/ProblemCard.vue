@@ -7,6 +7,7 @@ import { counted } from '../../../main/wording/number.ts'
 import type { Problem } from '../../../main/diagnosis/problems.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import CauseText from './CauseText.vue'
+import { useChangeSearches } from './change-searches.ts'
 import { useExpectedDenials } from './expected-denials.ts'
 import FindingBody from './FindingBody.vue'
 import ReasonLabel from './ReasonLabel.vue'
@@ -23,7 +24,9 @@ watch(
   { immediate: true },
 )
 
-const subject = computed(() => subjectOf(props.finding))
+const searches = useChangeSearches()
+const shown = computed(() => searches.proven(props.finding))
+const subject = computed(() => subjectOf(shown.value))
 const victims = computed(() => (props.problem ? victimsOf(props.problem) : []))
 const denials = computed(() =>
   props.finding.warning ? (props.problem?.members ?? []).flatMap(({ diagnosis }) => diagnosis.denial ?? []) : [],
@@ -37,11 +40,11 @@ const isExpected = computed(() => denials.value.length > 0 && denials.value.ever
       <button class="summary" :aria-expanded="open" @click="open = !open">
         <ReasonLabel :finding="finding" class="why" />
         <span class="words">
-          <CauseText :text="finding.cause" />
+          <CauseText :text="shown.cause" />
           <span v-if="subject && !open" class="second where">
             <SuspectText :suspect="{ target: subject.target }" />
             <template v-if="victims.length"> · affects {{ counted(victims.length, 'other object') }}</template>
-            <template v-if="finding.checked && !finding.suspects?.length"> · cause not known</template>
+            <template v-if="shown.checked && !shown.suspects?.length"> · cause not known</template>
           </span>
         </span>
         <ChevronRight :size="15" class="chevron third" aria-hidden="true" />

@@ -1,5 +1,8 @@
 import { defineStore } from 'pinia'
 import type { BisectProgress, BisectResult } from '../../../preload/contract/bisect.ts'
+import type { Finding } from '../../../preload/contract/finding.ts'
+import { findingId } from '../../../main/diagnosis/brief.ts'
+import { withProvenCause } from '../../../main/diagnosis/proven-cause.ts'
 import { useLatestExperiment } from './latest-experiment.ts'
 
 export type Search = BisectProgress | BisectResult
@@ -18,5 +21,10 @@ export const useChangeSearches = defineStore('change-searches', () => {
     of: (findingId: string): Search | undefined => latest.of({ findingId }),
     start: (findingId: string): void => latest.start({ findingId }),
     cancel: latest.cancel,
+    /** The finding as it is shown, with the cause that the search has proved. */
+    proven<T extends Finding>(finding: T): T {
+      const search = finding.checked && latest.of({ findingId: findingId(finding) })
+      return search && !isSearching(search) ? withProvenCause(finding, search) : finding
+    },
   }
 })

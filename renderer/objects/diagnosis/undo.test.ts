@@ -6,6 +6,7 @@ import { bridge, useBridge } from '../../shared/bridge/bridge.ts'
 import { drafts } from '../editor/drafts.ts'
 import { parseManifests } from '../editor/manifest.ts'
 import FindingFix from './FindingFix.vue'
+import ProblemCard from './ProblemCard.vue'
 import { revisionsOf } from '../../../main/diagnosis/history/revisions.ts'
 import { undoOf } from '../../../main/diagnosis/history/undo.ts'
 
@@ -146,6 +147,36 @@ test('no step is shown if one holds a secret value', async () => {
   withLab()
   const { view } = await openUndo([{ words: ['first'], hasSecrets: true }, { words: ['second'] }])
   expect(view.html()).not.toMatch(/first|>[^<]*second/)
+})
+
+test('wording: a change that the search proves replaces "cause not known" in the whole card', async () => {
+  withLab()
+  const target = { group: '', kind: 'ConfigMap', ...metadata }
+  const change = { time: 1, title: 'kubectl edit cm a', effects: [{ target, verb: 'changed', fields: [] }] }
+  const found = { state: 'found', change, undo: { recoveries: [], commands: [] }, changes: 1, experiments: 2 }
+  const { listen } = bridge()
+  useBridge({
+    ...bridge(),
+    listen: (name, argument, emit, end) =>
+      name === 'fix.bisect' ? (emit(found), () => {}) : listen(name, argument, emit, end),
+  } as never)
+  const origin = { apiVersion: 'v1', kind: 'Pod', metadata }
+  const next = { purpose: 'Read the log', command: 'kubectl logs a' }
+  const finding = { reason: 'Error', cause: 'It exits.', origin, checked: ['its files exist'], evidence: [], next }
+  const view = show(ProblemCard, { props: { finding, initiallyOpen: true } })
+  const click = (name: string) =>
+    view
+      .findAll('button')
+      .find((each) => each.text() === name)!
+      .trigger('click')
+  await click('Evidence')
+  expect(view.text().match(/not known/g)).toHaveLength(2)
+  await click('Find the change')
+  expect(view.text()).toMatch(/Culprit.*ConfigMap.*Found the change/s)
+  expect(view.text()).not.toContain('not known')
+  await view.find('.summary').trigger('click')
+  expect(view.text()).toContain(change.title)
+  expect(view.text()).not.toContain('not known')
 })
 
 test('a Secret opens in the editor only after its values were asked for', async () => {

@@ -71,7 +71,10 @@ test('an error exits with 1, and the values of Secrets are masked until asked fo
   expect(JSON.parse(json.stdout)).toMatchObject({
     errors: 1,
     warnings: 1,
-    problems: [{ culprit: { target: { kind: 'Secret', name: 'db' } }, fix: { type: 'undo', commands: [] } }, { severity: 'warning' }],
+    problems: [
+      { culprit: { target: { kind: 'Secret', name: 'db' } }, fix: { type: 'undo', commands: [] } },
+      { severity: 'warning' },
+    ],
   })
   for (const value of [password, btoa(password)]) expect(text.stdout + json.stdout).not.toContain(value)
   expect(revealed.stdout).toContain(btoa(password))
@@ -80,6 +83,7 @@ test('an error exits with 1, and the values of Secrets are masked until asked fo
 test('--bisect finds the change and withholds its undo, and a real cluster has no experiments', async () => {
   const { code, stdout, stderr } = await problems(['--bisect', '--json', '-n', 'default'])
   expect(code, stderr).toBe(1)
+  expect(stderr).toMatch(/^orrery: problem 1 of 1: .*0 experiments.*\n[^]*\b2 experiments/)
   expect(JSON.parse(stdout).problems[0].bisect).toMatchObject({
     state: 'found',
     change: { title: 'kubectl delete secret db', effects: [{ verb: 'deleted' }] },

@@ -133,6 +133,27 @@ test.each([
   await expectRepair(lab, result)
 })
 
+test('a signal from the shell’s own kill is found, and not the program that gave it the PID', async () => {
+  const lab = await brokenBy(
+    `ssh worker-1 'kill -STOP $(pidof kube-proxy); true'`,
+    'kubectl rollout restart deployment/web; sleep 60',
+  )
+  const result = await lab.search()
+  expect(result).toMatchObject({ state: 'found', change: titled('ssh worker-1 kill -STOP') })
+  await expectRepair(lab, result)
+})
+
+test('a redirection is a change if it sets a kernel parameter, and a builtin that only reads is none', async () => {
+  const { cluster } = await labWith(
+    `ssh worker-1 'kill -0 1; kill -l; echo a > /tmp/a; echo 0 > /proc/sys/net/ipv4/ip_forward; echo a > /etc/a'`,
+  )
+  const described = cluster.observer.changeLog.changes.map(({ id }) => bisectCalls(cluster)['bisect.describe']({ id }))
+  expect(described).toMatchObject([
+    { title: `ssh worker-1 'echo 0 > /proc/sys/net/ipv4/ip_forward'`, effects: [] },
+    { effects: [{ target: { path: '/etc/a' } }] },
+  ])
+})
+
 test('a file that breaks a unit at its next restart is found', async () => {
   const lab = await brokenBy(
     `ssh worker-1 "echo 'maxPods: many' >> /var/lib/kubelet/config.yaml"; sleep 60`,

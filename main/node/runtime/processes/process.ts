@@ -42,7 +42,7 @@ import { collectSpent } from './budget/operation.ts'
 import { isSharedZeros } from '../files/zeros.ts'
 import { failureOf } from './failure.ts'
 import { needsBindCapability } from './privileged-port.ts'
-import { beginCommand, reportProgram, noteError, type UserCommand } from './user-commands.ts'
+import { beginCommand, reportProgram, reportShellAction, noteError, type UserCommand } from './user-commands.ts'
 import { actorOf, type Session } from './actor.ts'
 import type { Actor } from '../../../kernel/sender.ts'
 
@@ -182,6 +182,10 @@ export class ContainerProcess implements ProcessContext {
 
   get actor(): Actor {
     return actorOf(this, this.execSession ?? this.#namespace.session)
+  }
+
+  reportAction(words: readonly string[], output?: string): void {
+    reportShellAction({ process: this, words, output }, this.#namespace)
   }
 
   #beginCommand(): void {

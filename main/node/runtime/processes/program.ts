@@ -216,6 +216,8 @@ export interface ProcessContext extends ChildProcess {
   notSimulated(feature: string, instead: string, options?: NoteOptions): void
   /** Shows the line of a note that a remote session has already recorded. For ssh, `kubectl exec` and the like. */
   relayNote(line: string): void
+  /** Tells observers of a change that a shell makes without a program: a builtin's, or a redirection to `output`. */
+  reportAction(words: readonly string[], output?: string): void
 
   /** Resolves a path against the working directory, for `files`. A trailing slash stays where it matters. */
   path(path: string): string

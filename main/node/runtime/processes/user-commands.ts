@@ -36,9 +36,28 @@ export interface ProgramStart {
   readonly machine: string
 }
 
+/** The span event for what a shell on a node does outside itself without a program, such as `kill`. */
+export interface ShellAction extends Omit<ProgramStart, 'name'> {
+  readonly name: 'shell-action'
+  readonly words: readonly string[]
+  /** The file that the command's output is redirected to, as it was typed. */
+  readonly output: string | undefined
+}
+
+const isUsers = (process: ProcessContext): boolean => !process.facts?.pod && process.actor !== 'workload'
+
 export function reportProgram(process: ProcessContext, { kernel, stack }: PidNamespace): void {
-  if (process.facts?.pod || process.actor === 'workload') return
+  if (!isUsers(process)) return
   const event: ProgramStart = { name: 'program-start', process, machine: stack.machine }
+  kernel.trace.emit(0, event)
+}
+
+export function reportShellAction(
+  action: Omit<ShellAction, 'name' | 'machine'>,
+  { kernel, stack }: PidNamespace,
+): void {
+  if (!isUsers(action.process)) return
+  const event: ShellAction = { name: 'shell-action', ...action, machine: stack.machine }
   kernel.trace.emit(0, event)
 }
 

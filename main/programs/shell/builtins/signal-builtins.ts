@@ -144,6 +144,7 @@ export const kill: Builtin = async (shell, words) => {
   }
   if (words[at] === '--') at++
   if (at >= words.length) return refuseKill(shell, words, 'usage')
+  if (signal) context.reportAction(words)
   let status = 0
   for (const word of words.slice(at)) {
     if (word.startsWith('%')) {

@@ -16,10 +16,14 @@ class RedirectionError extends Error {}
 export type Changes = Map<number, OpenFile | undefined>
 
 /** Opens the files of redirections. If one fails, prints the error, sets the status and returns undefined. */
-export async function redirect(shell: Interpreter, redirects: readonly Redirection[]): Promise<Changes | undefined> {
+export async function redirect(
+  shell: Interpreter,
+  redirects: readonly Redirection[],
+  words: readonly string[] = [],
+): Promise<Changes | undefined> {
   const changes: Changes = new Map()
   try {
-    for (const redirection of redirects) await redirectOne(shell, redirection, changes)
+    for (const redirection of redirects) await redirectOne(shell, redirection, changes, words)
     return changes
   } catch (error) {
     if (!(error instanceof RedirectionError)) throw error
@@ -74,7 +78,12 @@ export async function withChanges(shell: Interpreter, changes: Changes, run: () 
   }
 }
 
-async function redirectOne(shell: Interpreter, redirection: Redirection, changes: Changes): Promise<void> {
+async function redirectOne(
+  shell: Interpreter,
+  redirection: Redirection,
+  changes: Changes,
+  words: readonly string[],
+): Promise<void> {
   const { state, expansion, context } = shell
   const fileAt = (at: number): OpenFile | undefined => (changes.has(at) ? changes.get(at) : context.descriptors[at])
   const { descriptor, operator } = redirection
@@ -119,6 +128,7 @@ async function redirectOne(shell: Interpreter, redirection: Redirection, changes
   )
     throw new RedirectionError(`${target}: ambiguous redirect`)
   const file = open(shell, redirection.operator, target, fileAt)
+  if (operator !== '<') context.reportAction(words, target)
   if (duplicates || operator.startsWith('&')) changes.set(1, file).set(2, file)
   else install(file)
 }

@@ -29,7 +29,8 @@ export async function runSimpleCommand(shell: Interpreter, node: Command, final:
   const temporary = assignments.length > 0 && words.length > 0 && !(special && isBuiltin && name !== 'exec')
   if (!temporary) for (const assignment of assignments) await assign(shell, assignment)
   // The targets of redirections do not see the command's own assignments.
-  const changes: Changes | undefined = node.redirects.length > 0 ? await redirect(shell, node.redirects) : new Map()
+  const changes: Changes | undefined =
+    node.redirects.length > 0 ? await redirect(shell, node.redirects, words) : new Map()
   if (!changes) {
     if (special && isBuiltin && !state.interactive) throw new ShellExit(state.status)
     return

@@ -99,6 +99,11 @@ export class TrialLab {
     return this.#run({ machine: '', argv: ['bash', '-ec', script], fast: false })
   }
 
+  /** Like `shell`, but as at a prompt, where a line that fails does not stop the next. */
+  paste(script: string): Promise<CommandResult> {
+    return this.#run({ machine: '', argv: ['bash', '-c', script], fast: false })
+  }
+
   async must(script: string): Promise<void> {
     const { exitCode, output } = await this.shell(script)
     if (exitCode !== 0) throw new Error(`${script.slice(0, 200)}\n${output}`)

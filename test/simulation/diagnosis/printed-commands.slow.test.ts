@@ -77,6 +77,9 @@ test('a step that fails stops the rest, and a long one hides the rest', async ()
   const [problem] = list.problems
   const textOf = (...commands: string[]): string =>
     problemsText({ ...list, problems: [{ ...problem!, fix: { ...problem!.fix, commands } }] })
-  expect(await paste(commandIn(textOf('echo one', 'false', 'echo two')))).toMatchObject({ exitCode: 1, output: 'one\n' })
+  expect(await paste(commandIn(textOf('echo one', 'false', 'echo two')))).toMatchObject({
+    exitCode: 1,
+    output: 'one\n',
+  })
   expect(textOf(`echo ${'long '.repeat(50)}`, 'echo two')).not.toContain('echo')
 })
