@@ -34,6 +34,7 @@ const schemePorts = new Map(
     postgresql: 5432,
     mysql: 3306,
     mariadb: 3306,
+    oracle: 1521,
     redis: 6379,
     mongodb: 27017,
     amqp: 5672,
@@ -44,10 +45,13 @@ const localSchemes = /^(?:file|unix|s3a?|gs|az|sqlite3?|classpath|spiffe|oci|doc
 
 const collectors = /^[^.]*(?:collector|otelcol|jaeger|zipkin)(?:\.|$)/
 
-const hostPattern = /^([a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?)\.?(?::(\d{1,5}|§)§*)?(\/.*|\?.*)?$/
+const hostPattern = /^([a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?)\.?(?::(\d{1,5}|§)§*)?(\/.*|\?.*)?$/i
 
 interface Parsed {
+  /** In lower case. */
   readonly host: string
+  /** One label with capitals, which is more often a constant or a placeholder. */
+  readonly isCapitalized: boolean
   readonly port: number | undefined
   readonly scheme: string | undefined
   readonly hasPort: boolean
@@ -64,11 +68,19 @@ function parse(word: string): Parsed | undefined {
   )
   const [, host, port, path = ''] = hostPattern.exec(rest) ?? []
   if (!host || /^[\d-]+$/.test(host) || Number(port) > 65_535) return undefined
-  return { host, port: Number(port) || undefined, scheme, hasPort: port !== undefined, path }
+  const isCapitalized = /[A-Z]/.test(host) && !host.includes('.')
+  return {
+    host: host.toLowerCase(),
+    isCapitalized,
+    port: Number(port) || undefined,
+    scheme,
+    hasPort: port !== undefined,
+    path,
+  }
 }
 
 function certaintyOf(
-  { host, scheme, hasPort, port = 80, path }: Parsed,
+  { host, isCapitalized, scheme, hasPort, port = 80, path }: Parsed,
   { key, isValue, isWhole, program }: Word,
 ): Address['certainty'] | undefined {
   const words = wordsOf(key)
@@ -76,7 +88,7 @@ function certaintyOf(
   if (role === 'never') return undefined
   if (program === 'echo') return scheme || hasPort ? 'likely' : 'qualified'
   // A workload's peers are no other card, whatever they are called.
-  const most = isPeerList(words) ? 'likely' : 'certain'
+  const most = isPeerList(words) || isCapitalized ? 'likely' : 'certain'
   if (scheme) return role === 'other' ? 'likely' : most
   const isKeyed = isValue && (role === 'host' || role === 'server')
   const isOther = isValue && role === 'other'
@@ -85,7 +97,7 @@ function certaintyOf(
   if (hasPort) return port > 20 && !isOther ? 'likely' : 'qualified'
   if (isKeyed && isWhole) return role === 'host' && !path ? most : 'likely'
   if (program === 'client' && !(isValue && /^-(?:[oOuUdHAXT]|-output|-user)$/.test(key))) return 'likely'
-  if (isValue && isWhole && !path && isNamedAfter(words, host)) return 'likely'
+  if (isValue && isWhole && !path && !isCapitalized && isNamedAfter(words, host)) return 'likely'
   return host.includes('.') && (!isOther || host.includes('.svc')) ? 'qualified' : undefined
 }
 
@@ -100,7 +112,7 @@ export function addressesIn(text: string, form: TextForm, name = ''): Address[] 
   const outer = form === 'variable' ? name : ''
   if (roleOf(wordsOf(outer)) === 'never') return []
   // nginx calls a group of servers by a name of its own.
-  const groups = new Set([...text.matchAll(/\bupstream\s+([\w.-]+)\s*\{/g)].map(([, group]) => group))
+  const groups = new Set([...text.matchAll(/\bupstream\s+([\w.-]+)\s*\{/g)].map(([, group]) => group!.toLowerCase()))
   const found: Address[] = []
   let last: Word | undefined
   let previous: Word | undefined

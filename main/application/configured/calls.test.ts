@@ -63,6 +63,22 @@ describe('variables', () => {
     ['CART_URL', 'http://cart:7070', 'Service cart:7070'],
     ['LEDGER_HOST', 'ledger', 'Service ledger'],
     ['X', 'cart.billing.svc', 'Service cart'],
+    ['DB_HOST', 'DB', 'db'],
+    ['X', 'HTTP://Ledger.Billing.SVC:80', 'ledger:80'],
+    ['SMTP_HOST', 'Smtp.Example.com', 'External smtp.example.com'],
+    ['JDBC', 'jdbc:oracle:thin:@//db:1521', 'db:1521'],
+    ['JDBC', 'jdbc:oracle:thin:@//db:5432/api', 'db:5432'],
+    ['JDBC', 'jdbc:oracle:thin:@db:5432:API', 'db:5432'],
+    ['JDBC', 'jdbc:oracle:thin:api/redis@db/images', 'db'],
+    ['JDBC', 'jdbc:oracle:thin:@tcps://db:5432/api', 'db:5432'],
+    ['JDBC', 'jdbc:oracle:thin:@(DESCRIPTION=(ADDRESS=(PROTOCOL=TCP)(HOST=DB)(PORT=5432)))', 'db:5432'],
+    ['DSN', '//db:5432/api', 'db:5432'],
+    ['DSN', 'api/redis@//db:5432/images', 'db:5432'],
+    ['JDBC', 'jdbc:sqlserver://db\\API:5432;databaseName=api', 'db:5432'],
+    ['JDBC', 'jdbc:sybase:Tds:db:5432/api', 'db:5432'],
+    ['CONN', 'Server=tcp:DB,5432;Database=API', 'db:5432'],
+    ['CONN', 'Data Source=db\\API;User Id=redis', 'db'],
+    ['TARGET', 'dns:api:8080', 'api:8080'],
   ])('%s=%s calls %s', (name, value, expected) => expect(callsOf({ env: { [name]: value } })).toBe(expected))
 
   it.each([
@@ -86,6 +102,12 @@ describe('variables', () => {
     ['LISTEN', '0.0.0.0:8080'],
     ['DB_HOST', 'localhost'],
     ['DB_HOST', 'CHANGE_ME'],
+    ['DB_HOST', 'TBD'],
+    ['API_URL', 'http://YOUR-HOST:8080'],
+    ['CACHE_TYPE', 'REDIS'],
+    ['FEATURE_API', 'API'],
+    ['JDBC', 'jdbc:oracle:thin:@orders_high'],
+    ['SCRIPT', '//api/app.js'],
     ['SMTP_HOST', 'none'],
     ['DB_HOST', '$(UNDEFINED)'],
     ['ADMIN', 'root@example.com'],
@@ -135,6 +157,7 @@ describe('commands', () => {
     [['sh', '-c', 'redis-cli -h $REDIS_SERVICE_HOST ping'], 'redis'],
     [['sh', '-c', 'exec 3<>/dev/tcp/db/5432'], 'db:5432'],
     [['sh', '-c', 'echo see http://wiki/help; ls -h images'], ''],
+    [['socat', 'TCP-LISTEN:80,fork', 'TCP4:db:5432'], 'db:5432'],
     [['manage', 'db', 'upgrade'], ''],
   ])('%j calls "%s"', (args, expected) => expect(callsOf({ container: { args } })).toBe(expected))
 })

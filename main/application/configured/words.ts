@@ -31,13 +31,26 @@ const blockStart = /^[\s-]*["']?([\w.-]+)["']?\s*[:=][\s[{|>-]*$/
 /** A longer word is encoded data. */
 const wordMax = 1_000
 
+/** Other notations of an address, each with its form as a URL or as a key and a host. */
+const notations: readonly (readonly [pattern: RegExp, plain: string])[] = [
+  [/\/dev\/(tcp|udp)\/([\w.-]+)\//g, ' $1://$2:'],
+  // SQL Server's protocols and instances.
+  [/data source=/gi, 'server='],
+  [/(server=|sqlserver:\/\/)(?:tcp:(?!\/))?([\w.-]+)(?:\\+\w+)?/gi, '$1$2'],
+  // Oracle's drivers. A SID may follow the port, and a name alone is an alias in tnsnames.ora.
+  [/jdbc:oracle:\w+:[^\s@]{0,200}@(?:\w+:(?=\/\/))?(?:\/\/)?([\w.-]+(?::\d+|(?=\/)))(?::\w+)?/gi, 'oracle://$1'],
+  // A scheme without slashes, as in socat, gRPC and Sybase.
+  [/(?<![^\s="',:])(tcp|udp|dns|tds)[46]?:([\w.-]+:\d)/gi, '$1://$2'],
+]
+
 /** Takes credentials out of URLs, and gives other notations a URL's form. */
 function normalized(line: string): string {
-  const plain = line.replace(/data source=/gi, 'server=').replace(/\/dev\/(tcp|udp)\/([\w.-]+)\//g, ' $1://$2:')
+  const plain = notations.reduce((text, [pattern, form]) => text.replace(pattern, form), line)
   if (!plain.includes('@')) return plain
   return plain
     .replace(/:\/\/(?:[^\s/"']*|[^\s/:@"']*:(?!\d+\/)[^\s@"']*)@/g, '://')
     .replace(/(?<![^\s="'])[^\s="']*@tcp\(([^)]*)\)/g, 'tcp://$1')
+    .replaceAll('@//', '@')
 }
 
 function wordsOfLine(text: string, form: TextForm, start: Pick<Word, 'line' | 'key' | 'parents'>): Word[] {
@@ -74,7 +87,9 @@ function wordsOfLine(text: string, form: TextForm, start: Pick<Word, 'line' | 'k
 /** `outer` is the key of the whole text, such as a variable's name. */
 export function* wordsIn(text: string, form: TextForm, outer: string): Generator<Word> {
   const blocks: { readonly indent: number; readonly key: string }[] = []
-  for (const [line, raw] of text.replaceAll('\\\n', ' ').split('\n').entries()) {
+  // A variable's `//db:1521` is an address, and no comment.
+  const whole = form === 'variable' ? text.replace(/^\/\/(?=[\w.-]+:\d)/, '') : text
+  for (const [line, raw] of whole.replaceAll('\\\n', ' ').split('\n').entries()) {
     if (comment.test(raw)) continue
     const content = normalized(raw.replace(/\s(?:#|\/\/)\s.*/, ''))
     const indent = /^[\s-]*/.exec(content)![0].length
