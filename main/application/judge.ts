@@ -13,7 +13,8 @@ import { titleOf } from '../diagnosis/wording.ts'
 import { referenceTo, type ObjectReference } from '../objects/object.ts'
 import { outsideId, type Call, type CallPort, type CallStop } from './application.ts'
 import { memo } from '../objects/memo.ts'
-import { gatewayOf, isIngressController } from './system.ts'
+import { clusterDns, dnsPort, dnsPortsOf } from './dns.ts'
+import { proxiesOf } from './proxies.ts'
 import { desiredOf, isStarting } from './workload-state.ts'
 import { workloadsOf, type Workload, type Workloads } from './workloads.ts'
 
@@ -28,6 +29,22 @@ const dnsStandIn: Pod = {
   spec: {
     containers: [{ name: 'coredns', ports: [{ name: 'dns', containerPort: 53, protocol: 'UDP' }] }],
   },
+}
+
+interface DnsServer {
+  readonly pod: Pod
+  /** After the Service's translation. */
+  readonly port: number
+}
+
+function dnsServerOf(snapshot: Snapshot): DnsServer {
+  for (const service of clusterDns(snapshot)) {
+    const pod = snapshot.podsOf(service).find(({ status }) => status?.podIP)
+    const target = dnsPortsOf(service).find(({ protocol }) => protocol === 'UDP')?.targetPort ?? dnsPort
+    const port = pod && targetPortOf(pod, target, 'UDP')
+    if (pod && port) return { pod, port }
+  }
+  return { pod: dnsStandIn, port: dnsPort }
 }
 
 /** A pod that stands for the workload: one that runs, or else a template. */
@@ -45,7 +62,7 @@ export class CallJudge {
   readonly #snapshot: Snapshot
   readonly #workloads: Workloads
   readonly #policyInputs: readonly unknown[] | undefined
-  readonly #dns: Pod
+  readonly #dns: DnsServer
   readonly #endpointStops = new Map<object, CallStop | undefined>()
 
   constructor(snapshot: Snapshot) {
@@ -53,8 +70,7 @@ export class CallJudge {
     this.#workloads = workloadsOf(snapshot)
     const policies = snapshot.list('NetworkPolicy')
     this.#policyInputs = policies.length > 0 ? [policies, snapshot.list('Namespace')] : undefined
-    const isDns = ({ metadata, status }: Pod): boolean => metadata.labels?.['k8s-app'] === 'kube-dns' && !!status?.podIP
-    this.#dns = this.#workloads.systemPods.find(isDns) ?? dnsStandIn
+    this.#dns = dnsServerOf(snapshot)
   }
 
   /** Where the first of the call's ports stops. Undefined if all get through, as far as objects can tell. */
@@ -75,7 +91,8 @@ export class CallJudge {
     const service = dialed.service && snapshot.get('Service', dialed.service.name, dialed.service.namespace)
     if (dialed.service && !service) return this.#nameStop(from, who, dialed.service)
 
-    const dns = client && (service || isExternal) && this.#drop(client, who, this.#dns, 53, 'UDP')
+    const dns =
+      client && (service || isExternal) && this.#drop(client, who, this.#dns.pod, this.#dns.port, 'UDP', dnsPort)
     if (dns) return { ...dns, at: 'caller', label: `DNS ${dns.label}` }
     const { port, protocol } = dialed
     if (!service || service.spec?.type === 'ExternalName') {
@@ -160,10 +177,7 @@ export class CallJudge {
     if (!this.#policyInputs) return undefined
     if (client) return this.#drop(client, who, server, port, protocol, dialed)
     if (!server) return undefined
-    const [, kind, name] = from.split('/')
-    const proxies = this.#workloads.systemPods.filter((pod) =>
-      kind === 'Ingress' ? isIngressController(pod) : kind === 'Gateway' && gatewayOf(pod) === name,
-    )
+    const proxies = proxiesOf(from, this.#snapshot)
     const stops = proxies.map((proxy) => this.#drop(proxy, `the proxy of ${who}`, server, port, protocol, dialed))
     if (stops.length > 0) return stops.every(Boolean) ? stops[0] : undefined
     const miss = nearestMiss('ingress', undefined, this.#peer(server), {

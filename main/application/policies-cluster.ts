@@ -1,16 +1,15 @@
-/** How a NetworkPolicy names what is no workload: DNS, the API server, nodes, proxies and the outside. */
+/** How a NetworkPolicy names what is no workload: the API server, nodes, proxies and the outside. */
 import type { LabelSelector, NetworkPolicyPeer, NetworkPolicyPort } from '../api/generated/types.ts'
 import { cidrText, isInNetwork, maskedNetwork, parseCidr, parseIp } from '../api/machinery/ip.ts'
-import { isPodTerminal } from '../api/machinery/pod.ts'
 import { workloadKey } from '../api/machinery/workloads.ts'
 import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import type { Card } from './application.ts'
-import { gatewayOf, isIngressController } from './system.ts'
 import { workloadsOf, type Workload } from './workloads.ts'
 
 type Pod = Stored<'Pod'>
 
-export const privateRanges = ['10.0.0.0/8', '100.64.0.0/10', '169.254.0.0/16', '172.16.0.0/12', '192.168.0.0/16']
+export const linkLocalRange = '169.254.0.0/16'
+export const privateRanges = ['10.0.0.0/8', '100.64.0.0/10', linkLocalRange, '172.16.0.0/12', '192.168.0.0/16']
 
 export const addressBlock = (address: string): NetworkPolicyPeer => ({
   ipBlock: { cidr: `${address}/${address.includes(':') ? 128 : 32}` },
@@ -23,7 +22,13 @@ export function podPeer(namespace: string, podSelector: LabelSelector, from: str
 }
 
 export const nodeAddresses = (nodes: readonly Stored<'Node'>[]): string[] =>
-  nodes.flatMap(({ status }) => status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? [])
+  nodes
+    .flatMap(({ status }) => status?.addresses ?? [])
+    .flatMap(({ type, address }) => (type === 'InternalIP' ? address : []))
+
+/** By default, its `ipBlock` matches no node. GKE's Dataplane V2 has this label too. */
+export const runsCilium = (snapshot: Snapshot): boolean =>
+  snapshot.list('Pod').some(({ metadata }) => metadata.labels?.['k8s-app'] === 'cilium')
 
 /** Every address but those of pods. A node port masquerades its clients, so the nodes must be among them. */
 export function outsidePeer(snapshot: Snapshot): NetworkPolicyPeer {
@@ -41,22 +46,22 @@ export function outsidePeer(snapshot: Snapshot): NetworkPolicyPeer {
   return { ipBlock: { cidr: '0.0.0.0/0', ...(except.length > 0 && { except }) } }
 }
 
-/** Empty, which allows every destination, if the cluster's DNS pods are not known or a cache on the nodes answers. */
-export function dnsPeers(snapshot: Snapshot): NetworkPolicyPeer[] {
-  const matchLabels = snapshot.get('Service', 'kube-dns', 'kube-system')?.spec?.selector
-  const isCached = snapshot.get('DaemonSet', 'node-local-dns', 'kube-system') !== undefined
-  return matchLabels && !isCached ? [podPeer('kube-system', { matchLabels }, '')] : []
-}
+const advertisedAt = 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint'
 
-/** A policy sees the address behind the Service `kubernetes`. `peers` is empty if the control plane has no nodes. */
-export function apiServerRule(snapshot: Snapshot): { peers: NetworkPolicyPeer[]; ports: NetworkPolicyPort[] } {
+/** A policy sees what is behind the Service `kubernetes`. `addresses` is empty if the control plane has no nodes. */
+export function apiServerEndpoints(snapshot: Snapshot): { addresses: string[]; ports: NetworkPolicyPort[] } {
   const nodes = snapshot
     .list('Node')
     .filter(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined)
+  // On a machine with several interfaces, it need not be the node's address.
+  const advertised = snapshot
+    .list('Pod', 'kube-system')
+    .flatMap(({ metadata }) => metadata.annotations?.[advertisedAt]?.replace(/^\[|\]?:\d+$/g, '') ?? [])
+    .filter((address) => parseIp(address))
   const port = snapshot.get('Service', 'kubernetes', 'default')?.spec?.ports?.[0]?.targetPort
   return {
-    peers: nodeAddresses(nodes).map(addressBlock),
-    ports: (port === undefined ? [443, 6443] : [port]).map((each) => ({ port: each, protocol: 'TCP' })),
+    addresses: [...new Set([...nodeAddresses(nodes), ...advertised])],
+    ports: (typeof port === 'number' ? [port] : [443, 6443]).map((each) => ({ port: each, protocol: 'TCP' })),
   }
 }
 
@@ -94,21 +99,14 @@ export function webhookServices(snapshot: Snapshot): { service: Stored<'Service'
     })
 }
 
-/** The pods that serve an entry: those that were seen to, or else those whose labels say so. */
-export function proxiesOf({ reference, name, namespace }: Card, snapshot: Snapshot): Pod[] {
+/** The pods that were seen to serve an entry. */
+export function seenProxies({ reference, name, namespace }: Card, snapshot: Snapshot): Pod[] {
   const seen = snapshot.sources.seenCalls().flatMap(({ to }) => {
     const entry = to.type === 'entry' ? to.entry : undefined
     const isIt = entry?.kind === reference?.kind && entry?.name === name && entry.namespace === namespace
     return isIt && to.type === 'entry' ? [to.proxy.workload] : []
   })
-  const pods = workloadsOf(snapshot).systemPods.filter((pod) => !isPodTerminal(pod))
-  const known =
-    seen.length > 0 ? snapshot.list('Pod').filter(({ metadata }) => seen.includes(workloadKey(metadata))) : []
-  if (known.length > 0) return known
-  if (reference?.kind === 'Ingress') return pods.filter(isIngressController)
-  const own = pods.filter((pod) => gatewayOf(pod) === name)
-  const near = own.filter(({ metadata }) => metadata.namespace === namespace)
-  return near.length > 0 ? near : own
+  return seen.length > 0 ? snapshot.list('Pod').filter(({ metadata }) => seen.includes(workloadKey(metadata))) : []
 }
 
 const identifying = /^(app\.kubernetes\.io\/(name|component)|.*gateway-name)$/

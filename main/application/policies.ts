@@ -1,56 +1,77 @@
 /** Drafts the NetworkPolicies that allow an application's drawn calls, and no others. */
-import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../api/generated/types.ts'
+import type { LabelSelector, NetworkPolicy, Pod } from '../api/generated/types.ts'
 import { isHeadless } from '../api/kinds/discovery/service-endpoints.ts'
 import { parseIp } from '../api/machinery/ip.ts'
 import { isPodTerminal } from '../api/machinery/pod.ts'
 import { workloadKey } from '../api/machinery/workloads.ts'
 import { code } from '../diagnosis/diagnosis.ts'
-import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
+import type { KindName, Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import { groupBy } from '../objects/group-by.ts'
 import { referenceTo } from '../objects/object.ts'
 import type { Application, CallPort, Card } from './application.ts'
+import { resolversOf } from './dns.ts'
 import {
   addonSelector,
   addressBlock,
   apiClients,
-  apiServerRule,
-  dnsPeers,
+  apiServerEndpoints,
   nodeAddresses,
   outsidePeer,
   podPeer,
   privateRanges,
-  proxiesOf,
+  runsCilium,
+  seenProxies,
   webhookServices,
 } from './policies-cluster.ts'
+import { clusterDnsRules, dnsServiceRule, ownDnsRules } from './policies-dns.ts'
+import { anyOf, joined, numbered, unique, type Peers, type Ports, type Rule } from './policies-rule.ts'
 import { selectorFor } from './policies-selector.ts'
+import { ingressClassOf, proxiesOf } from './proxies.ts'
 import { liveTrafficRoute } from './seen.ts'
 import { workloadsOf, type Workload } from './workloads.ts'
 
 export interface PolicyDraft {
   readonly namespaces: readonly string[]
   readonly policies: readonly NetworkPolicy[]
-  /** What a policy cannot express, or allows beyond the lines. Sentences, with code in backticks. */
+  /** That the drawn calls may not be all. Like the notes, it has code in backticks. */
+  readonly warning: string
+  /** What a policy cannot express, what it allows beyond the lines, and what the cluster's objects do not tell. */
   readonly notes: readonly string[]
 }
 
 type Direction = 'ingress' | 'egress'
-/** An empty list stands for all, as in a policy. */
-type Ports = readonly NetworkPolicyPort[]
-type Peers = readonly NetworkPolicyPeer[]
 
 /** Keeps the drafts apart from the user's own policies, and lets a later draft replace an earlier one. */
 const prefix = 'calls-'
 const aliasesMax = 4
 
-const unique = <T>(items: readonly T[]): T[] => [...new Map(items.map((each) => [JSON.stringify(each), each])).values()]
-const isOnHost = ({ templates }: Workload): boolean => templates.some(({ spec }) => spec?.hostNetwork)
+const needed: readonly KindName[] = ['NetworkPolicy', 'Node', 'RoleBinding', 'ClusterRoleBinding']
 
+const isOnHost = ({ spec }: Pod): boolean => spec?.hostNetwork === true
+/** Admission may give a pod ports and resolvers that its template lacks. */
+const shapesOf = ({ templates, pods }: Workload): Pod[] => [...templates, ...pods.filter((pod) => !isPodTerminal(pod))]
+/** An operator's resource can have pods of both sorts. */
+const isOnlyOnHost = ({ templates }: Workload): boolean => templates.length > 0 && templates.every(isOnHost)
+
+/** `seesCalls` is false where only settings give lines, as on a real cluster. */
 export function draftPolicies(
   application: Application,
   snapshot: Snapshot,
   namespaces: readonly string[],
+  seesCalls = true,
 ): PolicyDraft {
-  return new Drafter(application, snapshot, namespaces).draft()
+  return { ...new Drafter(application, snapshot, namespaces).draft(), warning: warningOf(snapshot, seesCalls) }
+}
+
+function warningOf(snapshot: Snapshot, seesCalls: boolean): string {
+  const unread = [
+    ...needed.filter((kind) => !snapshot.knows(kind)),
+    ...(snapshot.sources.scope() ? ['other namespaces'] : []),
+  ]
+  const undrawn = seesCalls
+    ? 'A call that no setting names, and that was not made lately, is not drawn and would be dropped.'
+    : 'No calls are seen here. A call that no setting names is not drawn, and would be dropped.'
+  return unread.length > 0 ? `${undrawn} Not read: ${unread.join(', ')}.` : undrawn
 }
 
 class Drafter {
@@ -61,9 +82,10 @@ class Drafter {
   readonly #workloads: ReadonlyMap<string, Workload>
   readonly #byNamespace: ReadonlyMap<string, readonly Workload[]>
   /** Of each workload that gets a policy. */
-  readonly #rules = new Map<Workload, Record<Direction, { peers: Peers; ports: Ports }[]>>()
+  readonly #rules = new Map<Workload, Record<Direction, Rule[]>>()
   readonly #selectors = new Map<Workload, LabelSelector>()
   readonly #notes = new Set<string>()
+  readonly #isCilium: boolean
 
   constructor(application: Application, snapshot: Snapshot, namespaces: readonly string[]) {
     this.#application = application
@@ -71,13 +93,16 @@ class Drafter {
     this.#namespaces = namespaces
     this.#cards = new Map(application.cards.map((card) => [card.id, card]))
     this.#workloads = workloadsOf(snapshot).byId
+    this.#isCilium = runsCilium(snapshot)
     this.#byNamespace = groupBy([...this.#workloads.values()], ({ namespace }) => [namespace])
     for (const workload of namespaces.flatMap((namespace) => this.#byNamespace.get(namespace) ?? []))
-      if (isOnHost(workload)) this.#noteHost(workload)
+      if (isOnlyOnHost(workload)) this.#noteHost(workload)
       else this.#rules.set(workload, { ingress: [], egress: [] })
   }
 
-  draft(): PolicyDraft {
+  draft(): Omit<PolicyDraft, 'warning'> {
+    const dns = clusterDnsRules(this.#snapshot)
+    if (dns.note) this.#notes.add(dns.note)
     for (const { from, to, ports, routes } of this.#application.calls) {
       // Its clients have no label to select, and are no reason to let the outside in.
       if (routes.length === 1 && routes[0] === liveTrafficRoute) continue
@@ -85,8 +110,9 @@ class Drafter {
       if (caller && server && caller.type !== 'service') this.#allowCall(caller, server, ports)
     }
     this.#allowPeers()
+    this.#allowResolvers()
     this.#allowApiServer()
-    const policies = this.#namespaces.flatMap((namespace) => this.#policiesOf(namespace))
+    const policies = this.#namespaces.flatMap((namespace) => this.#policiesOf(namespace, dns.rules))
     if (this.#snapshot.list('Pod').some(({ status }) => status?.podIPs?.some(({ ip }) => ip?.includes(':'))))
       this.#notes.add('The address ranges are for IPv4. Add those for IPv6.')
     return { namespaces: this.#namespaces, policies, notes: [...this.#notes] }
@@ -109,13 +135,25 @@ class Drafter {
       )
     // A proxy's ports differ from those of its Service, and may change with its routes.
     const ports = to.type === 'entry' ? [] : this.#portsOf(from, to, dialed)
-    if (!ports) return
-    if (caller && this.#rules.has(caller)) this.#allow(caller, 'egress', this.#peersOf(to, caller.namespace), ports)
-    if (server && this.#rules.has(server)) this.#allow(server, 'ingress', this.#peersOf(from, server.namespace), ports)
+    if (ports) this.#allowPorts(from, to, ports)
   }
 
-  #allow(workload: Workload, direction: Direction, peers: Peers, ports: Ports): void {
-    this.#rules.get(workload)?.[direction].push({ peers, ports })
+  #allowPorts(from: Card, to: Card, ports: Ports): void {
+    const [caller, server] = [this.#workloads.get(from.id), this.#workloads.get(to.id)]
+    const allow = (workload: Workload | undefined, direction: Direction, far: Card): void => {
+      if (workload && this.#rules.has(workload))
+        this.#allow(workload, direction, { peers: this.#peersOf(far, workload.namespace), ports }, server)
+    }
+    allow(caller, 'egress', to)
+    allow(server, 'ingress', from)
+  }
+
+  /** Only a pod that a selector has found gives a port's name a number, so for other peers `server` does. */
+  #allow(workload: Workload, direction: Direction, { peers, ports: given }: Rule, server?: Workload): void {
+    const hasAddresses = peers.some(({ ipBlock }) => ipBlock) || (direction === 'egress' && peers.length === 0)
+    const ports = hasAddresses ? numbered(given, server ? shapesOf(server) : []) : given
+    if (ports.length > 0 || given.length === 0) this.#rules.get(workload)?.[direction].push({ peers, ports })
+    else this.#notes.add(`${code(server?.name)} has no port named ${code(given[0]!.port)}, so calls to it get no rule.`)
   }
 
   /** A policy sees a connection after the Service has translated its port. Undefined if no port leads to a pod. */
@@ -147,8 +185,13 @@ class Drafter {
   #peersOf(card: Card, namespace: string): Peers {
     const snapshot = this.#snapshot
     const workload = this.#workloads.get(card.id)
-    if (workload && isOnHost(workload)) return this.#noteHost(workload)
-    if (workload) return [podPeer(workload.namespace, this.#selectorOf(workload), namespace)]
+    if (workload) {
+      const ofHost = workload.templates.some(isOnHost) ? [this.#hostPeers(workload)] : []
+      const ofPods = isOnlyOnHost(workload)
+        ? []
+        : [[podPeer(workload.namespace, this.#selectorOf(workload), namespace)]]
+      return anyOf([...ofPods, ...ofHost])
+    }
     if (card.type === 'entry') return this.#proxyPeers(card, namespace)
     if (card.type === 'external') {
       if (parseIp(card.name)) return [addressBlock(card.name)]
@@ -157,6 +200,8 @@ class Drafter {
       )
       return [{ ipBlock: { cidr: '0.0.0.0/0', except: privateRanges } }]
     }
+    // A node port gives such calls a node's address.
+    if (this.#isCilium) return this.#nodePeers([])
     this.#notes.add(
       'Calls from outside are allowed from every address outside the pod network, so a pod can still use a node port or a load balancer. Some network plugins give such calls an address in the pod network, which you must then allow.',
     )
@@ -164,31 +209,53 @@ class Drafter {
   }
 
   #proxyPeers(entry: Card, namespace: string): Peers {
-    const proxies = proxiesOf(entry, this.#snapshot)
+    const snapshot = this.#snapshot
+    const ingress = entry.reference?.kind === 'Ingress' && snapshot.get('Ingress', entry.name, entry.namespace)
+    const className = ingress ? ingressClassOf(ingress) : undefined
+    const seen = seenProxies(entry, snapshot)
+    // A cloud's controller, which has no pods to find, may take an Ingress without a class too.
+    const proxies = seen.length > 0 || (ingress && !className) ? seen : proxiesOf(entry.id, snapshot)
     if (proxies.length === 0) {
+      const owner = className ? `ingress class ${code(className)}` : code(entry.name)
+      const why = ingress && !className ? `Ingress ${owner} has no class` : `No proxy pods of ${owner} were found`
       this.#notes.add(
-        `No proxy of ${code(entry.name)} was found, so its rules name no peer and allow all. Narrow them once its controller runs.`,
+        `${why}, so its backends’ ports are open to all. Narrow them to its load balancer or controller. A controller in these namespaces needs egress to them.`,
       )
       return []
     }
-    return unique(
-      proxies.flatMap((pod) =>
-        pod.spec?.hostNetwork
-          ? this.#nodePeers()
-          : podPeer(pod.metadata.namespace ?? '', addonSelector(pod), namespace),
+    return anyOf(
+      proxies.map((pod) =>
+        isOnHost(pod)
+          ? this.#nodePeers(nodeAddresses(snapshot.list('Node')))
+          : [podPeer(pod.metadata.namespace ?? '', addonSelector(pod), namespace)],
       ),
     )
   }
 
-  #nodePeers(): Peers {
-    return nodeAddresses(this.#snapshot.list('Node')).map(addressBlock)
+  /** All peers, where addresses would not match or are not known. */
+  #nodePeers(addresses: readonly string[]): Peers {
+    const ipBlock = code('ipBlock')
+    if (!this.#isCilium && addresses.length > 0) {
+      this.#notes.add(
+        `Rules name nodes by today’s addresses. On Cilium an ${ipBlock} matches no node by default, and an overlay network may give a node’s calls another address. There, remove those rules’ peers.`,
+      )
+      return addresses.map(addressBlock)
+    }
+    this.#notes.add(
+      this.#isCilium
+        ? `On Cilium an ${ipBlock} matches no node by default, so rules for nodes, the API server and calls from outside name no peer, and open their ports to all.`
+        : 'The nodes’ addresses are not known, so rules for the host network name no peer, and open their ports to all.',
+    )
+    return []
   }
 
-  #noteHost({ name }: Workload): Peers {
-    this.#notes.add(
-      `${code(name)} uses the host network. No policy restricts it, and rules know it only by the addresses of today’s nodes.`,
-    )
-    return this.#nodePeers()
+  #noteHost({ name }: Workload): void {
+    this.#notes.add(`${code(name)} uses the host network, where no policy restricts it.`)
+  }
+
+  #hostPeers(workload: Workload): Peers {
+    this.#noteHost(workload)
+    return this.#nodePeers(nodeAddresses(this.#snapshot.list('Node')))
   }
 
   #selectorOf(workload: Workload): LabelSelector {
@@ -233,21 +300,45 @@ class Drafter {
       if (!hasPeers && ports.length === 0) continue
       const own = [{ podSelector: this.#selectorOf(workload) }]
       for (const direction of ['ingress', 'egress'] as const)
-        this.#allow(workload, direction, own, hasPeers ? [] : unique(ports))
+        this.#allow(workload, direction, { peers: own, ports: hasPeers ? [] : unique(ports) })
       if (hasPeers)
         this.#notes.add('The pods of a StatefulSet, or behind a headless Service, may call each other on every port.')
     }
   }
 
+  /** No line shows a DNS query. */
+  #allowResolvers(): void {
+    const snapshot = this.#snapshot
+    for (const workload of this.#workloads.values()) {
+      const pods = shapesOf(workload)
+      if (this.#rules.has(workload)) {
+        const { rules, note } = ownDnsRules(workload.name, pods)
+        for (const rule of rules) this.#allow(workload, 'egress', rule)
+        if (note) this.#notes.add(note)
+      }
+      for (const address of new Set(pods.flatMap((pod) => resolversOf(pod).nameservers))) {
+        const service = snapshot.serviceAt(address)
+        const rule = service && dnsServiceRule(service, workload.namespace, snapshot)
+        if (!rule) continue
+        const servers = workloadsOf(snapshot).behind.get(service) ?? []
+        // The Service may select pods that have no card.
+        if (servers.length === 0) this.#allow(workload, 'egress', rule)
+        const [from, ports] = [this.#cards.get(workload.id), rule.ports]
+        for (const to of servers.flatMap(({ id }) => this.#cards.get(id) ?? []))
+          if (from) this.#allowPorts(from, to, ports)
+      }
+    }
+  }
+
   #allowApiServer(): void {
     const snapshot = this.#snapshot
-    const { peers, ports } = apiServerRule(snapshot)
     const clients = apiClients([...this.#rules.keys()], snapshot)
-    for (const client of clients) this.#allow(client, 'egress', peers, ports)
     if (clients.length > 0) {
-      const where =
-        peers.length > 0 ? 'at its present addresses' : 'whose address is not known, so its port is open to all'
-      this.#notes.add(`${clients.map(({ name }) => code(name)).join(', ')} may call the API server, ${where}.`)
+      const { addresses, ports } = apiServerEndpoints(snapshot)
+      const where = addresses.length > 0 ? '' : ', whose address is not known, so its port is open to all'
+      this.#notes.add(`${clients.map(({ name }) => code(name)).join(', ')} may call the API server${where}.`)
+      const peers = addresses.length > 0 ? this.#nodePeers(addresses) : []
+      for (const client of clients) this.#allow(client, 'egress', { peers, ports })
     }
     const apiServer = { ...this.#application.cards[0]!, name: 'kube-apiserver', type: 'outside' } as const
     for (const { service, port } of webhookServices(snapshot))
@@ -255,14 +346,14 @@ class Drafter {
         const card = this.#rules.has(workload) && this.#cards.get(workload.id)
         const own = card && this.#portsOf(apiServer, card, [{ service: referenceTo(service), port, protocol: 'TCP' }])
         if (!own) continue
-        this.#allow(workload, 'ingress', [], own)
+        this.#allow(workload, 'ingress', { peers: [], ports: own })
         this.#notes.add(
           `${code(workload.name)} serves an admission webhook. A policy cannot name the API server, so that port is open to all.`,
         )
       }
   }
 
-  #policiesOf(namespace: string): NetworkPolicy[] {
+  #policiesOf(namespace: string, dns: readonly Rule[]): NetworkPolicy[] {
     const taken = new Set<string>()
     const policy = (wanted: string, spec: NonNullable<NetworkPolicy['spec']>): NetworkPolicy => {
       const stem = `${prefix}${wanted
@@ -275,16 +366,9 @@ class Drafter {
       return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace }, spec }
     }
     const both = ['Ingress', 'Egress']
-    const dns = dnsPeers(this.#snapshot)
-    if (dns.length === 0)
-      this.#notes.add('The pods that answer DNS are not known, so port 53 is open to every address.')
-    const dnsRule = {
-      ...(dns.length > 0 && { to: dns }),
-      ports: ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol })),
-    }
     const [deny, ...allowing] = [
       policy('default-deny', { podSelector: {}, policyTypes: both }),
-      policy('dns', { podSelector: {}, policyTypes: ['Egress'], egress: [dnsRule] }),
+      policy('dns', { podSelector: {}, policyTypes: ['Egress'], egress: joined(dns, 'to') }),
     ]
     for (const workload of this.#byNamespace.get(namespace)?.toSorted((a, b) => (a.id < b.id ? -1 : 1)) ?? []) {
       const { ingress = [], egress = [] } = this.#rules.get(workload) ?? {}
@@ -307,12 +391,4 @@ class Drafter {
     // Those that isolate every pod come last, after the rules that allow its calls.
     return [...allowing.slice(1), allowing[0]!, deny]
   }
-}
-
-/** One rule for all peers with the same ports. */
-function joined(rules: readonly { peers: Peers; ports: Ports }[], field: 'from' | 'to'): object[] {
-  return [...groupBy(rules, ({ ports }) => [JSON.stringify(ports)]).values()].map((alike) => ({
-    ...(alike.every(({ peers }) => peers.length > 0) && { [field]: unique(alike.flatMap(({ peers }) => peers)) }),
-    ...(alike[0]!.ports.length > 0 && { ports: alike[0]!.ports }),
-  }))
 }

@@ -62,7 +62,7 @@ export function explainPolicy(
   if (!miss || !origin) return undefined
 
   const named = service?.metadata.name === 'kubernetes' ? 'the API server' : code(address)
-  const onPort = `${number === 53 ? 'the DNS port' : 'port'} ${code(`${number}/${protocol.toUpperCase()}`)}`
+  const onPort = `${[number, dialed.port].includes(53) ? 'the DNS port' : 'port'} ${code(`${number}/${protocol.toUpperCase()}`)}`
   const callee = `${server ? nameOf(server, snapshot) : named} on ${onPort}`
   const policies = snapshot.list('NetworkPolicy', origin.metadata.namespace)
   const common = {

@@ -3,8 +3,9 @@ import { computed } from 'vue'
 import { stringify } from 'yaml'
 import type { Application } from '../../../main/application/application.ts'
 import { policyEffect, seenCut, type Paths } from '../../../main/application/policies-effect.ts'
+import { draftComments } from '../../../main/application/policies-comments.ts'
 import { draftPolicies, type PolicyDraft } from '../../../main/application/policies.ts'
-import type { KindName, Snapshot } from '../../../main/diagnosis/snapshot.ts'
+import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
 import { keyOf } from '../../../main/objects/object.ts'
 import { counted } from '../../../main/wording/number.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
@@ -34,15 +35,13 @@ const chosen = computed({
 /** It keeps its identity while only the rates change, since its effect costs a look at every pair. */
 const draft = computed<PolicyDraft>((before) => {
   const namespaces = offered.value.filter((name) => !props.namespace || name === props.namespace)
-  const next = draftPolicies(props.application, props.snapshot, namespaces)
+  const next = draftPolicies(props.application, props.snapshot, namespaces, isAvailable('observe.calls'))
   return before && JSON.stringify(before) === JSON.stringify(next) ? before : next
 })
 const paths = computed(() => policyEffect(draft.value, props.snapshot))
 const cut = computed(() => seenCut(draft.value, props.snapshot))
 const only = computed(() => (draft.value.namespaces.length === 1 ? draft.value.namespaces[0] : undefined))
 const fitsEditor = computed(() => draft.value.policies.length <= objectsMax)
-const needed: readonly KindName[] = ['NetworkPolicy', 'Node', 'RoleBinding', 'ClusterRoleBinding']
-const unread = computed(() => needed.filter((kind) => !props.snapshot.knows(kind)))
 
 const countOf = (list: readonly Paths[]): string =>
   counted(
@@ -51,6 +50,7 @@ const countOf = (list: readonly Paths[]): string =>
   )
 /** Unsorted, so that each policy begins with its pods. kubectl reads YAML 1.1, where a label value `on` needs quotes. */
 const yaml = (): string =>
+  draftComments(draft.value) +
   draft.value.policies
     .map((policy) => stringify(policy, { version: '1.1', aliasDuplicateObjects: false }))
     .join('---\n')
@@ -92,18 +92,13 @@ async function save(): Promise<void> {
         <p v-if="mayWrite() && !fitsEditor" class="second">
           The editor takes {{ objectsMax }} objects. Choose one namespace, or save the file and apply it with kubectl.
         </p>
-        <p class="second">
-          {{
-            isAvailable('observe.calls')
-              ? 'A call that no setting names, and that was not made lately, is not drawn and would be dropped.'
-              : 'No calls are seen here. A call that no setting names is not drawn, and would be dropped.'
-          }}
-          <template v-if="unread.length">Not read: {{ unread.join(', ') }}.</template>
-        </p>
+        <p class="second">{{ draft.warning }}</p>
         <template v-if="cut.length">
           <h3 class="trouble">In use, and would be cut</h3>
           <PathTable :paths="cut" :namespace="only" />
         </template>
+        <h3>Limits of this draft</h3>
+        <p v-for="note in draft.notes" :key="note"><CauseText :text="note" /></p>
         <template v-if="paths.opened.length">
           <h3>Would open {{ countOf(paths.opened) }}</h3>
           <p class="second">Existing policies drop these calls now.</p>
@@ -127,10 +122,6 @@ async function save(): Promise<void> {
         <template v-if="paths.replaced.length">
           <h3>Would replace</h3>
           <p class="row"><ObjectLink v-for="each in paths.replaced" :key="keyOf(each)" :reference="each" /></p>
-        </template>
-        <template v-if="draft.notes.length">
-          <h3>Limits of this draft</h3>
-          <p v-for="note in draft.notes" :key="note"><CauseText :text="note" /></p>
         </template>
       </DiagnosisGate>
     </div>
