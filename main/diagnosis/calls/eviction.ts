@@ -6,6 +6,7 @@ import { causedBy, code, evidence, kubectl, type RuleResult } from '../diagnosis
 import { fieldOf, workloadOf } from '../suspects.ts'
 import { podNamed, type Call } from './call.ts'
 import { present } from '../present.ts'
+import { twoBudgets } from '../rules/budgets.ts'
 import { titleOf } from '../wording.ts'
 
 export function explainEviction({ failure, snapshot, context }: Call<EvictionFailure>): RuleResult {
@@ -19,15 +20,7 @@ export function explainEviction({ failure, snapshot, context }: Call<EvictionFai
   ).filter((budget) => selects(budget, pod))
   const [budget, second] = budgets as (ApiObject & PodDisruptionBudget)[]
   if (!budget) return undefined
-  const common = { origin: budget, code: 'disruption-budget' as const, reason: 'Eviction refused', warning: true }
-  if (second)
-    return {
-      ...common,
-      cause: `${titleOf(budget)} and ${code(second.metadata.name)} both select pod ${code(name)}, and a pod with two budgets cannot be evicted.`,
-      suspects: [fieldOf(budget, 'spec.selector'), fieldOf(second, 'spec.selector')],
-      evidence: [],
-      next: kubectl('edit', budget, 'Let only one of them select the pod'),
-    }
+  if (second) return { ...twoBudgets([budget, second], pod), origin: budget }
   const { disruptionsAllowed = 0, expectedPods = 0, desiredHealthy = 0, currentHealthy = 0 } = budget.status ?? {}
   if (disruptionsAllowed > 0) return undefined
   // Otherwise the drain waits for a replacement, as it should.
@@ -41,7 +34,10 @@ export function explainEviction({ failure, snapshot, context }: Call<EvictionFai
   const workload = workloadOf(pod, snapshot)
   const replicas = fieldOf(workload, 'spec.replicas')
   return {
-    ...common,
+    origin: budget,
+    code: 'disruption-budget',
+    reason: 'Eviction refused',
+    warning: true,
     cause: `${titleOf(budget)} needs ${desiredHealthy} of its ${expectedPods} pods to stay, so pod ${code(name)} can never be evicted.`,
     suspects: present(
       fieldOf(budget, ['spec', field]),

@@ -35,7 +35,7 @@ function isImmutable(object: ApiObject, field: string): boolean {
   if (isKind(object, 'ConfigMap') || isKind(object, 'Secret')) return object.immutable === true
   if (object.kind === 'Pod') return !mutableInPod.test(field)
   if (object.kind.endsWith('RoleBinding')) return /^(roleRef|metadata\.namespace)/.test(field)
-  if (object.kind === 'StatefulSet') return /^spec\.(volumeClaimTemplates|serviceName)/.test(field)
+  if (object.kind === 'StatefulSet') return /^(metadata\.name$|spec\.(volumeClaimTemplates|serviceName))/.test(field)
   if (object.kind === 'PersistentVolume') return /^spec\.(nodeAffinity|volumeMode)/.test(field)
   return ['Job', 'PersistentVolumeClaim', 'RuntimeClass', 'StorageClass'].includes(object.kind)
 }

@@ -4,6 +4,7 @@ import type { Failures, LimitViolation } from '../../../preload/contract/object-
 import type { PodSpec } from '../../api/generated/types.ts'
 import { jsonEqual } from '../../api/machinery/equality.ts'
 import { nearestName } from '../../api/machinery/nearest-name.ts'
+import { revisionHashLabel } from '../../api/workloads/pod-template.ts'
 import { fieldAt, leavesOf, parsePath, type FieldPath } from '../../objects/field-path.ts'
 import { referenceTo, type ApiObject } from '../../objects/object.ts'
 import { buildCommand } from '../../wording/build-command.ts'
@@ -166,7 +167,7 @@ function adviceFor(refusal: Refusal, refused: Refused): Advice {
     case 'missing-object':
       return missingObject(refused, refusal.kind, refusal.name)
     case 'invalid':
-      return invalidField(refused, refusal.field)
+      return generatedField(refused, refusal.field) ?? invalidField(refused, refusal.field)
     case 'policy':
     case 'webhook-denied':
       return denied(refused, refusal)
@@ -375,6 +376,24 @@ function aboveDefaultLimit(refused: Refused, requests: FieldPath): Advice | unde
         return edit(refused, why, 'Set a limit, or lower the request', suspect, farEnd)
       }
   return undefined
+}
+
+/** A label's value has at most 63 characters, and the controller appends a dash and a hash of up to 10. */
+const setNameMax = 52
+
+/** A StatefulSet's controller writes these fields of a pod, so the template is not at fault. */
+function generatedField(refused: Refused, field: string): Advice | undefined {
+  const { owner, isClaim } = refused
+  if (!isKind(owner, 'StatefulSet') || isClaim) return undefined
+  if (field === 'spec.subdomain') {
+    const suspect = fieldOf(owner, 'spec.serviceName')
+    const why = `because their subdomain is the StatefulSet's serviceName, and ${code(suspect.value)} is no DNS label.`
+    return edit(refused, why, 'Correct the serviceName', suspect)
+  }
+  const { length } = owner.metadata.name
+  if (length <= setNameMax || !['metadata.labels', 'spec.hostname'].includes(field)) return undefined
+  const why = `because the StatefulSet's name has ${length} characters. Their ${code(revisionHashLabel)} label adds a hash to it, and may have at most 63.`
+  return edit(refused, why, `Shorten the name to ${setNameMax} characters`, fieldOf(owner, 'metadata.name'))
 }
 
 function invalidField(refused: Refused, field: string): Advice {

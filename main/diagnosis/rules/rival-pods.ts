@@ -1,11 +1,13 @@
 /** A pod that fits on no node because the pods of another workload are there. */
 import type { Suspect } from '../../../preload/contract/finding.ts'
+import type { PodAffinityTerm } from '../../api/generated/types.ts'
 import { matchesSelector, selectorOf } from '../../api/machinery/labels.ts'
 import { isPodTerminal } from '../../api/machinery/pod.ts'
 import { podRequests } from '../../api/machinery/pod-resources.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { referenceTo } from '../../objects/object.ts'
 import { code, eventEvidence, type Evidence } from '../diagnosis.ts'
+import { nodeChoice } from '../judges/pending.ts'
 import { containersOf } from '../pod-settings.ts'
 import { present } from '../present.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -17,6 +19,7 @@ import type { Obstacle } from './node-choice.ts'
 import { hostPortField, largestField } from './pod-resources.ts'
 
 type Pod = Stored<'Pod'>
+type Node = Stored<'Node'>
 type Event = Stored<'Event'>
 
 export interface Rivalry extends Obstacle {
@@ -114,14 +117,24 @@ function between(
   return { isConflict: true, why, suspects, next: fixStep(suspects[0]!, fix, isRivalNewer ? rival : pod, snapshot) }
 }
 
-/** The finding is about the node that is nearest to fitting, if that is known. */
-const isOn = ({ spec }: Pod, node: string | undefined): boolean => node === undefined || spec?.nodeName === node
+const nodesWith = indexBy<Node>(({ metadata }) => [
+  metadata.name,
+  ...Object.entries(metadata.labels ?? {}).map((label) => label.join('=')),
+])
+
+/** The node that is nearest to fitting, if that is known, or else those that the pod may use. */
+function nodesAtIssue(pod: Pod, node: string | undefined, snapshot: Snapshot): readonly Node[] {
+  return node === undefined ? nodeChoice(pod, snapshot.list('Node')).open : present(snapshot.get('Node', node))
+}
 
 export function hostPortTaken(pod: Pod, node: string | undefined, snapshot: Snapshot): Rivalry | undefined {
   const own = workloadOf(pod, snapshot)
+  const nodes = nodesAtIssue(pod, node, snapshot)
+  const isInTheWay = ({ spec }: Pod): boolean =>
+    nodes.length > 0 ? nodesWith(nodes, spec?.nodeName ?? '').length > 0 : node === undefined || spec?.nodeName === node
   for (const port of hostPortsOf(pod)) {
     const rival = podsWith(snapshot.list('Pod'), port).find(
-      (each) => isOn(each, node) && workloadOf(each, snapshot) !== own,
+      (each) => isInTheWay(each) && workloadOf(each, snapshot) !== own,
     )
     if (!rival) continue
     const field = (each: Pod): Suspect => podField(each, hostPortField(each.spec, Number.parseInt(port)), snapshot)
@@ -131,26 +144,37 @@ export function hostPortTaken(pod: Pod, node: string | undefined, snapshot: Snap
   return undefined
 }
 
+function repels(
+  { labelSelector, namespaces, namespaceSelector }: PodAffinityTerm,
+  rival: Pod,
+  pod: Pod,
+  snapshot: Snapshot,
+): boolean {
+  const { namespace = '', labels } = pod.metadata
+  const listed = namespaces?.length || namespaceSelector ? (namespaces ?? []) : [rival.metadata.namespace]
+  const ofNamespace = snapshot.get('Namespace', namespace)?.metadata.labels ?? {
+    'kubernetes.io/metadata.name': namespace,
+  }
+  const isCovered =
+    listed.includes(namespace) || (!!namespaceSelector && matchesSelector(selectorOf(namespaceSelector), ofNamespace))
+  return isCovered && !!labelSelector && matchesSelector(selectorOf(labelSelector), labels)
+}
+
 export function repelledBy(pod: Pod, node: string | undefined, snapshot: Snapshot): Rivalry | undefined {
   const own = workloadOf(pod, snapshot)
-  const { namespace = '', labels } = pod.metadata
-  const domainOf = (name: string, key: string): string | undefined => snapshot.get('Node', name)?.metadata.labels?.[key]
+  const nodes = nodesAtIssue(pod, node, snapshot)
   for (const rival of podsWith(snapshot.list('Pod'), 'anti-affinity')) {
-    const home = rival.spec?.nodeName ?? ''
-    const barred = node ?? home
-    const term = antiAffinityOf(rival).find(
-      ({ labelSelector, namespaces, namespaceSelector, topologyKey }) =>
-        labelSelector &&
-        domainOf(home, topologyKey) !== undefined &&
-        domainOf(home, topologyKey) === domainOf(barred, topologyKey) &&
-        (namespaceSelector || (namespaces?.length ? namespaces : [rival.metadata.namespace]).includes(namespace)) &&
-        matchesSelector(selectorOf(labelSelector), labels),
-    )
+    const home = snapshot.get('Node', rival.spec?.nodeName ?? '')?.metadata.labels ?? {}
+    const barredBy = ({ topologyKey }: PodAffinityTerm): string | undefined =>
+      Object.hasOwn(home, topologyKey)
+        ? nodesWith(nodes, `${topologyKey}=${home[topologyKey]}`)[0]?.metadata.name
+        : undefined
+    const term = antiAffinityOf(rival).find((each) => barredBy(each) && repels(each, rival, pod, snapshot))
     if (!term || workloadOf(rival, snapshot) === own) continue
     const key = Object.keys(term.labelSelector?.matchLabels ?? {})[0] ?? term.labelSelector?.matchExpressions?.[0]?.key
     const label = podField(pod, ['metadata', 'labels', ...present(key)], snapshot)
     const rule = withoutValue(podField(rival, 'spec.affinity.podAntiAffinity', snapshot))
-    const why = `the anti-affinity of ${titleOf(workloadOf(rival, snapshot))} keeps it from node ${code(barred)}`
+    const why = `the anti-affinity of ${titleOf(workloadOf(rival, snapshot))} keeps it from node ${code(barredBy(term))}`
     return between(pod, label, rival, rule, why, 'Make the anti-affinity and the label miss each other', snapshot)
   }
   return undefined

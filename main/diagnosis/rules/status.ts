@@ -22,6 +22,7 @@ import { backendCause, backendParts, brokenReference, serviceAt } from './backen
 import { lastErrorText } from './last-error.ts'
 import { backendErrorIn, innermostError } from './failure-messages.ts'
 import { isPodActive } from '../../api/machinery/pod.ts'
+import { overlappingBudget } from './budgets.ts'
 
 /** A new object is expected to be unready for this long. */
 export const startSeconds = 10
@@ -104,7 +105,8 @@ export function diagnoseAutoscaler(autoscaler: ApiObject, context: Context): Rul
 }
 
 export function diagnoseBudget(budget: ApiObject, context: Context): RuleResult {
-  if (healthOf(budget, 0).mark !== 'failed') return undefined
+  const overlap = overlappingBudget(budget, context.snapshot)
+  if (overlap || healthOf(budget, 0).mark !== 'failed') return overlap
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status as Record<string, number | undefined>
   const pods = context.snapshot.list('Pod', budget.metadata.namespace).filter((pod) => selects(budget, pod))
   const shortfall = `needs ${desiredHealthy} healthy pods and has ${currentHealthy}`
