@@ -66,9 +66,26 @@ export function kubeProxy(options: KubeProxyOptions): (process: Process) => Prog
       for (const event of replaced) process.kernel.trace.emit(span.id, event)
       process.endSpan(span)
       process.changed('rules')
+      if (options.mode === 'ipvs') noteCapturedNodes(process, replaced)
     }
     return {}
   }
+}
+
+/** The real proxy binds each external IP to `kube-ipvs0`, so that packets for a node with that address stay local. */
+function noteCapturedNodes(process: Process, replaced: readonly RulesReplaced[]): void {
+  const { stack } = process
+  const isOtherNode = (address: string): boolean => {
+    const owner = stack.network.routableAt(address)
+    return !!owner && !owner.parent && owner.machine !== stack.machine && owner.addresses.includes(address)
+  }
+  for (const { service, after } of replaced)
+    if (after.some(({ externalIps }) => externalIps.some(isOtherNode)))
+      process.notSimulated(
+        "the outage that a node's address in externalIPs causes in IPVS mode",
+        'the node stays reachable, but on a real cluster the other nodes could no longer reach it',
+        { place: `Service ${service}`, manual: 'differences.md#network' },
+      )
 }
 
 /**
