@@ -1,5 +1,6 @@
 import { accessSync, constants, readdirSync } from 'node:fs'
 import { delimiter, join, parse } from 'node:path'
+import { constants as osConstants } from 'node:os'
 import spawn from 'cross-spawn'
 import { hasProgramExtension } from '../host-programs.node.ts'
 import { CliError } from '../common/cli-error.ts'
@@ -74,7 +75,7 @@ export async function runPlugin(
     return new Promise((resolve, reject) => {
       const child = spawn(plugin.path, words.slice(count), { stdio: 'inherit', env: environment as NodeJS.ProcessEnv })
       child.once('error', (error) => reject(new CliError(error.message)))
-      child.once('close', (code) => resolve(code ?? 1))
+      child.once('close', (code, signal) => resolve(code ?? 128 + osConstants.signals[signal!]))
     })
   }
   return undefined

@@ -31,7 +31,7 @@ export async function openHostPty(
   })
   const controls = process.platform === 'win32' ? windowsControls(pty) : unixControls(pty)
   pty.onData((data) => listener.onData(data))
-  pty.onExit(({ exitCode }) => listener.onExit(exitCode))
+  pty.onExit(({ exitCode, signal }) => listener.onExit(signal ? 128 + signal : exitCode))
   const exitsOn = (signal?: string): Promise<boolean> =>
     new Promise((resolve) => {
       const timer = setTimeout(resolve, hangUpGraceMs, false)

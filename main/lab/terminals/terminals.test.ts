@@ -110,3 +110,15 @@ test.runIf(process.platform === 'linux').each(['/bin/bash', '/bin/zsh'].filter(e
     await expect.poll(() => readdirSync(`/proc/${hostPid}/fd`), { timeout: 20_000 }).toEqual(['0', '1', '2'])
   },
 )
+
+test('a shell that a signal ends exits with 128 plus its number', async () => {
+  const { id } = await openBash(terminals, 'kill -KILL $$')
+  const exit = await new Promise((resolve) =>
+    terminals.listen(
+      id,
+      (event) => event.type === 'exit' && resolve(event),
+      () => {},
+    ),
+  )
+  expect(exit).toMatchObject({ exitCode: 137 })
+})
