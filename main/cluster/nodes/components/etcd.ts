@@ -25,9 +25,9 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
   const dataFiles = etcdDataFiles(machine)
   let previous: EtcdView | undefined
 
-  const openData = (context: ProcessContext, path: string): OpenDataDirectory => {
+  const openData = (context: ProcessContext, path: string, owner?: 'workload'): OpenDataDirectory => {
     try {
-      return dataFiles.open(context.files, path)
+      return dataFiles.open(context.files, path, owner)
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       throw new Error(`cannot access data directory: ${error.path}: ${error.message}`, { cause: error })
@@ -77,7 +77,10 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
       'etcd',
       async (context) => {
         // The cluster's etcd uses the host network. Any other etcd belongs to a user's pod.
-        if (context.stack !== machine.stack) return podProgram(machine, 'etcd', podEtcd)(context)
+        if (context.stack !== machine.stack) {
+          const open = (path: string): OpenDataDirectory => openData(context, path, 'workload')
+          return podProgram(machine, 'etcd', (process) => podEtcd(process, context, open))(context)
+        }
         await joinOnFirstBoot(node, context)
         return controlPlaneProgram(node, 'etcd', start)(context)
       },

@@ -60,7 +60,7 @@ class EtcdDataFiles {
   }
 
   /** Prepares `path`, as a container sees it, for etcd. Throws FileError when it cannot be used. */
-  open(files: FileSystem, path: string): OpenDataDirectory {
+  open(files: FileSystem, path: string, owner: 'cluster' | 'workload' = 'cluster'): OpenDataDirectory {
     const { disk } = this.#machine
     this.reconcile()
     for (const kind of ['snap', 'wal']) files.makeDirectory(`${path}/member/${kind}`, { parents: true, mode: 0o700 })
@@ -80,7 +80,7 @@ class EtcdDataFiles {
         this.#import(target, files.read(`${path}/member/${kind}/${name}`).slice(), member)
       }
     }
-    if (dataDir !== defaultDataDir && disk.list(`${dataDir}/member/`).length === 0)
+    if (owner === 'cluster' && dataDir !== defaultDataDir && disk.list(`${dataDir}/member/`).length === 0)
       this.#adoptLegacyData(dataDir, member)
     // The manifest that names this directory must be as durable as what etcd writes there.
     if (dataDir !== defaultDataDir) runtimeState(this.#machine).kept.save()
