@@ -62,6 +62,8 @@ export interface ThreadOptions {
   readonly speed: number
   /** Certificates and keys, kept with the lab so that a kubeconfig stays valid over restarts. */
   readonly pki?: Pki
+  /** Set to 1 once the thread has stopped, for a host that cannot wait for a message. */
+  readonly stoppedFlag: Int32Array
   /** The wall time at which the user started the lab, to measure start-up time. */
   readonly launchedAt: number
 }
@@ -74,7 +76,8 @@ export type ToThread =
   | { readonly type: 'frame'; readonly frame: WindowFrame }
   | DownloadReply
   | { readonly type: 'download-granted'; readonly origin: string }
-  | { readonly type: 'stop' }
+  /** `containersLimitMs` is the real time that a stored lab's containers get. */
+  | { readonly type: 'stop'; readonly containersLimitMs: number }
 
 /** Only a trailing replay gets this. */
 export type ToReplay = { readonly type: 'replay-to' } & ReplayTarget
@@ -87,6 +90,8 @@ export type FromThread =
       readonly port: number
       readonly kubeconfig: string
       readonly pki: Pki
+      /** The lab has run before. */
+      readonly isRestart: boolean
       readonly console: { readonly url: string; readonly token: string }
     }
   /** etcd's endpoint for etcdctl is open. */

@@ -10,11 +10,12 @@ import { httpsTransport } from '../control-plane/apiserver/outbound/https.node.t
 import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
 import { Cluster } from '../cluster/cluster.ts'
-import { openConsole, type Console } from '../console/console.node.ts'
+import { shutdownGraceMs } from '../cluster/shutdown.ts'
+import { openConsole } from '../console/console.node.ts'
 import { withConsoleServices } from '../console/console-services.ts'
 import { publishPort } from './listeners/port-forwarder.node.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
-import { openPortForwarders, type PortForwarders } from './listeners/port-forwarders.node.ts'
+import { openPortForwarders } from './listeners/port-forwarders.node.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import { hasExplicitSeed } from '../cluster/spec/seed.ts'
 import { openApiListener, type ApiListener } from './listeners/api-listener.node.ts'
@@ -200,7 +201,9 @@ async function run(): Promise<void> {
       etcdEndpoints?.close()
       downloads.close()
       recording.close()
-      void stop(cluster, apiListener, console, forwarders).finally(() => outside.close())
+      void Promise.all([apiListener.close(), console.close(), forwarders.close()])
+        .then(() => stop(cluster, message.containersLimitMs, options.stoppedFlag))
+        .finally(() => outside.close())
     }
   }
   recording.goLive()
@@ -217,6 +220,7 @@ async function run(): Promise<void> {
     port: apiListener.port,
     kubeconfig: apiListener.kubeconfig,
     pki,
+    isRestart: entropy?.isRestart ?? false,
     console: { url: console.url, token: console.token },
   })
   port.on('message', receive).off('message', keep)
@@ -277,16 +281,18 @@ function startClock({ pacer, kernel }: Cluster, options: ThreadOptions): void {
   if (options.speed === 1 && leadMs <= slewMaxMs) pacer.slew(leadMs)
 }
 
-async function stop(
-  cluster: Cluster,
-  apiListener: ApiListener,
-  console: Console,
-  forwarders: PortForwarders,
-): Promise<void> {
-  await Promise.all([apiListener.close(), console.close(), forwarders.close()])
-  await cluster.stop()
+async function stop(cluster: Cluster, containersLimitMs: number, stoppedFlag: Int32Array): Promise<void> {
+  // An ephemeral lab keeps nothing that its containers could save.
+  if (!stored) await cluster.stop()
+  else {
+    clock?.reserve(cluster.kernel.now() + shutdownGraceMs, 0)
+    if (!(await cluster.shutDown(containersLimitMs)))
+      warn('some containers did not stop in time; data that they held only in memory is lost')
+  }
   clock?.save(cluster.kernel.now())
   await stored?.close()
+  Atomics.store(stoppedFlag, 0, 1)
+  Atomics.notify(stoppedFlag, 0)
   post({ type: 'stopped' })
   port.close()
 }

@@ -39,6 +39,7 @@ import { preJoinTemplates } from './pre-join/templates.ts'
 import { missingManager } from './startup/managers.ts'
 import { clusterVersion } from './startup/cluster-version.ts'
 import { uidRepairListener } from './startup/uid-repair.ts'
+import { stopWorkloads } from './shutdown.ts'
 import { StoredNotes } from './stored-notes.ts'
 
 /** How long a reopened lab's pods take to start again. */
@@ -51,6 +52,7 @@ export type Fault =
   | { readonly type: 'kill' | 'freeze' | 'thaw'; readonly processId: string }
   | CloudFault
 
+const faultSignals = { kill: 'KILL', freeze: 'STOP', thaw: 'CONT' } as const
 /** The TTL of the bootstrap token that `kubeadm init` creates. */
 const tokenLifeMs = 24 * 3_600_000
 /** The time that a reopened lab of empty machines gives the user's units. Nothing says which of them should work. */
@@ -472,16 +474,29 @@ export class Cluster {
     return [...nodes, diskArray(this.kernel).save(), this.cloud?.save() ?? true].every(Boolean)
   }
 
-  /** Stops every process gracefully, etcd last, so that acknowledged writes are on disk. */
+  /** Like `stop`, but containers can first save their data. Resolves with false if `wallLimitMs` cut that short. */
+  async shutDown(wallLimitMs?: number): Promise<boolean> {
+    this.#stopPacing()
+    this.kernel.schedule(0, () => this.load.stopAll(), 0)
+    const isComplete = await stopWorkloads(this, wallLimitMs)
+    await this.stop()
+    return isComplete
+  }
+
+  /** Saves the files and flushes etcd. Containers get no signal. */
   async stop(): Promise<void> {
-    this.pacer.pause()
-    this.pacer.stop()
-    this.observer.close()
+    this.#stopPacing()
     this.saveFiles()
     const etcd = [...this.machines.values()]
       .map((machine) => machine.process('etcd'))
       .filter((process) => process !== undefined)
     await this.kernel.settle(Promise.all(etcd.map((process) => process.stop())), 10_000).catch(() => {})
+  }
+
+  #stopPacing(): void {
+    this.pacer.pause()
+    this.pacer.stop()
+    this.observer.close()
   }
 
   #timeChanged(): void {
@@ -521,8 +536,8 @@ export class Cluster {
         const name = fault.processId.slice(0, at)
         if (!on.process(name))
           throw new BridgeError({ code: 'not-found', message: `no process ${fault.processId} is running` })
-        if (fault.type !== 'kill') return () => on.process(name)?.signal(fault.type === 'freeze' ? 'STOP' : 'CONT')
-        return () => on.process(name)?.crash()
+        const signal = faultSignals[fault.type]
+        return () => on.process(name)?.signal(signal)
       }
       case 'terminateInstance':
       case 'cloudTrouble': {

@@ -83,7 +83,7 @@ export async function withRestartableCluster<T>(
     for (let start = 2; ; start++) {
       const onBooted = await cluster.kernel.settle(Promise.race([request, done.then(() => undefined)]), limitMs)
       if (!onBooted) return await done
-      await cluster.stop()
+      await cluster.shutDown()
       disks = disks.copy()
       powerOff(cluster)
       const randomness = { entropy: entropyOf(`start ${start}`), isRestart: true }

@@ -1,6 +1,7 @@
 import { app, dialog, type BrowserWindow } from 'electron'
 import { once } from 'node:events'
 import { endProgramsText } from '../../preload/contract/terminal.ts'
+import { Lab } from '../lab/lifecycle/lab.ts'
 import type { OpenLab } from '../lab/open-lab.ts'
 import { releaseAllLocks } from '../lab/store/lock.ts'
 import type { LogFile } from './log-file.ts'
@@ -8,6 +9,8 @@ import { announceClosing } from './single-instance.ts'
 
 /** A page that hangs never finishes closing. */
 const pageCloseMsMax = 3_000
+/** After five seconds, Windows takes the app for hung. */
+const sessionEndMsMax = 4_000
 
 /** Holds every quit until the user has agreed to end their programs, the lab is on disk and its terminals have exited. */
 export class Quitting {
@@ -43,6 +46,7 @@ export class Quitting {
     window.on('query-session-end', () => this.#close())
     window.on('session-end', () => {
       this.#log.write('Windows ended the session before the lab had stopped')
+      Lab.stopAllSync(sessionEndMsMax)
       releaseAllLocks()
     })
     // Nobody is there to answer a signal. Electron has replaced the handlers from before `ready` with a plain quit.

@@ -237,6 +237,14 @@ export class Kernel {
     this.#budget = 0
   }
 
+  /** Like `interrupt`, and resolves when the run has ended. Its failure goes to the caller that started it. */
+  async halt(): Promise<void> {
+    while (this.#running) {
+      this.interrupt()
+      await this.#running.promise.catch(() => {})
+    }
+  }
+
   /** Runs for `durationMs` of virtual time. */
   runFor(durationMs: number): Promise<void> {
     return this.runUntil(this.#now + durationMs)

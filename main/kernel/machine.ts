@@ -195,6 +195,9 @@ class ProcessScope extends Scope {
   }
 }
 
+/** The signals that a component has no handler for. */
+type ProcessSignal = 'KILL' | 'STOP' | 'CONT'
+
 export class RunningProcess implements Process {
   readonly machine: Machine
   readonly kernel: Kernel
@@ -211,7 +214,7 @@ export class RunningProcess implements Process {
   usage: ProcessUsage | undefined
   program: Program | undefined
   /** The container's or login's process that runs it, and gets its signals. */
-  wrapper: { kill(signal: 'STOP' | 'CONT'): void; readonly stdout: { write(text: string): unknown } } | undefined
+  wrapper: { kill(signal: ProcessSignal): void; readonly stdout: { write(text: string): unknown } } | undefined
   readonly #views = new Map<keyof ProcessTopics, () => unknown>()
   #shownNotes: ShownLines | undefined
 
@@ -273,8 +276,9 @@ export class RunningProcess implements Process {
     return this.#views.get(topic)?.() as ProcessTopics[T] | undefined
   }
 
-  signal(signal: 'STOP' | 'CONT'): void {
+  signal(signal: ProcessSignal): void {
     if (this.wrapper) this.wrapper.kill(signal)
+    else if (signal === 'KILL') this.crash()
     else if (signal === 'STOP') this.scope.freeze(this.kernel)
     else this.scope.thaw()
   }

@@ -211,6 +211,7 @@ export class Pacer {
   /** Stops pacing permanently. */
   stop(): void {
     this.#stopped = true
+    this.#steps = 0
     this.#cancelWait?.()
   }
 

@@ -148,6 +148,11 @@ export class LiveTraffic {
     return findEntries(this.#cluster.kernel, this.objects)
   }
 
+  /** For a lab that stops. Call inside an event. */
+  stopAll(): void {
+    for (const run of this.#runs.values()) if (run.stoppedAt === undefined) run.stop()
+  }
+
   /** Lists a run that other simulation code sends, whatever the limits. Call inside an event. */
   adopt(create: (id: number) => Run): Run {
     const run = create(++this.#lastId)

@@ -14,6 +14,8 @@ export interface LabState {
   readonly blocked?: string
   /** The phase is `failed` because the running cluster hung or died, so a safe start may help. */
   readonly crashed?: boolean
+  /** The lab has run before. Its stories and history begin with this run. */
+  readonly restarted?: boolean
   /** Started with workloads stopped. */
   readonly safe?: boolean
   /** Problems since the last start that did not stop the lab. */

@@ -168,6 +168,13 @@ export const benchmarks = [
     measures: "Computing the inspector's answers, against parsing the list of pods",
     args: '[PODS] [BINDINGS]',
   },
+  {
+    name: 'quit',
+    file: 'quit.ts',
+    baseline: 'optional',
+    measures: 'SIGTERM to the exit of a stored lab with 30 pods',
+    args: '[RUNS]',
+  },
   { name: 'restarts', file: 'restarts.ts', measures: "A lab's twentieth start, against its second" },
   {
     name: 'health',

@@ -37,6 +37,9 @@ const unresponsiveStopTimeoutMs = 5_000
 
 const warningsMax = 5
 
+/** The stored labs that have a thread, each with its `stoppedFlag`. */
+const runningLabs = new Map<Lab, Int32Array>()
+
 export interface LabOptions {
   readonly name: string
   readonly spec: ClusterSpec
@@ -284,6 +287,7 @@ export class Lab {
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
       speed: this.options.speed,
       launchedAt,
+      stoppedFlag: new Int32Array(new SharedArrayBuffer(4)),
       folder: this.folder,
       workspace: this.workspace,
       recording: { folder: join(this.folder, recordingFolder), bytesMax: this.options.recordingBytesMax },
@@ -312,6 +316,8 @@ export class Lab {
     const spareMiB = this.#isSpare ? expectedHeapMiB(spec) : branch?.spareMiB
     const worker = startThread(product, host, !ephemeral, options, spareMiB)
     this.#worker = worker
+    if (this.#isStored) runningLabs.set(this, options.stoppedFlag)
+    worker.on('exit', () => runningLabs.get(this) === options.stoppedFlag && runningLabs.delete(this))
     this.#bridge = bridgeOver(portOf(worker))
     serveDownloads(worker, this.gate)
     return new Promise((resolve, reject) => {
@@ -350,7 +356,7 @@ export class Lab {
           writeLabFile(this.folder, { spec, pki: message.pki, port: message.port })
           this.#writeKubeconfig(message.kubeconfig)
           writePrivate(this.consolePath, JSON.stringify(message.console))
-          this.#update({ server: `https://127.0.0.1:${message.port}` })
+          this.#update({ server: `https://127.0.0.1:${message.port}`, restarted: message.isRestart })
         } else if (message.type === 'etcd') writePrivate(this.etcdPath, JSON.stringify(message.access))
         else if (message.type === 'ready' && isActive()) {
           this.#update({ phase: 'ready', startupMs: message.startupMs, progress: undefined, cause: undefined })
@@ -378,12 +384,23 @@ export class Lab {
     })
   }
 
-  /** Stops the cluster in order: every acknowledged write is on disk. */
-  async stop(): Promise<void> {
+  /** Stops the cluster in order: containers save their data, and every acknowledged write is on disk. */
+  stop(): Promise<void> {
+    return this.#stopWithin(this.#state.unresponsive || !this.#isStored ? unresponsiveStopTimeoutMs : stopTimeoutMs)
+  }
+
+  /** Stops every stored lab, and blocks until they are on disk: for a process that ends before its next event. */
+  static stopAllSync(limitMs: number): void {
+    const deadline = performance.now() + limitMs
+    const labs = [...runningLabs]
+    for (const [lab] of labs) void lab.#stopWithin(limitMs)
+    for (const [, stoppedFlag] of labs) Atomics.wait(stoppedFlag, 0, 0, Math.max(0, deadline - performance.now()))
+  }
+
+  async #stopWithin(timeoutMs: number): Promise<void> {
     const worker = this.#worker
     if (!worker) return void (await (this.#stopping ?? this.#terminated))
     this.#stopping ??= (async () => {
-      const timeoutMs = this.#state.unresponsive || !this.#isStored ? unresponsiveStopTimeoutMs : stopTimeoutMs
       this.#update({ phase: 'stopping', unresponsive: false })
       const stopped = new Promise<'timeout' | void>((resolve) => {
         // A thread that fails before it listens never reads the request, as when a replay's recording is gone.
@@ -393,7 +410,8 @@ export class Lab {
         worker.on('exit', () => resolve())
         setTimeout(() => resolve('timeout'), timeoutMs).unref()
       })
-      worker.postMessage({ type: 'stop' } satisfies ToThread)
+      // The rest of the time is for writing the volumes.
+      worker.postMessage({ type: 'stop', containersLimitMs: timeoutMs / 3 } satisfies ToThread)
       if (await stopped) this.warn('the cluster did not stop in time; recent changes to files and volumes may be lost')
       this.#worker = undefined
       this.#bridge = undefined

@@ -44,6 +44,8 @@ export class Container {
   starting = false
   /** Whether a stop was requested. */
   stopping = false
+  /** Whether the lab's shutdown stopped it, so that no status records its exit. */
+  isInterrupted = false
   /** Why a placeholder runs in place of some or all of its programs, as a clause for the user. */
   placeholderReason: string | undefined
   /** Whether the main process is or was the placeholder itself. */

@@ -86,12 +86,12 @@ export class EarlierLogs implements EarlierContainerLogs {
   }
 }
 
-function tailOf({ id, log, state }: Container): StoredLog {
+function tailOf({ id, log, state, isInterrupted }: Container): StoredLog {
   const all = log.lines()
   let bytes = 0
   const first = all.findLastIndex((line) => (bytes += line.bytes.length + lineOverheadBytes) > containerBytesMax) + 1
   const lines = all.slice(first).map((line): Line => [line.time, line.stream, line.partial, decodeBytes(line.bytes)])
-  return { containerId: id, path: log.path, hasExited: state === 'exited', lines }
+  return { containerId: id, path: log.path, hasExited: state === 'exited' && !isInterrupted, lines }
 }
 
 /** Keeps each container's newest runs. Those that exited have priority, since a finished pod has no other log. */

@@ -33,6 +33,8 @@ export class RuntimeState {
   readonly images = new ImageStore()
   /** The stores of docker, podman and ctr on this machine, which the runtime does not read. */
   readonly toolImages = new Map<string, ImageStore>()
+  /** The running containers of docker and podman. */
+  readonly toolContainers = new Set<Container>()
   /** Whether the preloaded images are in the store. */
   imagesPrepared = false
   readonly logs = new Map<string, ContainerLog>()

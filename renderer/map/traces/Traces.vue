@@ -10,10 +10,12 @@ import { counted } from '../../../main/wording/number.ts'
 import { requestText } from '../../shared/format/request.ts'
 import { clockText, durationText } from '../../../main/wording/time.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { groupTraces, type TraceGroup } from './group-traces.ts'
 import TraceTree from './TraceTree.vue'
 
+const lab = useLab()
 const navigation = useNavigation()
 const commands = useCommands()
 const player = usePlayer()
@@ -50,6 +52,7 @@ function toggle(group: TraceGroup): void {
     <EmptyState v-if="!traces" title="Reading the traces" busy />
     <EmptyState v-else-if="traces.length > 0 && begun.length === 0" title="No trace is kept from before this time" />
     <EmptyState v-else-if="traces.length === 0" title="No traces yet">
+      <template v-if="lab.state?.restarted">Those from before the lab’s restart are gone.</template>
       Run a command in the terminal, such as <code class="fact">kubectl create deployment web --image=nginx</code>, to
       see its path through the cluster.
     </EmptyState>

@@ -4,6 +4,7 @@ import { viewOfComponent } from '../../../preload/contract/components.ts'
 import { commandStepKey, outcomeKey, type StoryStep } from '../../../preload/contract/story.ts'
 import { chapterAt, viewChapterAt } from '../bridge/past.ts'
 import { useCommands } from './commands.ts'
+import { useLab } from './lab.ts'
 import { useLesson } from './lessons.ts'
 import { placeOf, useNavigation } from './navigation.ts'
 import { isPresenting } from './presenting.ts'
@@ -22,6 +23,7 @@ const deliveryMs = 0.5
  */
 export const usePlayer = defineStore('player', () => {
   const commands = useCommands()
+  const lab = useLab()
   const lesson = useLesson()
   const navigation = useNavigation()
   const subject = useSubject()
@@ -191,6 +193,11 @@ export const usePlayer = defineStore('player', () => {
     /** A command that failed waits at its hint. */
     openLatest(): void {
       if (commands.latest) open(commands.latest.id, commands.latest.failed ? commandStepKey : undefined)
+      else if (lab.state?.restarted)
+        toasts.note(
+          'Earlier stories are gone',
+          'A restart of the lab erases them. Run a kubectl command for a new one.',
+        )
       else toasts.note('There is no story yet', 'Run a kubectl command first.')
     },
     close: byHand(() => (stage.value === undefined ? subject.release() : endStages())),

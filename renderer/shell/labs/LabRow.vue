@@ -82,7 +82,7 @@ async function confirm(action: Action): Promise<void> {
       <span class="second summary">{{ describeLab(lab) }}</span>
     </p>
     <form v-if="pending" class="line" @submit.prevent="confirm(pending)">
-      <p class="note">{{ actions[pending].note }} {{ current ? 'The lab restarts.' : '' }}</p>
+      <p class="note">{{ actions[pending].note }} {{ current ? 'The lab restarts, which erases its stories.' : '' }}</p>
       <input
         v-if="pending === 'Rename' || pending === 'Duplicate'"
         v-model="value"

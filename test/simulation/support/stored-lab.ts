@@ -7,6 +7,13 @@ import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 
 type Options = Parameters<typeof bootedLab>[0]
 
+interface ReopenOptions {
+  /** Marks the nodes' files as stored by an earlier release: 2 for Orrery 0.4, and 3 for 0.6. */
+  readonly asVersion?: 2 | 3 | undefined
+  /** The containers lose their power, as in a checkpoint. */
+  readonly withoutSignals?: boolean
+}
+
 /** A lab whose disks are in a temporary folder. */
 export class StoredLab {
   lab!: SimulatedLab
@@ -23,10 +30,9 @@ export class StoredLab {
     this.lab = await bootedLab(this.#options)
   }
 
-  /** `asVersion` marks the nodes' files as stored by an earlier release: 2 for Orrery 0.4, and 3 for 0.6. */
-  async reopen({ asVersion, ...changed }: Options & { asVersion?: 2 | 3 | undefined } = {}): Promise<void> {
+  async reopen({ asVersion, withoutSignals, ...changed }: Options & ReopenOptions = {}): Promise<void> {
+    await (withoutSignals ? this.lab.cluster.stop() : this.lab.cluster.shutDown())
     const epoch = this.lab.cluster.kernel.now() + 1_000
-    await this.lab.cluster.stop()
     const disks = asVersion ? readdirSync(this.#folder) : []
     const archives = disks.flatMap((disk) => ['0', '1'].map((slot) => join(this.#folder, disk, 'files', slot)))
     for (const path of archives.filter((each) => existsSync(each))) {

@@ -13,6 +13,7 @@ import { ExecError } from '../../../node/runtime/processes/program.ts'
 import { parseSignal } from '../../../node/runtime/processes/signals.ts'
 import type { ContainerRuntimeOptions } from '../../../node/runtime/runtime.ts'
 import { Sandbox } from '../../../node/runtime/sandbox.ts'
+import { runtimeState } from '../../../node/runtime/state.ts'
 
 export type PortMapping = PodSandboxConfig['portMappings'][number]
 
@@ -123,7 +124,10 @@ export class LocalContainers {
 
   launch(local: LocalContainer): void {
     const { container, sandbox, request } = local
+    const { toolContainers } = runtimeState(this.#machine)
+    toolContainers.add(container)
     container.onExit.push(() => {
+      toolContainers.delete(container)
       this.#disconnect(local)
       if (request.autoRemove) this.all.delete(container.id)
     })

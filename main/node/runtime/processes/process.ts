@@ -449,6 +449,10 @@ export class ContainerProcess implements ProcessContext {
     return this.#signals?.get(signal) === 'ignore'
   }
 
+  handles(signal: Signal): boolean {
+    return typeof this.#signals?.get(signal) === 'function'
+  }
+
   untilSignal(...signals: readonly Signal[]): Promise<Signal> {
     return new Promise((resolve) => {
       for (const signal of signals) this.onSignal(signal, resolve)
