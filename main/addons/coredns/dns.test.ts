@@ -60,6 +60,7 @@ async function bench(corefile = kubeadm, logged: string[] = []): Promise<Cluster
   b.service('db', { clusterIP: 'None', ports: [{ name: 'sql', port: 5432, protocol: 'TCP', targetPort: 80 }] })
   b.slice('db', ['a', 'b'], { port: 'sql', hostnames: true })
   b.service('outside', { type: 'ExternalName', externalName: 'web.default.svc.cluster.local' })
+  b.service('numeric', { type: 'ExternalName', externalName: '10.96.5.5' })
   await b.kernel.runFor(3_000)
   return b
 }
@@ -83,6 +84,7 @@ describe('cluster DNS', () => {
       ['SRV 0 50 80 a.db.default.svc.cluster.local', 'SRV 0 50 80 b.db.default.svc.cluster.local'],
     ],
     ['outside.default.svc.cluster.local', 'A', 'NOERROR', ['A 10.96.5.5', 'CNAME web.default.svc.cluster.local']],
+    ['numeric.default.svc.cluster.local', 'A', 'NXDOMAIN', []],
     ['none.default.svc.cluster.local', 'A', 'NXDOMAIN', []],
     ['default.svc.cluster.local', 'A', 'NOERROR', []],
     ['nowhere.svc.cluster.local', 'A', 'NXDOMAIN', []],

@@ -1,4 +1,5 @@
 import type { EndpointSlice, Service } from '../../api/generated/types.ts'
+import { isAliasOfAddress } from '../../api/kinds/discovery/service-endpoints.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import { addressOfReverseName } from '../../api/machinery/reverse-name.ts'
 import type { DnsQuestion, DnsRecord, DnsReply } from '../../node/network/dns/message.ts'
@@ -85,7 +86,7 @@ function lookupService(
   records: ClusterRecords,
 ): Found[] | undefined {
   const service = records.service(namespace, name)
-  if (!service) return undefined
+  if (!service || isAliasOfAddress(service)) return undefined
   const base = `${name}.${namespace}.svc.${zone}`
   const { spec = {} } = service
   if (spec.type === 'ExternalName')

@@ -1,4 +1,5 @@
 import type { DnsServerView } from '../../../preload/contract/topics/node-network.ts'
+import { isAliasOfAddress } from '../../api/kinds/discovery/service-endpoints.ts'
 import { answeringPlugins } from './answer-chain.ts'
 import type { InformerRecords } from './cluster-records.ts'
 import { normalName, type ServerBlock } from './corefile.ts'
@@ -16,7 +17,7 @@ export function serverView(
       .filter(({ name }) => name === 'kubernetes')
       .flatMap(({ args }) => (args.length > 0 ? args.map(normalName) : block.zones)),
   )
-  const services = zones.length > 0 ? (records?.services() ?? []) : []
+  const services = zones.length > 0 ? (records?.services() ?? []).filter((each) => !isAliasOfAddress(each)) : []
   return {
     plugins: answeringPlugins(blocks.flatMap(({ directives }) => directives)),
     domain: zones.find((zone) => !zone.endsWith('.arpa')),

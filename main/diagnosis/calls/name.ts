@@ -1,4 +1,5 @@
 import type { FailingCall, NameFailure } from '../../../preload/contract/evidence.ts'
+import { isAliasOfAddress } from '../../api/kinds/discovery/service-endpoints.ts'
 import { nameKind } from '../../api/machinery/internet.ts'
 import { nearestName } from '../../api/machinery/nearest-name.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
@@ -147,6 +148,14 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
       next: editStep(suspect, pod, snapshot, `Set dnsPolicy to ClusterFirst${hostNetwork ? 'WithHostNet' : ''}`),
     }
   }
+  if (isAliasOfAddress(service))
+    return {
+      ...common,
+      origin: service,
+      cause: `${titleOf(service)} has no DNS record, because its externalName ${code(service.spec?.externalName)} is an IP address.`,
+      suspects: [fieldOf(service, 'spec.externalName')],
+      next: kubectl('edit', service, 'Give a host name, or use a Service without a selector and an EndpointSlice'),
+    }
   if (service.spec?.type === 'ExternalName') {
     const alias = service.spec.externalName?.replace(/\.$/, '') ?? ''
     if (alias !== failure.alias || nameKind(alias) === 'public') return undefined

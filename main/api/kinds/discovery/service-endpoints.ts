@@ -1,5 +1,6 @@
 import type { DiscoveryEndpointPort, Endpoint, Node, Pod, Service } from '../../generated/types.ts'
 import { compareBytes } from '../../machinery/go-text.ts'
+import { parseIp } from '../../machinery/ip.ts'
 import { isPodReady, isPodTerminal, targetPortOf } from '../../machinery/pod.ts'
 
 export const zoneLabel = 'topology.kubernetes.io/zone'
@@ -30,6 +31,11 @@ export function hasHostnameIn(pod: Pod, service: Service): boolean {
 
 export function isHeadless(service: Service): boolean {
   return service.spec?.clusterIP === 'None'
+}
+
+/** An ExternalName that is an IP address makes no CNAME record, so CoreDNS answers NXDOMAIN for the Service. */
+export function isAliasOfAddress({ spec }: Pick<Service, 'spec'>): boolean {
+  return spec?.type === 'ExternalName' && parseIp(spec.externalName ?? '') !== undefined
 }
 
 export function addressTypesOf(service: Service): AddressType[] {

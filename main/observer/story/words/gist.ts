@@ -1,6 +1,7 @@
 /** What a new object is for. */
 import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { NetworkPolicy } from '../../../api/generated/types.ts'
+import { isAliasOfAddress } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { compilePolicy, type CompiledRule } from '../../../api/kinds/networking/policy-rules.ts'
 import { formatSelector, isEverything } from '../../../api/machinery/labels.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
@@ -13,6 +14,8 @@ import { valueMax, valueText } from '../../../objects/change-words.ts'
 const settingsMax = 5
 
 function serviceGist(text: (path: string) => string | undefined): string {
+  if (isAliasOfAddress({ spec: { type: text('spec.type'), externalName: text('spec.externalName') } }))
+    return ', for which DNS has no record, because its externalName is an IP address'
   if (text('spec.externalName'))
     return `, a name for which DNS answers with ${text('spec.externalName')} (a CNAME), with no cluster IP and no endpoints`
   const type =

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { isAliasOfAddress } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import type { Service } from '../../../../main/api/generated/types.ts'
 import { hasSelector } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
@@ -50,7 +51,8 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
     v-bind="field(['spec', 'externalName'])"
   >
     <p class="fact selectable"><span class="key">externalName:</span> {{ service.spec.externalName }}</p>
-    <p class="note">The client looks this name up, and connects to it on whichever port it chooses.</p>
+    <p v-if="isAliasOfAddress(service)" class="note">For an IP address, use a Service without a selector.</p>
+    <p v-else class="note">The client looks this name up, and connects to it on whichever port it chooses.</p>
   </div>
   <div v-else class="endpoints" :class="{ full }" data-part="endpoints">
     <div>

@@ -1,5 +1,5 @@
 import type { Service } from '../../../../main/api/generated/types.ts'
-import { isHeadless } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
+import { isAliasOfAddress, isHeadless } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import type { FieldPath } from '../../../../main/objects/field-path.ts'
 import { counted } from '../../../../main/wording/number.ts'
@@ -138,6 +138,7 @@ export const hopsOf = (facts: ServiceFacts, model: PortModel): readonly [Hop, Ho
 
 /** What DNS answers for the Service's name, if not a cluster IP. */
 export function directAnswer(service: Service, { addresses }: PortModel): string | undefined {
+  if (isAliasOfAddress(service)) return 'no address'
   if (service.spec?.type === 'ExternalName') return `CNAME ${service.spec.externalName}`
   if (!isHeadless(service)) return undefined
   return listText(addresses, 2) || 'no address'

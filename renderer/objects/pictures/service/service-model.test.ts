@@ -103,6 +103,7 @@ it.each<[mark: string, text: string, ServiceFacts]>([
     factsOf({}, [pod('good', '10.0.0.1'), slice([{ port: 81 }], { good: ['10.0.0.1'] })], { network: undefined }),
   ],
   ['running', 'DNS returns 1 endpoint address', factsOf({ clusterIP: 'None' }, sound)],
+  ['failed', 'externalName is an IP address', factsOf({ type: 'ExternalName', externalName: '10.0.0.9' }, [])],
   ['running', 'a CNAME record for db.test', factsOf({ type: 'ExternalName', externalName: 'db.test' }, [])],
   [
     'running',

@@ -1,5 +1,5 @@
 import type { Pod, Service } from '../../../../main/api/generated/types.ts'
-import { hasSelector, isHeadless } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
+import { hasSelector, isAliasOfAddress, isHeadless } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { formatSelector, selectorFromSet } from '../../../../main/api/machinery/labels.ts'
 import { isPodTerminal } from '../../../../main/api/machinery/pod.ts'
@@ -149,6 +149,8 @@ function outsideText(service: Service, { port, loadBalancer, routes }: PortModel
 export function verdictOf(facts: ServiceFacts, model: PortModel): Verdict {
   const { service, reader } = facts
   const { name } = service.metadata
+  if (isAliasOfAddress(service))
+    return { text: `DNS has no record for ${name}, because externalName is an IP address.`, mark: 'failed' }
   if (service.spec?.type === 'ExternalName') {
     const text = `DNS answers ${name} with a CNAME record for ${service.spec.externalName}. There is no cluster IP, no endpoint and no proxy.`
     return { text, mark: 'running' }

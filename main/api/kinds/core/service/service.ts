@@ -1,4 +1,5 @@
 import type { Service } from '../../../generated/types.ts'
+import { isAliasOfAddress } from '../../discovery/service-endpoints.ts'
 import { defineKind, unsupportedField } from '../../kind.ts'
 import { traefikAnnotationNotes } from '../../routing-extensions.ts'
 import { dropStatus, keepStatus, statusSubresource } from '../../spec-and-status.ts'
@@ -59,6 +60,7 @@ export const serviceKind = defineKind<Service>({
     if (service.metadata.deletionTimestamp) return { mark: 'terminating', sentence: 'terminating' }
     if (service.spec?.type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length)
       return { mark: 'pending', sentence: 'waiting for a load balancer' }
+    if (isAliasOfAddress(service)) return { mark: 'running', sentence: 'no DNS record: externalName is an IP address' }
     if (service.spec?.type === 'ExternalName')
       return { mark: 'running', sentence: `DNS alias for ${service.spec.externalName}` }
     return {
