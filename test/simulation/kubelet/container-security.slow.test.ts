@@ -129,6 +129,7 @@ it.each([
   [mount('/etc/passwd', 'misspelt'), /error mounting.*not a directory/],
   [mount('/etc', 'key'), /error mounting.*not a directory/],
   [{ ...nginx, ...mount('/run/secrets') }, /serviceaccount": read-only file system/],
+  [{ image: 'alpine', ...mount('/run/secrets') }, /serviceaccount": read-only file system/],
   [{ workingDir: '/etc/passwd' }, /chdir.*not a directory/],
   [{ resources: { limits: { memory: '1Mi' } } }, /FailedCreatePodSandBox.*memory limit too low/],
   [{ envFrom: [{ secretRef: { name: 'binary' } }] }, /nul byte/],

@@ -4,6 +4,7 @@ import { FileSystem } from '../files/file-system.ts'
 import { userOf } from '../image-users.ts'
 import { NodeUnderTest } from '../testing/node-under-test.ts'
 import { bundledCatalogue, bundledImages } from './bundled-catalogue.ts'
+import { applyLayers } from './layers.ts'
 import { parseReference } from './reference.ts'
 
 const catalogue = bundledCatalogue()
@@ -197,4 +198,17 @@ test('/proc has maps, and says which of its real files it lacks', async () => {
   expect(await sh("awk '{ print $6 }' /proc/1/maps")).toBe('/bin/sleep\n[heap]\n[stack]')
   await sh('cat /proc/self/smaps /proc/vmstat /proc/1/invented /proc/77/io; echo >/proc/1/fd/1')
   expect(notes()).toEqual(['the file /proc/PID/smaps', 'the file /proc/vmstat'])
+})
+
+test.each(['alpine', 'nginx:alpine', 'postgres:alpine', 'debian'])('in %s, /var/run is /run', (image) => {
+  expect(filesOf(image).realPath('/var/run')).toBe('/run')
+})
+
+test('a stored layer in which /var/run is a directory keeps its files', () => {
+  const layer = [
+    { type: 'directory', path: 'var/run' },
+    { type: 'file', path: 'var/run/app.pid', content: '7' },
+  ] as const
+  const files = new FileSystem({ root: applyLayers(imageOf('alpine').root(), [layer]), now: () => 0 })
+  expect(['/var/run/app.pid', '/run/app.pid'].map((path) => files.readText(path))).toEqual(['7', '7'])
 })
