@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createMergePatch } from '../../main/api/machinery/merge-patch.ts'
 import { Random } from '../../main/kernel/random.ts'
+import { until } from '../support/until.ts'
 import { others, specSettings, timeZones, withSpec, workload, workloadKinds } from './api-server/manifests.ts'
 import type { Manifest } from './api-server/manifests.ts'
 import { withMistake } from './api-server/mistakes.ts'
@@ -176,4 +177,38 @@ compare('random updates', async function* (random) {
         : patch(path, createMergePatch(manifest, changed), type)
     }
   }
+})
+
+test('an object in a version that its CRD no longer lists', async () => {
+  const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
+  const crd = `${crds}/kites.toys.example.com`
+  const kites = (name: string): string => `/apis/toys.example.com/${name}/kites`
+  const version = (name: string, storage: boolean): object => ({
+    ...{ name, storage, served: true },
+    schema: { openAPIV3Schema: { type: 'object' } },
+  })
+  const change = (path: string, body: object): Promise<number> => pair.send('PATCH', path, body, 'merge-patch+json')
+  /** Both servers follow a CRD with a delay. */
+  const answers = (path: string, code: number): Promise<unknown> =>
+    until(`${code} from ${path}`, 30_000, async () => {
+      await pair.settle()
+      return (await pair.send('GET', path)) === code
+    })
+  const names = { plural: 'kites', kind: 'Kite' }
+  const spec = { group: 'toys.example.com', scope: 'Cluster', names, versions: [version('v1', true)] }
+  await pair.send('POST', crds, { metadata: { name: 'kites.toys.example.com' }, spec })
+  await answers(kites('v1'), 200)
+  await pair.send('POST', kites('v1'), { apiVersion: 'toys.example.com/v1', kind: 'Kite', metadata: { name: 'red' } })
+  await change(crd, { spec: { versions: [version('v1', false), version('v2', true)] } })
+  await answers(`${kites('v2')}/red`, 200)
+  await change(`${crd}/status`, { status: { storedVersions: ['v2'] } })
+  await change(crd, { spec: { versions: [version('v2', true)] } })
+  await answers(`${kites('v2')}/red`, 500)
+  pair.takeDifferences()
+
+  expect(await pair.send('GET', `${kites('v2')}/red`)).toBe(500)
+  await change(`${kites('v2')}/red`, { metadata: { labels: { a: 'b' } } })
+  await pair.send('DELETE', `${kites('v2')}/red`)
+  await pair.send('GET', kites('v2'))
+  expect(pair.takeDifferences().join('\n\n')).toBe('')
 })

@@ -14,7 +14,9 @@ interface Response {
 
 export interface ServerPair {
   /** Returns the real server's status code. `contentType` is without `application/`. */
-  send(method: string, path: string, body: object, contentType?: string): Promise<number>
+  send(method: string, path: string, body?: object, contentType?: string): Promise<number>
+  /** Lets virtual time pass in Orrery's server. */
+  settle(): Promise<unknown>
   /** The differences since the last call, each with its request. */
   takeDifferences(): string[]
   stop(): Promise<void>
@@ -92,8 +94,8 @@ export async function startServerPair(): Promise<ServerPair> {
       sent.on('error', reject).end(body)
     })
 
-  async function send(method: string, path: string, body: object, contentType = 'json'): Promise<number> {
-    const bytes = Buffer.from(JSON.stringify(body))
+  async function send(method: string, path: string, body?: object, contentType = 'json'): Promise<number> {
+    const bytes = Buffer.from(body ? JSON.stringify(body) : '')
     const headers = { 'content-type': `application/${contentType}`, accept: 'application/json', 'user-agent': 'test' }
     const [expected, actual] = await Promise.all([
       callReal(method, path, bytes, headers),
@@ -116,6 +118,7 @@ export async function startServerPair(): Promise<ServerPair> {
   await send('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } })
   return {
     send,
+    settle: () => orrery.run(100),
     takeDifferences() {
       const taken = differences
       differences = []

@@ -1,7 +1,7 @@
 /** Converts custom resources between the versions of a CRD. */
 import type { CustomResourceDefinition } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { internalError } from '../../../api/machinery/status-error.ts'
+import { failure, internalError, StatusError } from '../../../api/machinery/status-error.ts'
 
 export interface Conversion {
   readonly storedApiVersion: string
@@ -43,9 +43,18 @@ export function conversionOf(crd: CustomResourceDefinition, parts: ConversionPar
   if (crd.spec.conversion?.strategy === 'Webhook') return new WebhookConversion(crd, storedApiVersion, parts)
   return {
     storedApiVersion,
-    fromStored: withApiVersion,
+    fromStored(object, apiVersion) {
+      requireListedVersion(crd, object)
+      return withApiVersion(object, apiVersion)
+    },
     toStored: (object) => withApiVersion(object, storedApiVersion),
   }
+}
+
+/** An object that was not migrated before its version left the CRD cannot be converted by either strategy. */
+function requireListedVersion({ spec }: CustomResourceDefinition, { apiVersion }: KubeObject): void {
+  if (spec.versions.some(({ name }) => apiVersion === `${spec.group}/${name}`)) return
+  throw new StatusError(failure(500, '', `request to convert CR from an invalid group/version: ${apiVersion}`))
 }
 
 /** The None strategy changes only the object's top-level `apiVersion`. */
@@ -68,6 +77,7 @@ class WebhookConversion implements Conversion {
 
   fromStored(object: KubeObject, apiVersion: string): KubeObject {
     if (object.apiVersion === apiVersion) return object
+    requireListedVersion(this.#crd, object)
     const known = this.#known(apiVersion).get(object)
     if (!known) throw internalError(`${object.kind} ${object.metadata.name} was not converted to ${apiVersion}`)
     return known
@@ -98,6 +108,7 @@ class WebhookConversion implements Conversion {
     desired: string,
     known: WeakMap<KubeObject, KubeObject>,
   ): Promise<void> {
+    for (const object of objects) requireListedVersion(this.#crd, object)
     const first = objects[0]!
     const problem = (text: string): Error =>
       internalError(`conversion webhook for ${first.apiVersion}, Kind=${first.kind} failed: ${text}`)

@@ -110,6 +110,34 @@ describe('a CRD with several versions', () => {
     )
   })
 
+  it.each([{ strategy: 'None' }, webhook])(
+    'cannot read an object in a removed version: $strategy',
+    async (conversion) => {
+      const { call, run } = await startServer()
+      const crd = `${definitions}/hosts.example.com`
+      const setVersions = async (...versions: object[]): Promise<void> => {
+        expect((await call('PATCH', crd, json({ spec: { versions } }), merge)).status).toBe(200)
+        await run(100)
+      }
+      await call('POST', definitions, hosts([version('v1', true, {})], { conversion }))
+      await run(100)
+      await call('POST', v1, { apiVersion: 'example.com/v1', kind: 'Host', metadata: { name: 'old' } })
+      await setVersions(version('v1', false, {}), version('v2', true, {}))
+      await call('POST', v2, { apiVersion: 'example.com/v2', kind: 'Host', metadata: { name: 'new' } })
+      await call('PATCH', `${crd}/status`, json({ status: { storedVersions: ['v2'] } }), merge)
+      await setVersions(version('v2', true, {}))
+
+      const message = 'request to convert CR from an invalid group/version: example.com/v1'
+      expect((await call('GET', `${v2}/old`)).json).toMatchObject({ code: 500, message })
+      expect((await call('GET', v2)).json).toMatchObject({ code: 500, message })
+      expect((await call('DELETE', `${v2}/old`)).json).toMatchObject({ code: 500, message })
+      expect((await call('GET', `${v2}/new`)).status).toBe(200)
+
+      await setVersions(version('v1', false, {}), version('v2', true, {}))
+      expect((await call('GET', `${v1}/old`)).status).toBe(200)
+    },
+  )
+
   it('converts by webhook in reads, writes, lists and watches', async () => {
     const server = await startServer()
     const { call, run, watch } = server

@@ -1,4 +1,5 @@
 import type { KubeObject, WatchEvent } from '../../../api/machinery/object.ts'
+import { StatusError } from '../../../api/machinery/status-error.ts'
 import { bookmark } from '../../../api/machinery/watch-event.ts'
 import type { CacheEvent, Interest, WatchCache } from '../storage/watch-cache.ts'
 import type { Filter, Reader } from './reader.ts'
@@ -165,8 +166,15 @@ export class WatchSession implements Interest {
     run().catch(() => this.lost())
   }
 
+  /** An object that cannot be converted closes the watch, and must not keep the cache from its other watchers. */
   #deliver(event: CacheEvent): void {
-    const shaped = this.#shape(event)
+    let shaped: WatchEvent | undefined
+    try {
+      shaped = this.#shape(event)
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error
+      this.lost()
+    }
     if (shaped) this.#sink.send([shaped])
   }
 
