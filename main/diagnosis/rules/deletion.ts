@@ -1,3 +1,4 @@
+import type { Container } from '../../api/generated/types.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import {
@@ -27,6 +28,18 @@ function unavailableApis(object: ApiObject, snapshot: Snapshot): readonly ApiObj
   return (isWaiting && snapshot.listOther('apiregistration.k8s.io', 'APIService')) || []
 }
 
+/** The container has started, but the kubelet reports it as waiting until the hook ends. */
+function containerInHook(pod: Stored<'Pod'>, snapshot: Snapshot): string | undefined {
+  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]
+  const events = snapshot.events(pod, /^(Started|Killing)$/)
+  const isInHook = ({ name, lifecycle }: Container): boolean => {
+    const own = events.filter(({ involvedObject }) => involvedObject.fieldPath?.endsWith(`{${name}}`))
+    const isWaiting = statuses.some((status) => status.name === name && status.state?.waiting)
+    return !!lifecycle?.postStart && isWaiting && own.length > 0 && own.every(({ reason }) => reason === 'Started')
+  }
+  return [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].find(isInHook)?.name
+}
+
 function stuckPod(
   pod: Stored<'Pod'>,
   common: Pick<Finding, 'code' | 'reason' | 'evidence'>,
@@ -38,6 +51,13 @@ function stuckPod(
   if (stopped) return stopped
   if (snapshot.secondsSince(pod.metadata.deletionTimestamp) < teardownSeconds) return undefined
   const { error } = failureOf({ object: pod, snapshot }, 'teardown') ?? {}
+  const hooked = error ? undefined : containerInHook(pod, snapshot)
+  if (hooked)
+    return {
+      ...common,
+      cause: `The kubelet cannot stop the pod until the postStart hook of container ${code(hooked)} ends.`,
+      next: kubectl('get', pod, "Find the hook's command, and end its process with kubectl exec", { '-o': 'yaml' }),
+    }
   return {
     ...common,
     warning: !error,

@@ -1,6 +1,6 @@
 import type { Container, Pod, Secret } from '../../../api/generated/types.ts'
 import type { ContainerConfig } from '../../cri.ts'
-import { Cancelled, type Cancellation } from '../pod-workers/cancellation.ts'
+import type { Cancellation } from '../pod-workers/cancellation.ts'
 import { containerConfig, hasSeccompFilter } from './container-config.ts'
 import { containerEnvironment } from '../container/environment.ts'
 import { podText } from '../events/events.ts'
@@ -15,9 +15,6 @@ import type { PodVolumes } from '../volumes/pod-volumes.ts'
 import { StartError } from './start-error.ts'
 import { failureIn, withFailure } from '../../../api/machinery/typed-failure.ts'
 import { imageDecision, pullDecision, startDecision } from '../events/failure-decisions.ts'
-
-/** postStart hooks have no timeout, but CRI calls need one. */
-const hookTimeoutMs = 3_600_000
 
 /** The inputs for starting a container, other than its spec. */
 export interface StartContext {
@@ -140,18 +137,10 @@ export async function startContainer(
   const hook = container.lifecycle?.postStart
   if (!hook) return
   try {
-    await cancellation.race(
-      runHook(
-        hook,
-        container,
-        id,
-        podIps[0] ?? '',
-        { process: dependencies.process, runtime: dependencies.runtime, stack: dependencies.stack },
-        hookTimeoutMs,
-      ),
-    )
+    // As upstream, the hook has no time limit, and a deletion waits for it.
+    const { process, runtime: cri, stack } = dependencies
+    await runHook(hook, container, id, podIps[0] ?? '', { process, runtime: cri, stack })
   } catch (cause) {
-    if (cause instanceof Cancelled) throw cause
     events.failure(pod, 'kill', { reason: 'post-start', time: dependencies.process.clock.now() }, container.name)
     events.container(pod, container, 'Warning', 'FailedPostStartHook', 'PostStartHook failed')
     await killContainer(

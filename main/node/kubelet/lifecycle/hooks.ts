@@ -13,11 +13,11 @@ export async function runHook(
   containerId: string,
   podIp: string,
   dependencies: ProbeDependencies,
-  timeoutMs: number,
+  timeoutMs?: number,
 ): Promise<void> {
   if (handler.exec) {
     const command = handler.exec.command ?? []
-    const result = await dependencies.runtime.execSync(containerId, command, timeoutMs)
+    const result = await dependencies.runtime.execSync(containerId, command, timeoutMs ?? 0)
     if (result.exitCode !== 0) {
       const decoder = new TextDecoder()
       const output = decoder.decode(result.stdout) + decoder.decode(result.stderr)
@@ -30,7 +30,7 @@ export async function runHook(
   if (handler.httpGet) {
     const port = portOf(handler.httpGet.port ?? 80, container)
     const response = await httpGet(dependencies.process, dependencies.stack, handler.httpGet, podIp, port, {
-      timeoutMs: Math.min(timeoutMs, httpTimeoutMs),
+      timeoutMs: Math.min(timeoutMs ?? Infinity, httpTimeoutMs),
       userAgent: `kube-lifecycle/${runningRelease(dependencies.process)}`,
     })
     // Any HTTP status counts as success. As upstream, the body is read to complete the exchange.

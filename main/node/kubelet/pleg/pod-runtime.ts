@@ -107,6 +107,10 @@ export class PodRuntimeCache {
     return this.#view(uid, entry)
   }
 
+  isStale(uid: string): boolean {
+    return (this.#pods.get(uid)?.stale.size ?? 0) > 0
+  }
+
   /** The cached state, without calling the runtime. */
   known(uid: string): PodRuntime {
     const entry = this.#pods.get(uid)

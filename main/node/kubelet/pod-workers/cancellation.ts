@@ -6,7 +6,7 @@ export class Cancelled extends Error {
   }
 }
 
-/** Cancels waits, like a Go context, so that a terminating pod does not wait for images, volumes or hooks. */
+/** Cancels waits, like a Go context, so that a terminating pod does not wait for images or volumes. */
 export class Cancellation {
   readonly #clock: Clock
   readonly #waiting = new Set<() => void>()

@@ -53,3 +53,24 @@ export function findWorker(
     if (worker.pod.metadata.name === name && worker.pod.metadata.namespace === namespace) return worker
   return undefined
 }
+
+/**
+ * For a route that enters the pod of its path. The pod's worker refreshes the cache only between its actions, so during
+ * a hook or an image pull the cache lacks containers that already run.
+ */
+export function withCurrentContainers(serve: (request: KubeletRequest) => void): (request: KubeletRequest) => void {
+  return (request) => {
+    const { registry, dependencies } = request.parts
+    const { cache, process } = dependencies
+    const worker = findWorker(registry, request.segments[0], request.segments[1])
+    if (!worker || !cache.isStale(worker.uid)) return serve(request)
+    const { trace } = process.kernel
+    const cause = trace.current
+    const resume = (): void => {
+      // The read may be shared with a sync, whose trace it then has.
+      trace.current = cause
+      serve(request)
+    }
+    cache.get(worker.uid).then(resume, resume)
+  }
+}

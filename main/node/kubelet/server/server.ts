@@ -8,7 +8,7 @@ import { serveLogs } from './container-logs.ts'
 import { serveApiHealth, serveHealth } from './health.ts'
 import { cadvisorMetricsText, probeMetricsText, resourceMetricsText, statsSummary } from './stats.ts'
 import { metricsText } from '../metrics/metrics-page.ts'
-import type { KubeletRequest, KubeletServerParts } from './request.ts'
+import { withCurrentContainers, type KubeletRequest, type KubeletServerParts } from './request.ts'
 import { serveNodeLogs } from './node-logs.ts'
 import { servePortForward } from './port-forward.ts'
 import { serveAttach, serveExec, serveRun } from './sessions.ts'
@@ -45,10 +45,10 @@ const routes: Readonly<Record<string, Route>> = {
   stats: { methods: ['GET'], serve: serveStats },
   logs: { methods: ['GET'], serve: serveNodeLogs },
   containerLogs: { methods: ['GET'], serve: serveLogs },
-  exec: { methods: ['GET', 'POST'], serve: serveExec },
-  attach: { methods: ['GET', 'POST'], serve: serveAttach },
-  portForward: { methods: ['GET', 'POST'], serve: servePortForward },
-  run: { methods: ['POST'], serve: serveRun },
+  exec: { methods: ['GET', 'POST'], serve: withCurrentContainers(serveExec) },
+  attach: { methods: ['GET', 'POST'], serve: withCurrentContainers(serveAttach) },
+  portForward: { methods: ['GET', 'POST'], serve: withCurrentContainers(servePortForward) },
+  run: { methods: ['POST'], serve: withCurrentContainers(serveRun) },
 }
 
 const readOnlyRoutes: ReadonlySet<string> = new Set(['healthz', 'pods', 'stats', 'metrics'])
