@@ -17,3 +17,4 @@ spec:
   resources:
     requests: {storage: 1Gi}
 EOF
+kubectl wait --for=condition=Ready pod/store --timeout=90s
