@@ -20,6 +20,8 @@ import {
   kubeletKubeconfigPath,
 } from '../../node-commands/kubeadm/kubeconfig.ts'
 import {
+  instanceConfigPath,
+  instanceConfiguration,
   kubeletConfigPath,
   kubeletConfiguration,
   kubeletEnvironment,
@@ -73,6 +75,7 @@ export function writeKubeletFiles(
   if (spec.bare) return false
   writeIfMissing('etc/kubernetes/pki/ca.crt', caCertificate)
   writeIfMissing(kubeletConfigPath, configurationText(spec, machine))
+  writeIfMissing(instanceConfigPath, instanceConfiguration(machine.containerRuntime))
   writeIfMissing(kubeletFlagsPath, kubeletEnvironment(nodeFlags(spec, machine)))
   if (machine.role === 'control-plane') writeControlPlaneFiles(root, { options, machine, server }, random)
   if (isPresent(root, kubeletKubeconfigPath)) return false

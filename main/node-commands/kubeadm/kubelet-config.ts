@@ -3,7 +3,15 @@ import type { ClusterSettings } from './environment.ts'
 import { configuredRateLimit } from './rate-limits.ts'
 
 export const kubeletConfigPath = '/var/lib/kubelet/config.yaml'
+export const instanceConfigPath = '/var/lib/kubelet/instance-config.yaml'
 export const kubeletFlagsPath = '/var/lib/kubelet/kubeadm-flags.env'
+
+const runtimeEndpoint = (runtime: RuntimeIdentityName): string =>
+  `unix://${runtimeIdentities[runtime].socketPath.replace(/^\/run/, '/var/run')}`
+
+/** The content of instance-config.yaml, from which kubeadm takes the node's CRI socket whenever it writes config.yaml. */
+export const instanceConfiguration = (runtime: RuntimeIdentityName): string =>
+  `containerRuntimeEndpoint: "${runtimeEndpoint(runtime)}"\n`
 
 /** The content of kubeadm-flags.env. */
 export const kubeletEnvironment = (flags: readonly string[]): string =>
@@ -26,7 +34,7 @@ export function kubeletConfiguration(
     cgroupDriver: 'systemd',
     clusterDNS: [spec.dnsAddress],
     clusterDomain: spec.clusterDomain,
-    containerRuntimeEndpoint: `unix://${runtimeIdentities[runtime].socketPath.replace(/^\/run/, '/var/run')}`,
+    containerRuntimeEndpoint: runtimeEndpoint(runtime),
     cpuManagerReconcilePeriod: '0s',
     crashLoopBackOff: {},
     evictionPressureTransitionPeriod: '0s',

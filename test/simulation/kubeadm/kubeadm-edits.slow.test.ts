@@ -59,3 +59,12 @@ test('kubeadm names the edits that it drops, and their backups', { timeout: 240_
   await ok(`grep -e ${flag} ${backupIn(again, 'kube-apiserver')}`)
   expect(await ok('kubeadm init phase control-plane all; kubeadm init phase etcd local')).not.toContain('orrery:')
 })
+
+test("an upgrade takes the kubelet's CRI socket from instance-config.yaml", async () => {
+  const socket = 'grep -h containerRuntimeEndpoint /var/lib/kubelet/config.yaml'
+  const upgrade = 'kubeadm upgrade node phase kubelet-config'
+  await ok(`sed -i 's,unix:///var/run,unix:///run,' /var/lib/kubelet/instance-config.yaml; ${upgrade}`)
+  expect(await ok(socket)).toContain(' unix:///run/containerd/containerd.sock')
+  await ok(`rm /var/lib/kubelet/instance-config.yaml; ${upgrade}`)
+  expect(await ok(socket)).toContain(' unix:///var/run/containerd/containerd.sock')
+})

@@ -41,7 +41,7 @@ describe('the kubelet and its files', () => {
     expect(
       await run('ls /etc/kubernetes /var/lib/kubelet /etc/cni/net.d /etc/kubernetes/manifests', 'controlplane'),
     ).toMatch(
-      /controller-manager\.conf\nkubelet\.conf\nmanifests\npki\nscheduler\.conf[\s\S]*config\.yaml\ncpu_manager_state\ndevice-plugins\nkubeadm-flags\.env\nmemory_manager_state[\s\S]*10-ptp\.conflist[\s\S]*etcd\.yaml\nkube-apiserver\.yaml/,
+      /controller-manager\.conf\nkubelet\.conf\nmanifests\npki\nscheduler\.conf[\s\S]*config\.yaml\ncpu_manager_state\ndevice-plugins\ninstance-config\.yaml\nkubeadm-flags\.env\nmemory_manager_state[\s\S]*10-ptp\.conflist[\s\S]*etcd\.yaml\nkube-apiserver\.yaml/,
     )
     expect(await run('grep server: /etc/kubernetes/kubelet.conf')).toBe('    server: https://192.168.64.10:6443\n')
     expect(await run('grep subnet /etc/cni/net.d/*')).toMatch(/10\.244\.\d\.0\/24/)

@@ -1,28 +1,50 @@
 import { kubeadmReleases } from '../../../api/machinery/kubeadm-releases.ts'
 import { defaultMaxPods } from '../../../node/kubelet/config/defaults.ts'
 import { certificatesFolder } from '../../../node/kubelet/config/paths.ts'
-import { runtimeIdentities } from '../../../node/runtime/identity.ts'
 import { mergeFlags } from '../overrides.ts'
 import type { Run } from '../run.ts'
-import { kubeletConfigPath, kubeletEnvironment, kubeletFlagsPath } from '../kubelet-config.ts'
+import {
+  instanceConfigPath,
+  instanceConfiguration,
+  kubeletConfigPath,
+  kubeletEnvironment,
+  kubeletFlagsPath,
+} from '../kubelet-config.ts'
+
+const endpointLine = /^containerRuntimeEndpoint:[ \t]*(["']?)([^"'\s]+)\1.*/m
+
+async function writeInstanceConfiguration(run: Run): Promise<void> {
+  run.write(instanceConfigPath, instanceConfiguration(run.environment.machine.containerRuntime))
+  await run.print(`[kubelet-start] Writing kubelet configuration to file "${instanceConfigPath}"`)
+}
 
 /** Writes the cluster's KubeletConfiguration, with this node's CRI socket and, unless it sets one, pod limit. */
 export async function writeKubeletConfiguration(run: Run, text: string): Promise<void> {
-  const { containerRuntime, podsMax } = run.environment.machine
-  const { socketPath } = runtimeIdentities[containerRuntime]
+  // A node that joined in an earlier release of Orrery lacks the file.
+  if (!run.context.files.exists(instanceConfigPath)) await writeInstanceConfiguration(run)
+  const instance = run.read(instanceConfigPath)
+  const endpoint = endpointLine.exec(instance)?.[2]
+  if (endpoint === undefined) throw new Error(`${instanceConfigPath} has no containerRuntimeEndpoint`)
+  if (/^[ \t]*[^\s#-]/m.test(instance.replace(endpointLine, '')))
+    run.context.notSimulated('other fields in instance-config.yaml', 'only containerRuntimeEndpoint is applied')
+  const { podsMax } = run.environment.machine
   const limit = podsMax === defaultMaxPods || /^maxPods:/m.test(text) ? '' : `\nmaxPods: ${podsMax}`
   run.write(
     kubeletConfigPath,
     text
-      .replace(/^(containerRuntimeEndpoint:).*/m, `$1 unix://${socketPath.replace(/^\/run/, '/var/run')}`)
+      .replace(/^containerRuntimeEndpoint:.*/m, () => `containerRuntimeEndpoint: ${endpoint}`)
       .replace(/^kind:.*/m, `$&${limit}`),
   )
-  await run.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`)
+  await run.print(
+    '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"',
+    `[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`,
+  )
 }
 
 export async function startKubelet(run: Run, configuration: string): Promise<void> {
   const { systemd, kubeletFlags } = run.environment
   await systemd.stop('kubelet')
+  await writeInstanceConfiguration(run)
   await writeKubeletConfiguration(run, configuration)
   const { sortsExtraArgs } = kubeadmReleases[run.release]
   const flags = mergeFlags(kubeletFlags, run.flags.kubeletArguments ?? [], sortsExtraArgs)

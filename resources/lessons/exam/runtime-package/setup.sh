@@ -6,8 +6,8 @@ systemctl stop kubelet
 systemctl disable --now cri-docker docker
 rm /usr/lib/systemd/system/cri-docker.service
 systemctl daemon-reload
-sed -i -E 's|unix://[a-z/]*/cri-dockerd.sock|unix:///run/containerd/containerd.sock|' \
-  /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/crictl.yaml
+sed -i -E 's|unix://[a-z/]*/cri-dockerd.sock|unix:///var/run/crio/crio.sock|' \
+  /var/lib/kubelet/{config.yaml,instance-config.yaml,kubeadm-flags.env} /etc/crictl.yaml
 systemctl start kubelet
 
 cd $(mktemp -d)

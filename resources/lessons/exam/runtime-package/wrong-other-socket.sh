@@ -4,6 +4,6 @@ systemctl enable --now docker
 dpkg -i /root/cri-dockerd_0.4.3_amd64.deb
 printf '%s\n' 'net.ipv6.conf.all.forwarding = 1' 'fs.inotify.max_user_instances = {{param.watchers}}' > /etc/sysctl.d/runtime.conf
 sysctl --system
-sed -i 's|/run/containerd/containerd.sock|/run/cri-docker.sock|' /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/crictl.yaml
+sed -i 's|/run/crio/crio.sock|/run/cri-docker.sock|' /var/lib/kubelet/config.yaml /var/lib/kubelet/instance-config.yaml /etc/crictl.yaml
 systemctl restart kubelet
 EOF
