@@ -19,10 +19,11 @@ import { podField } from '../suspects.ts'
 import { fixStep, withoutValue } from './advice.ts'
 import { mountedFiles } from './container-inputs.ts'
 import { containerField, securityField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { oversizedInput } from './exec-size.ts'
 import { failureEvidence, fetchedLog } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { imageFailure } from './image.ts'
-import { leadInLog } from './log-causes.ts'
+import { isExecTooLong, leadInLog } from './log-causes.ts'
 import { missingData } from './missing-data.ts'
 import { tinyMemoryLimit } from './pod-resources.ts'
 import { probeFinding, unreadyContainer } from './probe.ts'
@@ -226,6 +227,22 @@ function killed(subject: ContainerSubject, end: RunEnd): Finding | undefined {
   }
 }
 
+function execTooLong(subject: ContainerSubject, reason: string): Finding {
+  const { object: pod, title, snapshot } = subject
+  const lead = oversizedInput(subject)
+  const why = lead?.why ?? "Its arguments and variables, with those for its namespace's Services, exceed Linux's limit."
+  return {
+    code: 'cannot-start',
+    reason,
+    cause: `${title} cannot start: argument list too long. ${why}`,
+    suspects: lead?.suspects,
+    evidence: [],
+    next: lead
+      ? fixStep(lead.suspects[0], lead.fix, pod, snapshot)
+      : kubectl('get', pod, 'Check its variables and enableServiceLinks', { '-o': 'yaml' }),
+  }
+}
+
 function exited(
   subject: ContainerSubject,
   { exitCode }: ContainerStateTerminated,
@@ -243,6 +260,8 @@ function exited(
       next: kubectl('describe', pod, 'Check the command: it must keep running, or belongs in a Job'),
     }
   const output = failureOf(subject, 'exit')
+  if (output?.code === exitCode && isExecTooLong(output.lines))
+    return execTooLong(subject, looping ? 'CrashLoopBackOff' : 'Error')
   const lead = output?.code === exitCode ? leadInLog(output.lines, subject) : undefined
   const isOwn = looping && end === 'exited'
   const ending = `${title} ${isOwn ? `keeps exiting with ${exitCodeText(exitCode)}` : runEndText(end, exitCode, pod, spec)}.`

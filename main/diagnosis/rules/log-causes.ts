@@ -18,7 +18,7 @@ import { containerField, securityField, type ContainerSubject, type Lead } from 
 import { present } from '../present.ts'
 
 const errorWords =
-  /error|emerg|fatal|panic|fail|invalid|illegal|unknown|unrecogni|unexpected|cannot|can't|can not|could not|couldn't|unable|not found|no such|not exist|denied|read-only|\bbad\b|missing|required|must |not set|unbound|^>>> /i
+  /error|emerg|fatal|panic|fail|invalid|illegal|unknown|unrecogni|unexpected|cannot|can't|can not|could not|couldn't|unable|not found|no such|not exist|denied|read-only|\bbad\b|missing|required|must |not set|unbound|list too long|^>>> /i
 const harmless = /\b(info|notice|debug|warn|warning)\b[\]:]/i
 /** What these quote may be right, with the fault at the other end. A failing call explains them better. */
 const callError =
@@ -210,6 +210,10 @@ function unsetVariable(lines: readonly string[], subject: ContainerSubject): Lea
     fix: `Set ${name}`,
   }
 }
+
+/** The runtime's only line when Linux refuses to start the container's command for its size. */
+export const isExecTooLong = (lines: readonly string[]): boolean =>
+  lines.some((line) => /^exec \S+: argument list too long$/.test(line.trim()))
 
 /** What to edit, by the last lines that a container wrote before it failed. */
 export function leadInLog(lines: readonly string[], subject: ContainerSubject): Lead | undefined {

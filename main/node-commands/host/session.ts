@@ -149,6 +149,8 @@ export class HostSession {
         env,
         cwd: startDirectory(host, options.cwd),
         files,
+        // Lessons send their files and scripts as arguments.
+        isOfAnySize: true,
       })
       if (!options.argv) {
         first.argv = argv

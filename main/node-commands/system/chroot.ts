@@ -31,7 +31,7 @@ export function chroot(host: () => Host): Program {
       if (error instanceof ExecError)
         return fail(
           error.reason === 'not-found' ? 127 : 126,
-          `failed to run command '${argv[0]!}': ${error.reason === 'not-found' ? 'No such file or directory' : 'Permission denied'}`,
+          `failed to run command '${argv[0]!}': ${error.systemText}`,
         )
       throw error
     }

@@ -67,7 +67,7 @@ export async function execute(
   } catch (error) {
     if (!(error instanceof ExecError)) throw error
     const isMissing = error.reason === 'not-found'
-    await context.stderr.write(`${message(argv[0]!, isMissing ? 'No such file or directory' : 'Permission denied')}\n`)
+    await context.stderr.write(`${message(argv[0]!, error.systemText)}\n`)
     return isMissing ? 127 : 126
   }
 }

@@ -285,9 +285,8 @@ function lacksOwnCommand({ image, command }: Container, error: unknown): error i
   return image.foreign === true && command[0] === own && error instanceof ExecError && error.mayExist
 }
 
-/** runc checks only the command's own file. A bad `#!` line shows at execve, when the container has already started. */
 function failsInExec(error: unknown): boolean {
-  return error instanceof ExecError && error.inScript
+  return error instanceof ExecError && error.isFromExecve
 }
 
 /** A container of `docker run` has its engine's name in parentheses as its namespace. */

@@ -110,6 +110,7 @@ export function reasonToContinue(container: Container, exitCode: number, now: nu
   if (now - container.startedAt > startUpMs) return undefined
   const lines = container.log.lines().slice(-logLinesRead)
   const output = lines.map(({ bytes }) => new TextDecoder().decode(bytes.subarray(0, 500))).join('\n')
+  if (/^exec .*: argument list too long$/.test(output)) return undefined
   const module = missingModule.exec(output)?.[1]
   if (module !== undefined) return `it needs the module ${module}, which is not simulated`
   if (!ownCommand) return undefined

@@ -1,3 +1,4 @@
+import { fitsExec } from '../../../api/machinery/exec-limits.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Random } from '../../../kernel/random.ts'
@@ -265,7 +266,7 @@ export class PidNamespace {
   /** Starts a process without a parent in the namespace: the main process, or an exec. Throws ExecError. */
   launch(
     argv: readonly string[],
-    options: { env: Environment; cwd: string; files: readonly (OpenFile | undefined)[] },
+    options: { env: Environment; cwd: string; files: readonly (OpenFile | undefined)[]; isOfAnySize?: boolean },
   ): ContainerProcess {
     const loaded = this.load(argv, options)
     const process = this.create(undefined, loaded.argv, withFields(options, { settings: loaded.settings }))
@@ -273,15 +274,25 @@ export class PidNamespace {
     return process
   }
 
-  /** Resolves a command and checks the working directory. Throws ExecError. */
+  /** Resolves a command, and checks the working directory and the size. Throws ExecError. */
   load(
     argv: readonly string[],
-    { env, cwd }: { readonly env: Environment; readonly cwd: string },
+    { env, cwd, isOfAnySize }: { readonly env: Environment; readonly cwd: string; readonly isOfAnySize?: boolean },
   ): ReturnType<typeof loadExecutable> {
     const variables = typeof env === 'function' ? env() : env
     const loaded = this.resolve(argv, variables.get('PATH'), cwd)
     if (cwd !== '/' && this.files.find(cwd)?.kind !== 'directory') throw new ExecError('not-found', cwd)
-    return loaded
+    if (isOfAnySize || fitsExec(argv, variables)) return loaded
+    throw new ExecError('too-long', this.#pathOf(argv[0] ?? '', variables.get('PATH'), cwd))
+  }
+
+  #pathOf(command: string, path: string | undefined, cwd: string): string {
+    try {
+      return command.includes('/') ? command : findExecutable(this.files, command, path, cwd).path
+    } catch {
+      // A placeholder has no file.
+      return command
+    }
   }
 
   /** The program behind a command, as execvp finds it in the files that the caller sees. Throws ExecError. */

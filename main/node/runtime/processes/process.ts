@@ -1,3 +1,4 @@
+import { fitsExec } from '../../../api/machinery/exec-limits.ts'
 import { encodeBytes, normalizeBytes } from '../../../kernel/byte-text.ts'
 import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
@@ -13,6 +14,7 @@ import { lookupPath } from '../files/lookup-path.ts'
 import { absolutePath } from '../files/path.ts'
 import { serveWeb } from '../../../kernel/web-server.ts'
 import { defaultUmask, withUmask } from '../files/umask.ts'
+import { ExecError } from './program.ts'
 import type {
   ContainerFacts,
   ByteReader,
@@ -541,16 +543,17 @@ export class ContainerProcess implements ProcessContext {
     return new Promise((resolve) => (this.#waiters ??= []).push(resolve))
   }
 
+  #load(argv: readonly string[], env: ReadonlyMap<string, string>, cwd: string): ReturnType<PidNamespace['resolve']> {
+    const loaded = this.#namespace.resolve(argv, env.get('PATH'), cwd, this.files, this.joined?.mount?.programs)
+    // A session that was opened with a larger script passes it on, as `env` and `timeout` do for a lesson.
+    if (!fitsExec(argv, env) && fitsExec(this.argv, new Map())) throw new ExecError('too-long', argv[0] ?? '')
+    return loaded
+  }
+
   spawn(argv: readonly string[], options: SpawnOptions = {}): ContainerProcess {
     const env = options.env ?? this.#env
     const cwd = options.cwd ?? this.cwd
-    const loaded = this.#namespace.resolve(
-      argv,
-      (options.env ?? this.env).get('PATH'),
-      cwd,
-      this.files,
-      this.joined?.mount?.programs,
-    )
+    const loaded = this.#load(argv, options.env ?? this.env, cwd)
     const child = this.#namespace.create(this, loaded.argv, {
       env,
       cwd,
@@ -595,13 +598,7 @@ export class ContainerProcess implements ProcessContext {
   }
 
   replace(argv: readonly string[], env?: ReadonlyMap<string, string>): Promise<never> {
-    const loaded = this.#namespace.resolve(
-      argv,
-      (env ?? this.env).get('PATH'),
-      this.cwd,
-      this.files,
-      this.joined?.mount?.programs,
-    )
+    const loaded = this.#load(argv, env ?? this.env, this.cwd)
     this.argv = loaded.argv
     this.settings = loaded.settings
     this.title = undefined

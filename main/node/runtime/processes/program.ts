@@ -293,7 +293,7 @@ export interface ProcessContext extends ChildProcess {
 
 /** An executable could not be started. */
 export class ExecError extends Error {
-  readonly reason: 'not-found' | 'not-permitted' | 'not-executable' | 'is-directory' | 'no-process'
+  readonly reason: 'not-found' | 'not-permitted' | 'not-executable' | 'is-directory' | 'no-process' | 'too-long'
   readonly command: string
   /** Set if the file is a script that was found and may be executed, but its `#!` line is missing or wrong. */
   readonly inScript: boolean
@@ -308,13 +308,14 @@ export class ExecError extends Error {
         'not-executable': 'exec format error',
         'is-directory': 'is a directory',
         'no-process': 'resource temporarily unavailable',
+        'too-long': 'argument list too long',
       }[reason],
     )
     this.reason = reason
     this.command = command
     this.inScript = inScript
     this.interpreter = interpreter
-    if (reason !== 'no-process')
+    if (reason !== 'no-process' && reason !== 'too-long')
       withFailure(this, 'start', { reason: reason === 'not-found' ? 'no-executable' : 'not-executable', command })
   }
 
@@ -323,9 +324,20 @@ export class ExecError extends Error {
     return this.reason === 'not-found' && !this.interpreter?.endsWith('\r')
   }
 
+  /** runc checks only the command's own file, so these errors come from execve, when the container has started. */
+  get isFromExecve(): boolean {
+    return this.inScript || this.reason === 'too-long'
+  }
+
+  /** As strerror words it. */
+  get systemText(): string {
+    if (this.reason === 'not-found') return 'No such file or directory'
+    return this.reason === 'is-directory' ? 'Permission denied' : this.message[0]!.toUpperCase() + this.message.slice(1)
+  }
+
   /** runc's error message. */
   get runtimeText(): string {
-    if (this.inScript) return `exec ${this.command}: ${this.message}`
+    if (this.isFromExecve) return `exec ${this.command}: ${this.message}`
     const operation =
       this.reason === 'not-found' && !this.command.includes('/')
         ? 'exec'

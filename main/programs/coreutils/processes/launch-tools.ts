@@ -32,13 +32,6 @@ import {
  * run-parts.
  */
 
-const reasonText = (reason: string): string =>
-  reason === 'not-found'
-    ? 'No such file or directory'
-    : reason === 'not-executable'
-      ? 'Exec format error'
-      : 'Permission denied'
-
 /** Replaces this process with a command (exec), or prints why that failed. */
 export async function startOrReport(
   context: ProcessContext,
@@ -57,7 +50,7 @@ export async function startOrReport(
         ['/bin/sh', context.which(command[0]!) ?? command[0]!, ...command.slice(1)],
         environment,
       )
-    const why = reasonText(error.reason)
+    const why = error.systemText
     const gnu =
       name === 'nohup'
         ? `failed to run command '${command[0]}': ${why}`
@@ -120,8 +113,8 @@ export const setsid: Program = async (context) => {
     await printError(
       context,
       isBusybox(context)
-        ? `can't execute '${options.operands[0]}': ${reasonText(error.reason)}`
-        : `failed to execute ${options.operands[0]}: ${reasonText(error.reason)}`,
+        ? `can't execute '${options.operands[0]}': ${error.systemText}`
+        : `failed to execute ${options.operands[0]}: ${error.systemText}`,
     )
     return error.reason === 'not-found' ? 127 : 126
   }
@@ -153,8 +146,8 @@ export const timeout: Program = async (context) => {
     await printError(
       context,
       busybox
-        ? `can't execute '${command[0]}': ${reasonText(error.reason)}`
-        : `failed to run command '${command[0]}': ${reasonText(error.reason)}`,
+        ? `can't execute '${command[0]}': ${error.systemText}`
+        : `failed to run command '${command[0]}': ${error.systemText}`,
     )
     return error.reason === 'not-found' ? 127 : 126
   }
@@ -212,7 +205,7 @@ export const time: Program = async (context) => {
     child = context.spawn(command)
   } catch (error) {
     if (!(error instanceof ExecError)) throw error
-    await printError(context, `can't execute '${command[0]}': ${reasonText(error.reason)}`)
+    await printError(context, `can't execute '${command[0]}': ${error.systemText}`)
     return 127
   }
   const code = await child.wait()
@@ -326,8 +319,8 @@ export const flock: Program = async (context) => {
     await printError(
       context,
       isBusybox(context)
-        ? `can't execute '${command[0]}': ${reasonText(error.reason)}`
-        : `failed to execute ${command[0]}: ${reasonText(error.reason)}`,
+        ? `can't execute '${command[0]}': ${error.systemText}`
+        : `failed to execute ${command[0]}: ${error.systemText}`,
     )
     return 69
   } finally {

@@ -106,10 +106,7 @@ export const xargs: Program = async (context) => {
       return status !== 255
     } catch (error) {
       if (!(error instanceof ExecError)) throw error
-      await printError(
-        context,
-        `${words[0]}: ${error.reason === 'not-found' ? 'No such file or directory' : 'Permission denied'}`,
-      )
+      await printError(context, `${words[0]}: ${error.systemText}`)
       code = error.reason === 'not-found' ? 127 : 126
       return false
     }

@@ -38,6 +38,7 @@ const depthMax = 990
 const batch = { steps: 500, cpuMs: 0.05, hostMs: 0.4, bytes: 128_000 }
 const errnos: Readonly<Record<string, readonly [number, string]>> = {
   ENOENT: [2, 'FileNotFoundError'],
+  E2BIG: [7, 'OSError'],
   EACCES: [13, 'PermissionError'],
   EPERM: [1, 'PermissionError'],
   EISDIR: [21, 'IsADirectoryError'],
@@ -266,7 +267,11 @@ export class Machine {
     if (error instanceof Raised) return error
     if (error instanceof FileError) return new Raised(this.systemError(error.code, error.message, error.path))
     if (error instanceof ExecError)
-      return new Raised(this.systemError('ENOENT', 'No such file or directory', error.command))
+      return new Raised(
+        error.reason === 'too-long'
+          ? this.systemError('E2BIG', error.systemText, error.command)
+          : this.systemError('ENOENT', 'No such file or directory', error.command),
+      )
     if (error instanceof OutOfMemory) this.context.outOfMemory(error.message)
     else if (error instanceof LimitExceeded) {
       this.context.charge(0)

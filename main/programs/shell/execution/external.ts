@@ -37,7 +37,7 @@ export async function runExternal(
     const unknown = error.reason === 'not-found' && !error.inScript && !command.includes('/')
     const handler = unknown && state.flavour === 'bash' && state.functions.get('command_not_found_handle')
     if (!handler) {
-      await reportTo(shell, changes, execMessage(state.flavour, error, command))
+      await reportTo(shell, changes, execMessage(state.flavour, error, namedAs(shell, error, command)))
       state.status = statusOf(shell, error)
       return
     }
@@ -132,6 +132,11 @@ function environmentOf({ state }: Interpreter): ReadonlyMap<string, string> {
   return env
 }
 
+/** bash names the file that it found. */
+function namedAs(shell: Interpreter, { reason }: ExecError, command: string): string {
+  return (reason === 'too-long' && shell.state.flavour === 'bash' && pathOf(shell, command)) || command
+}
+
 function statusOf({ context }: Interpreter, error: ExecError): number {
   if (error.reason === 'not-executable')
     context.notSimulated('running a native binary', 'the command fails', { manual })
@@ -155,6 +160,7 @@ function execMessage(flavour: ShellFlavour, error: ExecError, command: string): 
         ? `${command}: cannot execute binary file: Exec format error`
         : `${command}: Exec format error`
     case 'no-process':
-      return `${command}: Resource temporarily unavailable`
+    case 'too-long':
+      return `${command}: ${error.systemText}`
   }
 }

@@ -128,10 +128,7 @@ export async function execute(context: ProcessContext, command: readonly string[
     return await context.spawn(command, { cwd }).wait()
   } catch (error) {
     if (error instanceof ProgramExit || !(error instanceof ExecError)) throw error
-    await printError(
-      context,
-      `${isBusybox(context) ? command[0] : `'${command[0]}'`}: ${error.reason === 'not-found' ? 'No such file or directory' : 'Permission denied'}`,
-    )
+    await printError(context, `${isBusybox(context) ? command[0] : `'${command[0]}'`}: ${error.systemText}`)
     return 127
   }
 }

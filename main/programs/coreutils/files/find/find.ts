@@ -51,8 +51,27 @@ export const find: Program = async (context) => {
     }
   }
   for (const { command, paths } of search.batches)
-    if (paths.length > 0 && (await execute(context, [...command, ...paths])) !== 0) search.exitCode = 1
+    for (const some of commandLines(paths))
+      if ((await execute(context, [...command, ...some])) !== 0) search.exitCode = 1
   return search.exitCode
+}
+
+/** The size of GNU find's buffer for one command. */
+const commandLineLength = 131_072
+
+/** Splits the paths of `-exec … +`, so that each command can be started. */
+function commandLines(paths: readonly string[]): string[][] {
+  const lines: string[][] = []
+  let length = Infinity
+  for (const path of paths) {
+    length += path.length + 1
+    if (length > commandLineLength) {
+      lines.push([])
+      length = path.length + 1
+    }
+    lines.at(-1)!.push(path)
+  }
+  return lines
 }
 
 /** Evaluates the expression for `path` and its descendants. `start` is the starting point that led to it. */

@@ -1,0 +1,34 @@
+/** Which of a container's arguments and variables is too large for Linux to start its command. */
+import { execBytesMax, execStringBytes, execStringBytesMax, pointerBytes } from '../../api/machinery/exec-limits.ts'
+import { bytesText } from '../../wording/number.ts'
+import { withoutValue } from './advice.ts'
+import { commandInputs, variablesOf } from './container-inputs.ts'
+import { containerField, type Lead, type PodContainer } from './container-subject.ts'
+
+/** Undefined if what is known fits, as when a real cluster hides a Secret's values. */
+export function oversizedInput(subject: PodContainer): Lead | undefined {
+  const sized = [
+    ...commandInputs(subject).map((input) => ({ input, bytes: execStringBytes(input.text) })),
+    ...variablesOf(subject).flatMap(({ name, value }) =>
+      value ? { input: value, bytes: execStringBytes(`${name}=${value.text}`) } : [],
+    ),
+  ]
+  const [largest] = sized.toSorted((a, b) => b.bytes - a.bytes)
+  if (!largest) return undefined
+  const fix = 'Mount large data as a volume'
+  if (largest.bytes > execStringBytesMax)
+    return {
+      why: `Linux allows ${bytesText(execStringBytesMax)} for one argument or variable, and ${largest.input.place} needs more.`,
+      suspects: [withoutValue(largest.input.suspect())],
+      fix,
+    }
+  const total = sized.reduce((sum, { bytes }) => sum + bytes + pointerBytes, 0)
+  if (total <= execBytesMax) return undefined
+  const { env, envFrom, args } = subject.spec
+  const list = envFrom?.length && largest.input.source ? 'envFrom' : env?.length ? 'env' : args ? 'args' : 'command'
+  return {
+    why: `Its arguments and variables need ${bytesText(total)}, and Linux allows ${bytesText(execBytesMax)} for all of them.`,
+    suspects: [withoutValue(containerField(subject, [list]))],
+    fix,
+  }
+}
