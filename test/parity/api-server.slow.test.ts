@@ -209,6 +209,7 @@ test('an object in a version that its CRD no longer lists', async () => {
   expect(await pair.send('GET', `${kites('v2')}/red`)).toBe(500)
   await change(`${kites('v2')}/red`, { metadata: { labels: { a: 'b' } } })
   await pair.send('DELETE', `${kites('v2')}/red`)
-  await pair.send('GET', kites('v2'))
+  // With a limit, as from kubectl, the real server reads etcd instead of waiting for its cache.
+  await pair.send('GET', `${kites('v2')}?limit=500`)
   expect(pair.takeDifferences().join('\n\n')).toBe('')
 })
