@@ -171,7 +171,7 @@ describe('an Ingress', () => {
         classed(undefined, `x${text}kind: Secret${text}---${text}${'long '.repeat(40)}`),
       )
       const yaml = draftComments(draft)
-      expect(yaml).toContain('kind: Secret')
+      expect(yaml).toMatch(/kind:[\s#]+Secret/)
       expect(yaml).not.toMatch(/[\r\u0085\u2028\u2029\0`$\\]/)
       expect(yaml).toMatch(/^(# .*\n)+$/)
       expect(parseYaml(`${yaml}name: first`)).toEqual({ name: 'first' })

@@ -7,8 +7,8 @@ import type { PolicyDraft } from './policies.ts'
  * and a shell expands the other three in a here-document.
  */
 const unsafe = /[\p{C}\p{Zl}\p{Zp}`$\\]/gu
-/** Up to 96 characters that end with a word, or else one longer word. */
-const linePattern = /\S.{0,95}(?= |$)|\S+/g
+/** Up to 68 characters that end with a word, which fit the editor, or else one longer word. */
+const linePattern = /\S.{0,67}(?= |$)|\S+/g
 
 function comment(sentence: string, marker: string): string[] {
   const plain = markedParts(sentence).map(({ text, isCode }) => (isCode ? `"${text}"` : text))

@@ -219,7 +219,7 @@ class Drafter {
       const owner = className ? `ingress class ${code(className)}` : code(entry.name)
       const why = ingress && !className ? `Ingress ${owner} has no class` : `No proxy pods of ${owner} were found`
       this.#notes.add(
-        `${why}, so its backends’ ports are open to all. Narrow them to its load balancer or controller. A controller in these namespaces needs egress to them.`,
+        `${why}, so its backends’ ports are open to all. Narrow those rules to its load balancer or controller. If the controller runs in these namespaces, allow its egress.`,
       )
       return []
     }
