@@ -26,6 +26,11 @@ export class KnownSecrets {
     })
   }
 
+  /** One Secret for each value that was changed or deleted. */
+  get earlier(): Secret[] {
+    return [...this.#earlier.values()]
+  }
+
   /** Also masks the values in `commands`, which may have failed to store them, and the `others`. */
   mask(commands: readonly (readonly string[])[] = [], others: readonly string[] = []): TextMask {
     const list = (kind: string): object[] => this.#objects.list({ group: '', kind })
@@ -41,7 +46,7 @@ export class KnownSecrets {
         apiVersion: 'v1',
         kind: 'Secret',
         type,
-        metadata: { name: metadata?.name },
+        metadata: { name: metadata?.name, namespace: metadata?.namespace },
         data: { [key]: value },
       })
       this.#earlierLength += value.length

@@ -13,6 +13,15 @@ export interface Omission {
   readonly reason: string
 }
 
+/** A value of a Secret, outside the Secrets that go in. */
+export interface SecretCopy {
+  /** As `NAMESPACE/NAME`. It may have been changed or deleted since. */
+  readonly secret: string
+  /** Such as `ConfigMap settings` or `the solution`. */
+  readonly place: string
+  readonly isInSolution: boolean
+}
+
 /** An exercise whose start fails each check, and whose solution passes them all. */
 export interface ExerciseProposal {
   /** The default. */
@@ -26,8 +35,12 @@ export interface ExerciseProposal {
   readonly objectCount: number
   /** As `NODE:PATH`. */
   readonly nodeFiles: readonly string[]
-  /** As `NAMESPACE/NAME`. */
-  readonly secrets: { readonly start: readonly string[]; readonly solution: readonly string[] }
+  readonly secrets: {
+    /** As `NAMESPACE/NAME`. */
+    readonly start: readonly string[]
+    readonly solution: readonly string[]
+    readonly copies: readonly SecretCopy[]
+  }
   readonly omissions: readonly Omission[]
 }
 

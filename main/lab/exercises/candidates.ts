@@ -52,7 +52,7 @@ export function candidatesOf(comparison: Comparison, repair: Repair, rebuilt: La
       const before = start.objects.get(idOf(object))
       // A schedule that has not come round yet is no fault.
       if (object.kind === 'CronJob' && before && isWorking(before) && !isRepaired(object)) return []
-      return workloadCandidates(object, [start.capture, rebuilt])
+      return workloadCandidates(object, wantedPods(object, comparison), [start.capture, rebuilt])
     }),
     ...objects
       .filter((object) => !isWorkload(object) && (isOwn(object) || isRepaired(object)))
@@ -62,7 +62,14 @@ export function candidatesOf(comparison: Comparison, repair: Repair, rebuilt: La
   ]
 }
 
-function workloadCandidates(workload: Unstructured, starts: readonly LabCapture[]): Candidate[] {
+/** A DaemonSet also has pods on the workers that were added after the start, which the exercise lacks. */
+function wantedPods(workload: Unstructured, { end, addedMachines }: Comparison): number {
+  if (workload.kind === 'Pod') return 1
+  const pods = workload.kind === 'DaemonSet' ? podsOf(workload, end.capture) : []
+  return desiredPods(workload) - pods.filter(({ spec }) => addedMachines.includes(spec?.nodeName ?? '')).length
+}
+
+function workloadCandidates(workload: Unstructured, count: number, starts: readonly LabCapture[]): Candidate[] {
   const [subject, reference, scope] = [subjectOf(workload), referenceOf(workload), scopeOf(workload)]
   const check = (text: string, command: string): Candidate => ({
     role: 'check',
@@ -78,9 +85,8 @@ function workloadCandidates(workload: Unstructured, starts: readonly LabCapture[
   const isPod = workload.kind === 'Pod'
   if (isPod && (workload as Pod).status?.phase === 'Succeeded')
     return [check(`${subject} has succeeded`, `equals Succeeded ${reference} .status.phase`)]
-  const count = isPod ? 1 : desiredPods(workload)
   // A pod that `kubectl run` made to try something may have ended.
-  if (count === 0 || !(isRolling(workload) || (isPod && (workload as Pod).status?.phase !== 'Failed'))) return []
+  if (count <= 0 || !(isRolling(workload) || (isPod && (workload as Pod).status?.phase !== 'Failed'))) return []
   const text = isPod ? `${subject} is ready` : `${subject} has rolled out, with ${counted(count, 'ready pod')}`
   const seconds = steadySeconds + longestCrashSeconds(starts.flatMap((capture) => podsOf(workload, capture)))
   const guard = (isPod ? `ready ${reference}` : `has_ready ${reference} ${count}`) + scope

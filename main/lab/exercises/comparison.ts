@@ -1,8 +1,9 @@
 import type { Omission } from '../../../preload/contract/exercise.ts'
 import type { LabCapture, MachineCapture } from '../../console/lab-capture.ts'
 import { LabKeys } from './lab-keys.ts'
-import { changedKeyFiles, completed } from './node-files.ts'
+import { changedKeyFiles, completed, withoutPodCidrs } from './node-files.ts'
 import { writtenObjects, type Objects } from './objects.ts'
+import { SecretValues } from './secret-values.ts'
 
 export interface Moment {
   readonly capture: LabCapture
@@ -17,20 +18,23 @@ export class Comparison {
   readonly start: Moment
   readonly end: Moment
   readonly keys: LabKeys
+  readonly secrets: SecretValues
   /** Where a lesson's scripts run. */
   readonly firstMachine: string
+  /** Added to the lab's spec after the start. */
+  readonly addedMachines: readonly string[]
   readonly #omissions = new Map<string, Omission>()
 
   constructor(baseline: LabCapture, start: LabCapture, end: LabCapture) {
-    const machines = baseline.machines.slice(0, baseline.spec.machines.length)
-    const momentOf = (given: LabCapture): Moment => {
-      const capture = renamed(given, baseline.spec.name)
-      const machineOf = (own: MachineCapture): MachineCapture =>
-        capture.machines.find(({ name }) => name === own.name) ?? own
+    const machinesOf = (capture: LabCapture): MachineCapture[] =>
+      capture.machines.map((machine) => withoutPodCidrs(machine, capture))
+    const machines = machinesOf(baseline).slice(0, baseline.spec.machines.length)
+    const momentOf = (capture: LabCapture): Moment => {
+      const given = machinesOf(capture)
       return {
         capture,
         objects: writtenObjects(capture),
-        machines: machines.map((own) => completed(machineOf(own), own)),
+        machines: machines.map((own) => completed(given.find(({ name }) => name === own.name) ?? own, own)),
       }
     }
     this.baseline = momentOf(baseline)
@@ -38,7 +42,11 @@ export class Comparison {
     this.start = momentOf(start.objects.length > 0 ? start : { ...start, objects: end.objects })
     this.end = momentOf(end)
     this.keys = new LabKeys([start, end])
+    this.secrets = new SecretValues([start, end])
     this.firstMachine = machines[0]?.name ?? ''
+    this.addedMachines = end.spec.machines
+      .map(({ name }) => name)
+      .filter((name) => !start.spec.machines.some((machine) => machine.name === name))
     this.#omitFaults(start, end)
   }
 
@@ -59,6 +67,8 @@ export class Comparison {
   }
 
   #omitFaults(start: LabCapture, end: LabCapture): void {
+    for (const name of this.addedMachines)
+      this.omit({ subject: `Node ${name}`, reason: 'You added it after you marked the start.' })
     for (const [a, b] of start.partitions)
       this.omit({ subject: `The partition between ${a} and ${b}`, reason: 'A lesson starts with its network whole.' })
     for (const machine of start.machines) {
@@ -68,16 +78,5 @@ export class Comparison {
       for (const path of later ? changedKeyFiles(machine, later) : [])
         this.omit({ subject: `${machine.name}:${path}`, reason: 'Each lesson has its own keys and certificates.' })
     }
-  }
-}
-
-/** kubeadm writes the lab's name into its configuration and a manifest, which is no change of the teacher's. */
-function renamed(capture: LabCapture, name: string): LabCapture {
-  const rename = <T>(value: T): T =>
-    JSON.parse(JSON.stringify(value).replace(/(--cluster-name=|clusterName: )[\w.-]+/g, `$1${name}`)) as T
-  return {
-    ...capture,
-    objects: capture.objects.map((object) => (object.metadata.name === 'kubeadm-config' ? rename(object) : object)),
-    machines: capture.machines.map(rename),
   }
 }

@@ -14,12 +14,13 @@ const machine = (files: Record<string, string>): MachineCapture => ({
   name: 'a',
   poweredOn: true,
   files,
+  untouched: [],
   deleted: [],
   stoppedUnits: [],
 })
 const keys = new LabKeys([
   {
-    ...{ spec: singleSpec('a', 1), objects: [], partitions: [], keys: [labKey] },
+    ...{ spec: singleSpec('a', 1), objects: [], earlierSecrets: [], partitions: [], keys: [labKey] },
     machines: [machine({ '/etc/kubernetes/admin.conf': kubeconfig(nodeKey) })],
   },
 ])

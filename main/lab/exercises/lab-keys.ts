@@ -46,7 +46,7 @@ export class LabKeys {
 }
 
 /** The text, and what its base64 holds: a kubeconfig in a Secret is encoded twice, and a Helm release also packed. */
-function decodings(text: string, depth: number = 0): string[] {
+export function decodings(text: string, depth: number = 0): string[] {
   if (depth === depthMax) return [text]
   const runs = text.replace(/\\n/g, '\n').match(/[A-Za-z0-9+/]{20,}(?:\s+[A-Za-z0-9+/]{20,})*/g) ?? []
   return [text, ...runs.flatMap((run) => decodings(unpacked(Buffer.from(run, 'base64')), depth + 1))]

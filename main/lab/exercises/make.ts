@@ -12,8 +12,8 @@ import { LessonRunner } from '../lessons/runner/runner.ts'
 import { testLesson } from '../lessons/tester/tester.ts'
 import { isOwn, type Candidate } from './candidates.ts'
 import { Comparison } from './comparison.ts'
+import { disclosureOf } from './disclosure.ts'
 import { lessonFiles, type Draft } from './lesson-files.ts'
-import { pathOf } from './objects.ts'
 import { holding, proposeChecks } from './propose.ts'
 import { planRepair, type Repair } from './repair.ts'
 import { enabledAddons, specFields } from './spec-fields.ts'
@@ -82,7 +82,7 @@ export async function makeExercise(request: MakeRequest, onStep: (step: MakingSt
   const files = lessonFiles(draft, { title: '', task: '', checks: [...draft.checks.keys()], withSolution: true })
   if (Object.values(files).some((text) => comparison.keys.areIn(text)))
     return failure('The exercise would hold a key or a token of this lab.')
-  return { draft, proposal: proposalOf(plan, draft, checks.length, rewritten) }
+  return { draft, proposal: proposalOf(plan, draft, files, checks.length, rewritten) }
 }
 
 /** Plans the setup and the repair against a new cluster, and runs both there. */
@@ -93,7 +93,8 @@ async function rehearse(request: MakeRequest, onStep: (step: MakingStep) => void
   const empty: Draft = { id, spec: specFields(marked.spec), addons, ...nothing }
   const bare = load(empty, folder)
   return withHeadlessCluster(
-    bare.spec,
+    // kubeadm writes the lab's name into objects and files, which is no change of the teacher's.
+    { ...bare.spec, name: marked.spec.name },
     async (run, _score, _notes, capture) => {
       const runner = new LessonRunner(run)
       await runner.install(bare)
@@ -160,11 +161,10 @@ function generatedNames({ start, end }: MakeRequest): string[] {
 function proposalOf(
   { comparison, start, repair }: Plan,
   draft: Draft,
+  files: Readonly<Record<string, string>>,
   recommended: number,
   rewritten: string | undefined,
 ): ExerciseProposal {
-  const secretsIn = (objects: readonly Unstructured[]): string[] =>
-    objects.filter(({ kind }) => kind === 'Secret').map(pathOf)
   const [first] = start.objects.filter((object) => isRolling(object) && isOwn(object))
   const application = first?.metadata.namespace === 'default' ? first.metadata.name : first?.metadata.namespace
   return {
@@ -175,7 +175,7 @@ function proposalOf(
     rewritten,
     objectCount: start.objects.length,
     nodeFiles: start.nodeFiles,
-    secrets: { start: secretsIn(start.objects), solution: secretsIn(repair.written) },
+    secrets: disclosureOf({ files, start: start.objects, repair: repair.written }, comparison.secrets),
     omissions: comparison.omissions,
   }
 }

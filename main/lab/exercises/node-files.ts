@@ -1,7 +1,8 @@
 import { posix } from 'node:path'
 import { diffArrays } from 'diff'
 import type { Omission } from '../../../preload/contract/exercise.ts'
-import type { MachineCapture } from '../../console/lab-capture.ts'
+import type { Node } from '../../api/generated/types.ts'
+import type { LabCapture, MachineCapture } from '../../console/lab-capture.ts'
 import { keyFile, type LabKeys } from './lab-keys.ts'
 import { quoted, withInput } from './shell-text.ts'
 
@@ -18,6 +19,8 @@ const kubeconfigValue = /^(\s*(?:[\w-]+-data|token): ).{20,}$/gm
 /** Each installation has its own. */
 const ownFile = /^\/etc\/(machine-id$|g?shadow|ssl\/certs\/)/
 const controlPlaneFile = /\/manifests\/(kube-apiserver|etcd)\.yaml$/
+const spareCniFile = '/usr/share/cni/10-ptp.conflist'
+const podCidrName = (index: number): string => `NODE_POD_CIDR_${index}`
 const lineEditsMax = 5
 const readers: readonly (readonly [path: RegExp, command: string])[] = [
   [/\/systemd\/|^\/etc\/default\//, 'systemctl daemon-reload'],
@@ -27,13 +30,37 @@ const readers: readonly (readonly [path: RegExp, command: string])[] = [
   [/kubelet/, 'systemctl restart kubelet'],
 ]
 
-/** Adds the files that the machine gets at its first login, which `baseline` has had. */
+/** Has the files of `baseline` in place of its untouched ones, and of those that it gets only at its first login. */
 export function completed(machine: MachineCapture, baseline: MachineCapture): MachineCapture {
-  const isInstalledAtBoot = (path: string): boolean => path.startsWith('/etc/cni/') && machine.poweredOn
-  const missing = Object.entries(baseline.files).filter(
-    ([path]) => !machine.deleted.includes(path) && !isInstalledAtBoot(path),
+  // An add-on's pod writes these, so their removal is not in `deleted`.
+  const isFromAddon = (path: string): boolean =>
+    path.startsWith('/etc/cni/') && machine.poweredOn && !baseline.untouched.includes(path)
+  const installed = Object.entries(baseline.files).filter(
+    ([path]) => !machine.deleted.includes(path) && !isFromAddon(path),
   )
-  return { ...machine, files: { ...Object.fromEntries(missing), ...machine.files } }
+  const own = Object.entries(machine.files).filter(([path]) => !machine.untouched.includes(path))
+  return { ...machine, files: Object.fromEntries([...installed, ...own]) }
+}
+
+/** Nodes get their pod CIDRs in the order in which they join, which differs in each cluster. */
+export function withoutPodCidrs(machine: MachineCapture, { objects }: LabCapture): MachineCapture {
+  const node = objects.find(({ kind, metadata }) => kind === 'Node' && metadata.name === machine.name) as
+    Node | undefined
+  const replaced = (text: string): string =>
+    (node?.spec?.podCIDRs ?? []).reduce((each, cidr, index) => each.replaceAll(`"${cidr}"`, podCidrName(index)), text)
+  const files = Object.entries(machine.files).map(([path, text]) => [path, replaced(text)] as const)
+  return { ...machine, files: Object.fromEntries(files) }
+}
+
+/** Puts the node's own pod CIDRs where `command` has written their names. */
+function withPodCidrs(command: string, path: string): string {
+  const fills = [0, 1]
+    .filter((index) => command.includes(podCidrName(index)))
+    .map((index) => {
+      const cidr = `$(jq '.plugins[0].ipam.ranges[${index}][0].subnet' ${spareCniFile})`
+      return `sed -i "s|${podCidrName(index)}|${cidr}|g" ${quoted(path)}`
+    })
+  return [command, ...fills].join('\n')
 }
 
 /** The commands that give a machine like `before` the files and units of `after`. Its keys stay its own. */
@@ -43,7 +70,7 @@ export function machineChanges(before: MachineCapture, after: MachineCapture, ke
     if (ownFile.test(path) || (keyFile.test(path) && !path.endsWith('.conf'))) return []
     const [from, to] = [before, after].map(({ files }) => files[path]?.replace(kubeconfigValue, `$1${mask}`))
     if (from === to) return []
-    const command = fileCommand(path, from, to)
+    const command = withPodCidrs(fileCommand(path, from, to), path)
     const holdsKey = command.includes(mask) || command.includes('PRIVATE KEY') || keys.areIn(command)
     const reason = holdsKey ? 'It holds a key or a token.' : /[\0\ufffd]/.test(command) && 'It is not text.'
     if (reason) omissions.push({ subject: `${after.name}:${path}`, reason })
@@ -67,8 +94,16 @@ export function machineChanges(before: MachineCapture, after: MachineCapture, ke
 export function changedKeyFiles(before: MachineCapture, after: MachineCapture): string[] {
   const valuesOf = (path: string, text = ''): string =>
     path.endsWith('.conf') ? String(text.match(kubeconfigValue)) : text
+  // A restart installs these again.
+  const isUntouched = (path: string): boolean =>
+    [before, after].every(({ files, deleted, untouched }) =>
+      path in files ? untouched.includes(path) : !deleted.includes(path),
+    )
   return [...new Set([...Object.keys(before.files), ...before.deleted])].filter(
-    (path) => keyFile.test(path) && valuesOf(path, before.files[path]) !== valuesOf(path, after.files[path]),
+    (path) =>
+      keyFile.test(path) &&
+      !isUntouched(path) &&
+      valuesOf(path, before.files[path]) !== valuesOf(path, after.files[path]),
   )
 }
 

@@ -1,4 +1,5 @@
 import { exerciseLimits } from '../../../preload/contract/exercise.ts'
+import { jsonEqual } from '../../api/machinery/equality.ts'
 import type { Unstructured } from '../../api/machinery/object.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { Comparison } from './comparison.ts'
@@ -6,6 +7,7 @@ import { manifestFolder } from './lesson-files.ts'
 import { machineChanges } from './node-files.ts'
 import { changeCommands, deleteCommand } from './object-commands.ts'
 import { idOf, portable, subjectOf, withLastApplied, yamlOf } from './objects.ts'
+import type { SecretValue } from './secret-values.ts'
 import { onMachine } from './shell-text.ts'
 import { earlierVersions, isWorking, isWorkload } from './workloads.ts'
 
@@ -70,11 +72,10 @@ export function planStart(comparison: Comparison): Start {
     const later = end.objects.get(idOf(object))
     return !later || changeCommands(object, later).length > 0
   }
+  const readable = comparison.secrets.of(objects)
   const versions = new Map(
     workloads.map((object) => {
-      const earlier = earlierVersions(object, start.capture).filter(
-        (each) => !comparison.keys.areIn(JSON.stringify(each)),
-      )
+      const earlier = revisionsOf(object, readable, comparison)
       return [object, [...earlier, ...(isEarly(object) ? [manifestOf(object)] : [])]]
     }),
   )
@@ -136,6 +137,22 @@ export function planStart(comparison: Comparison): Start {
     comparison.omit({ subject: `The data in ${subjectOf(claim)}`, reason: 'Volumes start empty.' })
   const nodeFiles = machines.flatMap(({ name, paths }) => paths.map((path) => `${name}:${path}`))
   return { script: setup.text, manifests: setup.manifests, objects, nodeFiles }
+}
+
+/** A revision that would give away a Secret's value goes in only if its pods still run, or the repair returns to it. */
+function revisionsOf(workload: Unstructured, readable: readonly SecretValue[], comparison: Comparison): Unstructured[] {
+  const { start, end, secrets } = comparison
+  const subject = `An earlier revision of ${subjectOf(workload)}`
+  const templateOf = (object: Unstructured | undefined): unknown =>
+    (object?.['spec'] as { template?: unknown } | undefined)?.template
+  return earlierVersions(workload, start.capture).flatMap(({ object, hasPods }) => {
+    const text = JSON.stringify(object)
+    if (!comparison.admits(subject, text)) return []
+    if (hasPods || jsonEqual(templateOf(object), templateOf(end.objects.get(idOf(workload))))) return object
+    const [value] = secrets.in(text, [...readable, ...secrets.in(JSON.stringify(manifestOf(workload)))])
+    if (value) comparison.omit({ subject, reason: `It holds a value of the Secret ${value.secret}.` })
+    return value ? [] : object
+  })
 }
 
 /** Oldest first. */

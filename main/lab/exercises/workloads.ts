@@ -60,8 +60,13 @@ interface Revision {
   readonly hasPods: boolean
 }
 
+export interface EarlierVersion {
+  readonly object: Unstructured
+  readonly hasPods: boolean
+}
+
 /** The workload as it was before its current revision, oldest first: the last revisions, and any that still has pods. */
-export function earlierVersions(workload: Unstructured, capture: LabCapture): Unstructured[] {
+export function earlierVersions(workload: Unstructured, capture: LabCapture): EarlierVersion[] {
   const revisions = capture.objects
     .filter((object) => object.kind !== 'Pod' && controllerOf(object)?.uid === workload.metadata.uid)
     .flatMap((object) => (isRolling(workload) && revisionOf(object, podsOf(workload, capture))) || [])
@@ -69,14 +74,15 @@ export function earlierVersions(workload: Unstructured, capture: LabCapture): Un
     .slice(0, -1)
   return revisions
     .filter(({ hasPods }, index) => hasPods || index >= revisions.length - earlierRevisionsKept)
-    .map(({ template, cause }) => {
+    .map(({ template, cause, hasPods }) => {
       const { metadata, spec, ...rest } = portable(workload)
       const annotations = { ...metadata.annotations, [changeCause]: cause } as Record<string, string>
-      return {
+      const object = {
         ...rest,
         metadata: { ...metadata, annotations },
         spec: { ...(spec as object), template, paused: undefined },
       }
+      return { object, hasPods }
     })
 }
 

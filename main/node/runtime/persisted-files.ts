@@ -25,6 +25,8 @@ export class PersistedFiles {
   readonly #store: ArchiveStore
   readonly #keeps: PathFilter
   readonly system: SystemFiles
+  /** False for a file that the next start would install again. */
+  readonly stores: PathFilter
   /** Paths of the files and links that came from the disk. */
   readonly restored: ReadonlySet<string>
   readonly restoredVersion: number | undefined
@@ -41,7 +43,7 @@ export class PersistedFiles {
     this.#root = root
     this.#store = new ArchiveStore(disk, quota)
     this.system = new SystemFiles(root, policy.isSystem)
-    const keeps = policy.keeps(this.system)
+    const keeps = (this.stores = policy.keeps(this.system))
     // Each walk tracks the inodes that it meets. Until then, the change to a new inode's directory covers it.
     this.#keeps = (path, inode) => {
       if (!inode.shared && inode.tracker !== this.#tracker && policy.tracks(path)) inode.tracker = this.#tracker

@@ -22,6 +22,7 @@ const secrets = computed(() => {
   const { start, solution } = props.proposal.secrets
   return [...new Set([...start, ...(form.withSolution ? solution : [])])]
 })
+const copies = computed(() => props.proposal.secrets.copies.filter((copy) => form.withSolution || !copy.isInSolution))
 
 async function save(): Promise<void> {
   const title = form.title.trim() || props.proposal.title
@@ -83,11 +84,14 @@ async function save(): Promise<void> {
         {{ counted(proposal.objectCount, 'object') }} of yours<template v-if="proposal.nodeFiles.length > 0"
           >, and <span class="fact">{{ proposal.nodeFiles.join(', ') }}</span></template
         >.
-        <template v-if="secrets.length === 0">No Secret.</template>
+        <template v-if="secrets.length + copies.length === 0">No Secret, and no value of one was found.</template>
       </p>
       <p v-if="secrets.length > 0" class="secrets selectable">
         Anyone with the file can read {{ secrets.length === 1 ? 'the Secret' : 'the Secrets' }}
         <span class="fact">{{ secrets.join(', ') }}</span>.
+      </p>
+      <p v-for="{ secret, place } in copies" :key="secret + place" class="secrets selectable">
+        Anyone with the file can read a value of the Secret <span class="fact">{{ secret }}</span> in {{ place }}.
       </p>
       <label class="choice"
         ><input v-model="form.withSolution" type="checkbox" />The solution, which students can show</label

@@ -20,12 +20,15 @@ const rememberedMax = 5_000
 const credential = /(?:pass|pwd|secret|token|key|auth)[\w.-]*["']?\s*[:=]\s*["']?([^\s"',;&]+)/gi
 const urlPassword = /:\/\/[^\s:/@]*:([^\s@]+)@/g
 
-/** A value, and what a program would read out of it. */
-function partsOf(value: string): string[] {
+/** The passwords in a value's URLs and settings, with and without their escapes. */
+export function passwordsIn(value: string): string[] {
   const inner = [...value.matchAll(urlPassword), ...value.matchAll(credential)].map(([, found = '']) => found)
-  const unescaped = inner.flatMap((each) => readingsOf(each).map(({ text }) => text))
-  return [value, ...value.split('\n'), ...unescaped].map((each) => each.trim())
+  return inner.flatMap((each) => readingsOf(each).map(({ text }) => text))
 }
+
+/** A value, and what a program would read out of it. */
+const partsOf = (value: string): string[] =>
+  [value, ...value.split('\n'), ...passwordsIn(value)].map((each) => each.trim())
 
 /** In base64, the characters depend on where the value begins, as after the user's name in a Basic credential. */
 function encodingsOf(value: string): string[] {
