@@ -9,6 +9,7 @@ import {
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { ConsoleBridge } from '../../console/console-services.ts'
 import type { LabCapture } from '../../console/lab-capture.ts'
+import { fileErrorReason } from '../errors/file-error.ts'
 import { rethrow } from '../errors/rethrow.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
@@ -16,7 +17,8 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { unlessBlocked } from '../lifecycle/unless-blocked.ts'
 import type { Draft } from './lesson-files.ts'
 import { makeInThread } from './maker-thread.ts'
-import { repairCommand, type TypedCommand } from './typed-commands.ts'
+import { loadStart, removeStart, saveCommands, saveStart, type MarkedStart } from './marked-start.ts'
+import { repairCommand } from './typed-commands.ts'
 
 export interface ExerciseServices {
   readonly calls: Pick<LabServices['calls'], keyof ExerciseCalls>
@@ -25,10 +27,8 @@ export interface ExerciseServices {
   cancel(): Promise<void>
 }
 
-interface Work {
+interface Work extends MarkedStart {
   readonly lab: Lab
-  readonly start: LabCapture
-  readonly commands: TypedCommand[]
   state: ExerciseState
   draft?: Draft
   making?: AbortController
@@ -50,29 +50,73 @@ async function capture(lab: Lab): Promise<LabCapture> {
   const bridge = consoleOf(lab)
   if (!bridge || !lab.state.server) throw new LabUsageError('the lab is not running')
   // What the lab installs after the mark would count as part of the repair.
-  for (const deadline = Date.now() + installWaitMs; Date.now() < deadline; await sleep(250)) {
+  for (const deadline = Date.now() + installWaitMs; ; await sleep(250)) {
+    const isLate = Date.now() >= deadline
+    // After a restart the objects are not loaded at once. A broken cluster may never get further.
+    if (lab.state.phase === 'starting' && !isLate) continue
     const captured = await unlessBlocked(lab, () => bridge.call('console.capture', null))
     if (!captured.isInstalling) return captured
+    if (isLate) throw new LabUsageError('the lab has not finished starting')
   }
-  throw new LabUsageError('the lab has not finished starting')
 }
 
-/** Holds the one exercise that is being made. It outlasts a reload of the window, and waits while another lab is shown. */
+/** Writes to a stored lab's folder. After a failure, the exercise goes on in memory. */
+function store(own: Work, write: (folder: string, marked: MarkedStart) => void): void {
+  try {
+    if (!own.lab.options.ephemeral) write(own.lab.folder, own)
+  } catch (error) {
+    own.lab.warn(`the exercise cannot be saved in the lab, and is lost when you quit: ${fileErrorReason(error)}`)
+  }
+}
+
+function stored(lab: Lab): MarkedStart | undefined {
+  try {
+    return lab.options.ephemeral ? undefined : loadStart(lab.folder)
+  } catch (error) {
+    lab.warn(`the marked start of an exercise cannot be read: ${fileErrorReason(error)}`)
+    return undefined
+  }
+}
+
+const workOn = (lab: Lab, marked: MarkedStart): Work => ({
+  ...marked,
+  lab,
+  state: { id: marked.id, phase: 'repairing', commands: marked.commands.map(({ text }) => text) },
+})
+
+/** Holds each lab's exercise while it is being made. A stored lab keeps its start and commands until they are discarded. */
 export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
   const listeners = new Set<() => void>()
-  let work: Work | undefined
+  /** Null for a lab that is known to have none. */
+  const works = new WeakMap<Lab, Work | null>()
+  /** Only one is tested at a time, because that takes much memory. */
+  let tested: Work | undefined
+  let isClosed = false
   let done: Promise<unknown> = Promise.resolve()
   const notify = (): void => listeners.forEach((listener) => listener())
   const ask = <T>(question: () => T | Promise<T>): Promise<T> => Promise.resolve().then(question).catch(rethrow)
   const act = (action: () => Promise<void> | void): Promise<null> => ask(action).then(() => (notify(), null))
 
+  function workOf(lab: Lab): Work | undefined {
+    // Once it has a bridge, the lab's folder is locked for this process.
+    if (!works.has(lab) && lab.bridge) {
+      // A warning changes the lab's state, which leads here again.
+      works.set(lab, null)
+      const marked = stored(lab)
+      if (marked) works.set(lab, workOn(lab, marked))
+    }
+    const work = works.get(lab) ?? undefined
+    if (work) recordCommands(work)
+    return work
+  }
   function shown(): Work {
-    if (work?.lab !== current.lab) throw new LabUsageError('mark the start of the exercise first')
+    const work = workOf(current.lab)
+    if (!work) throw new LabUsageError('mark the start of the exercise first')
     return work
   }
   function repairing(own: Work, failure?: Extract<ExerciseState, { phase: 'repairing' }>['failure']): void {
     own.making?.abort()
-    own.state = { id: own.state.id, phase: 'repairing', commands: own.commands.map(({ text }) => text), failure }
+    own.state = { id: own.id, phase: 'repairing', commands: own.commands.map(({ text }) => text), failure }
   }
   function recordCommands(own: Work): void {
     const bridge = consoleOf(own.lab)
@@ -81,22 +125,30 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
       const command = repairCommand(finished)
       if (!command || own.commands.length === commandsMax) return
       own.commands.push(command)
+      store(own, saveCommands)
       if (own.state.phase === 'repairing') repairing(own, own.state.failure)
       notify()
     })
     own.listening = { bridge, stop }
   }
-  function discard(): void {
+  function forget(lab: Lab): void {
+    const work = works.get(lab)
     work?.making?.abort()
     work?.listening?.stop()
-    work = undefined
+    works.set(lab, null)
+  }
+  function discard(lab: Lab): void {
+    if (!workOf(lab)) return
+    if (!lab.options.ephemeral) removeStart(lab.folder)
+    forget(lab)
   }
   async function propose(own: Work): Promise<void> {
     const end = await capture(own.lab)
-    if (own !== work) return
-    own.making?.abort()
+    if (own !== works.get(own.lab) || isClosed) return
+    if (tested?.state.phase === 'making') repairing(tested)
+    tested = own
     const { signal } = (own.making = new AbortController())
-    const { id } = own.state
+    const { id } = own
     const show = (state: ExerciseState): void => void (signal.aborted || ((own.state = state), notify()))
     show({ id, phase: 'making', step: 'start' })
     const request = { id, start: own.start, end, commands: own.commands }
@@ -112,8 +164,9 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
   }
 
   current.onChange(() => {
-    if (!work) return
-    recordCommands(work)
+    // The user's lab may restart behind a lesson.
+    workOf(current.own)
+    workOf(current.lab)
     notify()
   })
   return {
@@ -122,18 +175,15 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
         act(async () => {
           const { lab } = current
           const start = await capture(lab)
-          discard()
-          work = {
-            lab,
-            start,
-            commands: [],
-            state: { id: `exercise-${randomUUID()}`, phase: 'repairing', commands: [] },
-          }
+          const work = workOn(lab, { id: `exercise-${randomUUID()}`, start, commands: [] })
+          forget(lab)
+          works.set(lab, work)
           recordCommands(work)
+          store(work, saveStart)
         }),
       'exercise.propose': () => act(() => propose(shown())),
       'exercise.resume': () => act(() => repairing(shown())),
-      'exercise.discard': () => act(discard),
+      'exercise.discard': () => act(() => discard(current.lab)),
       'exercise.pack': (choices) =>
         ask(async () => {
           const { draft, state } = shown()
@@ -143,14 +193,19 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
     },
     streams: {
       'exercise.state': (_, emit) => {
-        const send = (): void => emit(work?.lab === current.lab ? work.state : null)
+        let sent: ExerciseState | null | undefined
+        const send = (): void => {
+          const state = workOf(current.lab)?.state ?? null
+          if (state !== sent) emit((sent = state))
+        }
         send()
         listeners.add(send)
         return () => listeners.delete(send)
       },
     },
     async cancel() {
-      discard()
+      isClosed = true
+      tested?.making?.abort()
       await done
     },
   }

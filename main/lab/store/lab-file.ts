@@ -10,6 +10,9 @@ import { LabUsageError } from '../errors/usage-error.ts'
 /** Version of everything in a lab's folder; see docs/contributors/storage-format.md. */
 const labFormat = 2
 
+/** In a lab's folder while an exercise is being made from it. */
+export const exerciseFiles = { start: 'exercise-start.json', commands: 'exercise-commands.json' } as const
+
 export class NewerFormatError extends LabUsageError {
   readonly format: number
 

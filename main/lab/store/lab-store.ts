@@ -9,7 +9,7 @@ import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-lay
 import { labNameProblem } from '../host/paths.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { privateFolders } from './folders.ts'
-import { readLabFile, writeLabFile } from './lab-file.ts'
+import { exerciseFiles, readLabFile, writeLabFile } from './lab-file.ts'
 import { lockHolder, lockLab } from './lock.ts'
 
 /** Files that point at a running cluster; in a copy they would point at the original. */
@@ -50,7 +50,9 @@ export class LabStore {
     return this.#locked(name, () => {
       const source = this.folderOf(name)
       const file = readLabFile(source)
-      const filter = (path: string): boolean => !endpointFiles.some((skipped) => path === join(source, skipped))
+      // Exercises from both labs would share an id, and so their students' results.
+      const skipped = [...endpointFiles, ...Object.values(exerciseFiles)].map((name) => join(source, name))
+      const filter = (path: string): boolean => !skipped.includes(path)
       return this.build(to, async (folder) => {
         await cp(source, folder, { recursive: true, verbatimSymlinks: true, filter })
         // The nodes' disks hold certificates from this CA, so the copy keeps it. It gets its own port.
