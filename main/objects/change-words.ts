@@ -88,7 +88,7 @@ export function sideTexts(change: FieldDifference, kind: string): Record<'before
     const age = side === 'before' ? 'old' : 'new'
     if (pathText(path).startsWith('spec.template.metadata.annotations')) return [`${age} pod template`, age]
     const value = shownValue(change[side], path, kind === 'Secret')
-    if (change[side] === undefined) return [`no ${field}`, 'none']
+    if (change[side] === undefined) return [`no ${field}`]
     if (value === undefined) return [`${age} ${field}`, age]
     if (field === 'replicas') return [`wants ${value}`, value]
     return [`${field}${path.at(-2) === 'labels' ? '=' : ' '}${value}`, value]

@@ -29,13 +29,17 @@ function contentOf({ kind, metadata, status: _status, ...rest }: ApiObject): obj
   return { metadata: { labels }, ...(selfWritten.test(kind) ? { spec: { resources: storage } } : rest) }
 }
 
+/** A pod's node, or a node's cloud instance. The write that sets it also copies labels such as the region. */
+const placeOf = (object: ApiObject): unknown =>
+  fieldAt(object, ['spec', object.kind === 'Node' ? 'providerID' : 'nodeName'])
+
 /** For each version, the value of the field that was edited last, or that will be edited first. */
 function editTexts(versions: readonly Version[]): (Texts | undefined)[] {
   const texts: (Texts | undefined)[] = []
   for (const [index, { object }] of versions.entries()) {
     const before = versions[index - 1]?.object
     const isSame = object && before && before.metadata.uid === object.metadata.uid
-    const changes = isSame ? changesOf(contentOf(before), contentOf(object)) : []
+    const changes = isSame && placeOf(before) === placeOf(object) ? changesOf(contentOf(before), contentOf(object)) : []
     // A label's change often only accompanies one of the spec.
     const own = changes.filter(({ path }) => !path.includes('labels'))
     const [first, second] = (own.length > 0 ? own : changes)
