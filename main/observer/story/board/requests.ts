@@ -1,9 +1,9 @@
 /** The rows of live traffic. */
-import type { BoardRow } from '../../../../preload/contract/storyboard.ts'
+import type { BoardRow, BoardState } from '../../../../preload/contract/storyboard.ts'
 import { nameOfKey } from '../../../api/machinery/component-record.ts'
-import { statesOf, type Change } from '../../../storyboard/states.ts'
+import { isLasting, statesOf, type Change } from '../../../storyboard/states.ts'
 import type { Status } from '../../../storyboard/status.ts'
-import type { Loss, RequestCourse } from '../outcome/requests.ts'
+import { lagMs, type Loss, type RequestCourse } from '../outcome/requests.ts'
 
 const working: Status = { tone: 'good', texts: ['all succeed', 'ok'] }
 
@@ -14,12 +14,30 @@ function lossStatus({ failed, ok, until }: Loss): Status {
   return { tone: 'failed', texts: [`${failed} of ${failed + ok} ${verb}`, `${failed} ${verb}`] }
 }
 
-function changesOf({ since, losses }: RequestCourse): Change[] {
-  const changes = losses.flatMap((loss) => [
-    { time: loss.from, status: lossStatus(loss) },
-    ...(loss.until === undefined ? [] : [{ time: loss.until, status: working }]),
-  ])
-  return [{ time: since, status: working }, ...changes]
+/**
+ * Failures are counted late and by the second, while the target's `outages` have exact times. A loss therefore begins
+ * with the outage just before it, and the row is empty during an outage that is too brief for the counts to show.
+ */
+function changesOf({ since, losses }: RequestCourse, outages: readonly BoardState[]): Change[] {
+  const changes: Change[] = [{ time: since, status: working }]
+  const addBriefOutages = (before: number): void => {
+    for (const outage of outages) {
+      const { from = -Infinity, until = Infinity } = outage
+      if (!isLasting(outage) && from > (changes.at(-1)!.time ?? -Infinity) && until < before)
+        changes.push({ time: from, status: undefined }, { time: until, status: working })
+    }
+  }
+  for (const loss of losses) {
+    const counted = loss.from ?? -Infinity
+    const earliest = Math.max(counted - lagMs, changes.at(-1)!.time ?? -Infinity)
+    const cause = outages.find(({ from }) => from !== undefined && from >= earliest && from <= counted)
+    addBriefOutages(cause?.from ?? counted)
+    changes.push({ time: cause?.from ?? loss.from, status: lossStatus(loss) })
+    if (loss.until === undefined) return changes
+    changes.push({ time: loss.until, status: working })
+  }
+  addBriefOutages(Infinity)
+  return changes
 }
 
 /** Each run stands under its target, or last. */
@@ -27,11 +45,12 @@ export function withRequests(rows: readonly BoardRow[], courses: readonly Reques
   return courses.reduce((all, course) => {
     const index = all.findIndex(({ key }) => key === course.target)
     const isChild = index >= 0
+    const outages = all[index]?.states.filter(({ tone }) => tone === 'failed') ?? []
     return all.toSpliced(isChild ? index + 1 : all.length, 0, {
       key: `requests ${course.id}`,
       labels: isChild ? ['its requests'] : [`Requests to ${nameOfKey(course.target)}`, 'Requests'],
       isChild,
-      states: statesOf(changesOf(course)),
+      states: statesOf(changesOf(course, outages)),
     })
   }, rows)
 }

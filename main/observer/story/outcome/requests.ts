@@ -8,7 +8,7 @@ import type { Snapshots } from './findings.ts'
 
 const secondMs = 1_000
 /** A request that the story's last event cuts off is counted within this time. */
-const lagMs = trafficLimits.timeoutMs + secondMs
+export const lagMs = trafficLimits.timeoutMs + secondMs
 /** Requests work again once this many have succeeded in a row. */
 const recoveredCount = 15
 /** Enough to see that at the lowest rate. */
