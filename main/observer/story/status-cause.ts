@@ -23,6 +23,7 @@ export function statusCause({ attributes, unserved, failure, error }: RequestRec
   if (!attributes || Object.hasOwn(causesByCode, code)) return general
   if (unserved) return { type: `missing-${unserved.part}`, cause: unservedText(unserved, attributes) }
   if (!failure) return code < 500 ? { type: 'other', cause: 'the server that it passed it to does so' } : general
+  if (failure.isEtcdUnavailable) return { type: 'other', cause: 'etcd is unavailable' }
   const message = error.replace(/\.$/, '')
   const { resource, subresource, verb } = attributes
   const target = attributes.isResource ? [resource, subresource].filter(Boolean).join('/') : attributes.path

@@ -1,5 +1,6 @@
 import { optimisticLockText, statusOf } from '../../../api/machinery/status-error.ts'
 import { shortText } from '../../../kernel/short-text.ts'
+import { EtcdError } from '../../etcd/client.ts'
 
 const fieldsMax = 10
 const textMax = 200
@@ -26,6 +27,7 @@ export interface RequestFailure {
   readonly fields: readonly FieldProblem[]
   /** The request was based on an old resourceVersion. */
   readonly isStale: boolean
+  readonly isEtcdUnavailable: boolean
   readonly contentType: string
 }
 
@@ -43,6 +45,7 @@ export function requestFailure(error: unknown, contentType: string): RequestFail
       .slice(0, fieldsMax)
       .map(({ field, problem }) => ({ field: shortText(field, textMax), problem: shortText(problem, textMax) })),
     isStale: message.endsWith(optimisticLockText),
+    isEtcdUnavailable: error instanceof EtcdError && error.code === 'unavailable',
     contentType: shortText(contentType, textMax),
   }
 }
