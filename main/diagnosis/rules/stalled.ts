@@ -33,13 +33,17 @@ export function stalledPod(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | un
 /** When the workload, or one of its pods, last changed. */
 function lastProgress(workload: ApiObject, snapshot: Snapshot): number {
   const owner = workloadOf(workload, snapshot)
-  const { managedFields = [] } = workload.metadata as { managedFields?: { time?: string }[] }
+  const { managedFields = [] } = workload.metadata as { managedFields?: { time?: string; subresource?: string }[] }
   const times = [workload, ...snapshot.podsOfWorkload(workload)].flatMap((each) => [
     each.metadata.creationTimestamp,
     each.metadata.deletionTimestamp,
     ...conditionsOf(each).map(({ lastTransitionTime }) => lastTransitionTime),
   ])
   const written = snapshot.sources.writes().findLast(({ object }) => sameReference(object, referenceTo(owner)))
+  // A scale leaves no time on the object. Until the controller has seen it, only the lab's record can date it.
+  const { observedGeneration = 0 } = (workload.status ?? {}) as { observedGeneration?: number }
+  const isScaled = managedFields.some(({ subresource }) => subresource === 'scale')
+  if (isScaled && !written && observedGeneration < (workload.metadata.generation ?? 0)) return snapshot.now()
   const stamps = [...times, ...managedFields.map(({ time }) => time)].map((time) => Date.parse(time ?? '') || 0)
   return stamps.reduce((latest, time) => Math.max(latest, time), written?.time ?? 0)
 }
