@@ -57,7 +57,7 @@ test('among 400 Services the broken one has a place, and the rest are counted', 
   expect(isCrowded()).toBe(true)
 })
 
-test('a node shows its cordon, its taint and its claims, and a selection lights its pods', async () => {
+test('a node shows its cordon, own label, taint and its claims, and a selection lights its pods', async () => {
   const { view, isCrowded } = await mapOf(([first, second]) => {
     const [one, other] = [first!.metadata.name, second!.metadata.name]
     const required = { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [one] }] }] }
@@ -65,12 +65,13 @@ test('a node shows its cordon, its taint and its claims, and a selection lights 
       spec: { nodeAffinity: { required }, claimRef: { namespace: 'default', name: 'unmounted' } },
       status: { phase: 'Bound' },
     }
+    const labels = { disk: 'ssd', 'kubernetes.io/os': 'linux' }
     const replicaOf = (name: string): object => ({
       labels: { 'pod-template-hash': 'abc' },
       ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `${name}-abc`, uid: name }],
     })
     return [
-      { ...first!, spec: { unschedulable: true } },
+      { ...first!, metadata: { ...first!.metadata, labels }, spec: { unschedulable: true } },
       { ...second!, spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } },
       objectOf('PersistentVolume', 'local', volume, { namespace: undefined }),
       podOf('db', other, { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'data' } }] }),
@@ -81,7 +82,7 @@ test('a node shows its cordon, its taint and its claims, and a selection lights 
   const texts = (selector: string): string[] => view.findAll(selector).map((each) => each.text())
   await expect
     .poll(() => texts('.machine .tag'), soon)
-    .toEqual(['cordoned', 'unmounted', 'taint gpu:NoSchedule', 'data'])
+    .toEqual(['cordoned', 'disk=ssd', 'unmounted', 'taint gpu:NoSchedule', 'data'])
   expect(isCrowded()).toBe(false)
   useNavigation().selectObject({ group: 'apps', kind: 'Deployment', namespace: 'default', name: 'web' })
   await expect.poll(() => texts('.lit .name')).toEqual(['web-1'])

@@ -113,15 +113,19 @@ const overview = computed<MapInput>((previous) => {
   return previous && JSON.stringify(previous) === JSON.stringify(next) ? previous : next
 })
 const revisionOf = useRevisions(() => props.pods)
-const { arrangement, isCrowded } = useArrangement(
+const { arrangement, squeeze, isCrowded } = useArrangement(
   view,
   () => overview.value,
   () => podsByNode.value,
   revisionOf,
 )
-/** The control plane keeps its orbits while it is the subject. */
+/** The control plane keeps its orbits while it is the subject, and in the guide, which explains no other picture. */
 const needsOrbit = computed(
-  () => props.step !== undefined || props.path !== undefined || lesson.litParts.some(isOfControlPlane),
+  () =>
+    props.step !== undefined ||
+    props.path !== undefined ||
+    lesson.presentation.tellsOnMap ||
+    lesson.litParts.some(isOfControlPlane),
 )
 const closeName = computed(() => overview.value.machines.find(({ name }) => name === closeMachine.value)?.name)
 const hasOpenPod = computed(() => openPod.value !== undefined && closeName.value !== undefined)
@@ -129,6 +133,7 @@ const range = computed(() => (props.closeUp?.type === 'nodes' ? props.closeUp : 
 const shape = computed<MapInput>(() => ({
   ...overview.value,
   arrangement: needsOrbit.value || closeName.value !== undefined ? 'orbit' : arrangement.value,
+  squeeze: needsOrbit.value && closeName.value === undefined ? squeeze.value : undefined,
   closeUp: closeName.value,
   hasOpenPod: hasOpenPod.value,
   range: range.value,

@@ -154,7 +154,14 @@ const isLit = ({ pods }: PodCell): boolean => pods.some((pod) => props.highlight
       :stale="off"
       :quiet="isStep"
     />
-    <MapPodGroup v-else :class="{ lit: isLit(cell) }" :cell="cell" :node="box.name" :stale="off" />
+    <MapPodGroup
+      v-else
+      :class="{ lit: isLit(cell) }"
+      :cell="cell"
+      :node="box.name"
+      :stale="off"
+      :is-only="cells.length === 1"
+    />
   </template>
 </template>
 

@@ -15,22 +15,23 @@ import { troubleOf } from './use-node-health.ts'
 import './pod.css'
 
 /** Pods that are too many to draw, with their count. It opens their list. */
-const props = defineProps<{ cell: PodCell; node: string; stale: boolean }>()
+const props = defineProps<{ cell: PodCell; node: string; stale: boolean; isOnly: boolean }>()
 const cluster = useCluster()
 const first = computed(() => props.cell.pods[0])
 const isRest = computed(() => props.cell.style === 'rest')
 const marks = computed(() => props.cell.pods.map((pod) => cluster.health(pod).mark))
 const mark = computed(() => troubleOf(marks.value) ?? marks.value[0]!)
 const workload = computed(() => workloadOfPod(first.value.metadata.name))
+const restText = computed(() => `${props.cell.pods.length} ${props.isOnly ? 'pods' : 'more pods'}`)
 const text = computed(() => {
   const { pods, rect } = props.cell
   const count = pods.length > 1 ? ` ×${pods.length}` : ''
-  return isRest.value ? `${pods.length} more pods` : cutName(workload.value, rect.width - 34 - count.length * 8) + count
+  return isRest.value ? restText.value : cutName(workload.value, rect.width - 34 - count.length * 8) + count
 })
 const title = computed(() => {
   const count = marks.value.filter((each) => each === mark.value).length
   const { length } = props.cell.pods
-  return `${isRest.value ? `${length} more pods` : `${counted(length, 'pod')} of ${workload.value}`} on ${props.node}, ${count} ${mark.value}`
+  return `${isRest.value ? restText.value : `${counted(length, 'pod')} of ${workload.value}`} on ${props.node}, ${count} ${mark.value}`
 })
 </script>
 

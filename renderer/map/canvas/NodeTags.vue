@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Ban, HardDrive, SprayCan } from '@lucide/vue'
+import { Ban, HardDrive, SprayCan, Tag } from '@lucide/vue'
 import { computed } from 'vue'
 import { keyOf, referenceTo, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
 import { counted } from '../../../main/wording/number.ts'
@@ -7,13 +7,14 @@ import ObjectLink from '../../shared/components/ObjectLink.vue'
 import PopoverButton from '../../shared/design/PopoverButton.vue'
 import { isCordoned } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { taintsOf, taintText } from './node-tags.ts'
+import { ownLabelsOf, taintsOf, taintText } from './node-tags.ts'
 import { characterWidth } from './pod-layout.ts'
 
 /** What keeps pods off a node, and what ties them to it. It stands on the node's lower edge. */
 const props = defineProps<{ node: ApiObject | undefined; claims: readonly ObjectReference[]; width: number }>()
 const navigation = useNavigation()
 const taints = computed(() => taintsOf(props.node).map(taintText))
+const labels = computed(() => ownLabelsOf(props.node))
 const cordonText = 'cordoned'
 /** The fullest words that fit: names, then counts, then only the numbers. */
 const texts = computed(() => {
@@ -22,7 +23,13 @@ const texts = computed(() => {
   const count = ({ length }: readonly unknown[], noun: string): string => (length > 0 ? counted(length, noun) : '')
   const taint = all.length === 1 ? `taint ${all[0]}` : count(all, 'taint')
   const claim = claims.length === 1 ? claims[0]!.name : count(claims, 'claim')
-  const numbers = { cordon: '', taint: String(all.length || ''), claim: String(claims.length || '') }
+  const label = labels.value.length === 1 ? labels.value[0]! : count(labels.value, 'label')
+  const numbers = {
+    cordon: '',
+    label: String(labels.value.length || ''),
+    taint: String(all.length || ''),
+    claim: String(claims.length || ''),
+  }
   const widthOf = (text: string): number => (text ? text.length * characterWidth * 0.9 + 36 : 0)
   return (
     [
@@ -30,7 +37,9 @@ const texts = computed(() => {
       { cordon, taint, claim: count(claims, 'claim') },
       { cordon, taint: count(all, 'taint'), claim },
       { cordon, taint: count(all, 'taint'), claim: count(claims, 'claim') },
-    ].find((each) => Object.values(each).reduce((sum, text) => sum + widthOf(text), 0) <= props.width - 24) ?? numbers
+    ]
+      .flatMap((each) => [label, count(labels.value, 'label'), numbers.label].map((text) => ({ ...each, label: text })))
+      .find((each) => Object.values(each).reduce((sum, text) => sum + widthOf(text), 0) <= props.width - 24) ?? numbers
   )
 })
 </script>
@@ -50,6 +59,17 @@ const texts = computed(() => {
       @click="navigation.selectObject(referenceTo(node))"
     >
       <SprayCan :size="12" aria-hidden="true" />{{ texts.taint }}
+    </button>
+    <button
+      v-if="node && labels.length > 0"
+      class="tag"
+      data-map-item
+      tabindex="-1"
+      :aria-label="`Labels of ${node.metadata.name}: ${labels.join(', ')}`"
+      :title="labels.map((each) => `Label ${each}`).join('\n')"
+      @click="navigation.selectObject(referenceTo(node))"
+    >
+      <Tag :size="12" aria-hidden="true" />{{ texts.label }}
     </button>
     <span v-if="claims.length > 0" class="tag claims" :class="{ chosen: claims.some(navigation.isSelected) }">
       <HardDrive :size="12" aria-hidden="true" />

@@ -33,3 +33,13 @@ export function chooseArrangement({ pods, layoutOf }: Demand, previous: Arrangem
   const kept = arrangements.indexOf(previous)
   return arrangements.find((each, index) => namesAll(layoutOf(each), pods, index < kept ? 2 : 1)) ?? 'dense'
 }
+
+/** From the least to the most. Services that share a row lose their addresses. */
+const squeezes = ['orbits', 'orbits and services'] as const
+export type Squeeze = (typeof squeezes)[number]
+
+/** For a map that must keep its orbits: the least that gives every pod its name. Undefined if they have room. */
+export function chooseSqueeze(pods: Demand['pods'], layoutOf: (squeeze?: Squeeze) => MapLayout): Squeeze | undefined {
+  const fits = (squeeze?: Squeeze): boolean => namesAll({ ...layoutOf(squeeze), otherServices: undefined }, pods)
+  return fits() ? undefined : (squeezes.find(fits) ?? 'orbits')
+}

@@ -1,7 +1,14 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { ApiObject } from '../../../main/objects/object.ts'
-import { arrangements, chooseArrangement, namesAll, type Arrangement } from './arrangement.ts'
+import {
+  arrangements,
+  chooseArrangement,
+  chooseSqueeze,
+  namesAll,
+  type Arrangement,
+  type Squeeze,
+} from './arrangement.ts'
 import { squareAround, type Rect } from './geometry.ts'
 import { fitScale, layOut } from './layout.ts'
 import type { MachineInput } from './node-layout.ts'
@@ -178,6 +185,20 @@ it('does not return to the orbits between rollouts, but when the pods have gone'
     expect(seen.join(' '), `${replicas} replicas`).not.toMatch(/(strip|dense) orbit/)
     expect(chooseArrangement(application([3]), seen.at(-1))).toBe('orbit')
   }
+})
+
+it.each([
+  [470, undefined],
+  [415, 'orbits'],
+  [388, 'orbits and services'],
+])('names three pods on each node under the orbits, beside a lesson and in %i px', (height, expected) => {
+  const own = [...podsOf('web', 2), ...podsOf('nginx-deployment', 1)]
+  const pods = new Map([0, 1, 2].map((node) => [`w-${node}`, own]))
+  const layoutOf = (squeeze?: Squeeze) => layOut(910, height, { machines: cluster(3), services: 2, squeeze })
+  expect(chooseSqueeze(pods, layoutOf)).toBe(expected)
+  const { machines, services } = layoutOf(chooseSqueeze(pods, layoutOf))
+  expect(services).toHaveLength(2)
+  for (const { podArea } of machines) expect(layOutPods(own, podArea!)).toHaveLength(3)
 })
 
 it('gives a pod close up most of its node, above the other pods', () => {

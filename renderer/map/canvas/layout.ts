@@ -1,4 +1,4 @@
-import type { Arrangement } from './arrangement.ts'
+import type { Arrangement, Squeeze } from './arrangement.ts'
 import { clamp, type Rect } from './geometry.ts'
 import { agentHeight, card, cardMax, layOutNodes, type MachineBox, type MachineInput } from './node-layout.ts'
 import { client, headerHeight, hub, layOutOrbit, provider, type Body } from './orbit-layout.ts'
@@ -12,6 +12,8 @@ export interface MapInput {
   readonly hasProvider?: boolean
   /** `orbit` if absent. */
   readonly arrangement?: Arrangement | undefined
+  /** What gives up room for the pods, where the orbits must stay. */
+  readonly squeeze?: Squeeze | undefined
   /** The machine that is shown alone, close up. */
   readonly closeUp?: string | undefined
   /** One of its pods fills it. */
@@ -46,6 +48,8 @@ export const closeUpFooter = 44
 
 /** The size for which the parts' proportions were chosen. */
 const usual = { width: 1_180, height: 440 }
+/** A squeezed part is laid out as in a map of this height: the lowest orbits, and one row of Services. */
+const squeezedHeight = 320
 const scaleMax = 2
 /** Smaller text is unreadable, so the map scrolls instead. */
 const scaleMin = 0.6
@@ -77,16 +81,16 @@ export function layOut(givenWidth: number, givenHeight: number, input: MapInput)
   const isStrip = isTight && names.length > 0 && width >= stripWidthMin
   const span = { x: margin, width: width - 2 * margin }
   const services = input.hasOpenPod ? 0 : (input.services ?? 0)
-  const grid = serviceGrid(services, span.width, input.hasOpenPod ? 0 : givenHeight, isTight)
+  const shared = input.squeeze ? Math.min(givenHeight, squeezedHeight) : givenHeight
+  const servicesShare = input.squeeze === 'orbits and services' ? shared : givenHeight
+  const grid = serviceGrid(services, span.width, input.hasOpenPod ? 0 : servicesShare, isTight)
   const below = grid.height + 6
 
-  const orbitBottom = isStrip
-    ? stripBottom
-    : orbitBottomOf(givenHeight, names.length, closeUp !== undefined, nodes.length)
+  const orbitBottom = isStrip ? stripBottom : orbitBottomOf(shared, names.length, closeUp !== undefined, nodes.length)
   const everyBody = [client, ...names, ...(input.hasProvider ? [provider] : [])]
   const around = (): Body[] => (isStrip ? layOutStrip(everyBody, width) : layOutOrbit(everyBody, width, orbitBottom))
   const bodies = names.length === 0 ? [] : closeUp ? [nearHub(width)] : around()
-  const wires = names.length > 0 ? clamp(usualShare(givenHeight) * 0.14 - 30, 14, closeUp || isStrip ? 20 : 56) : 0
+  const wires = names.length > 0 ? clamp(usualShare(shared) * 0.14 - 30, 14, closeUp || isStrip ? 20 : 56) : 0
   const top = orbitBottom + wires + agentHeight / 2
   const area = {
     ...span,

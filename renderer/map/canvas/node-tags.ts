@@ -11,6 +11,10 @@ export const taintsOf = (node: ApiObject | undefined): Taint[] =>
 
 export const taintText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
 
+/** Labels without a prefix are private to the user, so no component or provider has set them. */
+export const ownLabelsOf = (node: ApiObject | undefined): string[] =>
+  Object.entries(node?.metadata.labels ?? {}).flatMap(([key, value]) => (key.includes('/') ? [] : `${key}=${value}`))
+
 const claim = (namespace = '', name = ''): ObjectReference => ({
   group: '',
   kind: 'PersistentVolumeClaim',

@@ -1,8 +1,9 @@
 import { computed, type ComputedRef } from 'vue'
 import type { ApiObject } from '../../../main/objects/object.ts'
 import { isSystem } from '../../../main/objects/workloads.ts'
-import { arrangements, chooseArrangement, namesAll, type Arrangement, type Demand } from './arrangement.ts'
-import { fitScale, layOut, type MapInput } from './layout.ts'
+import { arrangements, chooseArrangement, chooseSqueeze, namesAll } from './arrangement.ts'
+import type { Arrangement, Demand, Squeeze } from './arrangement.ts'
+import { fitScale, layOut, type MapInput, type MapLayout } from './layout.ts'
 import type { RevisionOf } from './revisions.ts'
 
 interface Size {
@@ -19,14 +20,17 @@ export function useArrangement(
   input: () => MapInput,
   podsByNode: () => Demand['pods'],
   revisionOf: RevisionOf,
-): { arrangement: ComputedRef<Arrangement>; isCrowded: ComputedRef<boolean> } {
-  const layouts = arrangements.map((arrangement) =>
-    computed(() => {
-      const arranged = { ...input(), arrangement }
-      const scale = fitScale(view.width, view.height, arranged)
-      return layOut(Math.floor(view.width / scale), Math.floor(view.height / scale), arranged)
-    }),
-  )
+): {
+  arrangement: ComputedRef<Arrangement>
+  squeeze: ComputedRef<Squeeze | undefined>
+  isCrowded: ComputedRef<boolean>
+} {
+  function layOutAs(arrangement: Arrangement, squeeze?: Squeeze): MapLayout {
+    const arranged = { ...input(), arrangement, squeeze }
+    const scale = fitScale(view.width, view.height, arranged)
+    return layOut(Math.floor(view.width / scale), Math.floor(view.height / scale), arranged)
+  }
+  const layouts = arrangements.map((arrangement) => computed(() => layOutAs(arrangement)))
   const layoutOf: Demand['layoutOf'] = (arrangement) => layouts[arrangements.indexOf(arrangement)]!.value
   const podsWhere = (isCounted: (pod: ApiObject) => boolean): Demand['pods'] =>
     new Map([...podsByNode()].map(([machine, pods]) => [machine, pods.filter(isCounted)]))
@@ -44,6 +48,14 @@ export function useArrangement(
     !isSystem(pod) && !pod.metadata.deletionTimestamp && revisionOf(pod)?.age !== 'old'
   return {
     arrangement: computed(() => choice.value.arrangement),
+    squeeze: computed(() =>
+      choice.value.arrangement === 'orbit'
+        ? undefined
+        : chooseSqueeze(
+            podsWhere((pod) => !isSystem(pod)),
+            (each) => (each ? layOutAs('orbit', each) : layoutOf('orbit')),
+          ),
+    ),
     isCrowded: computed(
       () =>
         view.height > 0 && choice.value.arrangement !== 'orbit' && !namesAll(layoutOf('orbit'), podsWhere(isLasting)),
