@@ -13,7 +13,7 @@ const wordsOf = (text) =>
 test.each(guide.steps)('$title: has under 80 words, lights the map and has one thing to run', (step) => {
   const commands = [...step.text.matchAll(block)].map(([, code]) => code)
   expect(wordsOf(step.text)).toBeLessThan(80)
-  expect(step).toMatchObject({ view: expect.stringMatching(/^map(\/story)?$/), highlight: expect.any(String) })
+  expect(step).toMatchObject({ view: 'map', highlight: expect.any(String) })
   expect(commands).toHaveLength(1)
   // A command that only reads has nothing to check.
   expect(step.solution).toBe(commands[0].startsWith('kubectl get ') ? undefined : commands[0])

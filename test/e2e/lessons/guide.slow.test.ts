@@ -91,16 +91,14 @@ test('the terminal makes room for a command’s output, and gives it back for a 
 
 async function expectSelfHealing(): Promise<void> {
   await panel().locator('pre button').click()
-  await page.locator('[data-part=storyboard] [data-number="2"][aria-current]').waitFor()
+  const webPods = (mark: string) => page.locator(`.map .pod.is-${mark}`, { hasText: 'web' }).count()
+  for (const mark of ['terminating', 'pending']) await expect.poll(() => webPods(mark), { timeout: 90_000 }).toBe(4)
   await page.getByRole('listbox', { name: 'Story' }).press('End')
-  await page
-    .locator('[data-part=storyboard] text', { hasText: /^Ready/ })
-    .first()
-    .waitFor()
+  await expect.poll(() => webPods('running'), { timeout: 30_000 }).toBe(4)
   expect(await page.getByRole('region', { name: 'Story', exact: true }).count()).toBe(0)
 }
 
-test('each page lights its part, fits the panel and can be skipped, and one keeps its story’s picture', async () => {
+test('each page lights its part, fits the panel and can be skipped, and deleted pods come back on the map', async () => {
   for (let number = 3; number <= 11; number++) {
     await next(number)
     await page
@@ -113,6 +111,7 @@ test('each page lights its part, fits the panel and can be skipped, and one keep
         .locator('.body')
         .evaluate((body) => body.scrollHeight - body.clientHeight),
     ).toBe(0)
+    if (number === 3) await page.locator('.map').getByText('disktype=ssd').waitFor()
     if (number === 4) await expectSelfHealing()
   }
 })

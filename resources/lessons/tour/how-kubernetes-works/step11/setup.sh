@@ -1,0 +1,2 @@
+# Makes room on the map for the fifth pod.
+kubectl delete pod nginx --ignore-not-found
