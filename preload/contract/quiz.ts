@@ -32,13 +32,17 @@ export interface QuizOptions {
   readonly seed: number
 }
 
-/** What "Show me" types into the terminal. */
+/** Where an answer shows: in what happened, in the cluster as it is afterwards, or at the API server's gates. */
+export const answerPictures = ['story', 'cluster', 'api-server'] as const
+
+/** What "Show me" types into the terminal, and the picture that it ends on. */
 export interface Demonstration {
   readonly run: string
   /** The virtual seconds to skip after `run`. */
   readonly wait: number
   /** Shows the result. */
   readonly look?: string
+  readonly picture: (typeof answerPictures)[number]
 }
 
 /** Of the stories that `run` began, newest first, the one to open. A line may begin with a look at the cluster. */

@@ -14,6 +14,7 @@ api-server-stopped:
   run: 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/  # stops kube-apiserver'
   wait: 100
   look: 'kubectl get pods 2>&1 | tail -1; curl -sI 10.96.0.80 | head -1  # calls Service web'
+  picture: cluster
   proof: shown 'refused' && shown '200 OK'
 
 restart-without-api-server:
@@ -48,8 +49,9 @@ unknown-image:
   inGuide: true
   run: kubectl run typo --image=nginx:1.999
   wait: 30
-  look: kubectl get pod typo -o wide | cut -c1-80
-  proof: shown 'typo +0/1 +(ErrImagePull|ImagePullBackOff) .* node0'
+  look: kubectl get pod typo -o custom-columns=NODE:.spec.nodeName,STATUS:..waiting.reason
+  picture: cluster
+  proof: shown 'node0[12] +(ErrImagePull|ImagePullBackOff)'
 
 api-groups:
   question: Under which path does the API serve Deployments?
@@ -81,4 +83,5 @@ default-rights:
   lesson: tasks/service-account
   setup: web 1
   run: kubectl get pods --as=system:serviceaccount:default:default
+  picture: api-server
   proof: shown 'Forbidden.*cannot list resource "pods"'

@@ -13,6 +13,7 @@ load-balancer-without-cloud:
   run: kubectl expose deployment web --name=public --port=80 --type=LoadBalancer
   wait: 60
   look: kubectl get service public
+  picture: cluster
   proof: shown 'LoadBalancer .*<pending>' && responds public 80
 
 deleted-load-balancer:

@@ -33,6 +33,7 @@ controllers-stopped:
   run: kubectl delete $(kubectl get pods -o name | head -1)
   wait: 60
   look: kubectl get pods
+  picture: cluster
   proof: shown '^web-' 1 && equals 2 deployment/web .spec.replicas
 
 bare-pod:

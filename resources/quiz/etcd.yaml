@@ -15,6 +15,7 @@ etcd-stopped:
     stop etcd
   run: kubectl scale deployment web --replicas=3 --request-timeout=10s
   wait: 30
+  picture: cluster
   proof: |
     shown '[Ee]rror|Unable|refused' && not shown scaled
     mv /root/etcd.yaml /etc/kubernetes/manifests/ && eventually kubectl get deployment web && sleep 60

@@ -33,6 +33,7 @@ logs-without-kubelet:
     ssh node01 systemctl stop kubelet
   run: kubectl logs deployment/web
   look: 'curl -sI 10.96.0.80 | head -1  # calls Service web'
+  picture: cluster
   proof: shown '10250.*refused' && shown '200 OK'
 
 failed-readiness:

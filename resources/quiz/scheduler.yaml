@@ -14,6 +14,7 @@ scheduler-stopped:
   run: 'mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/  # stops kube-scheduler'
   wait: 60
   look: 'kubectl get pods; curl -sI 10.96.0.80 | head -1  # calls Service web'
+  picture: cluster
   proof: stopped kube-scheduler && same_containers && shown '1/1 +Running' 2 && shown '200 OK'
 
 scale-without-scheduler:
@@ -34,6 +35,7 @@ scale-without-scheduler:
   run: kubectl scale deployment web --replicas=3
   wait: 30
   look: kubectl get pods
+  picture: cluster
   proof: shown Pending 1 && satisfies pods '[.items[] | select(.spec.nodeName == null)] | length == 1'
 
 node-name:
@@ -52,6 +54,7 @@ node-name:
     kubectl run direct --image=nginx --overrides='{"spec": {"nodeName": "node02"}}'
   wait: 20
   look: kubectl get pods
+  picture: cluster
   proof: stopped kube-scheduler && ready pod/direct && equals node02 pod/direct .spec.nodeName
 
 requests-not-usage:
@@ -93,6 +96,7 @@ no-rebalancing:
   run: kubectl uncordon node02
   wait: 600
   look: kubectl get pods -o custom-columns=POD:.metadata.name,NODE:.spec.nodeName
+  picture: cluster
   proof: equals '' node/node02 .spec.unschedulable && same_containers && shown 'web-.* node01' 3
 
 no-execute:

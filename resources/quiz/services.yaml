@@ -14,6 +14,7 @@ kube-proxy-stopped:
   run: kubectl delete daemonset kube-proxy -n kube-system
   wait: 60
   look: 'curl -sI 10.96.0.80 | head -1  # calls Service web'
+  picture: cluster
   proof: stopped kube-proxy && satisfies pods '.items == []' -A -l k8s-app=kube-proxy && shown '200 OK'
 
 new-service-without-proxy:
@@ -33,6 +34,7 @@ new-service-without-proxy:
   run: kubectl expose deployment web --name=new --port=80
   wait: 20
   look: curl -sS -m 1 $(kubectl get service new -o jsonpath={.spec.clusterIP})
+  picture: cluster
   proof: |
     shown 'curl: \((7|28)\)' && prints '^10\.' field service/new .spec.clusterIP
     [ "$(endpoints_of new | wc -l)" = 2 ]
@@ -51,6 +53,7 @@ selected-by-label:
   run: kubectl run stray --image=httpd --labels=app=web
   wait: 30
   look: for i in $(seq 20); do curl -sI 10.96.0.80 | grep Server; done | sort | uniq -c
+  picture: cluster
   proof: shown 'Server. Apache' && shown 'Server. nginx' && ready pod/stray
 
 stable-address:
@@ -67,9 +70,9 @@ stable-address:
   setup: |
     web 2
     field pods '.items[*].status.podIP' | tr ' ' '\n' > /tmp/addresses
-  run: kubectl rollout restart deployment web
+  run: kubectl describe svc web | grep -E '^(IP|Endpoints):'; kubectl rollout restart deployment web
   wait: 40
-  look: kubectl describe service web | grep -E '^(IP|Endpoints):'
+  look: kubectl describe svc web | grep -E '^(IP|Endpoints):'
   proof: |
     new_names && shown '^IP. +10.96.0.80' && responds web 80
     field pods '.items[*].status.podIP' | tr ' ' '\n' | not grep -Fxf /tmp/addresses
@@ -89,6 +92,7 @@ node-port:
     kubectl delete service web
   run: kubectl create service nodeport web --tcp=80 --node-port=30080
   look: curl -sI node02:30080 | head -2
+  picture: cluster
   proof: shown '200 OK' && equals node01 pods '.items[*].spec.nodeName'
 
 ingress-without-controller:

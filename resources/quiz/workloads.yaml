@@ -81,6 +81,7 @@ daemon-set:
   run: kubectl label node node02 disk=ssd
   wait: 20
   look: kubectl get pods -o custom-columns=POD:.metadata.name,NODE:.spec.nodeName,PHASE:.status.phase
+  picture: cluster
   proof: same_containers && shown 'node02 +Running' 1
 
 finished-job:

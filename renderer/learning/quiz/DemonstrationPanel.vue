@@ -2,7 +2,7 @@
 import { CircleCheck, RotateCcw } from '@lucide/vue'
 import { computed, useTemplateRef, watch } from 'vue'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
-import { quizRoute } from '../../../preload/contract/quiz.ts'
+import { quizRoute, type Demonstration } from '../../../preload/contract/quiz.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
@@ -30,13 +30,18 @@ const isRunning = useDemonstration(
   () => props.state,
   () => steps.value,
 )
+const pictureTexts: Record<Demonstration['picture'], string> = {
+  story: 'The picture has a row for each object. Time runs from left to right, and each number is a step of the story.',
+  cluster: 'The map shows the cluster afterwards.',
+  'api-server': 'The picture shows how far the request got in the API server.',
+}
 const status = computed(() => {
   if (!steps.value) return ''
   if (props.state.phase === 'starting') return 'Setting up a cluster for this question…'
   if (isRunning.value) return 'Running it in the terminal…'
-  const { wait, look } = steps.value
+  const { wait, look, picture } = steps.value
   const skipped = wait < 120 ? `${wait} seconds` : `about ${Math.round(wait / 60)} minutes`
-  return `The story tells who did what. The terminal shows the result${look ? `, ${skipped} later` : ''}.`
+  return `${pictureTexts[picture]} The terminal shows the result${look ? `, ${skipped} later` : ''}.`
 })
 
 void quiz.refresh()

@@ -1,21 +1,24 @@
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import { demonstratedStory, type Demonstration } from '../../../preload/contract/quiz.ts'
+import { outcomeKey } from '../../../preload/contract/story.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 
 /** The learner sees the cluster as it was before. */
 const lookFirstMs = 1_500
 
-/** Once its cluster is ready, runs a demonstration in the terminal and opens its story. The result is true until then. */
+/** Once its cluster is ready, runs a demonstration in the terminal and opens its picture. The result is true until then. */
 export function useDemonstration(state: () => LessonState, steps: () => Demonstration | undefined): Ref<boolean> {
   const commands = useCommands()
   const lesson = useLesson()
   const navigation = useNavigation()
   const player = usePlayer()
+  const subject = useSubject()
   const terminals = useTerminals()
   const isRunning = ref(state().pageIndex === 0)
   const ran = shallowRef<{ readonly earlier: ReadonlySet<string>; readonly lastLine: unknown }>()
@@ -61,8 +64,11 @@ export function useDemonstration(state: () => LessonState, steps: () => Demonstr
     // The look at the result may be a story too, which closes this one. The learner's own commands may do so.
     [() => story.value?.id, () => commands.lastAct?.id],
     ([id]) => {
-      if (id && terminals.lastLine === ran.value?.lastLine && navigation.place.view === 'map')
-        player.open(id, undefined, 'story')
+      if (!id || terminals.lastLine !== ran.value?.lastLine || navigation.place.view !== 'map') return
+      const picture = steps()?.picture
+      if (picture === 'story') return player.open(id, outcomeKey, 'story')
+      if (picture === 'api-server') navigation.go('api-server', 'commands')
+      subject.followCommand(id)
     },
     { flush: 'post' },
   )

@@ -66,14 +66,14 @@ test('the guide ends with five questions, which the keyboard can answer', async 
   expect(await axeViolations(page, '.quiz', {})).toEqual([])
 }, 300_000)
 
-test('Show me runs the answer in a cluster of its own, opens its story, and returns to the round', async () => {
+test('Show me runs the answer in a cluster of its own, opens its picture, and returns to the round', async () => {
   await button(/^etcd/).click()
   await choices().first().click()
-  const { run } = await openQuestion()
+  const { run, picture } = await openQuestion()
   await button('Show me').click()
-  await page.getByRole('status', { name: 'Current chapter' }).waitFor()
-  expect(page.url()).toContain('#/map/story')
-  expect(await page.getByRole('main').innerText()).toContain(run.split(' ').slice(0, 4).join(' '))
+  await expect.poll(() => page.url(), { timeout: 90_000 }).toContain('follow=')
+  expect(page.url().includes('#/map/story')).toBe(picture === 'story')
+  await page.locator('main, [data-part=following]').getByText(run.split(' ').slice(0, 4).join(' ')).first().waitFor()
   expect(await axeViolations(page, '.demonstration', {})).toEqual([])
   await button('Next question').click()
   await question().getByText('2 of 2').waitFor()

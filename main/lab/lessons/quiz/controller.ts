@@ -79,10 +79,10 @@ export class QuizController {
     const open = round?.drawn[round.index]
     if (!round || !open?.choices.includes(choice)) throw new LabUsageError('the open question has no such choice')
     if (open.outcome) return
-    const { id, answer, wrong, explanation, source, lesson, run, wait, look } = open.question
+    const { id, answer, wrong, explanation, source, lesson, run, wait, look, picture } = open.question
     open.outcome = {
       ...{ choice, answer, correction: wrong[choice], explanation, source, lesson: lessonLink(lesson) },
-      demonstration: { run, wait, look },
+      demonstration: { run, wait, look, picture },
       dueInDays: this.#record(id, choice === answer, round.shownAt),
     }
   }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { parse } from 'yaml'
-import { quizGroups, type QuizGroup } from '../../../../preload/contract/quiz.ts'
+import { answerPictures, quizGroups, type QuizGroup } from '../../../../preload/contract/quiz.ts'
 import { productFolder } from '../../host/paths.ts'
 import { kcnaDomains } from './kcna.ts'
 
@@ -34,6 +34,7 @@ const schema = v.strictObject({
   run: line,
   wait: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(600)), 10),
   look: v.optional(line),
+  picture: v.optional(v.picklist(answerPictures), 'story'),
   /** For the test: a condition on each line. Together they hold after `run`, and not without it. */
   proof: text,
 })
