@@ -21,7 +21,7 @@ controllers-stopped:
   wrong:
     The kubelet of the pod's node: The kubelet restarts containers. It creates no pods for a Deployment.
     The scheduler, on the best node: The scheduler places pods that exist already.
-  explanation: The ReplicaSet controller replaces pods, and it runs in the controller manager. It catches up when that is back.
+  explanation: The ReplicaSet controller replaces pods, and it runs in the controller manager. Until that is back, even the counts stay at two.
   source: concepts/overview/components/
   competency: Troubleshooting
   lesson: tour/05-controllers

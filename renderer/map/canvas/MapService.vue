@@ -40,7 +40,8 @@ const address = computed(() => {
 })
 const external = computed(() => {
   const [ingress] = (props.service.object?.status as ServiceStatus | undefined)?.loadBalancer?.ingress ?? []
-  return ingress && ` · load balancer ${ingress.ip ?? ingress.hostname}`
+  const pending = spec.value?.type === 'LoadBalancer' ? ' · load balancer pending' : ''
+  return ingress ? ` · load balancer ${ingress.ip ?? ingress.hostname}` : pending
 })
 const endpointsText = computed(() => {
   const { endpoints } = props.service
