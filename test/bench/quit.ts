@@ -4,9 +4,10 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { createInterface } from 'node:readline'
 import { roundedMedian } from './median.ts'
 
-const [runs = 5] = process.argv.slice(2).map(Number)
+const [runs = 3] = process.argv.slice(2).map(Number)
 const checkouts = ['.', ...(process.env.BASELINE ? [process.env.BASELINE] : [])]
 const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
 
@@ -30,7 +31,7 @@ async function quitMs(index: number, script: string): Promise<number> {
   const child = spawn(process.execPath, [bundle, ...flags], { env, stdio: ['ignore', 'pipe', 'inherit'] })
   const exited = once(child, 'exit')
   try {
-    await Promise.race([once(child.stdout, 'data'), exited])
+    for await (const line of createInterface(child.stdout)) if (line.includes('"ready":true')) break
     execFileSync(process.execPath, [bundle, 'ssh', 'controlplane', `set -e${script}`], { env })
   } catch (error) {
     child.kill()

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, useTemplateRef, watch } from 'vue'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
+import { useCommands } from '../../shared/stores/commands.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
@@ -15,6 +16,7 @@ const TimelineCaption = defineAsyncComponent(() => import('../timeline/TimelineC
 
 /** What stands under the picture. A view that can show a story keeps a line for it, so that a command moves nothing. */
 const props = defineProps<{ isViewShown: boolean }>()
+const commands = useCommands()
 const diagnosis = useDiagnosisVisibility()
 const lab = useLab()
 const player = usePlayer()
@@ -24,10 +26,11 @@ const hasStoryLine = computed(
   () => props.isViewShown && subject.hasView && !subject.isInPanel && isOffered('observe.story'),
 )
 const hasStory = computed(() => subject.offered.subject || subject.isOpen || player.stage !== undefined)
+const hasLostStories = computed(() => lab.state?.restarted && commands.all.length === 0)
 const idleText = computed(() =>
   subject.component && !diagnosis.awaitsPrediction
     ? componentDeclarations[subject.component].purpose
-    : 'Run a command, and its story appears here.',
+    : `${hasLostStories.value ? 'Stories from before the lab’s restart are gone. ' : ''}Run a command, and its story appears here.`,
 )
 // The caption takes over from the story's panel, and with it the focus that the panel dropped.
 const line = useTemplateRef('line')

@@ -56,6 +56,7 @@ describe.runIf(hasDesktop)("a Redis's key in the desktop app", { timeout: 240_00
     await page.getByRole('button', { name: 'Cancel' }).waitFor({ state: 'detached' })
     await page.keyboard.press('Escape')
     await page.getByLabel('2 of 2 nodes are Ready').waitFor()
+    await page.getByText('Stories from before the lab’s restart are gone').waitFor()
     await page.keyboard.press('Control+.')
     await page.getByText('Earlier stories are gone').waitFor()
     await redis('get colour').toBe('sand')
