@@ -1,9 +1,5 @@
-import { expect, test } from 'vitest'
-import { errorsWhenSolved } from './solved-errors.ts'
-import { lessonsToTest } from './test-each.ts'
-
 /** The faults that a solved lesson really has, by their reasons in Problems. */
-const leftBroken = {
+export const leftBroken: Readonly<Record<string, readonly string[]>> = {
   'exam/etcd-rollback': ['Readiness probe failed'],
   'exam/four-dead-services': ['No matching pods'],
   'exam/gateway-two-sites': ['No matching pods'],
@@ -26,8 +22,3 @@ const leftBroken = {
   'tour/06-kubelet': ['ImagePullBackOff'],
   'tour/build-2-api-server': ['Replicas missing'],
 }
-
-test.each(lessonsToTest(3))('%s has no false error once it is solved', async (id) => {
-  const errors = await errorsWhenSolved(id)
-  expect(errors.filter(({ reason }) => !leftBroken[id]?.includes(reason)).map(({ cause }) => cause)).toEqual([])
-})
