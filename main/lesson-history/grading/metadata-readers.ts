@@ -121,8 +121,21 @@ function isReadByPolicy({ carrier, field, key }: MetadataChange, reader: KubeObj
   )
 }
 
+const texts = new WeakMap<KubeObject, string>()
+
+/** What `someField` visits, as JSON. A check asks every object about every changed label, and few of them mention it. */
+function textOf(reader: KubeObject): string {
+  let text = texts.get(reader)
+  if (text === undefined) {
+    const metadata = { ...reader.metadata, labels: undefined, managedFields: undefined }
+    texts.set(reader, (text = JSON.stringify({ ...reader, metadata, status: undefined })))
+  }
+  return text
+}
+
 function selects(reader: KubeObject, change: MetadataChange): boolean {
   const { carrier, key, before, after } = change
+  if (!textOf(reader).includes(key)) return false
   const word = `(?<![\\w./-])${escaped(key)}(?![\\w./-])`
   const inSelector = new RegExp(word)
   const inCommand = new RegExp(`(\\s-l|[sS]elector)[= ]*(\\S*,)?["'!]*${word}`)

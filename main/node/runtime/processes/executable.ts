@@ -45,31 +45,34 @@ export function findExecutable(
 
 function search(files: FileSystem, command: string, path: string | undefined, cwd: string): FoundExecutable {
   if (command.includes('/')) return check(files, lookupPath(files, cwd, command), command)
-  let refused: ExecError | undefined
+  let reason: ExecError['reason'] = 'not-found'
   for (const directory of (path ?? defaultPath).split(':')) {
     if (command === '') break
     const candidate = joinPath(absolutePath(cwd, directory), command)
-    try {
-      return check(files, candidate, command)
-    } catch (error) {
-      if (error instanceof ExecError && error.reason !== 'not-found' && error.reason !== 'is-directory')
-        refused ??= error
-    }
+    const result = inspect(files, candidate)
+    if (typeof result !== 'string') return result
+    if (result === 'not-permitted') reason = result
   }
-  throw refused ?? new ExecError('not-found', command)
+  throw new ExecError(reason, command)
 }
 
 function check(files: FileSystem, path: string, command: string): FoundExecutable {
+  const result = inspect(files, path)
+  if (typeof result === 'string') throw new ExecError(result, command)
+  return result
+}
+
+/** Returns a reason and not an error, since most directories of a PATH lack the command, and a stack trace is costly. */
+function inspect(files: FileSystem, path: string): FoundExecutable | ExecError['reason'] {
   let inode
   try {
     inode = files.find(path)
   } catch {
-    throw new ExecError('not-found', command)
+    return 'not-found'
   }
-  if (!inode) throw new ExecError('not-found', command)
-  if (inode.kind === 'directory') throw new ExecError(command.includes('/') ? 'is-directory' : 'not-found', command)
-  if (inode.kind !== 'file' || !files.permits(inode, 1)) throw new ExecError('not-permitted', command)
-  return { path, inode }
+  if (!inode) return 'not-found'
+  if (inode.kind === 'directory') return 'is-directory'
+  return inode.kind === 'file' && files.permits(inode, 1) ? { path, inode } : 'not-permitted'
 }
 
 /** Selects the BusyBox applet from argv[0] or the first argument. Returns `busybox` if there is no such applet. */

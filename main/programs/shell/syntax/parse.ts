@@ -13,21 +13,24 @@ export interface Parsed {
   readonly error: ParseError | undefined
 }
 
-const cacheMax = 400
-const longestCached = 4096
 const dialectPassesMax = 20
-const cache = new Map<string, Parsed>()
+/** Probes and loops repeat short scripts. Each check of a lesson sources the same few long ones. */
+const caches = [
+  { lengthMax: 4096, sizeMax: 400, scripts: new Map<string, Parsed>() },
+  { lengthMax: 65_536, sizeMax: 8, scripts: new Map<string, Parsed>() },
+]
 
-/** Parses a script. Short scripts are cached, because probes and loops run the same text repeatedly. */
 export function parseScript(text: string, flavour: ShellFlavour): Parsed {
   // The cost must not depend on the cache, which all labs of a process share.
   spend(text.length / 50_000)
-  if (text.length > longestCached) return parseAs(text, flavour)
+  const cache = caches.find(({ lengthMax }) => text.length <= lengthMax)
+  if (!cache) return parseAs(text, flavour)
+  const { sizeMax, scripts } = cache
   const key = flavour[0]! + text
-  let parsed = cache.get(key)
+  let parsed = scripts.get(key)
   if (!parsed) {
-    if (cache.size >= cacheMax) cache.delete(cache.keys().next().value!)
-    cache.set(key, (parsed = parseAs(text, flavour)))
+    if (scripts.size >= sizeMax) scripts.delete(scripts.keys().next().value!)
+    scripts.set(key, (parsed = parseAs(text, flavour)))
   }
   return parsed
 }
