@@ -8,6 +8,7 @@ export function byCode<Code extends string, Value>(code: Code, table: Readonly<R
 
 /** Matches a line that has these names and figures in this order, each whole, whatever words join them. */
 export function naming(...facts: readonly (string | number | bigint)[]): RegExp {
+  if (facts.length === 0 || facts.includes('')) throw new Error('naming() needs names, or it would match any line.')
   const whole = (fact: string | number | bigint): string =>
     `(?<![\\w-])${String(fact).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}(?![\\w-])`
   return new RegExp(facts.map(whole).join('.*'))

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import type { TimeState } from '../../../preload/contract/time.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
@@ -14,6 +15,7 @@ let bridge: Bridge
 const home = mkdtempSync(join(tmpdir(), 'orrery-next-'))
 const states: (LessonState | null)[] = []
 
+runInSequence()
 beforeAll(async () => {
   lab = await startLab(['--ephemeral', '--no-open', '--spec', 'empty'], { home })
   bridge = await connectBridge(lab.facts.window!)

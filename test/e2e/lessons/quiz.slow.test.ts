@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { builtInQuestions } from '../../../main/lab/lessons/quiz/question.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { axeViolations } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -24,6 +25,7 @@ async function openQuestion() {
   return builtInQuestions().find((each) => each.question.replaceAll('`', '') === text)!
 }
 
+runInSequence()
 beforeAll(async () => {
   browser = await launchBrowser()
   lab = await startLab(['--no-open'], { home })

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -14,6 +15,7 @@ describe.runIf(process.platform === 'linux')('a lab that waits for its disk', { 
   const limitFiles = (bytes: string) => execFileSync('prlimit', [`--pid=${lab.child.pid}`, `--fsize=${bytes}:`])
   const cli = (...args: string[]) => orrery(args, { ORRERY_HOME: lab.home, KUBECONFIG: lab.facts.kubeconfig })
 
+  runInSequence()
   beforeAll(async () => {
     lab = await startLab(['--lab', 'a', '--nodes', '1', '--no-open'])
     bridge = await connectBridge(lab.facts.window!)

@@ -3,6 +3,7 @@ import type { Browser, CDPSession, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { commandIds, isMainCommand, keysOf } from '../../../preload/contract/app-commands.ts'
 import { chordsOf } from '../../../preload/contract/key-chords.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
 import { layouts, strokesOf, type Platform, type Stroke } from './keyboard-layouts.ts'
@@ -69,6 +70,7 @@ describe.each(platforms)(
       await commit(page, input, '日本')
     }
 
+    runInSequence()
     beforeAll(async () => {
       page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
       await page.addInitScript(`Object.defineProperty(Navigator.prototype, 'platform', { get: () => '${navigator}' })`)

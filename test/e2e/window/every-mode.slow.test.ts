@@ -5,6 +5,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { ExamTerminal } from '../lessons/exam-client.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { openTimeline } from '../support/frame.ts'
@@ -108,6 +109,7 @@ async function lookBack(): Promise<void> {
   await page.getByText('ago, read-only').waitFor()
 }
 
+runInSequence()
 beforeAll(async () => {
   ;[lab, browser] = await Promise.all([startLab(['--ephemeral', '--no-open'], { home }), launchBrowser()])
   bridge = await connectBridge(lab.facts.window!)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { runInSequence } from '../../support/sequence.ts'
 import { axeViolations } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
@@ -40,6 +41,7 @@ async function share(name: string, format: keyof typeof formats): Promise<string
 
 const open = (file: string) => reader.goto(pathToFileURL(file).href)
 
+runInSequence()
 beforeAll(async () => {
   ;[lab, browser] = await Promise.all([startLab(['--ephemeral', '--no-open']), launchBrowser()])
   await (await connectBridge(lab.facts.window!)).call('settings.set', { welcomed: true })

@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { skip, typeCommand } from '../branches/branch-story.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
@@ -18,6 +19,7 @@ let bridge: Bridge
 let browser: Browser
 let page: Page
 
+runInSequence()
 beforeAll(async () => {
   ;[lab, browser] = await Promise.all([
     startLab(['--ephemeral', '--no-open', '--seed', '90', '--nodes', '6']),

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { hiddenReason } from '../../../preload/contract/finding.ts'
 import { naming } from '../../support/facts.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
@@ -64,6 +65,7 @@ async function type(command: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
+runInSequence()
 beforeAll(async () => {
   ;[lab, browser] = await Promise.all([startLab(['--ephemeral', '--no-open']), launchBrowser()])
   bridge = await connectBridge(lab.facts.window!)

@@ -1,10 +1,10 @@
 /** Holds the verdict on each configured call against what happens when a pod makes it. */
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { configuredApplicationOf } from '../../../main/application/build.ts'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
 import { policy, server, service, workload } from '../../support/application/manifests.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
-import { bootedLab } from '../support/simulated-lab.ts'
+import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 
 const addresses = {
   open: 'open:80',
@@ -17,12 +17,12 @@ const addresses = {
   absent: 'absent:80',
 }
 
-/** For the test of wording. */
-let labels: Record<string, string | undefined>
+let lab: SimulatedLab
+let calls: ReturnType<typeof configuredApplicationOf>['calls']
+const { ok } = adminShell(() => lab)
 
-test('a call has a stop exactly if it fails', { timeout: 120_000 }, async () => {
-  const lab = await bootedLab({ workers: 1, freeze: false })
-  const { ok } = adminShell(() => lab)
+beforeAll(async () => {
+  lab = await bootedLab({ workers: 1, freeze: false })
   const env = Object.fromEntries(Object.entries(addresses).map(([name, address]) => [`${name}_addr`, address]))
   const allowing = (app: string, client: string): object =>
     policy(app, {
@@ -42,8 +42,10 @@ test('a call has a stop exactly if it fails', { timeout: 120_000 }, async () => 
   ]
   await ok(`${apply(manifests.map((each) => JSON.stringify(each)).join('\n---\n'))}
     kubectl wait deployment client open admitted denied moved --for=condition=Available --timeout=120s; sleep 35`)
-  const { calls } = configuredApplicationOf(labSnapshot(lab.cluster))
-  labels = Object.fromEntries(calls.map(({ to, stop }) => [to.split('/')[2]!, stop?.label]))
+  calls = configuredApplicationOf(labSnapshot(lab.cluster)).calls
+})
+
+test('a call has a stop exactly if it fails', async () => {
   const stopped = calls.flatMap(({ to, stop }) => (stop ? to.split('/')[2]! : []))
   expect(calls).toHaveLength(Object.keys(addresses).length)
   expect(stopped.toSorted()).toEqual(['absent', 'denied', 'empty', 'idle', 'moved', 'unready'])
@@ -54,6 +56,7 @@ test('a call has a stop exactly if it fails', { timeout: 120_000 }, async () => 
 })
 
 test('wording: the label of each stop', () => {
+  const labels = Object.fromEntries(calls.map(({ to, stop }) => [to.split('/')[2]!, stop?.label]))
   expect(labels).toStrictEqual({
     open: undefined,
     admitted: undefined,

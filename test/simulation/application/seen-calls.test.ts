@@ -4,6 +4,7 @@ import { applicationOf } from '../../../main/application/build.ts'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
 import type { Sources } from '../../../main/diagnosis/snapshot.ts'
 import { naming } from '../../support/facts.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { adminShell, apply, sample } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 
@@ -28,6 +29,7 @@ async function withTraffic(
   await lab.settle(lab.cluster.load.remove(id))
 }
 
+runInSequence()
 beforeAll(async () => {
   lab = await bootedLab({ workers: 1, freeze: false })
   const manifest = readFileSync(new URL('seen-calls.yaml', import.meta.url), 'utf8')

@@ -4,6 +4,7 @@ import { standardSpec, type ClusterSpec, haSpec } from '../../../main/cluster/sp
 import type { ComponentDecision, DecisionType } from '../../../preload/contract/topics/decisions.ts'
 import { naming } from '../../support/facts.ts'
 import { healthLab } from '../diagnosis/component-health-lab.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { addonsOf, enableAddon } from '../support/lab-addons.ts'
 import type { Pod } from '../../../main/api/generated/types.ts'
@@ -38,11 +39,12 @@ function decisionLab(spec: ClusterSpec) {
         (each) =>
           each.type === type &&
           is(object, each.object) &&
-          naming(...values).test(clausesOf(each)) &&
+          (values.length === 0 || naming(...values).test(clausesOf(each))) &&
           is(awaits, (each.awaits ?? []).join(' ')) &&
           is(others, (each.others ?? []).join(' ')) &&
           (each.isFault ?? false) === isFault,
       )
+    expect(expected.filter(([, , values, more]) => values.length === 0 && !more?.words)).toEqual([])
     for (const each of expected)
       if (each[3]?.words) worded.push({ words: each[3].words, clauses: matching(each).map(clausesOf) })
     const missing = expected.filter((each) => matching(each).length === 0)
@@ -335,6 +337,7 @@ EOF
   ],
 ]
 
+runInSequence()
 describe('one control plane', () => {
   const spec = standardSpec('test', 1, 2)
   const { lab, cluster, seen, check, checkWording, ok } = decisionLab(spec)

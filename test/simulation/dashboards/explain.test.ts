@@ -2,11 +2,13 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import type { Story, StoryStep } from '../../../preload/contract/story.ts'
 import { naming } from '../../support/facts.ts'
 import { codeOf } from '../stories/lab-story.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { lastCommand, storyOf } from '../support/history.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
 
 let lab: SimulatedLab
+runInSequence()
 beforeAll(async () => {
   lab = await bootedLab()
   await lab.cluster.kernel.runFor(20_000)

@@ -4,6 +4,7 @@ import { rejectedRequests, userRequests } from '../../../main/observer/story/rea
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import { naming } from '../../support/facts.ts'
 import { codeOf } from '../stories/lab-story.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { lastCommand, storyOf } from '../support/history.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
@@ -93,6 +94,7 @@ describe.each([
   ['kubectl create configmap Bad', 422, 'invalid', /^it fails validation: metadata\.name \(Invalid value: "Bad"/],
 ])('%s', (line, code, type, cause) => {
   let step: StoryStep | undefined
+  runInSequence()
   test(`is rejected as ${type}`, async () => {
     const steps = await story(line)
     step = steps.find((each) => each.type === 'rejected')

@@ -40,6 +40,7 @@ const ssd = 'matchExpressions: [{key: disk, operator: In, values: [ssd]}]'
 beforeAll(async () => {
   await kernel.runFor(70_000)
   await ok('kubectl label node worker-1 zone=a disk=ssd; kubectl label node worker-2 zone=b')
+  await wordsOf(deployment('anchor', 1, `nodeSelector: {disk: ssd}, ${nginx()}`))
 })
 
 test.each<[name: string, replicas: number, rule: string, words: RegExp]>([
@@ -59,8 +60,8 @@ test.each<[name: string, replicas: number, rule: string, words: RegExp]>([
   [
     'near',
     1,
-    `affinity: {podAffinity: {${required}: [{${term('selector')}}]}}`,
-    /kept off worker-2 \(no pod with app=selector/,
+    `affinity: {podAffinity: {${required}: [{${term('anchor')}}]}}`,
+    /kept off worker-2 \(no pod with app=anchor/,
   ],
   [
     'apart',
@@ -95,6 +96,7 @@ test('a binding names a taint, but not that of the control plane', async () => {
   expect(await wordsOf(pod('tolerant', tolerant))).toContain('tolerates the taint gpu=yes:NoSchedule of worker-1')
   await ok('kubectl taint node worker-1 gpu-; kubectl taint node worker-1 old=yes:PreferNoSchedule')
   expect(await wordsOf(pod('wary', nginx()))).toContain('prefers a node without the taint old=yes:PreferNoSchedule')
+  await ok('kubectl taint node worker-1 old-')
 })
 
 test('a startup probe holds off the others, and only a liveness probe restarts', async () => {

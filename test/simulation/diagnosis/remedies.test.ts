@@ -1,5 +1,5 @@
 /** What waits for something that the lab lacks names the remedy, in Problems and in the terminal. */
-import { beforeAll, expect, test, vi } from 'vitest'
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { labReport, listProblems } from '../../../main/cluster/lab-problems.ts'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
 import { problemList } from '../../../main/diagnosis/problem-list.ts'
@@ -42,7 +42,7 @@ const claim = (name: string, className: string): string =>
   )
 const applyAll = (...documents: string[]): string => apply(documents.join('\n---\n'))
 
-beforeAll(async () => {
+async function startLab(): Promise<void> {
   lab = await bootedLab({ workers: 1, freeze: false })
   await ok(`${applyAll(
     definition('snapshot.storage.k8s.io', 'VolumeSnapshot', 'volumesnapshots'),
@@ -75,7 +75,18 @@ beforeAll(async () => {
     kubectl create clusterrole keeper --verb='*' --resource=prometheuses
     kubectl create clusterrolebinding keeper --clusterrole=keeper --serviceaccount=default:keeper
     sleep 70`)
-})
+}
+
+beforeAll(startLab)
+
+/** The remedy's offer, which Problems, its text form and the hint must all repeat. */
+async function repeatedOffer(kind: string, name: string, word: string): Promise<string> {
+  const { offer } = findingOn(kind, name)!.remedy!
+  expect(remedyFor(kind, name)).toContain(offer)
+  expect(problemsText(problems())).toContain(offer)
+  expect(await hintAfter(`kubectl get ${word} ${name}`)).toContain(offer)
+  return offer
+}
 
 test.each([
   ['Service', 'web', 'svc', ['orrery addon enable LAB load-balancer']],
@@ -86,18 +97,13 @@ test.each([
   ['PersistentVolumeClaim', 'block', 'pvc', ['orrery addon enable LAB volume-snapshots']],
   ['PersistentVolumeClaim', 'cloud', 'pvc', ['`ebs.csi.aws.com`', '`standard`']],
   ['HorizontalPodAutoscaler', 'web', 'hpa', ['minikube addons enable metrics-server']],
-  ['Prometheus', 'first', 'prometheuses', []],
 ])('%s %s names its remedy', async (kind, name, word, names) => {
-  const { offer } = findingOn(kind, name)!.remedy!
-  expect(offer).toMatch(naming(...names))
-  expect(remedyFor(kind, name)).toContain(offer)
-  expect(problemsText(problems())).toContain(offer)
-  expect(await hintAfter(`kubectl get ${word} ${name}`)).toContain(offer)
+  expect(await repeatedOffer(kind, name, word)).toMatch(naming(...names))
 })
 
-test('wording: what is not simulated says so', () => {
+test('wording: what is not simulated says so', async () => {
   expect(remedyFor('PersistentVolumeClaim', 'cloud')).toContain('not simulate the provisioner')
-  expect(remedyFor('Prometheus', 'first')).toContain('Orrery does not simulate that operator')
+  expect(await repeatedOffer('Prometheus', 'first', 'prometheuses')).toContain('Orrery does not simulate that operator')
   expect(findingOn('Prometheus', 'first')?.cause).toContain('runs as a placeholder')
 })
 
@@ -137,6 +143,9 @@ test('kubeadm init in an installed cluster names the bare lab', async () => {
 })
 
 test('a remedy goes once it is applied', async () => {
+  const shared = lab
+  onTestFinished(() => void (lab = shared))
+  await startLab()
   await ok('for name in ingress metallb metrics-server; do minikube addons enable $name; done; sleep 70')
   for (const kind of ['Service', 'Ingress', 'HorizontalPodAutoscaler']) expect(remedyFor(kind, 'web')).toBeUndefined()
   expect(await hintAfter('kubectl get svc,ing,hpa web')).toBeUndefined()

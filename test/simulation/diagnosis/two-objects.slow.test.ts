@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
 import { problemList, type ListedProblem } from '../../../main/diagnosis/problem-list.ts'
 import { reportOf } from '../../../main/diagnosis/report.ts'
+import type { LabEvidence } from '../../../preload/contract/evidence.ts'
 import { TrialLab } from './mutants/trial-lab.ts'
 
 const loop = (line: string): string => `sh -c 'while true; do ${line}; sleep 3; done'`
@@ -144,6 +145,8 @@ const scenarios: Record<string, readonly [string, string, string?]> = {
 
 let lab: TrialLab
 let found: Record<string, readonly ListedProblem[]>
+let calls: LabEvidence['calls']
+let autoscalers: string
 
 const run = (scripts: readonly (readonly [string, string | undefined])[]): Promise<void[]> =>
   lab.each(scripts, ([name, script = 'true']) => lab.must(`N=${name}; k() { kubectl -n $N "$@"; }\n${script}`))
@@ -172,6 +175,8 @@ beforeAll(async () => {
   await step(2)
   await lab.wait(100_000)
   found = problems()
+  calls = lab.cluster.observer.evidence.view().calls
+  autoscalers = (await lab.each([0], () => lab.shell('kubectl -n scalers get hpa -o json')))[0]!.output
   return () => lab.close()
 }, 300_000)
 
@@ -194,9 +199,8 @@ test.each([
   if (other) expect(otherEnds.map(({ target }) => 'name' in target && target.name)).toContain(other)
 })
 
-test('the controller stops both autoscalers', async () => {
-  const { output } = await lab.each([0], () => lab.shell('kubectl -n scalers get hpa -o json')).then(([each]) => each!)
-  const conditions = JSON.parse(output).items.map(({ status }) =>
+test('the controller stops both autoscalers', () => {
+  const conditions = JSON.parse(autoscalers).items.map(({ status }) =>
     status.conditions.find(({ type }) => type === 'ScalingActive'),
   )
   expect(conditions).toMatchObject([0, 1].map(() => ({ status: 'False', reason: 'AmbiguousSelector' })))
@@ -209,7 +213,6 @@ test('a newcomer that serves is not deleted', () => {
 describe('a call that fails some of the time', () => {
   test('is a problem, with its share', () => {
     expect(found.replica).toMatchObject([{ object: { kind: 'Pod' }, culprit: undefined }])
-    const { calls } = lab.cluster.observer.evidence.view()
     const { share } = calls.find(({ caller }) => caller.type === 'pod' && caller.pod.namespace === 'replica')!
     expect(share!.failed / share!.total).toBeCloseTo(1 / 3, 0.5)
   })

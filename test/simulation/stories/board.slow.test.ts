@@ -4,6 +4,7 @@ import { tellStory } from '../../../main/observer/story/story.ts'
 import { rowsMax } from '../../../main/storyboard/rows.ts'
 import type { Storyboard } from '../../../preload/contract/storyboard.ts'
 import { naming } from '../../support/facts.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
 import { illegible } from './legibility.ts'
@@ -30,6 +31,7 @@ const shortTexts = ({ states }: Storyboard['rows'][number]) => states.map(({ tex
 /** For the test of wording. */
 const outage: { during?: LabStory; after?: LabStory } = {}
 
+runInSequence()
 beforeAll(async () => {
   lab = await bootedLab({ workers: 6 })
   await lab.cluster.kernel.runFor(70_000)

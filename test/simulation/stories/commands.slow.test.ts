@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { naming } from '../../support/facts.ts'
 import { judgePicture } from '../dashboards/captions/picture-judge.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
@@ -18,6 +19,7 @@ async function run(line: string, waitMs = 30_000): Promise<LabStory> {
 /** For the test of wording. */
 const kept: Record<string, LabStory> = {}
 
+runInSequence()
 beforeAll(async () => {
   lab = await bootedLab()
   await lab.cluster.kernel.runFor(20_000)

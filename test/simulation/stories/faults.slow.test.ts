@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { Fault } from '../../../main/cluster/cluster.ts'
 import { naming } from '../../support/facts.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { storyOf } from '../support/history.ts'
@@ -24,6 +25,7 @@ const crashing = (name: string, seconds: number): string =>
 /** For the test of wording. */
 const kept: Record<string, LabStory> = {}
 
+runInSequence()
 beforeAll(async () => {
   lab = await bootedLab()
   await lab.cluster.kernel.runFor(20_000)

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { haSpec } from '../../../main/cluster/spec/spec.ts'
 import { tellStory } from '../../../main/observer/story/story.ts'
 import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
@@ -31,10 +31,10 @@ beforeAll(async () => {
   lab = await bootedLab({ workers: 2 })
   await lab.cluster.kernel.runFor(70_000)
   await run(probedWeb)
+  await run('kubectl create deployment plain --image=nginx --replicas=3')
 })
 
 test('a rolling update starts one pod before the first is Ready, also when it must pull the image', async () => {
-  await run('kubectl create deployment plain --image=nginx --replicas=3')
   const { chapters } = await run('kubectl set image deployment/plain nginx=nginx:1.27')
   const untilReady = chapters.slice(0, chapters.findIndex(({ type }) => type === 'phase') + 1)
   expect(new Set(untilReady.flatMap(({ about }) => about).filter((key) => key.startsWith('Pod/'))).size).toBe(1)
@@ -112,6 +112,7 @@ test('a NetworkPolicy’s story has the call that it breaks', async () => {
   )
   expect(typesOf(story, /caller/)).toContain('blocked')
   expect(story.outcome.type !== 'done' || story.outcome.problem).toBeTruthy()
+  await run('kubectl delete networkpolicy/closed pod/caller --now', 1_000)
 })
 
 test('a hook is named, and its harmless 404 is not told as an error', async () => {
@@ -144,6 +145,8 @@ test('the story of a replacement pod ends with its own state, and no command con
 })
 
 test('the loss of etcd’s leader tells the elections', async () => {
+  const shared = lab
+  onTestFinished(() => void (lab = shared))
   lab = await bootedLab({ spec: haSpec('test', 1, 1) })
   await lab.cluster.kernel.runFor(70_000)
   lab.cluster.fault({ type: 'powerOff', machine: 'controlplane' })

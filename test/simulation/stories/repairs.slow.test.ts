@@ -84,15 +84,18 @@ test('a label’s story has the call that a policy now allows', async () => {
 })
 
 test('a command that fails without a refused request is told with its own error', async () => {
-  await runOnMachine(lab, 'kubectl scale pod client --replicas=2; kubectl drain worker-1 worker-2', 'controlplane')
+  await run('kubectl run bare --image=nginx', 10_000)
+  await runOnMachine(lab, 'kubectl scale pod bare --replicas=2; kubectl drain worker-1 worker-2', 'controlplane')
   expect(newestStory(lab).outcome).toMatchObject({
     state: 'failed',
     sentence: expect.stringContaining('unable to drain'),
   })
+  await run('kubectl uncordon worker-1 worker-2')
 })
 
 test('a deleted Service’s story has the removal of its rules', async () => {
-  expect(typesOf(await run('kubectl delete service web'), /^Service.*web$/)).toContain('rules')
+  await run('kubectl run spare --image=nginx --port=80 --expose')
+  expect(typesOf(await run('kubectl delete service spare'), /^Service.*spare$/)).toContain('rules')
 })
 
 test('Helm says that its timeout ended the wait', async () => {
