@@ -38,6 +38,8 @@ export interface Application {
   readonly proof: string
   /** The client's annotation `scalable`: a Deployment that may have another replica. */
   readonly scalable: string | undefined
+  /** The client's annotation `passwords`: Secrets' values that no command may show unasked, separated by spaces. */
+  readonly passwords: readonly string[]
 }
 
 export type Path = readonly (string | number)[]
@@ -71,10 +73,19 @@ export const pathText = (path: Path): string =>
 
 function readApplication(file: string): Application {
   const all = parseYamlDocuments(readFileSync(file, 'utf8')).filter(Boolean) as Manifest[]
-  const { namespace, annotations: { proof, scalable, setup } = {} } = all.find(isClient)?.metadata ?? {}
+  const { namespace, annotations: { proof, scalable, setup, passwords } = {} } = all.find(isClient)?.metadata ?? {}
   if (!proof) throw new Error(`${file} has no pod "client" with the annotation "proof"`)
   const objects = all.filter((each) => !isFile(each))
-  return { name: basename(file, '.yaml'), objects, files: all.filter(isFile), namespace, setup, proof, scalable }
+  return {
+    name: basename(file, '.yaml'),
+    objects,
+    files: all.filter(isFile),
+    namespace,
+    setup,
+    proof,
+    scalable,
+    passwords: passwords?.split(' ') ?? [],
+  }
 }
 
 export function readApplications(folder: string): Application[] {

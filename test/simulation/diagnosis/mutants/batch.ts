@@ -1,13 +1,14 @@
 import { RandomSource, type Random } from '../../../../main/kernel/random.ts'
 import { findingsWithoutObjects } from '../../../../main/diagnosis/component-problems.ts'
+import { createDiagnoser } from '../../../../main/diagnosis/diagnose.ts'
 import { findProblems, type Problem } from '../../../../main/diagnosis/problems.ts'
-import { commandText } from '../../../../main/wording/shell-command.ts'
 import { readLabSnapshot } from '../read-snapshot.ts'
 import { compareViews, type Comparison } from './agreement.ts'
 import { isClient, isInfrastructure, namespaceOf, type Application } from './application.ts'
 import { breakage } from './ground-truth.ts'
-import { mutableObjects, mutate, mutateFile, type Mutant } from './mutation.ts'
+import { mutableObjects, mutateFile, mutateNearSecret, type Mutant } from './mutation.ts'
 import { otherEnds } from './other-ends.ts'
+import { printedUndo, type PrintedUndo } from './printed-undo.ts'
 import { TrialLab } from './trial-lab.ts'
 import {
   applyCommand,
@@ -53,7 +54,7 @@ export interface Trial {
   /** Set if the mutant broke the application. */
   judgement?: Judgement | undefined
   /** Set if an undo was offered. */
-  undo?: { readonly commands: readonly string[]; failure?: string | undefined }
+  undo?: (PrintedUndo & { failure?: string | undefined }) | undefined
 }
 
 export interface Batch {
@@ -114,7 +115,9 @@ export async function runBatch(options: BatchOptions): Promise<Batch> {
     const isAbout = (problem: Problem, { namespace }: Trial): boolean => isAlone || concerns(problem, namespace)
     for (const each of trials) {
       each.findings = problems.filter((problem) => isAbout(problem, each))
-      each.entries = [...(isAlone ? withoutObjects : []), ...each.findings.map(({ diagnosis }) => diagnosis)]
+      const others = isAlone ? withoutObjects.map(createDiagnoser(snapshot).masked) : []
+      each.entries = [...others, ...each.findings.map(({ diagnosis }) => diagnosis)]
+      each.undo = printedUndo({ others, problems: each.findings, expected: [] }, application)
       each.judgement = judgementOf(each)
     }
     await tryUndos(lab, mutants)
@@ -133,7 +136,7 @@ async function draw(lab: TrialLab, trial: Trial, tried: Set<string>): Promise<Mu
   for (let draws = 0; draws < drawsMax; draws++) {
     const mutant = file
       ? mutateFile(file, content, random)
-      : mutate(mutableObjects(application, mode === 'latent'), random)
+      : mutateNearSecret(mutableObjects(application, mode === 'latent'), application.passwords, random)
     if (tried.has(mutant.label)) continue
     tried.add(mutant.label)
     if (file || (await lab.shell(applyCommand(trial, [mutant.mutated], '--dry-run=server'))).exitCode === 0)
@@ -218,17 +221,11 @@ function judgementOf({ application, namespace, mutant, written, breakage, entrie
 }
 
 async function tryUndos(lab: TrialLab, trials: readonly Trial[]): Promise<void> {
-  for (const trial of trials) {
-    const scripts = trial.entries.flatMap(({ history }) => {
-      const undo = history?.change?.undo
-      return undo?.length ? [undo.map(commandText).join('\n')] : []
-    })
-    if (scripts.length > 0) trial.undo = { commands: [...new Set(scripts)] }
-  }
   await lab.each(trials, async ({ undo }) => {
     if (!undo) return
+    undo.failure = undo.flaw
     for (const script of undo.commands) {
-      const { exitCode, output } = await lab.shell(script)
+      const { exitCode, output } = await lab.paste(script)
       if (exitCode !== 0) undo.failure ??= `exit ${exitCode}: ${output.trim()}`
     }
   })

@@ -31,7 +31,7 @@ function readOptions() {
     },
   })
   const folders = [
-    ...['applications', 'infrastructure'].map((name) => `test/simulation/diagnosis/mutants/${name}`),
+    ...['applications', 'secrets', 'infrastructure'].map((name) => `test/simulation/diagnosis/mutants/${name}`),
     process.env.MUTANT_APPS,
   ]
   const known = folders.flatMap((folder) => (folder ? readApplications(folder) : []))

@@ -88,17 +88,33 @@ export function mutateFile(sound: FileManifest, content: string, random: Random)
     return { sound, mutated: sound, path: [], lost: undefined, label, text }
   }
   if (content.startsWith('{') && random.chance(0.7)) {
-    const { mutated, label } = mutate([{ ...sound, content: JSON.parse(content) } as Manifest], random, /^\.content/)
+    const { mutated, label } = mutate(
+      [{ ...sound, content: JSON.parse(content) } as Manifest],
+      random,
+      ({ path }) => path[0] === 'content',
+    )
     return mutant(`${JSON.stringify(Reflect.get(mutated, 'content'), null, 2)}\n`, label.replace(/^\S+ /, ''))
   }
   const { text, before, after = '(deleted)' } = mutateLine(random, content)
   return mutant(text, `${before.trim().slice(0, 90)} -> ${after.trim().slice(0, 90)}`)
 }
 
+/** With `passwords`, mostly changes a field that holds one or is in a Secret, so that its undo involves a value. */
+export function mutateNearSecret(objects: readonly Manifest[], passwords: readonly string[], random: Random): Mutant {
+  const isNear = ({ path, value }: Field): boolean =>
+    passwords.some((password) => path[0] === 'stringData' || JSON.stringify(value).includes(password))
+  const holders = objects.filter((object) => sitesOf(object).some(isNear))
+  return holders.length > 0 && random.chance(0.8) ? mutate(holders, random, isNear) : mutate(objects, random)
+}
+
 /** Changes one leaf, or drops one list item, of one of the objects. */
-export function mutate(objects: readonly Manifest[], random: Random, within = /^/): Mutant {
+export function mutate(
+  objects: readonly Manifest[],
+  random: Random,
+  isWanted: (site: Field) => boolean = () => true,
+): Mutant {
   const sound = random.pick(objects)
-  const { path, value, drops } = random.pick(sitesOf(sound).filter((site) => within.test(pathText(site.path))))
+  const { path, value, drops } = random.pick(sitesOf(sound).filter(isWanted))
   // A copy through JSON, so that YAML aliases do not share the change.
   const mutated = JSON.parse(JSON.stringify(sound)) as Manifest
   const parent = path.slice(0, -1).reduce<object>((at, step) => Reflect.get(at, step) as object, mutated)

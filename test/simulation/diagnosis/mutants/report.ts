@@ -1,6 +1,7 @@
 import { agreementLines } from './agreement.ts'
 import { isInfrastructure } from './application.ts'
 import type { Batch, Trial } from './batch.ts'
+import { revealingFlags } from './printed-undo.ts'
 import type { Entry, Verdict } from './verdict.ts'
 
 const hasError = ({ entries }: Trial): boolean => entries.some(({ warning }) => !warning)
@@ -22,6 +23,7 @@ export function trialText(trial: Trial, isVerbose: boolean): string {
     judgement?.change === 'fault' && 'change found',
     judgement?.change === 'other' && 'FALSE BLAME',
     undo && (undo.failure ? `UNDO FAILS (${undo.failure.replaceAll('\n', ' ')})` : 'undo repairs'),
+    undo?.flag && `printed by ${undo.flag}`,
     !isVerbose && findings[0] && findingText(findings[0], false),
   ]
   const details = isVerbose ? [...findings.map((each) => findingText(each, true)), ...(undo?.commands ?? [])] : []
@@ -62,6 +64,7 @@ export function summarize(batches: readonly Batch[]): { lines: string[]; missed:
     `Findings per fault: ${findingCounts.map((n) => `${count(({ entries }) => entries.length === n)} with ${n}`).join(', ')}`,
     `What changed: the fault ${count(({ judgement }) => judgement?.change === 'fault')}, something else ${falseBlames}`,
     `Undos: ${count(({ undo }) => undo, mutants)} offered, ${failedUndos} do not repair`,
+    `  printed only by ${revealingFlags.map((flag) => `${flag}: ${count(({ undo }) => undo?.flag === flag, mutants)}`).join(', by ')}`,
     `Mutants that still work: ${working.length}, of which ${count(hasError, working)} have an error`,
     `Controls: ${controls.length}, of which ${flaggedControls} have a finding`,
     `Findings about no application: ${batches.flatMap(({ strays }) => strays).length}`,
