@@ -238,7 +238,7 @@ function execTooLong(subject: ContainerSubject, reason: string): Finding {
     suspects: lead?.suspects,
     evidence: [],
     next: lead
-      ? fixStep(lead.suspects[0], lead.fix, pod, snapshot)
+      ? fixStep(lead.suspects.at(-1)!, lead.fix, pod, snapshot)
       : kubectl('get', pod, 'Check its variables and enableServiceLinks', { '-o': 'yaml' }),
   }
 }

@@ -5,7 +5,7 @@ import { withoutValue } from './advice.ts'
 import { commandInputs, variablesOf } from './container-inputs.ts'
 import { containerField, type Lead, type PodContainer } from './container-subject.ts'
 
-/** Undefined if what is known fits, as when a real cluster hides a Secret's values. */
+/** The last suspect is in the pod. Undefined if what is known fits, as when a real cluster hides a Secret's values. */
 export function oversizedInput(subject: PodContainer): Lead | undefined {
   const sized = [
     ...commandInputs(subject).map((input) => ({ input, bytes: execStringBytes(input.text) })),
@@ -15,20 +15,26 @@ export function oversizedInput(subject: PodContainer): Lead | undefined {
   ]
   const [largest] = sized.toSorted((a, b) => b.bytes - a.bytes)
   if (!largest) return undefined
+  const { input } = largest
+  const { env, envFrom = [], args } = subject.spec
+  const isImported = envFrom.some(
+    ({ configMapRef, secretRef }) => (configMapRef ?? secretRef)?.name === input.source?.metadata.name,
+  )
+  const list = withoutValue(
+    containerField(subject, [isImported ? 'envFrom' : env?.length ? 'env' : args ? 'args' : 'command']),
+  )
   const fix = 'Mount large data as a volume'
   if (largest.bytes > execStringBytesMax)
     return {
-      why: `Linux allows ${bytesText(execStringBytesMax)} for one argument or variable, and ${largest.input.place} needs more.`,
-      suspects: [withoutValue(largest.input.suspect())],
+      why: `Linux allows ${bytesText(execStringBytesMax)} for one argument or variable, and ${input.place} needs more.`,
+      suspects: [withoutValue(input.suspect()), ...(input.source ? [list] : [])],
       fix,
     }
   const total = sized.reduce((sum, { bytes }) => sum + bytes + pointerBytes, 0)
   if (total <= execBytesMax) return undefined
-  const { env, envFrom, args } = subject.spec
-  const list = envFrom?.length && largest.input.source ? 'envFrom' : env?.length ? 'env' : args ? 'args' : 'command'
   return {
     why: `Its arguments and variables need ${bytesText(total)}, and Linux allows ${bytesText(execBytesMax)} for all of them.`,
-    suspects: [withoutValue(containerField(subject, [list]))],
+    suspects: [list],
     fix,
   }
 }

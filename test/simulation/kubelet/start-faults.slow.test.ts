@@ -57,6 +57,15 @@ test.each([
   await run(`kubectl delete pod ${name}`)
 })
 
+test("a ConfigMap's value that is too large is the culprit, and the fix is in the pod", async () => {
+  await run(`head -c 200000 /dev/zero | tr '\\0' x > BIG; kubectl create configmap settings --from-file BIG
+    ${create('importer', { ...sleeper, envFrom: [{ configMapRef: { name: 'settings' } }] })}; sleep 30`)
+  const finding = await findingOf('importer')
+  expect(finding?.suspects).toMatchObject([{ field: 'data.BIG' }, { field: 'spec.containers[0].envFrom' }])
+  expect(finding?.next.command).toContain('importer')
+  await run('kubectl delete pod importer')
+})
+
 test('the largest variable that Linux takes reaches the container', async () => {
   await run(`${create('fits', { ...sleeper, env: [{ name: 'V', value: large(131_069) }] })}; sleep 20`)
   expect(await run(`kubectl exec fits -- sh -c 'echo \${#V}'`)).toBe('131069')
