@@ -1,0 +1,104 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Locator, Page } from 'playwright-core'
+import { expect } from 'vitest'
+import type { Bridge } from '../../../preload/contract/bridge.ts'
+import { until } from '../../support/until.ts'
+import { normaliser } from '../../transcripts/support/normalise.ts'
+import { root } from '../support/lab-process.ts'
+import type { ContactSheet } from './contact-sheet.ts'
+import { screenText } from './screen-text.ts'
+
+/** The lab time from one action to the next. */
+const beatMs = 30_000
+/** How long a screen must stay the same. One that differs from its transcript may only be late, and gets longer. */
+const steadyMs = { known: 400, new: 4_000 }
+const crawlSpeed = 0.01
+const limitMs = 120_000
+
+/**
+ * Reads screens into one transcript. The lab's clock stands still between actions, so a slow machine sees the same lab
+ * times as a fast one.
+ */
+export class Reader {
+  readonly #page: Page
+  readonly #bridge: Bridge
+  readonly #sheet: ContactSheet | undefined
+  readonly #name: string
+  readonly #file: string
+  readonly #stored: string
+  #text = ''
+  #time = 0
+
+  constructor(name: string, page: Page, bridge: Bridge, sheet: ContactSheet | undefined) {
+    this.#page = page
+    this.#bridge = bridge
+    this.#sheet = sheet
+    this.#name = name
+    this.#file = join(root, 'test/transcripts/screens', `${name}.txt`)
+    this.#stored = existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : ''
+  }
+
+  /** Stops the clock. Beats count from now. */
+  async takeClock(): Promise<void> {
+    const { now } = await this.#bridge.call('time.pause', null)
+    this.#time = now
+  }
+
+  /** Goes to the next beat. A page's setup may have started the clock. */
+  async advance(): Promise<void> {
+    const { now } = await this.#bridge.call('time.pause', null)
+    do this.#time += beatMs
+    while (this.#time < now)
+    await this.#bridge.call('time.skipTo', { at: this.#time })
+  }
+
+  /** Runs the open step's check, for which the window waits while the clock is paused. */
+  async check(): Promise<void> {
+    let isDone = false
+    const check = this.#bridge.call('lesson.check', { live: true }).finally(() => (isDone = true))
+    await until('the check ends', limitMs, async () => {
+      if (!isDone) await this.#bridge.call('time.step', { durationMs: 100 })
+      return isDone
+    })
+    await check
+  }
+
+  /** Clicks a command of the page, and lets a beat pass. */
+  async run(button: Locator): Promise<string> {
+    const screen = (): Promise<string> => this.#page.locator('.xterm-rows').innerText()
+    const command = (await button.locator('code').innerText()).trim()
+    const before = await screen()
+    // With a paused clock, the terminal would say that the write waits.
+    await this.#bridge.call('time.setSpeed', { speed: crawlSpeed })
+    await this.#bridge.call('time.resume', null)
+    await button.click()
+    await until(`the terminal shows ${command}`, limitMs, async () => (await screen()) !== before)
+    await this.#bridge.call('time.skipTo', { at: (this.#time += beatMs) })
+    await this.#bridge.call('time.pause', null)
+    await this.#bridge.call('time.setSpeed', { speed: 1 })
+    await until(`${command} ends`, limitMs, async () => (await screen()).trimEnd().endsWith('#'))
+    return command
+  }
+
+  /** Adds the screen, once it has settled. `prepare` runs before each look at it. */
+  async read(title: string, prepare?: () => Promise<void>): Promise<void> {
+    await this.#page.mouse.move(0, 0)
+    let [section, since] = ['', 0]
+    const hasSettled = async (): Promise<boolean> => {
+      await prepare?.()
+      const next = `== ${title}\n${await screenText(this.#page)}\n`
+      if (next !== section) [section, since] = [next, performance.now()]
+      const normalise = normaliser()
+      normalise(this.#text)
+      return performance.now() - since >= steadyMs[this.#stored.includes(normalise(section)) ? 'known' : 'new']
+    }
+    await until(() => `the screen settles:\n${section}`, limitMs, hasSettled, 400)
+    this.#text += section
+    await this.#sheet?.add(this.#page, `${this.#name}: ${title}`)
+  }
+
+  async compare(): Promise<void> {
+    await expect(normaliser()(this.#text)).toMatchFileSnapshot(this.#file)
+  }
+}

@@ -1,0 +1,130 @@
+/**
+ * The words that a new user sees in the first half hour, in `test/transcripts/screens`. `--update` rewrites them, and
+ * ORRERY_CONTACT_SHEET=1 also saves the screens as `test-results/screens/index.html`.
+ */
+import { join } from 'node:path'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
+import { builtInQuestions } from '../../../main/lab/lessons/quiz/question.ts'
+import type { Bridge } from '../../../preload/contract/bridge.ts'
+import { guideId, type LessonState } from '../../../preload/contract/lessons.ts'
+import paths from '../../../resources/lessons/paths.json' with { type: 'json' }
+import { until } from '../../support/until.ts'
+import { connectBridge } from '../support/bridge-client.ts'
+import { launchBrowser } from '../support/browser.ts'
+import { root, startLab, type LabProcess } from '../support/lab-process.ts'
+import { ContactSheet } from './contact-sheet.ts'
+import { Reader } from './reader.ts'
+
+vi.setConfig({ testTimeout: 1_800_000 })
+
+const foundations = paths.find(({ id }) => id === 'foundations')!.sections.flatMap(({ lessons }) => lessons)
+const nextLessons = foundations.slice(foundations.indexOf(guideId) + 1).slice(0, 3)
+/** The guide's five questions are drawn from these. */
+const questions = builtInQuestions().filter(({ inGuide }) => inGuide)
+const sheet = process.env.ORRERY_CONTACT_SHEET ? new ContactSheet(join(root, 'test-results/screens')) : undefined
+
+let lab: LabProcess
+let browser: Browser
+let bridge: Bridge
+let page: Page
+let lesson: LessonState | null = null
+
+const panel = () => page.getByRole('complementary', { name: 'Lesson' })
+const commands = () => panel().locator('button[data-action=exec]:visible').all()
+const nameOf = (id: string): string => id.slice(id.indexOf('/') + 1)
+
+beforeAll(async () => {
+  browser = await launchBrowser()
+  lab = await startLab(['--no-open', '--spec', 'single'])
+  bridge = await connectBridge(lab.facts.window!)
+  bridge.listen('lesson.state', null, (state) => (lesson = state))
+  await bridge.call('time.pause', null)
+  page = await browser.newPage({ viewport: { width: 1366, height: 716 }, reducedMotion: 'reduce', timezoneId: 'UTC' })
+  page.setDefaultTimeout(120_000)
+  await page.goto(lab.facts.window!)
+})
+afterEach(async () => {
+  await bridge.call('lesson.close', null)
+  await page.locator('.guide').waitFor({ state: 'detached' })
+})
+afterAll(async () => {
+  await browser?.close()
+  await lab?.stop()
+})
+
+async function pageIsReady(id: string, pageIndex?: number): Promise<LessonState> {
+  const isReady = (): boolean =>
+    lesson?.id === id && lesson.phase === 'ready' && (pageIndex ?? lesson.pageIndex) === lesson.pageIndex
+  await until(`${id} is ready`, 120_000, isReady)
+  return lesson!
+}
+
+/** Opens a lesson, and calls `visit` on each of its pages. */
+async function readLesson(id: string, visit: (reader: Reader, state: LessonState) => Promise<void>): Promise<void> {
+  const reader = new Reader(id === guideId ? 'guide' : `lesson-${nameOf(id)}`, page, bridge, sheet)
+  await bridge.call('lesson.open', { id })
+  const { pageIndex: first, pageCount } = await pageIsReady(id)
+  await reader.takeClock()
+  await panel().waitFor()
+  await page.locator('.xterm-rows').getByText('root@controlplane').waitFor()
+  for (let index = first; index < pageCount; index++) {
+    if (index > first) await panel().locator('footer button').last().click()
+    const state = await pageIsReady(id, index)
+    await reader.advance()
+    await visit(reader, state)
+  }
+  await reader.compare()
+}
+
+test('the guide', () =>
+  readLesson(guideId, async (reader, { pageIndex }) => {
+    // A story plays in real time, and returns to the map at its end.
+    const endStory = (): Promise<void> =>
+      page.evaluate(() => document.querySelector<HTMLElement>('.caption.open [role=option].outcome')?.click())
+    await reader.read(`Page ${pageIndex + 1}`)
+    for (const button of await commands())
+      await reader.read(`Page ${pageIndex + 1}, after ${await reader.run(button)}`, endStory)
+  }))
+
+test.each(questions)('Show me for $id', async ({ id, answer }) => {
+  const reader = new Reader(`show-me-${nameOf(id)}`, page, bridge, sheet)
+  let seed = 0
+  const firstAsked = async () => (await bridge.call('quiz.start', { only: 'guide', seed: ++seed })).round!.asked[0]!
+  let asked = await firstAsked()
+  while (asked.id !== id) asked = await firstAsked()
+  await bridge.call('quiz.answer', { choice: answer })
+  await bridge.call('quiz.show', { id })
+  await page.getByText('The terminal shows the result').waitFor()
+  await reader.takeClock()
+  await reader.advance()
+  await reader.read('At its end')
+  await reader.compare()
+})
+
+test.each(nextLessons)('the lesson %s', (id) =>
+  readLesson(id, async (reader, { page: { label, check, title } }) => {
+    const { prediction } = builtInLesson(id).steps.find((step) => step.title === title) ?? {}
+    if (check !== 'none') await reader.check()
+    await reader.read(label)
+    if (check === 'none') return
+    if (prediction) {
+      await panel().getByRole('button', { name: prediction.answer, exact: true }).click()
+      await panel().locator('button[data-action=exec]').first().waitFor()
+    }
+    // A page without a command has one in its last hint.
+    const hints = panel().getByRole('button', { name: /hint/i })
+    if ((await commands()).length === 0)
+      for (let count = 1; count <= lesson!.page.hints.length; count++) {
+        await hints.click()
+        await until('the hint opens', 120_000, () => lesson!.page.hintsShown === count)
+      }
+    for (const button of await commands()) await reader.run(button)
+    // A restarted control plane takes over a minute to recover.
+    for (let beat = 0; beat < 3; beat++) await reader.advance()
+    await reader.check()
+    await reader.read(`${label}, after its commands`)
+    expect(lesson!.page.result?.passed).toBe(true)
+  }),
+)
