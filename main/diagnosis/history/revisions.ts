@@ -10,6 +10,8 @@ import { editsBetween, overlaps, reversalOf, type Edit } from './edits.ts'
 export interface Revision extends Omit<ObjectWrite, 'before' | 'after'> {
   readonly before: ApiObject | undefined
   readonly current: ApiObject | undefined
+  /** The deleted object still exists, so it cannot be created again. */
+  readonly isTerminating?: boolean
   readonly isReplacement: boolean
   readonly edits: readonly Edit[]
   /** Takes a change back. */
@@ -57,7 +59,7 @@ export function revisionsOf(writes: readonly ObjectWrite[], snapshot: Snapshot):
     } else if (write.verb === 'deleted') {
       ended.add(key)
       recreated.delete(key)
-      if (!current || !creation) revisions.push({ ...common, current: undefined })
+      if (!current || !creation) revisions.push({ ...common, current: undefined, isTerminating: Boolean(current?.metadata.deletionTimestamp) })
       else if (before)
         revisions.push({
           ...common,

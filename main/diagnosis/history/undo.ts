@@ -107,10 +107,11 @@ export function restoreCommand({
   current,
   patch,
   isReplacement,
+  isTerminating,
 }: Revision): ShellCommand | undefined {
   if (verb === 'changed' && current && !isReplacement)
     return { ...onObject('patch', current, '--type=json', '-p', JSON.stringify(patch)), patches: object }
-  if (irreplaceable.includes(object.kind)) return undefined
+  if (isTerminating || irreplaceable.includes(object.kind)) return undefined
   if (verb === 'created') return current && onObject('delete', current)
   const words = ['kubectl', ...(isReplacement ? ['replace', '--force'] : ['create']), '-f', '-']
   return before && { words, input: manifestOf(before) }
