@@ -29,7 +29,8 @@ function unknownUnit(scene: Scene, typed: string): Advice | undefined {
   const problem = `${code(machine)} has no unit ${code(name)}`
   const meant = scene.isDestructive ? undefined : only(nearestNames(name, units))
   if (meant) return state(`${problem}: the nearest is ${code(meant)}`, replacements(argv, name, meant)[0])
-  return argv[0] === 'journalctl' || scene.isDestructive ? undefined : state(`${problem}, only ${listOf(units)}`)
+  if (argv[0] === 'journalctl' || scene.isDestructive) return undefined
+  return state(units.length > 0 ? `${problem}, only ${listOf(units)}` : problem)
 }
 
 export function systemctlAdvice(scene: Scene): Advice | undefined {
