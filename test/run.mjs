@@ -64,12 +64,14 @@ const oxlint = [node, bin('oxlint', 'bin/oxlint'), '--type-aware']
 const recentSources = tier === 'rest' ? readHistory(root, ['*.ts', '*.vue'])?.changed.filter((file) => existsSync(join(root, file))).slice(0, 600) : undefined
 const formatted = recentSources ?? ['**/*.{ts,vue}']
 const prettier = [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', ...formatted]
+const quickTranscripts = ['basics/deploy-and-expose', 'basics/image-typo', 'basics/mistyped-commands']
 const suites = [
   { name: 'generate', notIn: ['quick', 'rest', 'slow'], run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', run: [[node, 'main/desktop/start.mjs', '--prepare']] },
   // Longest time limits first: this lane gets little CPU until the other has finished.
   { name: 'source', lane: 'cpu', notIn: ['quick', 'slow'], run: [eslint, ...types, oxlint, ...(formatted.length > 0 ? [prettier] : [])] },
   { name: 'lessons', lane: 'cpu', notIn: ['quick'], ...vitest('lessons') },
+  { name: 'transcripts', lane: 'cpu', notIn: ['slow'], run: [[node, 'test/transcripts/run.mjs', ...(tier === 'quick' ? ['--jobs=1', ...quickTranscripts] : [])]] },
   { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
   { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
   // Parity waits the most, so it comes last, when the other lane has reached its shorter time limits.

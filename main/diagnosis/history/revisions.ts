@@ -59,7 +59,8 @@ export function revisionsOf(writes: readonly ObjectWrite[], snapshot: Snapshot):
     } else if (write.verb === 'deleted') {
       ended.add(key)
       recreated.delete(key)
-      if (!current || !creation) revisions.push({ ...common, current: undefined, isTerminating: Boolean(current?.metadata.deletionTimestamp) })
+      if (!current || !creation)
+        revisions.push({ ...common, current: undefined, isTerminating: Boolean(current?.metadata.deletionTimestamp) })
       else if (before)
         revisions.push({
           ...common,

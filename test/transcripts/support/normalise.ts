@@ -23,12 +23,12 @@ const suffixes: Kind = {
   standIn: (number) => `xxx${twoDigits(number)}`,
 }
 const kinds: readonly Kind[] = [
-  { pattern: /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, standIn: (number) => `UID${number}` },
-  { pattern: /\b(?=\d*[a-f])(?:[\da-f]{64}|[\da-f]{12,13})\b/g, standIn: (number) => `ID${number}` },
+  { pattern: /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, standIn: (number) => `UID${number}` },
+  { pattern: /\b(?=\d*[a-f])(?:[\da-f]{64}|[\da-f]{12,13}|a000[\da-f]{4})\b/g, standIn: (number) => `ID${number}` },
   { pattern: /\b10\.244\.\d+\.(?![01]\b)\d+\b/g, standIn: (number) => `POD-IP${number}` },
   { pattern: /\b10\.(?:9[6-9]|10\d|11[01])\.(?!0\.(?:0|1|10)\b)\d+\.\d+\b/g, standIn: (number) => `SVC-IP${number}` },
   // A CronJob names its Jobs after the minute for which they were scheduled.
-  { pattern: /(?<=\w-)[23]\d{7}\b/g, standIn: (number) => `mmmmmm${twoDigits(number)}` },
+  { pattern: /(?<=[\w…]-)[23]\d{7}\b/g, standIn: (number) => `mmmmmm${twoDigits(number)}` },
   hashes,
   suffixes,
 ]
@@ -38,12 +38,14 @@ const times: readonly (readonly [pattern: RegExp, standIn: string])[] = [
   [/\b[A-Z][a-z]{2},? (?:\d\d [A-Z][a-z]{2} \d{4} [\d:]{8} \S+|[A-Z][a-z]{2} +\d+ [\d:]{8}(?: UTC)? \d{4})/g, 'DATE'],
   [/\b([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+/g, '$1DATE'],
   [/\b\d\d:\d\d:\d\d(?:\.\d+)?\b/g, 'HH:MM:SS'],
+  [/\b\d\d:\d\d UTC\b/g, 'HH:MM UTC'],
   [/\b([Ii]n) \d+:\d\d\b/g, '$1 M:SS'],
   // A whole multiple of five seconds is nearly always a setting, such as a grace period or a back-off.
   [/(?<![\w.])(?!\d*[05] s\b)\d+(?:\.\d+)? (?:µs|ms|s)\b/g, 'N s'],
+  [/\b(Done after) \d+(?: s|m)\b/g, '$1 N s'],
   [/\b\d+m[1-9]\d?s\b/g, 'N s'],
   [/\b\d+[smh]( ago)\b/g, 'N s$1'],
-  [/\b(after|took) \d+(?:\.\d+)? ?m?s\b/g, '$1 N s'],
+  [/\b(after|took) (?:\d+\.\d+ ?m?s|\d+ ?ms)\b/g, '$1 N s'],
   [/\b([Rr]evision|resourceVersion:?) "?\d{3,}"?/g, '$1 REV'],
   [/(POD-IP\d+|192\.168\.64\.\d+|127\.0\.0\.1):[3-6]\d{4}(?=->|-\\>)/g, '$1:PORT'],
 ]

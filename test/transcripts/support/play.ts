@@ -1,0 +1,178 @@
+import { parse } from 'yaml'
+import type { Fault } from '../../../main/cluster/cluster.ts'
+import { parseSpec, type ClusterSpec } from '../../../main/cluster/spec/spec.ts'
+import { ConsoleSessions } from '../../../main/console/console-sessions.ts'
+import { commandRunner } from '../../../main/console/run-command.ts'
+import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
+import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'
+import { testedVariants } from '../../../main/lab/lessons/tester/tested-variants.ts'
+import type { TrafficTarget } from '../../../preload/contract/traffic.ts'
+import { addonsOf, enableAddon } from '../../simulation/support/lab-addons.ts'
+import { bootedLab, type SimulatedLab } from '../../simulation/support/simulated-lab.ts'
+import { Recorder } from './recorder.ts'
+import { startRound } from './steady-random.ts'
+import { parseTranscript, stepText, type Step } from './transcript-file.ts'
+
+const minuteMs = 60_000
+/** How long the lab runs after a change, unless `@wait` follows. */
+const settleMs = 45_000
+
+const faults: Readonly<Record<string, (a: string, b: string) => Fault>> = {
+  'power-off': (machine) => ({ type: 'powerOff', machine }),
+  'power-on': (machine) => ({ type: 'powerOn', machine }),
+  partition: (a, b) => ({ type: 'partition', a, b }),
+  heal: (a, b) => ({ type: 'heal', a, b }),
+  kill: (processId) => ({ type: 'kill', processId }),
+  freeze: (processId) => ({ type: 'freeze', processId }),
+  thaw: (processId) => ({ type: 'thaw', processId }),
+  terminate: (instance) => ({ type: 'terminateInstance', instance }),
+}
+
+function durationMs(text: string): number {
+  const [, count, unit] = /^(\d+)([sm])$/.exec(text) ?? []
+  if (!count) throw new Error(`"${text}" is no duration such as 30s or 5m`)
+  return Number(count) * (unit === 'm' ? minuteMs : 1_000)
+}
+
+/** Timers with a period that divides a minute then have the same phase, whatever came before. */
+const runToMinute = ({ cluster: { kernel } }: SimulatedLab): Promise<void> =>
+  kernel.runFor(minuteMs - (kernel.now() % minuteMs))
+
+async function boot(spec: ClusterSpec, unknownImages: 'ask' | 'fail'): Promise<SimulatedLab> {
+  const lab = await bootedLab({ spec, unknownImages, freeze: false })
+  await runToMinute(lab)
+  return lab
+}
+
+const bootLab = (spec: string): Promise<SimulatedLab> => boot(parseSpec(parse(`{${spec}}`), 'lab', 1), 'ask')
+
+/** The cluster as the lesson's first step finds it. */
+async function bootLesson(id: string): Promise<SimulatedLab> {
+  const lesson = testedVariants(builtInLesson(id)).full[0]!
+  const lab = await boot({ ...lesson.spec, seed: 1 }, 'fail')
+  const { cluster } = lab
+  const runner = new LessonRunner(commandRunner(cluster, new ConsoleSessions(cluster)), (it) => cluster.load.score(it))
+  startRound(cluster.kernel.random, 'set-up')
+  await lab.settle(runner.install(lesson))
+  for (const page of [lesson.intro, lesson.steps[0]]) {
+    const { error } = await lab.settle(runner.setUp(page))
+    if (error) throw new Error(error)
+  }
+  await runToMinute(lab)
+  return lab
+}
+
+function powerOff({ cluster }: SimulatedLab): void {
+  for (const machine of cluster.machines.values()) machine.powerOff()
+}
+
+/** Returns how long the lab should run before its effects are read. */
+async function direct(lab: SimulatedLab, recorder: Recorder, [name = '', ...words]: string[]): Promise<number> {
+  const [first = '', second = ''] = words
+  const { cluster } = lab
+  if (name === 'wait') return durationMs(first)
+  if (name === 'problems') return 0
+  if (name === 'interrupt') return (recorder.interrupt(), 1_000)
+  if (name === 'addon') {
+    await enableAddon(lab, addonsOf(lab, cluster.options.spec), first)
+    await runToMinute(lab)
+    return (recorder.skipStories(), 0)
+  }
+  if (name === 'traffic') {
+    const [kind, namespace = '', target = ''] = first.split('/') as [TrafficTarget['kind'], ...string[]]
+    await lab.settle(cluster.load.start({ target: { kind, namespace, name: target }, rate: 2 }))
+    return 5_000
+  }
+  const fault = faults[name]
+  if (!fault) throw new Error(`there is no directive @${name}`)
+  cluster.fault(fault(first, second))
+  return settleMs
+}
+
+async function playSteps(lab: SimulatedLab, steps: readonly Step[], namespace?: string): Promise<string> {
+  const { kernel } = lab.cluster
+  const recorder = new Recorder(lab.cluster, namespace)
+  if (namespace)
+    await recorder.prepare(
+      `kubectl create ns ${namespace} && kubectl config set-context --current -n ${namespace}; sleep 1`,
+    )
+  let text = ''
+  for (const [index, step] of steps.entries()) {
+    const next = steps.slice(index + 1).find(({ mark }) => mark !== '#')
+    const isWaitNext = next?.mark === '@' && next.text.startsWith('wait ') && !step.text.startsWith('wait ')
+    startRound(kernel.random, step.text)
+    let waitMs = 0
+    if (step.mark === '%') {
+      await recorder.prepare(step.text)
+      if (next?.mark !== '%' && !isWaitNext) await kernel.runFor(settleMs)
+      recorder.skipStories()
+    } else if (step.mark === '$') {
+      await recorder.type(step.text)
+      // The kubelet takes a moment to notice a changed manifest, which begins its story.
+      await kernel.runFor(1_000)
+      waitMs = recorder.hasNewEffects() ? settleMs : 0
+    } else if (step.mark === '@') waitMs = await direct(lab, recorder, step.text.split(' '))
+    if ('%#'.includes(step.mark)) text += stepText(step, [])
+    else if (isWaitNext) text += stepText(step, recorder.readTerminal())
+    else {
+      await kernel.runFor(waitMs)
+      text += stepText(step, await recorder.read({ alwaysProblems: step.text === 'problems' }))
+    }
+  }
+  recorder.close()
+  return text
+}
+
+/** Plays transcripts. Those that name a namespace take turns in one standard lab. */
+export class Player {
+  readonly #namespaces = new Set<string>()
+  #shared: SimulatedLab | undefined
+
+  /** Returns the file with what Orrery says now. */
+  async play(file: string): Promise<string> {
+    const all = parseTranscript(file)
+    const at = all.findIndex(({ mark }) => mark !== '#')
+    const [, name, value = ''] = /^@(lab|lesson|namespace)(?: (.*))?$/.exec(all[at]?.source[0] ?? '') ?? []
+    if (!name) throw new Error('a transcript begins with @namespace, @lab or @lesson')
+    const head = all.slice(0, at + 1).map((step) => stepText(step, []))
+    const steps = all.slice(at + 1)
+    let body: string
+    if (name === 'namespace') body = await this.#playShared(value, steps)
+    else {
+      const lab = await (name === 'lab' ? bootLab(value) : bootLesson(value))
+      body = await playSteps(lab, steps).finally(() => powerOff(lab))
+    }
+    return `${`${head.join('')}\n${body}`.trimEnd()}\n`
+  }
+
+  close(): void {
+    if (this.#shared) powerOff(this.#shared)
+    this.#shared = undefined
+  }
+
+  async #playShared(namespace: string, steps: readonly Step[]): Promise<string> {
+    // Problems remembers what happened to a name.
+    if (this.#namespaces.has(namespace)) throw new Error(`another transcript has used namespace ${namespace}`)
+    this.#namespaces.add(namespace)
+    const lab = this.#shared ?? (await bootLab(''))
+    // After a failure, the next transcript gets a new lab.
+    this.#shared = undefined
+    try {
+      const text = await playSteps(lab, steps, namespace)
+      await this.#clean(lab, namespace)
+      this.#shared = lab
+      return text
+    } finally {
+      if (!this.#shared) powerOff(lab)
+    }
+  }
+
+  /** A story tells whether an image had to be pulled, so images go too. */
+  async #clean(lab: SimulatedLab, namespace: string): Promise<void> {
+    const recorder = new Recorder(lab.cluster)
+    await recorder.prepare(`kubectl delete namespace ${namespace}`)
+    await recorder.prepare('rm -f ~/*.yaml; for node in worker-{1,2,3}; do ssh $node crictl rmi --prune; done')
+    recorder.close()
+    await runToMinute(lab)
+  }
+}

@@ -1,0 +1,61 @@
+import type { Cluster } from '../../../main/cluster/cluster.ts'
+import { readStory, storyMarkdown } from '../../../main/cluster/lab-stories.ts'
+import { captionText, nextEventOf, upcomingOf } from '../../../main/story-text/caption.ts'
+import { credit } from '../../../main/story-text/shared-story.ts'
+import type { DrawnRow } from '../../../main/storyboard/drawing.ts'
+import { layOut, type Upcoming } from '../../../main/storyboard/layout.ts'
+import type { Story } from '../../../preload/contract/story.ts'
+import type { Storyboard } from '../../../preload/contract/storyboard.ts'
+import { normaliser, type Normaliser } from './normalise.ts'
+
+/** The picture's room in a window of 1366×716, beside the story's panel and above the terminal. */
+const room = { width: 900, height: 400 }
+const remaining = 'M:SS'
+/** They join the board's parts, and are not drawn. */
+const identifiers = new Set(['key', 'row', 'chapter'])
+
+const isAsInTable = ({ row, label, states }: DrawnRow): boolean =>
+  label.text === row.labels[0] &&
+  states.every(({ title, label, tone }) => label?.text === title && !/failed|gone|future/.test(tone))
+
+/** What the Markdown's table does not say: shortened or missing words, failed states, numbers, arrows and waits. */
+function pictureLines(told: Storyboard, markdown: string, upcoming: Upcoming | undefined): string[] {
+  // Before the layout, so that the width of a name or a time cannot decide which words fit.
+  const normalise = normaliser()
+  const board = JSON.parse(JSON.stringify(told), (name, value: unknown) =>
+    typeof value === 'string' && !identifiers.has(name) ? normalise(value) : value,
+  ) as Storyboard
+  const { rows, spans } = layOut(board, { ...room, upcoming })
+  const labelOf = (key: string): string => rows.find(({ row }) => row.key === key)?.label.text ?? `[no row ${key}]`
+  const drawn = rows
+    .filter((row) => !isAsInTable(row))
+    .map(({ label, states }) => {
+      const words = states.map(({ label: shown, tone }) => `${tone === 'failed' ? '!' : ''}${shown?.text ?? '·'}`)
+      return `Drawn: ${label.text} | ${words.join(' → ')}`
+    })
+  const marks = board.marks.map(({ number, row, cause, saw, failed }) => {
+    const from = cause && cause.row !== row ? ` ← ${labelOf(cause.row)}` : ''
+    const words = saw[0] && markdown.includes(normalise.restore(saw[0])) ? saw.at(-1) : saw[0]
+    return `(${number}${failed ? '!' : ''}) ${labelOf(row)}${from}${words ? `: ${words}` : ''}`
+  })
+  const waits = spans.map(({ label }) => `Span: ${label?.text ?? '·'}`)
+  return [...drawn, ...marks, ...waits].map((line) => normalise.restore(line))
+}
+
+/** Changes when the story is worth reading again. */
+export const gistOf = ({ outcome, chapters }: Story): string => `${outcome.type} ${outcome.state} ${chapters.length}`
+
+/** The text of `orrery story`, and then what only the window shows. */
+export function storyLines(cluster: Cluster, id: string, normalise: Normaliser): string[] {
+  const story = readStory(cluster, id)
+  const { board, outcome } = story
+  const next = nextEventOf(story, cluster.observer.countdowns())
+  const markdown = storyMarkdown(cluster, id)!
+  return [
+    ...markdown.split('\n').filter((line) => line !== '' && line !== `${credit}.` && !/^\| (?:What|---) \|/.test(line)),
+    ...(board?.rows.length ? pictureLines(board, markdown, next && upcomingOf(next, remaining)) : []),
+    ...(next ? [`Caption: ${captionText(story, next, () => remaining)}`] : []),
+    ...(outcome.problem ? [`Advice: ${outcome.problem.advice}`] : []),
+    ...(outcome.continuedBy ? [`Continued by: ${outcome.continuedBy.title}`] : []),
+  ].map((line) => normalise(line))
+}
