@@ -1,12 +1,22 @@
 #!/usr/bin/env node
-/** Runs support/main.ts as a bundle, which starts in seconds where Vitest would transform each source file. */
+/** `npm run transcripts`. README.md has its flags. */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
-const command = ['test/bench/in-process.mjs', ...process.argv.slice(2), '--', '--max-semi-space-size=64']
-const { status } = spawnSync(process.execPath, command, {
-  cwd: fileURLToPath(new URL('../..', import.meta.url)),
-  env: { ...process.env, ENTRY: '../transcripts/support/main.ts' },
-  stdio: 'inherit',
-})
-process.exitCode = status ?? 1
+const args = process.argv.slice(2)
+const cwd = fileURLToPath(new URL('../..', import.meta.url))
+
+/** @type {(command: string[], env?: Record<string, string>) => number} */
+const node = (command, env = {}) =>
+  spawnSync(process.execPath, command, { cwd, env: { ...process.env, ...env }, stdio: 'inherit' }).status ?? 1
+
+if (args.includes('--screens') || args.includes('--contact-sheet')) {
+  const test = ['node_modules/vitest/vitest.mjs', 'run', '--project=e2e', 'test/e2e/transcripts/screens']
+  const rest = args.filter((word) => word !== '--screens' && word !== '--contact-sheet')
+  const env = { ORRERY_CONTACT_SHEET: args.includes('--contact-sheet') ? '1' : '' }
+  process.exitCode = node(['main/desktop/start.mjs', '--prepare']) || node([...test, ...rest], env)
+} else {
+  // A bundle starts in seconds, where Vitest would first transform each source file.
+  const command = ['test/bench/in-process.mjs', ...args, '--', '--max-semi-space-size=64']
+  process.exitCode = node(command, { ENTRY: '../transcripts/support/main.ts' })
+}
