@@ -16,6 +16,16 @@ const steadyMs = { known: 400, new: 4_000 }
 const crawlSpeed = 0.01
 const limitMs = 120_000
 
+/** Each screen as its transcript has it: normalised, and without the parts that have not changed since the last one. */
+function screensOf(text: string): string[] {
+  const part = /^(\S.*):\n(?: {2}.*\n)+/gm
+  const screens = normaliser()(text).split(/^(?=== )/m)
+  return screens.map((screen, index) => {
+    const earlier: readonly string[] = screens[index - 1]?.match(part) ?? []
+    return screen.replace(part, (whole, name) => (earlier.includes(whole) ? `${name}: as before\n` : whole))
+  })
+}
+
 /**
  * Reads screens into one transcript. The lab's clock stands still between actions, so a slow machine sees the same lab
  * times as a fast one.
@@ -89,9 +99,8 @@ export class Reader {
       await prepare?.()
       const next = `== ${title}\n${await screenText(this.#page)}\n`
       if (next !== section) [section, since] = [next, performance.now()]
-      const normalise = normaliser()
-      normalise(this.#text)
-      return performance.now() - since >= steadyMs[this.#stored.includes(normalise(section)) ? 'known' : 'new']
+      const isKnown = this.#stored.includes(screensOf(this.#text + section).at(-1)!)
+      return performance.now() - since >= steadyMs[isKnown ? 'known' : 'new']
     }
     await until(() => `the screen settles:\n${section}`, limitMs, hasSettled, 400)
     this.#text += section
@@ -99,6 +108,6 @@ export class Reader {
   }
 
   async compare(): Promise<void> {
-    await expect(normaliser()(this.#text)).toMatchFileSnapshot(this.#file)
+    await expect(screensOf(this.#text).join('')).toMatchFileSnapshot(this.#file)
   }
 }
