@@ -24,6 +24,8 @@ const standIns: StandIns = [
   [/(?<![\d:])\d:\d\d\b/g, 'M:SS'],
   [/(?<![\w.])\d+(?:\.\d+)? (?:µs|ms|s)\b/g, 'N s'],
   [/Done after N s/g, 'Done'],
+  // After the API server's return, a story words a static pod's readiness in either way from run to run.
+  [/(Pod \S+-controlplane: )its container is ready/g, '$1ready'],
 ]
 
 /** A pod that cannot pull its image alternates between two reasons. */
