@@ -11,9 +11,8 @@ import { indented } from './transcript-file.ts'
 
 /** After this long, a command goes on in the background. */
 const commandLimitMs = 90_000
-/** An undo can hold a certificate, which differs in each run. */
+/** An undo can hold a whole manifest. */
 const longCommand = /^( +\$ .{30}).{400,}$/gm
-const certificateLines = /^( +)line \d+: [\w+/]{64} → .*(?:\n +line \d+: .*)*/gm
 
 /** Runs one transcript's commands, and collects what Orrery has said since it was last asked. */
 export class Recorder {
@@ -137,10 +136,7 @@ export class Recorder {
     const gist = list.problems.map(({ id, severity, cause }) => `${severity} ${id} ${cause}`).join('\n')
     if (!always && gist === this.#problems) return
     this.#problems = gist
-    const text = problemsText(list, { isVerbose: true })
-      .trimEnd()
-      .replace(longCommand, '$1 [and so on]')
-      .replace(certificateLines, '$1[lines of a certificate]')
+    const text = problemsText(list, { isVerbose: true }).trimEnd().replace(longCommand, '$1 [and so on]')
     this.#said.push(`Problems\n${indented(this.#normalise(text).replaceAll('\n\n', '\n'))}`)
   }
 }
