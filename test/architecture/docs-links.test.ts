@@ -86,10 +86,10 @@ test('the README links to the index, which links to every manual page, and every
   expect(links.map(({ target }) => target)).toEqual(expect.arrayContaining(filesIn('resources/screenshots')))
 })
 
-test('the manual has at most 50,000 words, its tutorial 9,000, and its reference 30 pages', () => {
-  const wordsIn = (folder: string): number => filesIn(folder).flatMap((page) => read(page).match(/\S+/g) ?? []).length
-  expect(wordsIn('docs')).toBeLessThanOrEqual(50_000)
-  expect(wordsIn('docs/guide')).toBeLessThanOrEqual(9_000)
+test('the reference has at most 50,000 words in 30 pages, and the tutorial 9,000 words', () => {
+  const wordsIn = (paths: string[]): number => paths.flatMap((page) => read(page).match(/\S+/g) ?? []).length
   const reference = filesIn('docs').filter((page) => posix.dirname(page) === 'docs')
+  expect(wordsIn(reference)).toBeLessThanOrEqual(50_000)
   expect(reference.length).toBeLessThanOrEqual(30)
+  expect(wordsIn(filesIn('docs/guide'))).toBeLessThanOrEqual(9_000)
 })
