@@ -396,6 +396,7 @@ function decisions(cluster: FakeCluster): readonly Decision[] {
               })),
             ],
         scored: scored.sort((a, b) => b.total - a.total),
+        ranking: scored.length > 1 ? { tiedCount: 0, tied: [], leads: [] } : undefined,
         more: { rejected: 0, scored: 0 },
         nominatedNode: '',
         explained: nodes.map((name) => explained(name, node !== '')),

@@ -78,9 +78,10 @@ function keptResults({ selection, explained = [] }: AttemptFacts): NodeResults {
   }
 }
 
-function bytesOf({ loads, message, rules = '', preemption = [] }: AttemptHead, results: NodeResults): number {
+function bytesOf({ loads, ranking, message, rules = '', preemption = [] }: AttemptHead, results: NodeResults): number {
   const { feasible, scores, preFilter, explained } = results
-  const perNode = 220 * loads.length + 400 * explained.length + 150 * preemption.length
+  const perNode =
+    180 * loads.length + 300 * (ranking?.leads.length ?? 0) + 400 * explained.length + 150 * preemption.length
   return (
     900 + message.length + rules.length + 60 * preFilter.length + perNode + scores.length * (150 + 16 * feasible.length)
   )

@@ -3,6 +3,7 @@ import type {
   NodeExplanation,
   NodeLoad,
   PreemptionTrial,
+  Ranking,
 } from '../../../preload/contract/topics/scheduler.ts'
 import { rejectedNodes } from '../../api/machinery/node-fit.ts'
 import type { Selection } from './cycle.ts'
@@ -24,6 +25,7 @@ export interface AttemptFacts {
   readonly message: string
   readonly nominatedNode: string
   readonly explained?: readonly NodeExplanation[]
+  readonly ranking?: Ranking | undefined
   readonly rules?: string | undefined
   readonly preemption?: readonly PreemptionTrial[] | undefined
 }
@@ -63,6 +65,7 @@ export function headOf(id: number, facts: AttemptFacts): AttemptHead {
     feasible: selection.feasible.length,
     nominatedNode: facts.nominatedNode,
     endedAt: undefined,
+    ...(facts.ranking && { ranking: facts.ranking }),
     ...(facts.rules && { rules: facts.rules }),
     ...(facts.preemption && { preemption: facts.preemption }),
   }

@@ -1,4 +1,6 @@
 import type { ComputeResources, NodeLoad } from '../../../preload/contract/topics/scheduler.ts'
+import { barringTaints } from '../../api/machinery/node-fit.ts'
+import { taintText } from '../../api/machinery/taints.ts'
 import type { SchedulerCache } from './cache/cache.ts'
 import type { Selection } from './cycle.ts'
 import type { PodInfo } from './framework/pod-info.ts'
@@ -9,7 +11,7 @@ export const nodesMax = 12
 export const computeOf = ({ milliCpu, memory }: ComputeResources): ComputeResources => ({ milliCpu, memory })
 
 /** The requests on the best and the first rejected nodes, as an attempt saw them. Call it before assuming the pod. */
-export function nodeLoads(selection: Selection, cache: SchedulerCache, { scoredRequests }: PodInfo): NodeLoad[] {
+export function nodeLoads(selection: Selection, cache: SchedulerCache, { pod }: PodInfo): NodeLoad[] {
   const names = new Set([selection.node, ...bestIndexes(selection).map((index) => selection.feasible[index]!.name)])
   let rejected = 0
   for (const name of selection.nodeToStatus.byNode.keys()) {
@@ -19,9 +21,9 @@ export function nodeLoads(selection: Selection, cache: SchedulerCache, { scoredR
   return [...names].flatMap((name) => {
     const node = cache.node(name)
     if (!node) return []
-    const { milliCpu, memory } = node.nonZeroRequested
-    const counted = { milliCpu: milliCpu + scoredRequests.milliCpu, memory: memory + scoredRequests.memory }
-    return { node: name, requested: computeOf(node.requested), counted, allocatable: computeOf(node.allocatable) }
+    const load = { node: name, requested: computeOf(node.requested), allocatable: computeOf(node.allocatable) }
+    if (selection.nodeToStatus.byNode.get(name)?.plugin !== 'TaintToleration') return load
+    return { ...load, taints: barringTaints(pod, node.node).map(taintText) }
   })
 }
 

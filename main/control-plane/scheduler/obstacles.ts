@@ -12,16 +12,13 @@ import type { CycleState } from './framework/cycle-state.ts'
 import type { NodeInfo } from './framework/node-info.ts'
 import type { PodInfo } from './framework/pod-info.ts'
 import { amountOf } from './framework/resources.ts'
+import { domainText } from './plugins/contrast.ts'
 import { skewOf, type Skew } from './plugins/pod-topology-spread.ts'
 
 export type NodeOf = (name: string) => NodeInfo | undefined
 
 export const nodesText = ({ nodes = [], count }: Pick<FilterRejection, 'nodes' | 'count'>): string =>
   nodes.length === count ? proseList(nodes.toSorted()) : `${count} nodes`
-
-/** `zone` for `topology.kubernetes.io/zone`. */
-export const domainText = (topologyKey: string): string =>
-  topologyKey === 'kubernetes.io/hostname' ? 'node' : topologyKey.slice(topologyKey.indexOf('/') + 1)
 
 const plainObstacles: Readonly<Record<string, string>> = {
   NodeUnschedulable: 'a cordon keeps new pods off',

@@ -9,7 +9,8 @@ import type { Selection } from './cycle.ts'
 import { filterRejections } from './framework/diagnosis.ts'
 import type { NodeInfo } from './framework/node-info.ts'
 import type { PodInfo } from './framework/pod-info.ts'
-import { domainText, isKeptOffControlPlane, nodesText, obstacleText, type NodeOf } from './obstacles.ts'
+import { isKeptOffControlPlane, nodesText, obstacleText, type NodeOf } from './obstacles.ts'
+import { domainText } from './plugins/contrast.ts'
 
 const obstaclesMax = 2
 

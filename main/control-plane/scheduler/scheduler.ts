@@ -35,6 +35,7 @@ import { PreemptionExecutor } from './preemption-executor.ts'
 import type { QueueEntry } from './queue/queue-entry.ts'
 import { SchedulingQueue } from './queue/scheduling-queue.ts'
 import { placementRules } from './placement-rules.ts'
+import { rankingOf } from './ranking.ts'
 import { placementReason } from './reason.ts'
 import { tryDrain, tryPod } from './trial.ts'
 import type { VolumeSources } from './volumes/volume-sources.ts'
@@ -228,6 +229,7 @@ export class Scheduler {
         entry,
         profile: framework.profileName,
         loads: nodeLoads(selection, this.cache, entry.info),
+        ranking: rankingOf(framework, entry.info, selection),
         nodeCount,
         selection,
         outcome: node ? 'binding' : error ? 'error' : 'unschedulable',
@@ -301,7 +303,6 @@ export class Scheduler {
       this.#busyUntil = Math.max(this.#busyUntil, process.clock.now()) + failedAttemptMs
       return this.#fail(framework, entry, selection)
     }
-    loop.step?.explain(placementReason(selection))
     return this.#place(framework, entry, selection)
   }
 
@@ -449,6 +450,8 @@ export class Scheduler {
     // In large clusters, only failures are explained, because running every filter is expensive.
     const explained = this.cache.nodes.length <= nodesShown ? this.#explain(framework, info, selection) : []
     const loads = nodeLoads(selection, this.cache, info)
+    const ranking = rankingOf(framework, info, selection)
+    this.#options.loop.step?.explain(placementReason(selection, ranking))
     const rules = process.kernel.trace.keepsHistory
       ? placementRules(info, selection, (name) => this.cache.node(name))
       : undefined
@@ -456,6 +459,7 @@ export class Scheduler {
       this.decisions.add({
         explained,
         loads,
+        ranking,
         rules,
         time: process.clock.now(),
         entry,

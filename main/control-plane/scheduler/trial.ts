@@ -8,6 +8,7 @@ import type { ClusterView } from './framework/plugin.ts'
 import { podInfoOf, type PodInfo } from './framework/pod-info.ts'
 import { messageOf } from './framework/status.ts'
 import { computeOf } from './node-loads.ts'
+import { rankingOf } from './ranking.ts'
 
 export interface TriedPod {
   readonly pod: Pod
@@ -88,5 +89,6 @@ function describe(
     node,
     refusal,
     nodes,
+    ...(nodes.length > 0 && { ranking: rankingOf(framework, info, selection) }),
   }
 }

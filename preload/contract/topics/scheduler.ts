@@ -27,6 +27,8 @@ export interface Decision {
   }[]
   /** Nodes that passed all filters, best first. */
   readonly scored: readonly ScoredNode[]
+  /** Why the chosen node beat the next best ones. Absent if no nodes were scored. */
+  readonly ranking?: Ranking | undefined
   /** The number of nodes omitted from each list. */
   readonly more: { readonly rejected: number; readonly scored: number }
   readonly nominatedNode: string
@@ -63,9 +65,36 @@ export interface ComputeResources {
 export interface NodeLoad {
   readonly node: string
   readonly requested: ComputeResources
-  /** What scoring counts: these requests and the pod's, with a default for each container that has none. */
-  readonly counted: ComputeResources
   readonly allocatable: ComputeResources
+  /** The taints that kept the pod off the node, as `key=value:effect`. */
+  readonly taints?: readonly string[]
+}
+
+/** What one score plugin read on two nodes. Each phrase completes "the node had". */
+export interface ScoreContrast {
+  readonly better: string
+  readonly worse: string
+  /** A shorter `worse`, for a sentence that has just given `better`. */
+  readonly worseBrief?: string
+  /** Why the difference counts, where that is not obvious. */
+  readonly note?: string
+}
+
+/** The plugin that gave the chosen node its largest lead over `node`. */
+export interface Lead extends ScoreContrast {
+  readonly node: string
+  readonly plugin: string
+  /** Whether no other plugin favoured the chosen node. */
+  readonly isSole: boolean
+}
+
+export interface Ranking {
+  /** The number of other nodes with the chosen node's score. */
+  readonly tiedCount: number
+  /** Their names, if they are few. */
+  readonly tied: readonly string[]
+  /** For the best of the nodes that scored lower, best first. */
+  readonly leads: readonly Lead[]
 }
 
 export interface ScoredNode {
@@ -159,6 +188,7 @@ export interface PodTrial {
   /** Why no node was looked at, as with a claim that does not exist. */
   readonly refusal: string
   readonly nodes: readonly NodeTrial[]
+  readonly ranking?: Ranking | undefined
   /** For a queued pod: its queue, and the latest time of its next attempt. */
   readonly retry?: { readonly queue: 'active' | 'backoff' | 'unschedulable'; readonly at: number } | undefined
 }

@@ -6,7 +6,7 @@ import { memoryText } from '../../shared/format/resources.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import NodeName from '../picture/NodeName.vue'
 import type { Playback } from '../picture/use-playback.ts'
-import { millicoreText, pointsOf, type NodeRow, type ScoreSegment } from './node-rows.ts'
+import { differenceText, millicoreText, pointsOf, taintMeaning, type NodeRow, type ScoreSegment } from './node-rows.ts'
 import { draggedPodType } from './use-placement.ts'
 
 /** One node in a scheduling decision: its room, the filters' verdict and its score. */
@@ -29,11 +29,8 @@ const rejection = computed(() => (props.playback.reached(1) && !props.placing ? 
 const isUnderDrag = ref(false)
 const advice = computed(() => {
   const { plugin, remedy } = rejection.value ?? {}
-  return remedy && !props.decision.node
-    ? remedy
-    : plugin === 'TaintToleration'
-      ? 'Reserved: it takes only pods with a matching toleration'
-      : `Filtered out by ${plugin}`
+  if (remedy && !props.decision.node) return remedy
+  return taintMeaning(props.row.load?.taints) || `Filtered out by ${plugin}`
 })
 const resources = [
   { name: 'CPU', key: 'milliCpu', text: millicoreText },
@@ -49,8 +46,16 @@ const meters = computed(() =>
     return { name, free: text(Math.max(0, total - used)), bar: { label, used, total, added, failed } }
   }),
 )
-const widthOf = (segment: ScoreSegment): string =>
-  `${(100 * pointsOf(props.row.score!, segment)) / (props.decision.scored[0]!.total || 1)}%`
+const bars = computed(() => {
+  const { score } = props.row
+  if (!score) return []
+  const longest = props.segments.reduce((sum, segment) => sum + pointsOf(props.decision.scored[0]!, segment), 0)
+  return props.segments
+    .map((segment) => ({ ...segment, points: pointsOf(score, segment) }))
+    .filter(({ points }) => points > 0)
+    .map((bar) => ({ ...bar, width: `${(100 * bar.points) / longest}%` }))
+})
+const difference = computed(() => props.row.score && differenceText(props.decision, props.row.score))
 
 function dragOver(event: DragEvent): void {
   isUnderDrag.value = event.dataTransfer?.types.includes(draggedPodType) ?? false
@@ -90,17 +95,17 @@ function drop(event: DragEvent): void {
       <span class="clip remedy">{{ advice }}</span>
       <span v-if="isChosen" class="bound">Yours</span>
     </div>
-    <template v-else-if="row.score && playback.reached(1)">
+    <div v-else-if="row.score && playback.reached(1)" class="result">
       <span class="passed"><Check :size="16" /> fits</span>
       <div class="score" :class="{ later: !playback.reached(2) }">
-        <span v-if="segments.length === 0" class="second bar">Only fit, so not scored</span>
+        <span v-if="decision.feasible === 1" class="second bar">Only fit, so not scored</span>
         <template v-else>
           <span class="bar">
             <i
-              v-for="segment in segments"
-              :key="segment.label"
-              :style="{ width: widthOf(segment), background: segment.colour }"
-              :title="`${segment.plugins.join(', ')}: ${pointsOf(row.score, segment)}`"
+              v-for="bar in bars"
+              :key="bar.plugin"
+              :style="{ width: bar.width, background: bar.colour }"
+              :title="`${bar.plugin}: ${bar.points} more than the lowest`"
             />
           </span>
           <b class="fact">{{ Math.round(row.score.total) }}</b>
@@ -109,7 +114,14 @@ function drop(event: DragEvent): void {
           boundTo ? (isChosen ? 'Yours' : 'Best') : decision.outcome === 'bound' ? 'Bound' : 'Chosen'
         }}</span>
       </div>
-    </template>
+      <span
+        v-if="difference"
+        class="difference"
+        :class="{ later: !playback.reached(2), second: !isChosen }"
+        :title="difference"
+        >{{ difference }}</span
+      >
+    </div>
   </div>
 </template>
 
@@ -125,7 +137,7 @@ function drop(event: DragEvent): void {
 }
 .meters {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 62px;
+  grid-template-columns: minmax(0, 1fr) 74px;
   align-items: center;
   gap: 0 6px;
   line-height: 15px;
@@ -140,6 +152,17 @@ function drop(event: DragEvent): void {
 }
 .rejection svg {
   grid-row: span 2;
+}
+.result {
+  display: grid;
+  grid-column: 3 / -1;
+  grid-template-columns: subgrid;
+  row-gap: 0;
+}
+.difference {
+  grid-column: 1 / -1;
+  line-height: 15px;
+  overflow-wrap: anywhere;
 }
 .passed,
 .score,
@@ -161,7 +184,7 @@ function drop(event: DragEvent): void {
   gap: 1px;
 }
 .bar i {
-  height: 16px;
+  height: 10px;
   border-radius: 2px;
 }
 .target {
@@ -188,14 +211,15 @@ function drop(event: DragEvent): void {
 .bound {
   min-width: 46px;
   text-align: center;
-  padding: 2px 7px;
+  padding: 0 7px;
   border-radius: 10px;
   background: var(--accent);
   color: var(--on-accent);
   font-weight: 600;
 }
 @container picture (max-height: 230px) {
-  .remedy {
+  .remedy,
+  .difference {
     display: none;
   }
 }

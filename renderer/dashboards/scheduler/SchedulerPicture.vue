@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
+import { unsetRequestNote } from '../../../main/api/machinery/decision-reason.ts'
 import { counted } from '../../../main/wording/number.ts'
 import { memoryText } from '../../shared/format/resources.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
@@ -14,7 +15,7 @@ import type { Wire } from '../picture/wire.ts'
 import BindingReport from './BindingReport.vue'
 import { decisionCaption, decisionSteps } from './decision-text.ts'
 import IdleNodes from './IdleNodes.vue'
-import { millicoreText, nodeRows, scoreSegments, type NodeRow } from './node-rows.ts'
+import { millicoreText, nodeRows, scoreSegments, type NodeRow, type ScoreSegment } from './node-rows.ts'
 import NodeVerdict from './NodeVerdict.vue'
 import OtherNode from './OtherNode.vue'
 import OtherVerdicts from './OtherVerdicts.vue'
@@ -36,9 +37,15 @@ const playback = usePlayback(
   () => decision.value?.id,
   () => (decision.value && !manual.value ? decisionSteps(decision.value) : []),
 )
-const segments = computed(() => (decision.value && !isPlacing.value ? scoreSegments(decision.value) : []))
-const rowCount = (height: number): number => Math.min(12, Math.max(4, fitting(height - 56, 38)))
+const rowCount = (height: number): number => Math.min(12, Math.max(4, fitting(height - 74, 42)))
 const rowsIn = (height: number): NodeRow[] => (decision.value ? nodeRows(decision.value, rowCount(height)) : [])
+const segmentsIn = (height: number): ScoreSegment[] =>
+  isPlacing.value ? [] : scoreSegments(rowsIn(height).flatMap(({ score }) => score ?? []))
+/** The meters show plain requests, so they differ from what NodeResourcesFit counts. */
+const needsFitNote = computed(() => {
+  const { leads = [], tiedCount = 0 } = decision.value?.ranking ?? {}
+  return !isPlacing.value && (tiedCount > 0 || leads.some(({ plugin }) => plugin === 'NodeResourcesFit'))
+})
 const preFiltered = computed(() => {
   const { preFilter = [], evaluated = 0, nodeCount = 0 } = decision.value ?? {}
   const found = preFilter.find(({ status, nodes }) => nodes || (status !== 'success' && status !== 'skipped'))
@@ -139,7 +146,7 @@ const wires = computed((): Wire[] => {
               :key="row.node"
               :row="row"
               :decision="decision"
-              :segments="segments"
+              :segments="segmentsIn(height)"
               :placing="isPlacing"
               :bound-to="manual && placement.binding?.node"
               @bind="placement.bind($event, row.node)"
@@ -157,10 +164,12 @@ const wires = computed((): Wire[] => {
                 :decision="decision"
                 :shown="rowsIn(height)"
               />
-              <span v-for="segment in segments" :key="segment.label" :title="segment.plugins.join(', ')"
+              <span v-if="segmentsIn(height).length > 0">Extra points for</span>
+              <span v-for="segment in segmentsIn(height)" :key="segment.plugin" :title="segment.plugin"
                 ><i :style="{ background: segment.colour }" />{{ segment.label }}</span
               >
             </p>
+            <p v-if="needsFitNote" class="legend second">Scores include this pod, and {{ unsetRequestNote }}.</p>
           </template>
           <IdleNodes v-else :max="rowCount(height)" />
         </div>
@@ -240,7 +249,7 @@ dd {
 }
 @container picture (max-width: 960px) {
   .layout {
-    --columns: 120px 104px 46px minmax(0, 1fr);
+    --columns: 120px 112px 46px minmax(0, 1fr);
     grid-template-columns: 150px minmax(440px, 1fr);
     grid-template-rows: auto 1fr;
     gap: 12px 20px;

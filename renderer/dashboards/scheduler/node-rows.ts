@@ -5,7 +5,9 @@ import type { Decision, NodeLoad, ScoredNode } from '../../../preload/contract/t
 
 export interface ScoreSegment {
   readonly label: string
-  readonly plugins: readonly string[]
+  readonly plugin: string
+  /** The points that every node has, which are not drawn. */
+  readonly floor: number
   readonly colour: string
 }
 
@@ -20,22 +22,47 @@ export interface NodeRow {
 /** One unit for a pod's request, a node's room and the shortfall, so that they can be compared. */
 export const millicoreText = (millis: number): string => `${Math.round(millis)}m`
 
-export const pointsOf = (node: ScoredNode, { plugins }: ScoreSegment): number =>
-  node.plugins.reduce((sum, { plugin, weighted }) => sum + (plugins.includes(plugin) ? weighted : 0), 0)
+export const pointsOf = ({ plugins }: ScoredNode, { plugin, floor }: ScoreSegment): number =>
+  (plugins.find((each) => each.plugin === plugin)?.weighted ?? floor) - floor
 
-/** Plugins that score all nodes alike share one grey segment, so that those which decide stand out. */
-export function scoreSegments({ scored }: Decision): ScoreSegment[] {
-  const all = scored[0]?.plugins ?? []
-  const deciding = all.filter(({ weighted }, at) => scored.some(({ plugins }) => plugins[at]!.weighted !== weighted))
-  const equal = all.filter((each) => !deciding.includes(each)).map(({ plugin }) => plugin)
-  return [
-    ...(equal.length > 0 ? [{ label: 'equal on all nodes', plugins: equal, colour: 'var(--traffic-heartbeat)' }] : []),
-    ...deciding.map(({ plugin }, at) => ({
+/** The plugins that tell the nodes apart. */
+export function scoreSegments(scored: readonly ScoredNode[]): ScoreSegment[] {
+  return (scored[0]?.plugins ?? [])
+    .map(({ plugin }, at) => ({ plugin, points: scored.map(({ plugins }) => plugins[at]!.weighted) }))
+    .filter(({ points }) => new Set(points).size > 1)
+    .map(({ plugin, points }, at) => ({
       label: scoreLabels[plugin] ?? plugin,
-      plugins: [plugin],
+      plugin,
+      floor: Math.min(...points),
       colour: `var(--workload-${at % 8})`,
-    })),
-  ]
+    }))
+}
+
+/** What set a scored node apart: from the chosen node, or for that node, from those that it beat. */
+export function differenceText({ ranking, node: chosen, scored }: Decision, { node, total }: ScoredNode): string {
+  if (!ranking) return ''
+  const { leads, tiedCount } = ranking
+  if (node === chosen && leads.length > 0)
+    return capitalized([...new Set(leads.map(({ better }) => better))].slice(0, 2).join('; '))
+  if (tiedCount > 0 && total === scored[0]?.total) return 'Tied, so chance decides'
+  return capitalized(leads.find((lead) => lead.node === node)?.worse ?? '')
+}
+
+/** The taints that Kubernetes sets itself, the gravest first. */
+const taintMeanings: readonly (readonly [key: string, meaning: string])[] = [
+  ['node.kubernetes.io/unreachable', 'Unreachable: its kubelet stopped reporting'],
+  ['node.kubernetes.io/not-ready', 'Not ready'],
+  ['node.kubernetes.io/network-unavailable', 'Its network is not set up'],
+  ['node.kubernetes.io/memory-pressure', 'Short of memory'],
+  ['node.kubernetes.io/disk-pressure', 'Short of disk space'],
+  ['node.kubernetes.io/pid-pressure', 'Short of process IDs'],
+  ['node-role.kubernetes.io/control-plane', 'Reserved for the control plane'],
+]
+
+/** What the taints that barred a pod say about their node. Empty if there are none. */
+export function taintMeaning(taints: readonly string[] = []): string {
+  const keys = taints.map((taint) => taint.split(/[=:]/)[0])
+  return taintMeanings.find(([key]) => keys.includes(key))?.[1] ?? taints.join(', ')
 }
 
 /** `node(s) had untolerated taint(s)` becomes `Untolerated taint`. */

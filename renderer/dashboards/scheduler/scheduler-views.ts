@@ -1,5 +1,6 @@
 import type { Decision, FilterVerdict, NodeExplanation } from '../../../preload/contract/topics/scheduler.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { choiceReason } from '../../../main/api/machinery/decision-reason.ts'
 
 export function outcomeMark(outcome: Decision['outcome']): HealthMark {
   return { bound: 'running', binding: 'pending', waiting: 'pending', unschedulable: 'failed', error: 'failed' }[
@@ -7,16 +8,10 @@ export function outcomeMark(outcome: Decision['outcome']): HealthMark {
   ] as HealthMark
 }
 
-function selectionReason({ feasible, scored: [first, second] }: Decision): string {
-  if (feasible === 1) return 'the only feasible node'
-  if (second && second.total === first?.total) return 'picked at random from the nodes tied for the highest score'
-  return `the highest score of ${feasible} feasible nodes`
-}
-
 export function outcomeText(decision: Decision): string {
   switch (decision.outcome) {
     case 'bound':
-      return `Bound to ${decision.node}: ${selectionReason(decision)}.`
+      return `Bound to ${decision.node}: ${choiceReason(decision)}.`
     case 'binding':
       return `Being bound to ${decision.node}.`
     case 'waiting':

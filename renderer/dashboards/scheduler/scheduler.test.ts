@@ -2,6 +2,7 @@ import { afterEach, expect, it } from 'vitest'
 import type { Decision, FilterVerdict } from '../../../preload/contract/topics/scheduler.ts'
 import { settle, show, withLab } from '../../testing/mount.ts'
 import DecisionDetail from './DecisionDetail.vue'
+import { pointsOf, scoreSegments, taintMeaning } from './node-rows.ts'
 
 afterEach(() => (document.body.innerHTML = ''))
 
@@ -49,9 +50,16 @@ const decision: Decision = {
 it('explains a tie and lists the chosen node first', () => {
   withLab('broken')
   const scored = ['a', 'b'].map((node) => ({ node, total: 500, plugins: [] }))
-  const tied: Decision = { ...decision, outcome: 'bound', node: 'b', feasible: 2, scored }
+  const tied: Decision = {
+    ...decision,
+    outcome: 'bound',
+    node: 'b',
+    feasible: 2,
+    scored,
+    ranking: { tiedCount: 1, tied: ['a'], leads: [] },
+  }
   const detail = show(DecisionDetail, { props: { decision: tied } })
-  expect(detail.text()).toContain('Bound to b: picked at random')
+  expect(detail.text()).toContain('Bound to b: it tied with a for the highest score, and was picked at random')
   expect(detail.findAll('[aria-label=Scores] tbody th').map((cell) => cell.text())).toEqual(['b', 'a'])
   detail.unmount()
 })
@@ -82,4 +90,26 @@ it('shows every filter on every node, what would have to change, and the events 
     'default/low would be preempted, against 1 disruption budget',
   )
   detail.unmount()
+})
+
+it('draws only the points that differ', () => {
+  const scored = [95, 92].map((fit) => ({
+    node: `n${fit}`,
+    total: 300 + fit,
+    plugins: Object.entries({ TaintToleration: 300, NodeResourcesFit: fit }).map(([plugin, weighted]) => ({
+      plugin,
+      weight: 1,
+      raw: 0,
+      normalized: 0,
+      weighted,
+    })),
+  }))
+  expect(scored.map((node) => scoreSegments(scored).map((segment) => pointsOf(node, segment)))).toEqual([[3], [0]])
+})
+
+it('calls a node reserved only for the control plane’s taint', () => {
+  const controlPlane = 'node-role.kubernetes.io/control-plane:NoSchedule'
+  expect(taintMeaning([controlPlane])).toBe('Reserved for the control plane')
+  expect(taintMeaning([controlPlane, 'node.kubernetes.io/unreachable:NoExecute'])).toMatch(/^Unreachable/)
+  expect(taintMeaning(['team=ml:NoSchedule'])).toBe('team=ml:NoSchedule')
 })

@@ -1,7 +1,8 @@
+import { lossReason } from '../../../main/api/machinery/decision-reason.ts'
 import { rejectedNodes, remedyText } from '../../../main/api/machinery/node-fit.ts'
 import { nodeReference } from '../../../main/objects/object.ts'
 import { lowerFirst } from '../../../preload/contract/letter-case.ts'
-import type { ComputeResources, Decision, NodeTrial } from '../../../preload/contract/topics/scheduler.ts'
+import type { ComputeResources, Decision, NodeTrial, Ranking } from '../../../preload/contract/topics/scheduler.ts'
 import { millicoreText, reasonText } from '../../dashboards/scheduler/node-rows.ts'
 import { memoryText } from '../../shared/format/resources.ts'
 import type { Candidate } from './candidate.ts'
@@ -12,6 +13,7 @@ export interface NodeResults {
   /** The chosen node, or ''. */
   readonly node: string
   readonly nodes: readonly NodeTrial[]
+  readonly ranking?: Ranking | undefined
 }
 
 const resources = [
@@ -19,7 +21,15 @@ const resources = [
   { reason: 'Insufficient memory', key: 'memory', text: memoryText },
 ] as const
 
-export function recordedResults({ requests, node, scored, rejected, explained, loads }: Decision): NodeResults {
+export function recordedResults({
+  requests,
+  node,
+  scored,
+  rejected,
+  explained,
+  loads,
+  ranking,
+}: Decision): NodeResults {
   const failed = rejected.map(
     ({ node: name, plugin, reasons }): NodeTrial =>
       explained.find((each) => each.node === name) ?? {
@@ -31,6 +41,7 @@ export function recordedResults({ requests, node, scored, rejected, explained, l
   return {
     requests,
     node,
+    ranking,
     nodes: [...scored.map((each) => ({ node: each.node, score: each.total, failures: [] })), ...failed],
   }
 }
@@ -51,13 +62,27 @@ export function failureText(node: NodeTrial, requests: ComputeResources): string
   return texts.map((text, index) => (index === 0 ? text : lowerFirst(text))).join('; ')
 }
 
+/** The nodes of a past choice. They may have changed since, so it advises nothing. */
+export function pastCandidates(decision: Decision): Candidate[] {
+  return nodeCandidates(recordedResults(decision), 'Chosen', (node) => {
+    const taints = decision.loads.find((load) => load.node === node.node)?.taints ?? []
+    const reason = `At that time: ${lowerFirst(failureText(node, decision.requests))}`
+    return reason.replace('untolerated taint', (words) => `${words} ${taints.join(', ')}`.trim())
+  })
+}
+
+const failureWithRemedy = (node: NodeTrial, requests: ComputeResources): string =>
+  [failureText(node, requests), remedyText(node)].filter(Boolean).join('. ')
+
 /** `label` is the result of the chosen node. */
-export function nodeCandidates(results: NodeResults, label: string): Candidate[] {
+export function nodeCandidates(results: NodeResults, label: string, rejectionText = failureWithRemedy): Candidate[] {
   const feasible = results.nodes.filter(({ score }) => score !== undefined)
   const best = feasible.reduce((most, { score = 0 }) => Math.max(most, score), 0)
   const isTied = feasible.filter(({ score }) => score === best).length > 1
-  const scoreText = ({ score = 0 }: NodeTrial): string => {
+  const scoreText = ({ node, score = 0 }: NodeTrial): string => {
     if (feasible.length === 1) return 'It is the only node that passes the filters.'
+    const lead = results.ranking?.leads.find((each) => each.node === node)
+    if (lead) return `It scores ${best - score} less, ${lossReason(lead, results.node)}.`
     if (score < best) return `It passes the filters, but scores ${score} against ${best}.`
     return isTied ? `It ties for the highest score, ${best}, and chance decides.` : `It has the highest score, ${best}.`
   }
@@ -75,7 +100,7 @@ export function nodeCandidates(results: NodeResults, label: string): Candidate[]
     reference: nodeReference(each.node),
     outcome: 'rejected',
     result: 'Filtered out',
-    reason: `${[failureText(each, results.requests), remedyText(each)].filter(Boolean).join('. ')}.`,
+    reason: `${rejectionText(each, results.requests)}.`,
   }))
   return [...passing, ...failing]
 }

@@ -4,8 +4,9 @@ import type { ApiObject } from '../../../main/objects/object.ts'
 import { objectOf, readerOf } from '../../testing/object-reader.ts'
 import { show, withLab } from '../../testing/mount.ts'
 import CandidateTable from './CandidateTable.vue'
-import { nodeCandidates } from './pod-nodes.ts'
+import { nodeCandidates, pastCandidates } from './pod-nodes.ts'
 import { selectionOf } from './selections.ts'
+import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 
 beforeAll(loadKinds)
 
@@ -124,4 +125,18 @@ it('puts a tainted node that the pod selects before the nodes that it does not',
   ]
   const rows = nodeCandidates({ requests: { milliCpu: 0, memory: 0 }, node: '', nodes }, 'Best')
   expect(rows.map(({ reference }) => reference.name)).toEqual(['d', 'c', 'b', 'a'])
+})
+
+it('a past choice gives no advice about nodes that may have changed', () => {
+  const failure = { plugin: 'NodeUnschedulable', reasons: [], change: 'uncordon' }
+  const decision = {
+    node: 'b',
+    scored: [],
+    loads: [],
+    rejected: [{ node: 'a', ...failure }],
+    explained: [{ node: 'a', failures: [failure] }],
+  }
+  expect(pastCandidates(decision as unknown as Decision).map(({ reason }) => reason)).toEqual([
+    'At that time: cordoned.',
+  ])
 })

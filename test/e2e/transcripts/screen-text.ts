@@ -20,7 +20,7 @@ const standIns: StandIns = [
   [/[\d.]+ requests? a second/g, 'N requests a second'],
   [/(?:No|\d+) requests?( to Service \S+ failed)/g, 'N requests$1'],
   [/\b\d+ (keys|system)\b/g, 'N $1'],
-  [/\b(on|to) (?:node0|worker-)\d\b/g, '$1 NODE'],
+  [/\b(on|to|runner-up|tied with) (?:node0|worker-)\d\b/g, '$1 NODE'],
   [/(?<![\d:])\d:\d\d\b/g, 'M:SS'],
   [/(?<![\w.])\d+(?:\.\d+)? (?:µs|ms|s)\b/g, 'N s'],
 ]

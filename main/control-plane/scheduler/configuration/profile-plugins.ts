@@ -11,7 +11,7 @@ const methods: { readonly [point in ExtensionPoint]: readonly (keyof Plugin)[] }
   filter: ['filter'],
   postFilter: ['postFilter'],
   preScore: ['preScore'],
-  score: ['score', 'normalize'],
+  score: ['score', 'normalize', 'contrast'],
   reserve: ['reserve', 'unreserve'],
   permit: ['permit'],
   preBind: ['preBind', 'willPreBind'],

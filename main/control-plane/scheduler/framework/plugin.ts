@@ -1,4 +1,4 @@
-import type { PreemptionTrial } from '../../../../preload/contract/topics/scheduler.ts'
+import type { PreemptionTrial, ScoreContrast } from '../../../../preload/contract/topics/scheduler.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import type { Labels, Selector } from '../../../api/machinery/labels.ts'
 import type { EventInterest } from './cluster-event.ts'
@@ -90,6 +90,8 @@ export interface Plugin {
   score?(state: CycleState, pod: PodInfo, node: NodeInfo): number
   /** Scales the scores to 0–100 in place. They are in the order of `nodes`. */
   normalize?(state: CycleState, pod: PodInfo, scores: number[], nodes: readonly NodeInfo[]): void
+  /** For display only: what `score` read that puts `better` ahead of `worse`. Every score plugin has it. */
+  contrast?(state: CycleState, pod: PodInfo, better: NodeInfo, worse: NodeInfo): ScoreContrast
   reserve?(state: CycleState, pod: PodInfo, node: string): Status | undefined
   /** Undoes `reserve`; also called when it failed. */
   unreserve?(state: CycleState, pod: PodInfo, node: string): void

@@ -7,7 +7,7 @@ import type { Clock } from '../../../kernel/clock.ts'
 import { claiming, devicesOf, testDeviceClass, testDriver, testResourceClaim, testSlice } from '../testing/devices.ts'
 import { testNode, testPod } from '../testing/objects.ts'
 import { schedulerBench, type SchedulerBench } from '../testing/scheduler-bench.ts'
-import { passing, tryPlugin } from '../testing/trial.ts'
+import { passing, tryPlugin, type Trial } from '../testing/trial.ts'
 import { dynamicResources } from './dynamic-resources.ts'
 
 const memory = (value: string): ResourceSlice['spec']['devices'] & object => [
@@ -24,12 +24,11 @@ const slices = [
 ]
 const selecting = (expression: string): object => ({ selectors: [{ cel: { expression } }] })
 
-function fitting(
-  claim: ResourceClaim,
-  ...more: (DeviceClass | ResourceSlice | ResourceClaim)[]
-): { readonly nodes: string[]; readonly reasons: string[] } {
+type Given = DeviceClass | ResourceSlice | ResourceClaim
+
+function tryClaim(claim: ResourceClaim, ...more: Given[]): Trial {
   const objects = more.length > 0 ? more : [...slices, testDeviceClass()]
-  const trial = tryPlugin(
+  return tryPlugin(
     () =>
       dynamicResources({
         client: undefined as never,
@@ -40,6 +39,10 @@ function fitting(
     testPod('x', {}, claiming(claim.metadata.name)),
     { nodes },
   )
+}
+
+function fitting(claim: ResourceClaim, ...more: Given[]): { readonly nodes: string[]; readonly reasons: string[] } {
+  const trial = tryClaim(claim, ...more)
   return {
     nodes: passing(trial),
     reasons: [
@@ -137,6 +140,10 @@ describe('DynamicResources', () => {
       ]
     })
     expect(fitting(claim).nodes).toEqual(['one', 'two'])
+    expect(tryClaim(claim).contrast('two', 'one')).toEqual({
+      better: 'devices for choice 1 (it/two)',
+      worse: 'devices only for choice 2 (it/one)',
+    })
   })
 
   it("allocates only while the pool's shared counters suffice", () => {

@@ -1,6 +1,7 @@
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Pod, ResourceClaim } from '../../../api/generated/types.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
+import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { Clock } from '../../../kernel/clock.ts'
 import { allocate, InvalidPools } from '../devices/allocator.ts'
 import { hasBindingConditions } from '../devices/binding-conditions.ts'
@@ -13,6 +14,7 @@ import { StateKey } from '../framework/cycle-state.ts'
 import type { FrameworkHandle, Plugin } from '../framework/plugin.ts'
 import { failed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 import { ClaimState, type NodeDevices } from './claim-state.ts'
+import { onlyIn } from './contrast.ts'
 import { normalizeByLargest } from './normalize.ts'
 import {
   claimsOf,
@@ -135,22 +137,32 @@ export function dynamicResources(options: DynamicResourcesOptions): Plugin {
       return { status: unschedulable('still not schedulable') }
     },
     preScore: (state) => (state.find(stateKey)?.hasAlternatives ? undefined : skip),
-    score(state, _, node) {
-      const claimState = state.read(stateKey)
-      let score = 0
-      for (const { claim, allocation } of claimState.allocationsOn(node.name)) {
-        const given = new Set(allocation.devices?.results?.map(({ request }) => request))
-        for (const { name, firstAvailable = [] } of claim.spec.devices?.requests ?? []) {
-          firstAvailable.forEach(
-            (each, index) => given.has(`${name}/${each.name}`) && (score += alternativesMax - index),
-          )
-        }
+    score: (state, _, node) =>
+      alternativesOn(state.read(stateKey), node.name).reduce((sum, { index }) => sum + alternativesMax - index, 0),
+    contrast(state, _, better, worse) {
+      const given = (node: string): string[] =>
+        alternativesOn(state.read(stateKey), node).map(({ name, index }) => `choice ${index + 1} (${name})`)
+      const text = (node: string, other: string): string => onlyIn(given(node), given(other)) || proseList(given(node))
+      return {
+        better: `devices for ${text(better.name, worse.name)}`,
+        worse: `devices only for ${text(worse.name, better.name)}`,
       }
-      return score
     },
     normalize: (_, __, scores) => normalizeByLargest(scores, false),
     ...bindingPhases(options, ledger, writer, time),
   }
+}
+
+/** The subrequests that the node's devices would satisfy, with their places in `firstAvailable`. */
+function alternativesOn(claimState: ClaimState, node: string): { name: string; index: number }[] {
+  return claimState.allocationsOn(node).flatMap(({ claim, allocation }) => {
+    const given = new Set(allocation.devices?.results?.map(({ request }) => request))
+    return (claim.spec.devices?.requests ?? [])
+      .flatMap(({ name, firstAvailable = [] }) =>
+        firstAvailable.map((each, index) => ({ name: `${name}/${each.name}`, index })),
+      )
+      .filter(({ name }) => given.has(name))
+  })
 }
 
 /** Reserves the chosen node's devices, and writes the claims before the pod is bound. */

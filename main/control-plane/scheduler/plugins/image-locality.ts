@@ -1,5 +1,7 @@
+import type { Container, Pod } from '../../../api/generated/types.ts'
 import { maxNodeScore, type ClusterView, type Plugin } from '../framework/plugin.ts'
 import type { NodeInfo } from '../framework/node-info.ts'
+import { onlyIn } from './contrast.ts'
 
 const mebibyte = 1024 * 1024
 /** The image size range for scoring: smaller totals score 0, and the score is capped at the per-container maximum. */
@@ -15,20 +17,31 @@ export function imageLocality(view: Pick<ClusterView, 'nodes' | 'imageSpread'>):
     name: 'ImageLocality',
     nodeLocal: true,
     score(_, { pod }, node) {
-      const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]
-      const images = [
-        ...containers,
-        ...(pod.spec?.volumes ?? []).flatMap((volume) => (volume.image ? { image: volume.image.reference } : [])),
-      ]
-      const sum = images.reduce(
-        (bytes, { image = '' }) => bytes + presentBytes(normalizedImageName(image), node, view),
-        0,
-      )
-      const largestBytes = largestBytesPerContainer * containers.length
+      const sum = imagesOf(pod).reduce((bytes, image) => bytes + presentBytes(image, node, view), 0)
+      const largestBytes = largestBytesPerContainer * containersOf(pod).length
       const clamped = Math.min(largestBytes, Math.max(smallestBytes, sum))
       return Math.trunc((maxNodeScore * (clamped - smallestBytes)) / (largestBytes - smallestBytes))
     },
+    contrast(_, { pod }, better, worse) {
+      const present = (node: NodeInfo): string[] => imagesOf(pod).filter((image) => node.images.has(image))
+      const images = onlyIn(present(better), present(worse))
+      // One tag can name different images on two nodes.
+      if (!images)
+        return {
+          better: 'more bytes of the pod’s images',
+          worse: 'fewer bytes of the pod’s images',
+          worseBrief: 'fewer',
+        }
+      return { better: `${images} already pulled`, worse: `${images} still to pull`, worseBrief: 'that still to pull' }
+    },
   }
+}
+
+const containersOf = ({ spec }: Pod): Container[] => [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+
+function imagesOf(pod: Pod): string[] {
+  const mounted = (pod.spec?.volumes ?? []).flatMap(({ image }) => image?.reference ?? [])
+  return [...containersOf(pod).map(({ image = '' }) => image), ...mounted].map(normalizedImageName)
 }
 
 function presentBytes(image: string, node: NodeInfo, view: Pick<ClusterView, 'nodes' | 'imageSpread'>): number {

@@ -6,6 +6,7 @@ import type { NodeInfo } from '../framework/node-info.ts'
 import { maxNodeScore, type ClusterView, type Plugin } from '../framework/plugin.ts'
 import { podInfoOf, termMatches, type AffinityTerm, type PodInfo } from '../framework/pod-info.ts'
 import { detailed, skip, unresolvable, unschedulable } from '../framework/status.ts'
+import { podCounts, withinText } from './contrast.ts'
 
 export interface InterPodAffinityOptions {
   /** The score weight of an existing pod's required affinity to the incoming pod; default 1. */
@@ -24,6 +25,26 @@ const existingAntiAffinityMissed = detailed(
 /** Pods by topology: key -> value -> count (or sum of weights). */
 type TopologyCounts = Map<string, Map<string, number>>
 
+const sought = 'that this pod’s affinity seeks'
+const avoided = 'that this pod’s anti-affinity avoids'
+const seeking = 'with an affinity for this pod'
+const avoiding = 'with an anti-affinity to this pod'
+
+/** The part of the score that comes from one kind of term and one topology key. */
+interface ScoreRule {
+  readonly which: string
+  readonly topologyKey: string
+  readonly sums: TopologyCounts
+  readonly pods: TopologyCounts
+  /** The last pod counted, since a pod may match several terms. */
+  last?: PodInfo
+}
+
+interface ScoreState {
+  readonly sums: TopologyCounts
+  readonly rules: readonly ScoreRule[]
+}
+
 interface FilterState {
   readonly existingAntiAffinity: TopologyCounts
   readonly affinity: TopologyCounts
@@ -35,7 +56,7 @@ const filterKey = new StateKey<FilterState>('PreFilterInterPodAffinity', (state)
   affinity: copy(state.affinity),
   antiAffinity: copy(state.antiAffinity),
 }))
-const scoreKey = new StateKey<TopologyCounts>('PreScoreInterPodAffinity')
+const scoreKey = new StateKey<ScoreState>('PreScoreInterPodAffinity')
 
 type NamespaceLabels = (namespace: string) => Labels | undefined
 
@@ -84,29 +105,57 @@ export function interPodAffinity(
       const own = pod.preferredAffinity.length + pod.preferredAntiAffinity.length > 0
       if (ignorePreferredTermsOfExistingPods && !own) return skip
       const sums: TopologyCounts = new Map()
+      const rules = new Map<string, ScoreRule>()
+      const add = (
+        which: string,
+        { topologyKey }: AffinityTerm,
+        node: NodeInfo,
+        weight: number,
+        other: PodInfo,
+      ): void => {
+        addAt(sums, topologyKey, node, weight)
+        const key = `${which} ${topologyKey}`
+        let rule = rules.get(key)
+        if (!rule) rules.set(key, (rule = { which, topologyKey, sums: new Map(), pods: new Map() }))
+        addAt(rule.sums, topologyKey, node, weight)
+        if (rule.last !== other) addAt(rule.pods, topologyKey, node, 1)
+        rule.last = other
+      }
       for (const node of own ? nodes : nodesWithAffinity) {
         for (const other of (own ? node.pods : node.podsWithAffinity).values()) {
           for (const term of pod.preferredAffinity)
-            if (termMatches(term, other.pod, namespaceLabels)) addAt(sums, term.topologyKey, node, term.weight)
+            if (termMatches(term, other.pod, namespaceLabels)) add(sought, term, node, term.weight, other)
           for (const term of pod.preferredAntiAffinity)
-            if (termMatches(term, other.pod, namespaceLabels)) addAt(sums, term.topologyKey, node, -term.weight)
+            if (termMatches(term, other.pod, namespaceLabels)) add(avoided, term, node, -term.weight, other)
           for (const term of other.requiredAffinity)
-            if (termMatches(term, pod.pod, namespaceLabels)) addAt(sums, term.topologyKey, node, hardPodAffinityWeight)
+            if (termMatches(term, pod.pod, namespaceLabels)) add(seeking, term, node, hardPodAffinityWeight, other)
           for (const term of other.preferredAffinity)
-            if (termMatches(term, pod.pod, namespaceLabels)) addAt(sums, term.topologyKey, node, term.weight)
+            if (termMatches(term, pod.pod, namespaceLabels)) add(seeking, term, node, term.weight, other)
           for (const term of other.preferredAntiAffinity)
-            if (termMatches(term, pod.pod, namespaceLabels)) addAt(sums, term.topologyKey, node, -term.weight)
+            if (termMatches(term, pod.pod, namespaceLabels)) add(avoiding, term, node, -term.weight, other)
         }
       }
       if (sums.size === 0) return skip
-      state.write(scoreKey, sums)
+      state.write(scoreKey, { sums, rules: [...rules.values()] })
       return undefined
     },
     score(state, _, node) {
       let score = 0
-      const sums = state.read(scoreKey)
+      const { sums } = state.read(scoreKey)
       for (const topologyKey of sums.keys()) score += countAt(sums, topologyKey, node)
       return score
+    },
+    contrast(state, _, better, worse) {
+      const gap = ({ sums, topologyKey }: ScoreRule): number =>
+        countAt(sums, topologyKey, better) - countAt(sums, topologyKey, worse)
+      const { which, topologyKey, pods } = state.read(scoreKey).rules.reduce((a, b) => (gap(b) > gap(a) ? b : a))
+      const onBetter = countAt(pods, topologyKey, better)
+      const onWorse = countAt(pods, topologyKey, worse)
+      const countExplains = which === sought || which === seeking ? onBetter > onWorse : onBetter < onWorse
+      return {
+        ...podCounts(onBetter, onWorse, `${withinText(topologyKey)} ${which}`.trim()),
+        ...(!countExplains && { note: 'their terms have different weights' }),
+      }
     },
     normalize(_, __, scores) {
       let min = Infinity

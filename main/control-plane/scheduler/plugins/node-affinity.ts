@@ -13,6 +13,7 @@ import {
 import type { Plugin } from '../framework/plugin.ts'
 import { skip, unresolvable } from '../framework/status.ts'
 import { normalizeByLargest } from './normalize.ts'
+import { onlyIn } from './contrast.ts'
 
 /**
  * nodeSelector and node affinity: required terms filter, and preferred terms score by weight. `added` is the profile's
@@ -64,7 +65,26 @@ export function nodeAffinity(added?: NodeAffinity): Plugin {
       return sum
     },
     normalize: (_, __, scores) => normalizeByLargest(scores, false),
+    contrast(_, { pod }, better, worse) {
+      const met = (node: Node): string[] =>
+        preferred(pod)
+          .filter(({ preference }) => matchesNodeSelectorTerm(preference, node))
+          .map(preferenceText)
+      const decisive = onlyIn(met(better.node), met(worse.node))
+      const lesser = onlyIn(met(worse.node), met(better.node))
+      const ahead = `the preferred ${decisive}`
+      if (lesser) return { better: ahead, worse: `only the less preferred ${lesser}` }
+      return { better: ahead, worse: `no match for the preferred ${decisive}`, worseBrief: 'no such match' }
+    },
   }
+}
+
+function preferenceText({ preference: { matchExpressions = [], matchFields = [] } }: PreferredSchedulingTerm): string {
+  const texts = [...matchExpressions, ...matchFields].map(({ key, operator, values = [] }) => {
+    if (operator === 'In' && values.length === 1) return `${key}=${values[0]}`
+    return `“${key} ${operator}${values.length > 0 ? ` (${values.join(', ')})` : ''}”`
+  })
+  return texts.join(' with ')
 }
 
 /**

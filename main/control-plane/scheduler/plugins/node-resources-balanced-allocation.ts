@@ -1,6 +1,10 @@
+import { proseList } from '../../../api/machinery/prose-list.ts'
+import type { NodeInfo } from '../framework/node-info.ts'
 import { maxNodeScore, type Plugin } from '../framework/plugin.ts'
 import { amountOf, isScalar } from '../framework/resources.ts'
 import { skip } from '../framework/status.ts'
+import type { PodInfo } from '../framework/pod-info.ts'
+import { resourceText } from './contrast.ts'
 
 const defaultResources = [{ name: 'cpu' }, { name: 'memory' }]
 
@@ -12,22 +16,32 @@ export function nodeResourcesBalancedAllocation(
   resources: readonly { readonly name: string }[] = defaultResources,
 ): Plugin {
   const balanced = resources.map(({ name }) => name)
+  /** How much more even the pod makes the node's requested fractions. */
+  function gain(pod: PodInfo, node: NodeInfo): number {
+    const before: number[] = []
+    const after: number[] = []
+    for (const name of balanced) {
+      const allocatable = amountOf(node.allocatable, name)
+      const asked = amountOf(pod.requests, name)
+      if (allocatable === 0 || (asked === 0 && isScalar(name))) continue
+      const used = amountOf(node.requested, name)
+      before.push(Math.min(1, used / allocatable))
+      after.push(Math.min(1, (used + asked) / allocatable))
+    }
+    return evenness(after) - evenness(before)
+  }
   return {
     name: 'NodeResourcesBalancedAllocation',
     nodeLocal: true,
     preScore: (_, pod) => (balanced.every((name) => amountOf(pod.requests, name) === 0) ? skip : undefined),
-    score(_, pod, node) {
-      const before: number[] = []
-      const after: number[] = []
-      for (const name of balanced) {
-        const allocatable = amountOf(node.allocatable, name)
-        const asked = amountOf(pod.requests, name)
-        if (allocatable === 0 || (asked === 0 && isScalar(name))) continue
-        const used = amountOf(node.requested, name)
-        before.push(Math.min(1, used / allocatable))
-        after.push(Math.min(1, (used + asked) / allocatable))
+    score: (_, pod, node) => maxNodeScore / 2 + Math.trunc((maxNodeScore / 2 + gain(pod, node)) / 2),
+    contrast(_, pod, better, worse) {
+      const change = (node: NodeInfo): string => {
+        const points = gain(pod, node)
+        return points === 0 ? 'no change' : `a ${Math.abs(points)}% ${points > 0 ? 'gain' : 'loss'}`
       }
-      return maxNodeScore / 2 + Math.trunc((maxNodeScore / 2 + evenness(after) - evenness(before)) / 2)
+      const what = `in ${proseList(balanced.map(resourceText))} balance from this pod`
+      return { better: `${change(better)} ${what}`, worse: `${change(worse)} ${what}`, worseBrief: change(worse) }
     },
   }
 }

@@ -1,4 +1,6 @@
 import type { DeviceClass, Node, Pod } from '../../../api/generated/types.ts'
+import { unsetRequestNote } from '../../../api/machinery/decision-reason.ts'
+import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { NodeResourcesFitArguments } from '../configuration/plugin-arguments.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import { NodeInfo } from '../framework/node-info.ts'
@@ -7,6 +9,7 @@ import { podInfoOf, type PodInfo } from '../framework/pod-info.ts'
 import { amountOf, isScalar, type Resources } from '../framework/resources.ts'
 import { detailed, unresolvable, unschedulable } from '../framework/status.ts'
 import { ratioRate } from './utilization-shape.ts'
+import { podCounts, resourceText } from './contrast.ts'
 
 /** An insufficient resource. `unresolvable` means that even the empty node has too little. */
 interface Shortage {
@@ -40,6 +43,19 @@ export function nodeResourcesFit(
         : mostRequested
   const ignored = (name: string): boolean =>
     ignoredResources.includes(name) || ignoredResourceGroups.includes(name.split('/')[0]!)
+  function scoreWith(amount: typeof scoredAmount, pod: PodInfo, node: NodeInfo): number {
+    let sum = 0
+    let weights = 0
+    for (const { name, weight = 1 } of resources) {
+      if (!isScored(pod, node, name)) continue
+      const points = rate(amount(pod, node, name), amountOf(node.allocatable, name))
+      // As upstream, RequestedToCapacityRatio ignores resources that score 0.
+      if (byShape && points <= 0) continue
+      sum += points * weight
+      weights += weight
+    }
+    return weights === 0 ? 0 : byShape ? Math.round(sum / weights) : Math.floor(sum / weights)
+  }
   return {
     name: 'NodeResourcesFit',
     nodeLocal: true,
@@ -56,27 +72,56 @@ export function nodeResourcesFit(
       const reject = shortages.some((shortage) => shortage.unresolvable) ? unresolvable : unschedulable
       return detailed(reject(...reasons), ...scarce)
     },
-    score(_, pod, node) {
-      let sum = 0
-      let weights = 0
-      for (const { name, weight = 1 } of resources) {
-        const allocatable = amountOf(node.allocatable, name)
-        if (allocatable === 0) continue
-        // An extended resource is scored only for pods that request it.
-        if (isScalar(name) && amountOf(pod.requests, name) === 0) continue
-        const asked =
-          name === 'cpu' || name === 'memory'
-            ? amountOf(node.nonZeroRequested, name) + amountOf(pod.scoredRequests, name)
-            : amountOf(node.requested, name) + amountOf(pod.requests, name)
-        const points = rate(asked, allocatable)
-        // As upstream, RequestedToCapacityRatio ignores resources that score 0.
-        if (byShape && points <= 0) continue
-        sum += points * weight
-        weights += weight
+    score: (_, pod, node) => scoreWith(scoredAmount, pod, node),
+    contrast(_, pod, better, worse) {
+      const isLeast = type === 'LeastAllocated'
+      // By the requests that users can see, `worse` may have as much room. The defaults have then decided.
+      if (isLeast && scoreWith(requestedAmount, pod, better) <= scoreWith(requestedAmount, pod, worse)) {
+        const fewer = podsWithDefaults(better)
+        const more = podsWithDefaults(worse)
+        if (fewer < more) return { ...podCounts(fewer, more, 'with unset requests'), note: unsetRequestNote }
       }
-      return weights === 0 ? 0 : byShape ? Math.round(sum / weights) : Math.floor(sum / weights)
+      const share = (node: NodeInfo, name: string): string => {
+        if (!isScored(pod, node, name)) return 'no'
+        const percent = isLeast ? leastRequested : mostRequested
+        return `${percent(scoredAmount(pod, node, name), amountOf(node.allocatable, name))}%`
+      }
+      const names = resources
+        .map(({ name }) => name)
+        .filter((name) => isScored(pod, better, name) || isScored(pod, worse, name))
+      const shares = (node: NodeInfo): string =>
+        proseList(names.map((name) => `${share(node, name)} ${resourceText(name)}`))
+      const state = isLeast ? 'left' : 'requested'
+      return {
+        better: `${shares(better)} ${state}`,
+        worse: `${shares(worse)} ${state}`,
+        worseBrief: shares(worse),
+        ...(!isLeast && { note: `the scoring strategy is ${type}` }),
+      }
     },
   }
+}
+
+/** An extended resource is scored only for pods that request it. */
+function isScored(pod: PodInfo, node: NodeInfo, name: string): boolean {
+  return amountOf(node.allocatable, name) > 0 && !(isScalar(name) && amountOf(pod.requests, name) === 0)
+}
+
+function requestedAmount(pod: PodInfo, node: NodeInfo, name: string): number {
+  return amountOf(node.requested, name) + amountOf(pod.requests, name)
+}
+
+/** The same with a default for each unset CPU or memory request. */
+function scoredAmount(pod: PodInfo, node: NodeInfo, name: string): number {
+  if (name !== 'cpu' && name !== 'memory') return requestedAmount(pod, node, name)
+  return amountOf(node.nonZeroRequested, name) + amountOf(pod.scoredRequests, name)
+}
+
+function podsWithDefaults(node: NodeInfo): number {
+  let count = 0
+  for (const { requests, nonZeroRequests } of node.pods.values())
+    if (nonZeroRequests.milliCpu > requests.milliCpu || nonZeroRequests.memory > requests.memory) count++
+  return count
 }
 
 function leastRequested(asked: number, allocatable: number): number {

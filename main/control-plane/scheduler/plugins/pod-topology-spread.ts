@@ -1,7 +1,8 @@
 import type { Node, Pod, TopologySpreadConstraint } from '../../../api/generated/types.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
-import { cachedSelectorOf, matchesSelector, type Selector } from '../../../api/machinery/labels.ts'
+import { cachedSelectorOf, formatSelector, matchesSelector, type Selector } from '../../../api/machinery/labels.ts'
 import { matchesRequiredNodeAffinity } from '../../../api/machinery/node-selector.ts'
+import { controllerOf } from '../../../api/machinery/object.ts'
 import { schedulingEffects, untoleratedTaint } from '../../../api/machinery/taints.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import { StateKey, type CycleState } from '../framework/cycle-state.ts'
@@ -10,6 +11,7 @@ import { maxNodeScore, type ClusterView, type Plugin } from '../framework/plugin
 import type { PodInfo } from '../framework/pod-info.ts'
 import { detailed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 import { SelectorCounts } from './selector-counts.ts'
+import { podCounts, withinText } from './contrast.ts'
 
 const hostnameLabel = 'kubernetes.io/hostname'
 const zoneLabel = 'topology.kubernetes.io/zone'
@@ -151,16 +153,34 @@ export function podTopologySpread({
       return undefined
     },
     score(state, _, node) {
-      const { constraints, ignored, counts, perNode, weights } = state.read(scoreKey)
-      if (ignored.has(node.name)) return 0
+      const scoring = state.read(scoreKey)
+      if (scoring.ignored.has(node.name)) return 0
       let score = 0
-      for (const [index, { topologyKey, maxSkew }] of constraints.entries()) {
-        const value = node.labels[topologyKey]
-        if (value === undefined) continue
-        const count = topologyKey === hostnameLabel ? perNode[index]!(node) : (counts[index]!.get(value) ?? 0)
-        score += count * weights[index]! + (maxSkew - 1)
-      }
+      for (let index = 0; index < scoring.constraints.length; index++) score += penaltyOf(scoring, index, node)
       return Math.round(score)
+    },
+    contrast(state, { pod }, better, worse) {
+      const scoring = state.read(scoreKey)
+      const { constraints, ignored } = scoring
+      const missing = ignored.has(worse.name) && constraints.find(({ topologyKey }) => !(topologyKey in worse.labels))
+      if (missing)
+        return {
+          better: `the label ${missing.topologyKey}`,
+          worse: `no label ${missing.topologyKey} to spread by`,
+          worseBrief: 'none to spread by',
+        }
+      const gaps = constraints.map((_, index) => penaltyOf(scoring, index, worse) - penaltyOf(scoring, index, better))
+      const index = gaps.indexOf(Math.max(...gaps))
+      const { topologyKey, selector } = constraints[index]!
+      if (!(topologyKey in better.labels))
+        return {
+          better: `no label ${topologyKey}`,
+          worse: `the label ${topologyKey}`,
+          worseBrief: 'one',
+          note: 'default spreading counts only against nodes that have it',
+        }
+      const which = `${peersText(pod, selector)}${withinText(topologyKey)}`
+      return podCounts(peersOf(scoring, index, better), peersOf(scoring, index, worse), which)
     },
     normalize(state, _, scores, nodes) {
       const { ignored } = state.read(scoreKey)
@@ -177,6 +197,25 @@ export function podTopologySpread({
       }
     },
   }
+}
+
+/** The pods that a constraint matches in the node's domain. */
+function peersOf({ constraints, counts, perNode }: ScoreState, index: number, node: NodeInfo): number {
+  const { topologyKey } = constraints[index]!
+  return topologyKey === hostnameLabel ? perNode[index]!(node) : (counts[index]!.get(node.labels[topologyKey]!) ?? 0)
+}
+
+function penaltyOf(scoring: ScoreState, index: number, node: NodeInfo): number {
+  const { topologyKey, maxSkew } = scoring.constraints[index]!
+  if (node.labels[topologyKey] === undefined) return 0
+  return peersOf(scoring, index, node) * scoring.weights[index]! + (maxSkew - 1)
+}
+
+/** A default constraint takes its selector from the pod's workload and Services. */
+function peersText(pod: Pod, selector: Selector): string {
+  if (pod.spec?.topologySpreadConstraints?.length) return `with ${formatSelector(selector) || 'any labels'}`
+  const { kind = '' } = controllerOf(pod) ?? {}
+  return `of the same ${['ReplicaSet', 'StatefulSet', 'ReplicationController'].includes(kind) ? kind : 'Service'}`
 }
 
 /** The values by which a DoNotSchedule constraint rejects a node. `value` is undefined if it lacks the label. */

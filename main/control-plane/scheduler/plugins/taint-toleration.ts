@@ -1,8 +1,9 @@
-import type { Node } from '../../../api/generated/types.ts'
-import { schedulingEffects, toleratesTaint, untoleratedTaint } from '../../../api/machinery/taints.ts'
+import type { Node, Pod, Taint } from '../../../api/generated/types.ts'
+import { schedulingEffects, taintText, toleratesTaint, untoleratedTaint } from '../../../api/machinery/taints.ts'
 import type { Plugin } from '../framework/plugin.ts'
 import { unresolvable } from '../framework/status.ts'
 import { normalizeByLargest } from './normalize.ts'
+import { onlyIn } from './contrast.ts'
 
 const untolerated = unresolvable('node(s) had untolerated taint(s)')
 
@@ -29,14 +30,20 @@ export const taintToleration: Plugin = {
   ],
   filter: (_, { pod }, { node }) =>
     untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, schedulingEffects) ? untolerated : undefined,
-  score(_, { pod }, { node }) {
-    const tolerations =
-      pod.spec?.tolerations?.filter((toleration) => !toleration.effect || toleration.effect === 'PreferNoSchedule') ??
-      []
-    return (node.spec?.taints ?? []).filter(
-      (taint) =>
-        taint.effect === 'PreferNoSchedule' && !tolerations.some((toleration) => toleratesTaint(toleration, taint)),
-    ).length
-  },
+  score: (_, { pod }, { node }) => discouragingTaints(pod, node).length,
   normalize: (_, __, scores) => normalizeByLargest(scores, true),
+  contrast(_, { pod }, better, worse) {
+    const taintsOf = (node: Node): string[] => discouragingTaints(pod, node).map(taintText)
+    const taints = onlyIn(taintsOf(worse.node), taintsOf(better.node))
+    return {
+      better: `${taintsOf(better.node).length > 0 ? 'fewer' : 'no'} untolerated taints`,
+      worse: `the taint ${taints}`,
+    }
+  },
+}
+
+function discouragingTaints({ spec }: Pod, node: Node): Taint[] {
+  return (node.spec?.taints ?? []).filter(
+    (taint) => taint.effect === 'PreferNoSchedule' && !spec?.tolerations?.some((each) => toleratesTaint(each, taint)),
+  )
 }

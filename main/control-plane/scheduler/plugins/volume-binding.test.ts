@@ -69,6 +69,17 @@ describe('VolumeBinding Score', () => {
     testVolume('large', ['worker-2'], ({ spec }) => void (spec!.capacity = { storage: '4Gi' })),
   ]
 
+  it('says how full each node’s volume would be', () => {
+    const sources = storageOf(late, testClaim('data'), ...volumes)
+    const trial = tryPlugin(() => volumeBinding({ ...noClient, sources, shape: [] }), testPod('p', {}, using('data')), {
+      nodes,
+    })
+    expect(trial.contrast('worker-2', 'worker-1')).toEqual({
+      better: 'storage that the claims fill to 25%',
+      worse: 'storage that the claims fill to 100%',
+    })
+  })
+
   it('prefers the volume with the most room, unless a shape says otherwise', () => {
     expect(scores(undefined, ...volumes)).toEqual({})
     expect(scores([], ...volumes)).toEqual({ 'worker-1': 0, 'worker-2': 75 })

@@ -36,7 +36,7 @@ import {
 import { hasEnoughCapacity, volumeSizeLimit } from '../volumes/storage-capacity.ts'
 import { storageClassIndex, type VolumeSources } from '../volumes/volume-sources.ts'
 import type { UtilizationPoint } from '../configuration/plugin-arguments.ts'
-import { capacityScore } from './volume-capacity-score.ts'
+import { capacityScore, capacityText } from './volume-capacity-score.ts'
 
 export interface VolumeBindingOptions {
   readonly client: ApiClient
@@ -189,6 +189,13 @@ export function volumeBinding({ client, clock, sources, timeoutMs = 600_000, sha
       score(state, _, { node }) {
         const found = state.find(stateKey)?.byNode.get(node.metadata.name)
         return found ? scoreOf(found, node) : 0
+      },
+      contrast(state, _, better, worse) {
+        const { byNode } = state.read(stateKey)
+        return {
+          better: capacityText(sources, byNode.get(better.name), better.node),
+          worse: capacityText(sources, byNode.get(worse.name), worse.node),
+        }
       },
     }),
     reserve(state, _, node) {

@@ -1,3 +1,4 @@
+import type { ScoreContrast } from '../../../../preload/contract/topics/scheduler.ts'
 import type { Node, Pod } from '../../../api/generated/types.ts'
 import type { Labels, Selector } from '../../../api/machinery/labels.ts'
 import { SchedulerCache } from '../cache/cache.ts'
@@ -12,6 +13,8 @@ export interface Trial {
   readonly statuses: Readonly<Record<string, Status | undefined>>
   readonly raw: Readonly<Record<string, number>>
   readonly scores: Readonly<Record<string, number>>
+  /** What the plugin says of two scored nodes. */
+  contrast(better: string, worse: string): ScoreContrast | undefined
   /** The status from PreFilter or PreScore. */
   readonly preFilter: Status | undefined
   readonly preScore: Status | undefined
@@ -52,6 +55,7 @@ export function tryPlugin(make: (view: SchedulerCache) => Plugin, pod: Pod, opti
     statuses,
     raw,
     scores: byNode(),
+    contrast: (better, worse) => plugin.contrast?.(state, info, cache.node(better)!, cache.node(worse)!),
     preFilter: preFiltered?.status,
     preScore,
     nodeNames: preFiltered?.nodeNames && [...preFiltered.nodeNames],

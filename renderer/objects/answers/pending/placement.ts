@@ -9,7 +9,7 @@ import { outcomeText } from '../../../dashboards/scheduler/scheduler-views.ts'
 import { valueAt } from '../../../../main/objects/field-path.ts'
 import { clockText } from '../../../../main/wording/time.ts'
 import { blockingInit } from '../../../../main/diagnosis/judges/container.ts'
-import { failureText, nodeCandidates, recordedResults } from '../../candidates/pod-nodes.ts'
+import { failureText, nodeCandidates, pastCandidates, recordedResults } from '../../candidates/pod-nodes.ts'
 import type { Selection } from '../../candidates/selection.ts'
 
 /** What the scheduler says of a pod: its last recorded attempt, and a trial on the present cluster. */
@@ -109,7 +109,7 @@ export function whyThisNode(pod: Pod, { decision, trial, preemption }: Evidence)
       verdict: `The scheduler chose ${node} at ${clockText(decision.time)}: ${choiceReason(decision)}.${preemptionText(preemption)}`,
       mark: 'running',
       noun,
-      candidates: nodeCandidates(recordedResults(decision), 'Chosen'),
+      candidates: pastCandidates(decision),
       note: `${recordedNote(decision)}${unlistedText(decision)} The scheduler never moves a pod.`,
     }
   const own = trial?.nodes.find((each) => each.node === node)

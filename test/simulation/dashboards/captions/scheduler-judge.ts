@@ -1,4 +1,3 @@
-import { mostFreeReason } from '../../../../main/api/machinery/decision-reason.ts'
 import { decisionCaption, idleReason } from '../../../../renderer/dashboards/scheduler/decision-text.ts'
 import { recordsOf, storyOf } from '../../support/history.ts'
 import type { Judge } from './reading.ts'
@@ -49,17 +48,13 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, objectA
     .filter((each) => each && !each.spec.taints?.length)
   const [first, second] = decision.scored
   const hasLead = decision.outcome === 'bound' && second && first.total !== second.total
-  const [feasible] = claim(caption, /highest of (\d+) feasible/, hasLead) ?? []
-  if (feasible) check(caption, Number(feasible) <= open.length, `${open.length} nodes had no taint`)
-  if (!caption.includes(mostFreeReason)) return
-  const freeOf = (name: string): number[] => {
-    const { allocatable, requested } = decision.loads.find((load) => load.node === name)!
-    return [allocatable.milliCpu - requested.milliCpu, allocatable.memory - requested.memory]
+  const [runnerUp] = claim(caption, /runner-up (\S+) had/, hasLead) ?? []
+  if (!runnerUp) return
+  check(caption, runnerUp === second!.node, `${second!.node} came second`)
+  check(caption, decision.feasible <= open.length, `${open.length} nodes had no taint`)
+  const shares = [...caption.matchAll(/(\d+)% CPU and (\d+)% memory/g)]
+  for (const [index, [, cpu, memory]] of shares.entries()) {
+    const { raw } = decision.scored[index]!.plugins.find(({ plugin }) => plugin === 'NodeResourcesFit')!
+    check(caption, Math.floor((Number(cpu) + Number(memory)) / 2) === raw, `its resources scored ${raw}`)
   }
-  for (const other of decision.scored)
-    check(
-      caption,
-      freeOf(other.node).every((free, index) => free <= freeOf(decision.node)[index]!),
-      `${other.node} shows more`,
-    )
 }
