@@ -98,7 +98,10 @@ export interface KcnaDomain {
   readonly gap: string
 }
 
+/** Its counts and groups are of the questions that are offered. */
 export interface QuizState extends QuizCounts {
+  /** How many more wait for a lesson to show their subject. */
+  readonly waiting: number
   readonly groups: readonly (QuizCounts & { readonly group: QuizGroup })[]
   readonly kcna: readonly KcnaDomain[]
   readonly round?: QuizRound

@@ -12,6 +12,15 @@ export const curricula: Readonly<Record<Curriculum, string>> = {
   ckad: 'CKAD (developer)',
 }
 
+/** What each exam is and whom it suits, in the order in which they are offered. */
+export const curriculumSummaries: Readonly<Record<Curriculum, string>> = {
+  ckad: 'The Certified Kubernetes Application Developer is a hands-on exam for people who build and release applications.',
+  cka: 'The Certified Kubernetes Administrator is a hands-on exam for people who install, operate and repair clusters.',
+}
+
+/** The path that the others build on. */
+export const foundationsPath = 'foundations'
+
 /** The route of the exam plan, and the path of a lesson that was opened from it. */
 export const planPath = 'plan'
 
@@ -120,7 +129,7 @@ export interface DomainProgress {
 export type Activity =
   | { readonly kind: 'lesson'; readonly id: string; readonly path?: string }
   | { readonly kind: 'cards'; readonly round: Omit<RoundOptions, 'seed'> }
-  | { readonly kind: 'drill' | 'exam' | 'quiz' }
+  | { readonly kind: 'drill' | 'exam' | 'quiz' | 'choose-path' }
 
 export interface Recommendation {
   readonly title: string
@@ -162,8 +171,8 @@ export interface StudyPlan {
   readonly currentPath?: string
   /** The part that the learner last worked in. */
   readonly part: LearnPart
-  /** Understand has none once its paths are complete. */
-  readonly next: { readonly understand?: Recommendation; readonly practise: Recommendation }
+  /** The one step that every part of Learn recommends. */
+  readonly next: Recommendation
   /** Absent until the learner has chosen an exam, or taken a mock exam. */
   readonly candidate?: CandidatePlan
   readonly progress: Readonly<Record<Curriculum, readonly DomainProgress[]>>

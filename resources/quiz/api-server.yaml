@@ -8,7 +8,6 @@ api-server-stopped:
   source: tasks/debug/debug-cluster/#specific-scenarios
   competency: Troubleshooting
   lesson: tour/02-api-server
-  inGuide: true
   changesCluster: true
   setup: web 2
   run: 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/  # stops kube-apiserver'
@@ -26,7 +25,7 @@ restart-without-api-server:
   explanation: The kubelet remembers the pods of its node, and restarts their containers by itself. It reports that later.
   source: concepts/workloads/pods/pod-lifecycle/#restart-policy
   competency: Troubleshooting
-  lesson: tour/06-kubelet
+  lesson: tour/02-api-server
   changesCluster: true
   setup: |
     web_on node01 1
@@ -46,7 +45,7 @@ unknown-image:
   source: concepts/containers/images/#imagepullbackoff
   competency: Containerization
   lesson: questions/image-pull-back-off
-  inGuide: true
+  shownIn: tasks/first-application
   run: kubectl run typo --image=nginx:1.999
   wait: 30
   look: kubectl get pod typo -o custom-columns=NODE:.spec.nodeName,STATUS:..waiting.reason
@@ -63,6 +62,7 @@ api-groups:
   source: reference/using-api/#api-groups
   competency: Kubernetes Core Concepts
   lesson: tour/02-api-server
+  inGuide: true
   run: kubectl create deployment web --image=nginx -v=6 2>&1 | grep POST | grep -o 'https.*deployments'
   wait: 10
   look: kubectl api-resources | grep ^deployments

@@ -1,5 +1,5 @@
 load-balancer-without-cloud:
-  question: In a new kubeadm cluster on your own machines, you create a Service of type LoadBalancer. What do you get?
+  question: In a cluster on your own machines, with nothing extra installed, you create a Service of type LoadBalancer. What do you get?
   answer: A Service that lacks an external IP
   wrong:
     A Service with a node's IP as its external IP: Nothing in Kubernetes itself fills in that address.
@@ -8,7 +8,7 @@ load-balancer-without-cloud:
   source: concepts/services-networking/service/#loadbalancer
   competency: Networking
   lesson: questions/external-ip-pending
-  inGuide: true
+  shownIn: tour/09-cloud
   setup: web 1
   run: kubectl expose deployment web --name=public --port=80 --type=LoadBalancer
   wait: 60

@@ -25,7 +25,6 @@ controllers-stopped:
   source: concepts/overview/components/
   competency: Troubleshooting
   lesson: tour/05-controllers
-  inGuide: true
   changesCluster: true
   setup: |
     web 2
@@ -46,6 +45,7 @@ bare-pod:
   source: concepts/workloads/controllers/replicaset/#bare-pods
   competency: Kubernetes Core Concepts
   lesson: questions/pod-or-deployment
+  shownIn: tasks/first-deployment
   setup: |
     pod solo
     equals Always pod/solo .spec.restartPolicy
@@ -80,6 +80,7 @@ silent-node:
   source: concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions
   competency: Administration
   lesson: incidents/node-down
+  shownIn: tour/06-kubelet
   changesCluster: true
   setup: web_on node01 1
   run: ssh node01 systemctl stop kubelet

@@ -68,7 +68,7 @@ annotation-selector:
   explanation: Labels identify objects, for selectors. Annotations hold other data, and nothing selects by them.
   source: concepts/overview/working-with-objects/annotations/
   competency: Kubernetes Core Concepts
-  lesson: tasks/labels-selectors
+  lesson: tour/10-configuration
   setup: pod shop --annotations=app=shop
   run: kubectl create service clusterip shop --tcp=80
   look: kubectl describe service shop | grep -E '^(Selector|IP|Endpoints):'
@@ -84,6 +84,7 @@ changed-configmap:
   source: concepts/configuration/configmap/
   competency: Application Delivery
   lesson: questions/configmap-change
+  shownIn: tour/10-configuration
   setup: |
     kubectl create configmap settings --from-literal=COLOUR=red
     kubectl create deployment web --image=nginx --replicas=0

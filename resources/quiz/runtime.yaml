@@ -1,11 +1,11 @@
 memory-limit:
-  question: A container's program needs more memory than its limit. The node has plenty free. What happens?
+  question: A container's program keeps taking memory, far beyond its limit. The node has plenty free. What happens?
   answer: The program is killed
   wrong:
     The program is slowed down: That is how a CPU limit works. Memory cannot be throttled.
-    It borrows the free memory: A container may exceed its request, but not its limit.
-  explanation: The node's kernel enforces the limit, whatever else is free. The container ends as `OOMKilled`.
-  source: concepts/configuration/manage-resources-containers/#requests-and-limits
+    It keeps the free memory: A container may stay above its request, but not above its limit.
+  explanation: The kill need not come at once, but free memory on the node does not prevent it. The container ends as `OOMKilled`.
+  source: tasks/configure-pod-container/assign-memory-resource/#exceed-a-container-s-memory-limit
   competency: Containerization
   lesson: questions/requests-or-limits
   setup: |
@@ -25,7 +25,7 @@ files-after-restart:
   explanation: A restart makes a new container from the image. Only volumes outlast it.
   source: concepts/storage/volumes/
   competency: Storage
-  lesson: tour/07-runtime
+  lesson: tour/10-configuration
   setup: |
     pod writer
     kubectl exec writer -- touch /note

@@ -8,7 +8,6 @@ scheduler-stopped:
   source: concepts/scheduling-eviction/kube-scheduler/
   competency: Scheduling
   lesson: tour/04-scheduler
-  inGuide: true
   changesCluster: true
   setup: web 2
   run: 'mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/  # stops kube-scheduler'
@@ -27,7 +26,6 @@ scale-without-scheduler:
   source: concepts/scheduling-eviction/kube-scheduler/
   competency: Scheduling
   lesson: tour/04-scheduler
-  inGuide: true
   changesCluster: true
   setup: |
     web 2
@@ -67,6 +65,7 @@ requests-not-usage:
   source: concepts/configuration/manage-resources-containers/#how-pods-with-resource-requests-are-scheduled
   competency: Scheduling
   lesson: repairs/cpu-requests
+  shownIn: tour/04-scheduler
   setup: |
     cpus=$(field node/node01 .status.capacity.cpu)
     kubectl create deployment idle --image=nginx --replicas=0
@@ -89,6 +88,7 @@ no-rebalancing:
   source: concepts/workloads/pods/pod-lifecycle/#pod-lifetime
   competency: Scheduling
   lesson: tasks/topology-spread
+  shownIn: tour/04-scheduler
   changesCluster: true
   setup: |
     web_on node01 3

@@ -8,7 +8,6 @@ kube-proxy-stopped:
   source: reference/networking/virtual-ips/
   competency: Networking
   lesson: tour/08-kube-proxy
-  inGuide: true
   changesCluster: true
   setup: web 2
   run: kubectl delete daemonset kube-proxy -n kube-system
@@ -87,6 +86,7 @@ node-port:
   source: concepts/services-networking/service/#type-nodeport
   competency: Networking
   lesson: questions/service-types
+  shownIn: tasks/expose-deployment
   setup: |
     web_on node01 1
     kubectl delete service web
@@ -96,7 +96,7 @@ node-port:
   proof: shown '200 OK' && equals node01 pods '.items[*].spec.nodeName'
 
 ingress-without-controller:
-  question: In a new kubeadm cluster, you create an Ingress for a Service. What routes its requests?
+  question: In a cluster with nothing extra installed, you create an Ingress for a Service. What routes its requests?
   answer: Nothing that the cluster has
   wrong:
     kube-proxy, on each node: kube-proxy implements Services, and does not read HTTP.
@@ -105,6 +105,7 @@ ingress-without-controller:
   source: concepts/services-networking/ingress/#prerequisites
   competency: Networking
   lesson: questions/ingress-or-load-balancer
+  shownIn: tour/12-dns-ingress
   setup: web 1
   run: kubectl create ingress web --rule='shop.example/*=web:80'
   wait: 60

@@ -8,6 +8,7 @@ bad-rollout:
   source: concepts/workloads/controllers/deployment/#failed-deployment
   competency: Application Delivery
   lesson: tasks/rolling-update
+  shownIn: tasks/first-application
   setup: web 2
   run: kubectl set image deployment/web nginx=nginx:1.999
   wait: 600
@@ -23,7 +24,7 @@ stateful-pod:
   answer: A pod `db-0`, with the old claim
   wrong:
     A pod `db-0`, with a fresh claim: Claims outlive their pods, so that the data does.
-    A pod `db-2`, with a fresh claim: The ordinals of two replicas are always 0 and 1.
+    A pod `db-2`, with a fresh claim: A replacement takes the number of the pod that is missing.
   explanation: A StatefulSet gives each replica a lasting identity, which is its name and its storage.
   source: concepts/workloads/controllers/statefulset/#pod-identity
   competency: Storage
@@ -109,6 +110,7 @@ cron-job:
   source: concepts/workloads/controllers/cron-jobs/
   competency: Kubernetes Core Concepts
   lesson: tasks/scheduled-job
+  shownIn: tour/11-workloads
   setup: sleep $((70 - 10#$(date +%S)))
   run: kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- date
   wait: 130

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { placementCardCount } from '../../../preload/contract/cards.ts'
-import { guideId } from '../../../preload/contract/lessons.ts'
 import { lessonsOn, type Curriculum, type Recommendation } from '../../../preload/contract/study.ts'
 import { Random } from '../../kernel/random.ts'
 import { builtInCards } from './cards/catalogue.ts'
@@ -133,8 +132,8 @@ describe.each(['cka', 'ckad'] as const)('%s', (curriculum) => {
       failed.sitExam(curriculum, (index) => index < seed % 6)
       const { part, next, candidate: plan } = failed.plan()
       expect([part, plan!.curriculum, plan!.today.length]).toEqual(['plan', curriculum, 3])
-      expect([...plan!.today, next.practise].filter(isBasic)).toEqual([])
-      expect([guideId, 'tour/01-cluster']).not.toContain(lessonOf(next.understand!)!.id)
+      expect(plan!.today.filter(isBasic)).toEqual([])
+      expect(next).toEqual(plan!.today[0])
     }
   })
 })

@@ -50,8 +50,8 @@ test('each component has a lesson that points at its picture and asks for a pred
   }
 })
 
-test('the lessons that follow the guide can be finished without typing', () => {
-  const following = tours.filter(({ id, prerequisites }) => prerequisites.includes(guideId) && id !== 'tour/01-cluster')
+test('the lessons on components can be finished without typing', () => {
+  const following = tours.filter(({ id }) => /^tour\/0[2-9]/.test(id))
   expect(following).toHaveLength(8)
   for (const { hints, solution } of following.flatMap(({ steps }) => steps.filter(isAlone)))
     for (const command of solution.trim().split('\n')) expect(hints.at(-1)).toContain(`\`${command}\`{{exec}}`)

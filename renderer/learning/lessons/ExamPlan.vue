@@ -3,6 +3,7 @@ import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { curricula, type Curriculum, type Goal, type StudyPlan } from '../../../preload/contract/study.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useCards } from '../../shared/stores/cards.ts'
+import CurriculumChoice from './CurriculumChoice.vue'
 import DomainLevels from './DomainLevels.vue'
 import NextCard from './NextCard.vue'
 import { scheduleText } from './plan-text.ts'
@@ -16,10 +17,10 @@ const candidate = computed(() => props.plan.candidate)
 const domains = computed(() => (candidate.value ? props.plan.progress[candidate.value.curriculum] : []))
 const date = ref('')
 const error = ref('')
-const subjects: Readonly<Record<Curriculum, string>> = {
-  cka: 'Install, operate and repair clusters.',
-  ckad: 'Build, release and debug applications.',
-}
+const today = computed(() => {
+  const { next } = props.plan
+  return [next, ...(candidate.value?.today ?? []).filter(({ title }) => title !== next.title)]
+})
 
 watch(
   () => candidate.value?.curriculum,
@@ -71,23 +72,23 @@ function onDate(curriculum: Curriculum, { target }: Event): void {
       </label>
       <p class="second" role="status">{{ scheduleText(candidate) }}</p>
     </template>
-    <p v-else class="second">
-      Choose your exam. A short placement test then finds your level, and you get a plan for each day.
-    </p>
     <p v-if="error" class="error selectable" role="alert">{{ error }}</p>
   </header>
-  <div v-if="!candidate" class="choices">
-    <button v-for="(name, id) in curricula" :key="id" @click="choose(id)">
-      <strong>{{ name }}</strong> <span class="second">{{ subjects[id] }}</span>
-    </button>
-  </div>
+  <template v-if="!candidate">
+    <NextCard :next="plan.next" is-first role="region" aria-label="Recommended next" />
+    <p class="second">
+      To prepare for an exam, choose it here. A short placement test then finds your level, and you get a plan for each
+      day.
+    </p>
+    <CurriculumChoice @choose="choose" />
+  </template>
   <template v-else>
-    <ul v-if="candidate.today.length > 0" aria-label="Today">
-      <li v-for="(next, index) in candidate.today" :key="next.title">
+    <ul aria-label="Today">
+      <li v-for="(next, index) in today" :key="next.title">
         <NextCard :next="next" :is-first="index === 0" />
       </li>
     </ul>
-    <p v-else>Every competency is solid, and nothing is due today.</p>
+    <p v-if="candidate.today.length === 0">Every competency is solid.</p>
     <DomainLevels v-if="domains.some(({ level }) => level)" :domains="domains">
       <button
         v-if="domains.every(({ level }) => level)"
@@ -124,25 +125,5 @@ header p {
 ul {
   display: grid;
   gap: var(--space-2);
-}
-.choices {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(240px, 1fr));
-  gap: var(--space-3);
-}
-.choices button {
-  display: grid;
-  gap: 2px;
-  padding: var(--space-4) 20px;
-  border: 1px solid var(--accent);
-  border-radius: var(--radius-large);
-  background: var(--depth-1);
-}
-.choices button:hover {
-  background: var(--depth-hover);
-}
-strong {
-  font-size: 17px;
-  font-weight: 600;
 }
 </style>

@@ -48,7 +48,6 @@ const part = computed(() => {
   return named(route.value) ?? named(page.value?.part ?? study.plan?.part)
 })
 const path = computed(() => study.plan?.paths.find(({ id }) => id === route.value))
-const next = computed(() => part.value && part.value.id !== planPath && study.plan?.next[part.value.id])
 const reviewedExam = computed(() => (route.value === 'exam' ? navigation.place.path[1] : undefined))
 
 // Also refreshes on another page, because a course's folder may have changed.
@@ -103,8 +102,7 @@ const show = (id: LearnPart): void => navigation.go('lessons', id)
         <ExamPlan v-if="part.id === planPath" :plan="study.plan" :heading="part.heading" />
         <template v-else>
           <h1 tabindex="-1">{{ part.heading }}</h1>
-          <NextCard v-if="next" :next="next" is-first role="region" aria-label="Recommended next" />
-          <p v-else class="second">You have completed these paths.</p>
+          <NextCard :next="study.plan.next" is-first role="region" aria-label="Recommended next" />
         </template>
         <PageList :pages="pages.filter((each) => each.part === part?.id && !each.isEmpty)" />
         <template v-if="part.id === 'practise'">

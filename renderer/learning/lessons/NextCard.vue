@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Recommendation } from '../../../preload/contract/study.ts'
+import { foundationsPath, type Recommendation } from '../../../preload/contract/study.ts'
 import { useCards } from '../../shared/stores/cards.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -22,6 +22,7 @@ const action = computed((): { verb: string; run: () => unknown } => {
     return { verb: 'Start', run: () => cards.start(kind, only, domains) }
   }
   if (activity.kind === 'quiz') return { verb: 'Start', run: () => quiz.start('due') }
+  if (activity.kind === 'choose-path') return { verb: 'Choose', run: () => navigation.go('lessons', foundationsPath) }
   if (activity.kind === 'drill') return { verb: 'Start', run: () => lesson.openDrill() }
   if (activity.kind !== 'lesson') return { verb: 'Set up', run: () => navigation.go('lessons', 'exam') }
   // Opening the open lesson would restart it.

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { requiredLessonsOn, type StudyPath } from '../../../preload/contract/study.ts'
+import { foundationsPath, requiredLessonsOn, type StudyPath } from '../../../preload/contract/study.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import CurriculumChoice from './CurriculumChoice.vue'
 import { duration, tally } from './format.ts'
 import LessonRow from './LessonRow.vue'
 import OpenFolder from './OpenFolder.vue'
@@ -57,6 +58,10 @@ async function remove(): Promise<void> {
         Remove from the list
       </button>
     </header>
+    <CurriculumChoice
+      v-if="path.id === foundationsPath && left.length === 0"
+      @choose="navigation.go('lessons', $event)"
+    />
     <OpenFolder v-if="locating && path.error" :moved-from="path.id" />
     <PathCoverage v-if="path.coverage" :coverage="path.coverage" :path="path.id" />
     <section v-for="(section, index) in path.sections" :key="index" class="section">

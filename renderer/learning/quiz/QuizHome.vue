@@ -1,5 +1,7 @@
 <script setup lang="ts">
-import { quizGroups, type QuizState } from '../../../preload/contract/quiz.ts'
+import { quizGroups, quizLength, type QuizState } from '../../../preload/contract/quiz.ts'
+import { foundationsPath } from '../../../preload/contract/study.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
 import GroupTiles from '../cards/GroupTiles.vue'
 import KcnaCoverage from './KcnaCoverage.vue'
@@ -8,6 +10,7 @@ import QuizSummary from './QuizSummary.vue'
 
 defineProps<{ state: QuizState }>()
 const quiz = useQuiz()
+const navigation = useNavigation()
 </script>
 
 <template>
@@ -17,9 +20,20 @@ const quiz = useQuiz()
     <header>
       <div class="about">
         <p>Say what a cluster will do, and then watch it happen. Missed questions come back the next day.</p>
-        <p class="second">You know {{ state.known }} of {{ state.total }} questions.</p>
+        <p v-if="state.total === 0" class="second">
+          A question opens once a lesson has shown its subject. The first five follow “How Kubernetes works”.
+        </p>
+        <p v-else class="second">
+          You know {{ state.known }} of {{ state.total }}.
+          <template v-if="state.waiting > 0">Further lessons open {{ state.waiting }} more.</template>
+        </p>
       </div>
-      <button class="button primary" @click="quiz.start()">Five questions</button>
+      <button v-if="state.total === 0" class="button primary" @click="navigation.go('lessons', foundationsPath)">
+        Go to Foundations
+      </button>
+      <button v-else class="button primary" @click="quiz.start()">
+        {{ state.total < quizLength ? 'Start' : 'Five questions' }}
+      </button>
       <button class="button" :disabled="state.due === 0" @click="quiz.start('due')">
         What is due <span class="second">{{ state.due }}</span>
       </button>

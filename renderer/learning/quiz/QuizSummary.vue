@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { CircleCheck, CircleX } from '@lucide/vue'
 import { computed, onMounted, useTemplateRef } from 'vue'
-import type { QuizRound } from '../../../preload/contract/quiz.ts'
+import { quizLength, type QuizRound } from '../../../preload/contract/quiz.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
 import CardText from '../cards/CardText.vue'
@@ -12,6 +12,7 @@ const navigation = useNavigation()
 const heading = useTemplateRef('heading')
 const missed = computed(() => props.round.asked.filter(({ outcome }) => outcome?.correction).length)
 const isComingBack = computed(() => props.round.asked.some(({ outcome }) => outcome?.correction && outcome.dueInDays))
+const hasMore = computed(() => (quiz.state?.total ?? 0) > quizLength)
 onMounted(() => heading.value?.focus())
 
 async function goOn(): Promise<void> {
@@ -39,7 +40,7 @@ async function goOn(): Promise<void> {
     </ul>
     <footer>
       <button class="button primary" @click="goOn">Go on with the lessons</button>
-      <button class="button" @click="quiz.start()">Five more</button>
+      <button v-if="hasMore" class="button" @click="quiz.start()">Five more</button>
       <button class="button" @click="quiz.close()">All subjects</button>
     </footer>
   </section>

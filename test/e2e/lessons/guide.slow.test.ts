@@ -146,7 +146,7 @@ test('the last page completes it, and Explore freely leaves for the user’s own
   expect(lessons.find(({ id }) => id === guideId)).toMatchObject({ completed: true })
 })
 
-test('the next lesson’s picture is empty at first, and then shows each command’s request', async () => {
+test('the API server lesson’s picture is empty at first, and then shows each command’s request', async () => {
   const bridge = await connectBridge(lab.facts.window!)
   await bridge.call('lesson.open', { id: 'tour/02-api-server' })
   await press('Validation')

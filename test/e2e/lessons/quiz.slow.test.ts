@@ -69,7 +69,8 @@ test('the guide ends with five questions, which the keyboard can answer', async 
 }, 300_000)
 
 test('Show me runs the answer in a cluster of its own, opens its picture, and returns to the round', async () => {
-  await button(/^etcd/).click()
+  expect(await button(/^etcd/).count()).toBe(0)
+  await button('Five questions').click()
   await choices().first().click()
   const { run, picture } = await openQuestion()
   await button('Show me').click()
@@ -78,7 +79,7 @@ test('Show me runs the answer in a cluster of its own, opens its picture, and re
   await page.locator('main, [data-part=following]').getByText(run.split(' ').slice(0, 4).join(' ')).first().waitFor()
   expect(await axeViolations(page, '.demonstration', {})).toEqual([])
   await button('Next question').click()
-  await question().getByText('2 of 2').waitFor()
+  await question().getByText('2 of 5').waitFor()
   const own = await orrery(['kubectl', 'get', 'deployments,secrets', '-o', 'name'], {
     KUBECONFIG: lab.facts.kubeconfig,
   })

@@ -6,6 +6,7 @@ import { expect } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { until } from '../../support/until.ts'
 import { normaliser } from '../../transcripts/support/normalise.ts'
+import { typeCommand } from '../lessons/typed-commands.ts'
 import { root } from '../support/lab-process.ts'
 import type { ContactSheet } from './contact-sheet.ts'
 import { screenText } from './screen-text.ts'
@@ -77,19 +78,28 @@ export class Reader {
 
   /** Clicks a command of the page, and lets a beat pass. */
   async run(button: Locator): Promise<string> {
-    const screen = (): Promise<string> => this.#page.locator('.xterm-rows').innerText()
     const command = (await button.locator('code').innerText()).trim()
+    await this.#enter(command, () => button.click())
+    return command
+  }
+
+  /** Types a command, and lets a beat pass. */
+  type(command: string): Promise<void> {
+    return this.#enter(command, () => typeCommand(this.#page, command))
+  }
+
+  async #enter(command: string, send: () => Promise<void>): Promise<void> {
+    const screen = (): Promise<string> => this.#page.locator('.xterm-rows').innerText()
     const before = await screen()
     // With a paused clock, the terminal would say that the write waits.
     await this.#bridge.call('time.setSpeed', { speed: crawlSpeed })
     await this.#bridge.call('time.resume', null)
-    await button.click()
+    await send()
     await until(`the terminal shows ${command}`, limitMs, async () => (await screen()) !== before)
     await this.#bridge.call('time.skipTo', { at: (this.#time += beatMs) })
     await this.#bridge.call('time.pause', null)
     await this.#bridge.call('time.setSpeed', { speed: 1 })
     await until(`${command} ends`, limitMs, async () => (await screen()).trimEnd().endsWith('#'))
-    return command
   }
 
   /** Adds the screen, once it has settled. `prepare` runs before each look at it. */

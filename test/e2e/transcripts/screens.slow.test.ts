@@ -5,12 +5,12 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import { builtInQuestions } from '../../../main/lab/lessons/quiz/question.ts'
+import { foundations, pagesOf } from '../../../main/lab/lessons/testing/foundations.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { guideId, type LessonState } from '../../../preload/contract/lessons.ts'
-import paths from '../../../resources/lessons/paths.json' with { type: 'json' }
 import { until } from '../../support/until.ts'
+import { placeholderFiller, typedCommands } from '../lessons/typed-commands.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { root, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -19,9 +19,8 @@ import { Reader } from './reader.ts'
 
 vi.setConfig({ testTimeout: 1_800_000 })
 
-const foundations = paths.find(({ id }) => id === 'foundations')!.sections.flatMap(({ lessons }) => lessons)
-const nextLessons = foundations.slice(foundations.indexOf(guideId) + 1).slice(0, 3)
-/** The guide's five questions are drawn from these. */
+const nextLessons = foundations.slice(1, 4)
+/** The guide's five questions. */
 const questions = builtInQuestions().filter(({ inGuide }) => inGuide)
 const sheet = process.env.ORRERY_CONTACT_SHEET ? new ContactSheet(join(root, 'test-results/screens')) : undefined
 
@@ -105,28 +104,17 @@ test.each(questions)('Show me for $id', async ({ id, answer }) => {
   await reader.compare()
 })
 
-test.each(nextLessons)('the lesson %s', (id) =>
-  readLesson(id, async (reader, { page: { label, check, title } }) => {
-    const { prediction } = builtInLesson(id).steps.find((step) => step.title === title) ?? {}
+test.each(nextLessons)('the lesson $id', (source) => {
+  const filled = placeholderFiller(page)
+  return readLesson(source.id, async (reader, { page: { label, check, title } }) => {
     if (check !== 'none') await reader.check()
     await reader.read(label)
-    if (check === 'none') return
-    if (prediction) {
-      await panel().getByRole('button', { name: prediction.answer, exact: true }).click()
-      await panel().locator('button[data-action=exec]').first().waitFor()
-    }
-    // A page without a command has one in its last hint.
-    const hints = panel().getByRole('button', { name: /hint/i })
-    if ((await commands()).length === 0)
-      for (let count = 1; count <= lesson!.page.hints.length; count++) {
-        await hints.click()
-        await until('the hint opens', 120_000, () => lesson!.page.hintsShown === count)
-      }
+    const step = pagesOf(source).find((each) => title && each.title === title)
+    if (!step) return
     for (const button of await commands()) await reader.run(button)
-    // A restarted control plane takes over a minute to recover.
-    for (let beat = 0; beat < 3; beat++) await reader.advance()
-    await reader.check()
+    for (const command of typedCommands(step)) await reader.type(await filled(command))
+    if (check !== 'none') await reader.check()
     await reader.read(`${label}, after its commands`)
-    expect(lesson!.page.result?.passed).toBe(true)
-  }),
-)
+    if (check !== 'none') expect(lesson!.page.result?.passed).toBe(true)
+  })
+})

@@ -14,7 +14,6 @@ const outputs = {
   'kubectl get pods': /^nginx-pod /m,
   'etcdctl get /registry/pods/default/nginx-pod | cut -c1-60': /^\/registry\/pods\/default\/nginx-pod\n/,
   'systemctl status kubelet | head -5': /active \(running\)/,
-  'kubectl describe nodes | grep Runtime': /^(.*containerd:\/\/.*\n?){4}$/,
   'kubectl get pods -n kube-system | grep kube-proxy': /^(kube-proxy-.*Running.*\n?){4}$/,
   'kubectl get namespaces': /^default +Active/m,
   'kubectl api-resources --api-group=apps': /^deployments +deploy +apps\/v1/m,

@@ -9,9 +9,7 @@ const [columns, rows] = [108, 14]
 const prompt = 'root@controlplane:~# '
 const runnable = /```bash\n([^`]*?)\n```\{\{exec\}\}|`([^`]+)`\{\{exec\}\}/g
 const isTableHeader = (line: string): boolean => /^[A-Z][A-Z ()-]+ {3}[A-Z]/.test(line)
-const lessons = [guideId, ...builtInIds().filter((id) => builtInLesson(id).prerequisites.includes(guideId))]
-  .filter((id) => id.startsWith('tour/') && id !== 'tour/01-cluster')
-  .map(builtInLesson)
+const lessons = [guideId, ...builtInIds().filter((id) => /^tour\/0[2-9]/.test(id))].map(builtInLesson)
 
 test.each(lessons)('$id: each command and its output fit a laptop’s terminal', async (lesson) => {
   let ran = 0

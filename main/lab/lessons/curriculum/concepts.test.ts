@@ -116,11 +116,9 @@ test.each(paths)('$id teaches each concept before it uses it', ({ id, lessons })
   expect(untaughtUses(lessons, known)).toEqual([])
 })
 
-test('the lessons on components follow the guide, and they and the primers assume nothing else', () => {
-  const [guide, ...components] = foundations.slice(0, 9)
-  expect(guide.id).toBe(guideId)
-  expect(components.map(({ id }) => id).sort()).toEqual([...lessons.keys()].filter((id) => /^tour\/0[2-9]/.test(id)))
-  for (const lesson of [...components, ...primers]) {
+test('the primers assume only the guide', () => {
+  const guide = lessons.get(guideId)
+  for (const lesson of primers) {
     expect(lesson.prerequisites).toEqual([guideId])
     expect(untaughtUses([lesson], guide.teaches)).toEqual([])
   }

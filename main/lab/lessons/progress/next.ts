@@ -1,15 +1,16 @@
 import { timedRoundSeconds } from '../../../../preload/contract/cards.ts'
 import type { LessonSummary } from '../../../../preload/contract/lesson-summary.ts'
-import { guideId } from '../../../../preload/contract/lessons.ts'
-import { partOf, questionsPath, requiredLessonsOn } from '../../../../preload/contract/study.ts'
-import type { Recommendation, SavedLesson, StudyPath, StudyPlan } from '../../../../preload/contract/study.ts'
-import { exercisesOf } from './assessment.ts'
+import { lessonsOn, planPath, questionsPath, requiredLessonsOn } from '../../../../preload/contract/study.ts'
+import type { LearnPart, Recommendation, SavedLesson, StudyPath } from '../../../../preload/contract/study.ts'
 import type { Standing } from './competencies.ts'
+import { readyLesson } from './prerequisites.ts'
 
 export interface Situation {
   /** Foundations comes first. */
   readonly paths: readonly StudyPath[]
   readonly currentPath?: string
+  /** The part of Learn that the learner last worked in. */
+  readonly part: LearnPart
   /** Latest first. */
   readonly saved: readonly SavedLesson[]
   readonly dueCards: number
@@ -17,75 +18,67 @@ export interface Situation {
   readonly candidate?: { readonly standing: Standing; readonly today: readonly Recommendation[] }
 }
 
-/** The one thing that Understand recommends, and the one that Practise does. */
-export function nextInParts(situation: Situation): StudyPlan['next'] {
-  return { understand: nextToUnderstand(situation), practise: nextToPractise(situation) }
+const choosePath: Recommendation = {
+  title: 'Choose your next path',
+  reason: 'You have completed Foundations. Both paths are useful without taking their exam.',
+  activity: { kind: 'choose-path' },
 }
 
-function nextToUnderstand(situation: Situation): Recommendation | undefined {
-  const { paths, currentPath, saved, dueQuestions, candidate } = situation
-  const skipsBasics = candidate?.standing.knowsBasics === true
-  const own = paths
-    .slice(skipsBasics ? 1 : 0)
-    .filter((path) => partOf(path) === 'understand' && path.id !== questionsPath)
-  const current = own.filter(({ id }) => id === currentPath)
-  const lessons = own.flatMap(requiredLessonsOn)
+const drill: Recommendation = {
+  title: 'A drill',
+  reason: 'Find and fix two faults, without knowing what they are.',
+  activity: { kind: 'drill' },
+}
+
+/** The one step that Learn recommends. */
+export function nextStep(situation: Situation): Recommendation {
+  const { paths, currentPath, part, dueCards, dueQuestions, candidate } = situation
+  const foundations = paths[0]!
+  const ordered = paths.slice(candidate?.standing.knowsBasics ? 1 : 0).filter(({ id }) => id !== questionsPath)
+  const current = ordered.filter(({ id }) => id === (currentPath ?? foundations.id))
+  const planned = candidate?.today[0]
   return (
-    continued(saved.find(({ id }) => lessons.some((lesson) => lesson.id === id))) ??
+    continued(situation, ordered) ??
+    (part === planPath ? planned : undefined) ??
     dueQuiz(dueQuestions) ??
-    firstLeft(current) ??
-    (skipsBasics ? backgroundOf(candidate.standing) : undefined) ??
-    firstLeft(own)
-  )
-}
-
-function nextToPractise({ paths, currentPath, saved, dueCards, candidate }: Situation): Recommendation {
-  const own = paths.filter((path) => partOf(path) === 'practise')
-  const exercises = new Set(own.flatMap(requiredLessonsOn).map(({ id }) => id))
-  return (
-    continued(saved.find(({ id }) => exercises.has(id) || id.startsWith('drills/'))) ??
     dueRound(dueCards) ??
-    firstLeft(own.filter(({ id, exam }) => id === currentPath && !(exam && candidate))) ??
-    candidate?.today.find(({ topic }) => topic) ??
-    (candidate?.standing.knowsBasics ? undefined : firstLeft([paths[0]!, ...own], exercisesOf)) ?? {
-      title: 'A drill',
-      reason: 'Find and fix two faults, without knowing what they are.',
-      activity: { kind: 'drill' },
-    }
+    firstLeft(situation, current) ??
+    planned ??
+    (current.includes(foundations) ? choosePath : firstLeft(situation, ordered)) ??
+    drill
   )
 }
 
-function continued(saved: SavedLesson | undefined): Recommendation | undefined {
-  if (!saved) return undefined
-  const { id, title, label } = saved
+function continued({ saved, part, candidate }: Situation, paths: readonly StudyPath[]): Recommendation | undefined {
+  const ids = new Set(paths.flatMap(requiredLessonsOn).map(({ id }) => id))
+  // A first launch leaves the guide unfinished, which must not hold up an exam plan.
+  if (part === planPath) for (const id of candidate?.standing.basics ?? []) ids.delete(id)
+  const latest = saved.find(({ id }) => ids.has(id) || id.startsWith('drills/'))
+  if (!latest) return undefined
+  const { id, title, label } = latest
   return { title, reason: `You stopped at ${label}.`, activity: { kind: 'lesson', id } }
 }
 
-function firstLeft(
-  paths: readonly StudyPath[],
-  select = (lessons: readonly LessonSummary[]): readonly LessonSummary[] => lessons,
-): Recommendation | undefined {
-  for (const path of paths) {
-    const lesson = select(requiredLessonsOn(path)).find(({ completed, error }) => !completed && !error)
-    if (!lesson) continue
-    const { id, title, description, minutes } = lesson
-    return { title, reason: description, minutes, activity: { kind: 'lesson', id, path: path.id } }
+/** The first lesson left on these paths, or else the prerequisite that it waits for. */
+function firstLeft({ paths, candidate }: Situation, among: readonly StudyPath[]): Recommendation | undefined {
+  const byId = new Map(paths.flatMap(lessonsOn).map((lesson) => [lesson.id, lesson]))
+  const known = knownLessons(byId)
+  const isKnown = (lesson: LessonSummary): boolean => known.has(lesson.id) || !!candidate?.standing.isKnown(lesson)
+  for (const path of among) {
+    const goal = requiredLessonsOn(path).find(({ completed, error }) => !completed && !error)
+    if (!goal) continue
+    const { id, title, description, minutes } = readyLesson([goal], byId, isKnown) ?? goal
+    const reason = id === goal.id ? description : `${description} This prepares you for “${goal.title}”.`
+    return { title, reason, minutes, activity: { kind: 'lesson', id, path: path.id } }
   }
   return undefined
 }
 
-/** The tour that explains the weakest competency that has one. */
-function backgroundOf({ gaps, byId }: Standing): Recommendation | undefined {
-  for (const gap of gaps.filter(({ status }) => status === 'weak')) {
-    const tour = gap.candidates
-      .flatMap(({ prerequisites }) => prerequisites.flatMap((id) => byId.get(id) ?? []))
-      .find(({ id, kind, completed }) => kind === 'tour' && !completed && id !== guideId)
-    if (!tour) continue
-    const { id, title, description, minutes } = tour
-    const reason = `${description} It is background for “${gap.title}”, which needs practice.`
-    return { title, reason, minutes, activity: { kind: 'lesson', id } }
-  }
-  return undefined
+/** The completed lessons and all that they build on, so that a learner who skipped ahead is not sent back. */
+function knownLessons(byId: ReadonlyMap<string, LessonSummary>): Set<string> {
+  const known = new Set([...byId.values()].filter(({ completed }) => completed).map(({ id }) => id))
+  for (const id of known) for (const prerequisite of byId.get(id)?.prerequisites ?? []) known.add(prerequisite)
+  return known
 }
 
 function dueQuiz(count: number): Recommendation | undefined {

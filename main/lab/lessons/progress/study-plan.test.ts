@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { requiredLessonsOn } from '../../../../preload/contract/study.ts'
 import { attemptWith, scratchFolder } from '../testing/fixtures.ts'
 import { emptyProgress, ProgressFile, type Progress } from './progress-file.ts'
@@ -54,7 +54,7 @@ test('following the competencies’ lessons never meets a missing prerequisite, 
   expect(exercises.filter(({ id }) => !done.has(id))).toEqual([])
 })
 
-test('each part recommends one thing, and Learn opens on the part of the latest work', () => {
+test('Learn recommends one thing, and opens on the part of the latest work', () => {
   const progress = emptyProgress()
   const lessons = listLessons(progress, (message) => expect.fail(message))
   const planWith = (history: Partial<History>) => studyPlan(lessons, { progress, ...history }, 9)
@@ -62,19 +62,14 @@ test('each part recommends one thing, and Learn opens on the part of the latest 
   expect(planWith({})).toMatchObject({
     part: 'understand',
     candidate: undefined,
-    next: {
-      understand: { activity: { id: foundations[0]!.id, path: 'foundations' } },
-      practise: { activity: { id: foundations.find(({ kind }) => kind !== 'tour')!.id } },
-    },
+    next: { activity: { id: foundations[0]!.id, path: 'foundations' } },
   })
   const saved = ['repairs/coredns', 'internals/10-raft'].map((id) => ({ id, title: id, label: 'Step 1', savedAt: 1 }))
   expect(planWith({ saved }).next).toMatchObject({
-    understand: { activity: { id: 'internals/10-raft' }, reason: 'You stopped at Step 1.' },
-    practise: { activity: { id: 'repairs/coredns' }, reason: 'You stopped at Step 1.' },
+    activity: { id: 'repairs/coredns' },
+    reason: 'You stopped at Step 1.',
   })
-  expect(planWith({ cards: [{ topics: [], result: 'passed', isDue: true }] }).next.practise.reason).toBe(
-    '1 card is due.',
-  )
+  expect(planWith({ cards: [{ topics: [], result: 'passed', isDue: true }] }).next.reason).toBe('1 card is due.')
 
   const goal = { curriculum: 'ckad', chosenAt: 5, dates: {} } as const
   const studiedAt = (updatedAt: number): Progress => {
@@ -82,4 +77,42 @@ test('each part recommends one thing, and Learn opens on the part of the latest 
     return { ...progress, goal, path: 'security', lessons: { 'tasks/audit-log': entry } }
   }
   expect([4, 6].map((at) => planWith({ progress: studiedAt(at) }).part)).toEqual(['plan', 'practise'])
+})
+
+describe('the next step', () => {
+  const all = listLessons(emptyProgress(), (message) => expect.fail(message))
+  const paths = builtInPaths(all)
+  const idsOn = (path: string): string[] => requiredLessonsOn(paths.find(({ id }) => id === path)!).map(({ id }) => id)
+  const nextAfter = (done: readonly string[], path: string) => {
+    const lessons = all.map((lesson) => ({ ...lesson, completed: done.includes(lesson.id) }))
+    return studyPlan(lessons, { progress: { ...emptyProgress(), path } }, 0).next.activity
+  }
+
+  test('follows Foundations in order, and then offers the exams’ paths', () => {
+    const ids = idsOn('foundations')
+    for (const [index, id] of ids.entries()) expect(nextAfter(ids.slice(0, index), 'foundations')).toMatchObject({ id })
+    expect(nextAfter(ids, 'foundations')).toEqual({ kind: 'choose-path' })
+    expect(nextAfter(ids, 'ckad')).toEqual({ kind: 'lesson', id: 'tasks/scheduled-job', path: 'ckad' })
+  })
+
+  test('skips no prerequisite on a path that the learner began without Foundations', () => {
+    const done: string[] = []
+    while (!done.includes(idsOn('cka')[0]!)) {
+      const next = nextAfter(done, 'cka')
+      const { id, prerequisites } = all.find(({ id }) => 'id' in next && id === next.id)!
+      expect(done).toEqual(expect.arrayContaining([...prerequisites]))
+      expect(done).not.toContain(id)
+      done.push(id)
+    }
+  })
+
+  test('does not send a learner back to what a completed lesson builds on', () => {
+    expect(nextAfter(['tasks/labels-selectors'], 'ckad')).toMatchObject({ id: 'tasks/inspect-workloads' })
+  })
+
+  test('is the placement test for a candidate who left the guide unfinished', () => {
+    const progress: Progress = { ...emptyProgress(), goal: { curriculum: 'cka', chosenAt: 5, dates: {} } }
+    const saved = [{ id: idsOn('foundations')[0]!, title: 'The guide', label: 'Step 2', savedAt: 1 }]
+    expect(studyPlan(all, { progress, saved }, 9).next.title).toBe('Placement test')
+  })
 })

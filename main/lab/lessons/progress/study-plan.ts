@@ -7,7 +7,7 @@ import { standingIn, type Standing, type Syllabus } from './competencies.ts'
 import { listCourses } from './course.ts'
 import { examEvidence, lessonEvidence, type CardStanding, type ExamEvidence } from './evidence.ts'
 import { scoresHigh } from './level.ts'
-import { nextInParts } from './next.ts'
+import { nextStep } from './next.ts'
 import { nextMock, paceOf } from './pace.ts'
 import type { Progress } from './progress-file.ts'
 import { builtInPaths } from './study-paths.ts'
@@ -50,12 +50,17 @@ export function studyPlan(
     ...exams.map(({ curriculum, finishedAt }) => ({ curriculum, at: finishedAt })),
   ].sort((a, b) => b.at - a.at)
   const candidate = choice && candidatePlan(choice.curriculum, standings[choice.curriculum], paths, history, now)
+  const part = lastPart(paths, progress, choice?.at)
   return {
     paths,
     currentPath: progress.path,
-    part: lastPart(paths, progress, choice?.at),
-    next: nextInParts({
-      ...{ paths, saved, dueQuestions, currentPath: progress.path },
+    part,
+    next: nextStep({
+      paths,
+      part,
+      saved,
+      dueQuestions,
+      currentPath: progress.path,
       dueCards: cards.filter(({ isDue }) => isDue).length,
       candidate: candidate && { standing: standings[candidate.curriculum], today: candidate.today },
     }),

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { quizGroups, type AskedQuestion, type QuizCounts, type QuizGroup } from '../../../../preload/contract/quiz.ts'
 import type { QuizOptions, QuizOutcome, QuizState } from '../../../../preload/contract/quiz.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
@@ -5,10 +6,11 @@ import { CardProgressFile, emptyCardProgress, type CardProgress } from '../cards
 import { isDue, reviewed } from '../cards/schedule.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { daysBetween } from '../progress/calendar.ts'
+import { ProgressFile } from '../progress/progress-file.ts'
 import { lessonLink } from '../progress/summaries.ts'
 import { demonstrationOf } from './demonstration.ts'
 import { kcnaDomains } from './kcna.ts'
-import { builtInQuestions, type Question } from './question.ts'
+import { builtInQuestions, lessonsShowing, type Question } from './question.ts'
 import { drawQuestions, type DrawnQuestion } from './round.ts'
 
 interface Round {
@@ -21,12 +23,14 @@ interface Round {
 /** Asks rounds of questions. Results are stored and scheduled with those of the command cards. */
 export class QuizController {
   readonly #progress: CardProgressFile
+  readonly #lessons: ProgressFile
   readonly #now: () => number
   #round: Round | undefined
   #shown: AskedQuestion | undefined
 
   constructor(home: string, now: () => number = Date.now) {
     this.#progress = new CardProgressFile(home)
+    this.#lessons = new ProgressFile(join(home, 'lesson-progress.json'))
     this.#now = now
   }
 
@@ -34,6 +38,7 @@ export class QuizController {
     const warnings: string[] = []
     const { cards } = this.#read((message) => warnings.push(message))
     const questions = builtInQuestions()
+    const offered = this.#offered(cards)
     const count = (some: readonly Question[]): QuizCounts => ({
       total: some.length,
       known: some.filter(({ id }) => cards[id]?.passed).length,
@@ -41,11 +46,14 @@ export class QuizController {
     })
     const round = this.#round
     return {
-      ...count(questions),
-      groups: (Object.keys(quizGroups) as QuizGroup[]).map((group) => ({
-        group,
-        ...count(questions.filter((question) => question.group === group)),
-      })),
+      ...count(offered),
+      waiting: questions.length - offered.length,
+      groups: (Object.keys(quizGroups) as QuizGroup[])
+        .map((group) => ({
+          group,
+          ...count(offered.filter((question) => question.group === group)),
+        }))
+        .filter(({ total }) => total > 0),
       kcna: kcnaDomains.map((domain) => ({
         ...domain,
         competencies: domain.competencies.map((title) => ({
@@ -66,11 +74,11 @@ export class QuizController {
   start(options: QuizOptions): void {
     if (!Number.isSafeInteger(options.seed)) throw new LabUsageError('the seed must be a whole number')
     const { only } = options
-    const drawn = drawQuestions(builtInQuestions(), this.#read().cards, options, this.#now())
-    if (drawn.length === 0)
-      throw new LabUsageError(
-        only === 'due' ? 'no question is due' : `there is no question for ${JSON.stringify(only)}`,
-      )
+    const { cards } = this.#read()
+    // The guide's last page asks for its own questions, even if its completion could not be saved.
+    const questions = only === 'guide' ? builtInQuestions() : this.#offered(cards)
+    const drawn = drawQuestions(questions, cards, options, this.#now())
+    if (drawn.length === 0) throw new LabUsageError(whyNoQuestion(only))
     this.#round = { drawn, index: 0, shownAt: this.#now() }
   }
 
@@ -117,6 +125,20 @@ export class QuizController {
     }
   }
 
+  /** Those whose subject a completed lesson has shown, and those that the learner has answered before. */
+  #offered(cards: CardProgress['cards']): readonly Question[] {
+    const questions = builtInQuestions()
+    try {
+      const { lessons } = this.#lessons.read()
+      return questions.filter(
+        (question) => cards[question.id] || lessonsShowing(question).some((id) => lessons[id]?.completed),
+      )
+    } catch {
+      // No lesson can be recorded in a damaged file, so questions would never open. Learn reports the damage.
+      return questions
+    }
+  }
+
   #read(warn?: (message: string) => void): CardProgress {
     try {
       return this.#progress.read()
@@ -125,6 +147,12 @@ export class QuizController {
       return emptyCardProgress()
     }
   }
+}
+
+function whyNoQuestion(only: QuizOptions['only']): string {
+  if (only === 'due') return 'no question is due'
+  if (only && !Object.hasOwn(quizGroups, only)) return `there is no question for ${JSON.stringify(only)}`
+  return 'these questions open once you have completed a lesson on their subject'
 }
 
 function asked({ question: { id, question }, choices, outcome }: Round['drawn'][number]): AskedQuestion {

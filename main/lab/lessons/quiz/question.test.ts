@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { quizLength } from '../../../../preload/contract/quiz.ts'
 import { builtInIds } from '../format/catalogue.ts'
-import { builtInQuestions, type Question } from './question.ts'
+import { builtInQuestions, lessonsShowing, type Question } from './question.ts'
 import { drawQuestions } from './round.ts'
 
 const questions = builtInQuestions()
@@ -61,7 +61,7 @@ test('the answer is in each position equally often', () => {
 test('each question has its own id, three choices and a lesson that exists', () => {
   expect(new Set(questions.map(({ id }) => id)).size).toBe(questions.length)
   expect(questions.filter((question) => new Set(choicesOf(question)).size !== 3)).toEqual([])
-  expect(builtInIds()).toEqual(expect.arrayContaining(questions.map(({ lesson }) => lesson)))
+  expect(builtInIds()).toEqual(expect.arrayContaining(questions.flatMap(lessonsShowing)))
 })
 
 test('the five questions after the guide are among those that it prepares for, each on another subject', () => {

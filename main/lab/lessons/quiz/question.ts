@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { parse } from 'yaml'
+import { guideId } from '../../../../preload/contract/lessons.ts'
 import { answerPictures, quizGroups, type QuizGroup } from '../../../../preload/contract/quiz.ts'
 import { productFolder } from '../../host/paths.ts'
 import { kcnaDomains } from './kcna.ts'
@@ -24,8 +25,10 @@ const schema = v.strictObject({
   competency: v.picklist(kcnaDomains.flatMap(({ competencies }) => competencies)),
   /** The id of a lesson that goes deeper. */
   lesson: line,
-  /** The guide has taught enough to answer it. */
+  /** The guide shows its subject. */
   inGuide: flag,
+  /** A lesson of Foundations that shows its subject, if `lesson` is not the first to do so. */
+  shownIn: v.optional(line),
   cloud: flag,
   /** It changes nodes or components, so its test cannot share a cluster. */
   changesCluster: flag,
@@ -43,6 +46,11 @@ export interface Question extends v.InferOutput<typeof schema> {
   /** The key of its progress, such as `quiz/bare-pod`. */
   readonly id: string
   readonly group: QuizGroup
+}
+
+/** Completing any of these lessons makes the question available. */
+export function lessonsShowing({ inGuide, shownIn, lesson }: Question): string[] {
+  return [...(inGuide ? [guideId] : []), ...(shownIn ? [shownIn] : []), lesson]
 }
 
 export function quizFolder(): string {

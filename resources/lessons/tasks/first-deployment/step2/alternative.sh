@@ -1,1 +1,1 @@
-kubectl delete pods -l app=api
+kubectl delete $(kubectl get pods -o name | grep -m1 api-)

@@ -1,3 +1,3 @@
-# Your pods have other names, so this picks the first of api. You can type a name in place of $(...).
-kubectl delete $(kubectl get pods -o name | grep -m1 api-)
+# Your pods have other names, so this picks all those of api by their label. For one, type its name in place of -l app=api.
+kubectl delete pods -l app=api
 kubectl get pods

@@ -1,5 +1,6 @@
-# Add the last three lines in the Editor. This command writes the same file: echo prints the text, and > saves it.
-echo 'apiVersion: v1
+# Add the last three lines in the Editor. This command writes the same file: it saves the lines up to END.
+cat > cache.yaml <<END
+apiVersion: v1
 kind: Pod
 metadata:
   name: cache
@@ -9,5 +10,6 @@ spec:
       image: redis:7
       env:
         - name: MODE
-          value: practice' > cache.yaml
+          value: practice
+END
 kubectl apply -f cache.yaml

@@ -1,0 +1,1 @@
+kubectl create deployment hello --image=nginx:1.27

@@ -1,0 +1,1 @@
+curl -m 2 hello || true

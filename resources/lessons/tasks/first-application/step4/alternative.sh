@@ -1,0 +1,1 @@
+kubectl set image deploy/my-site-2 '*=nginx:1.277'

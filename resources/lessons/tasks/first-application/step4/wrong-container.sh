@@ -1,0 +1,1 @@
+kubectl set image deployment hello hello=nginx:1.277 || true

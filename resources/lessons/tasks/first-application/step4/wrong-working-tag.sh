@@ -1,0 +1,1 @@
+kubectl set image deployment hello nginx=nginx:1.26

@@ -1,0 +1,1 @@
+kubectl events --types=Warning > why.txt

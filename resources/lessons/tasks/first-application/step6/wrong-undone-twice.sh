@@ -1,0 +1,3 @@
+kubectl rollout undo deployment hello
+sleep 5
+kubectl rollout undo deployment hello

@@ -1,0 +1,1 @@
+kubectl apply report.yaml || true

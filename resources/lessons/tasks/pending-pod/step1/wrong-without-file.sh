@@ -1,0 +1,1 @@
+kubectl run report --image=nginx:1.27

@@ -1,0 +1,2 @@
+kubectl delete pod report
+kubectl run report --image=nginx:1.27
