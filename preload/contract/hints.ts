@@ -4,8 +4,11 @@ export interface Hint {
   /** The command in the history of the user's commands, if it ran a cluster tool. */
   readonly commandId?: string | undefined
   readonly machine: string
-  /** `syntax` needs no knowledge of the cluster's objects, so it gives no lesson's answer away. */
-  readonly topic: 'syntax' | 'cluster'
+  /**
+   * `syntax` needs no knowledge of the cluster's objects, so it gives no lesson's answer away. `effect` is about a
+   * correct command that beginners often misjudge.
+   */
+  readonly topic: 'syntax' | 'cluster' | 'effect'
   /** Backticks mark names and values. It has no control characters. */
   readonly text: string
   /** A quoted command line without control characters, for the terminal in which the mistake was made. */
@@ -15,6 +18,9 @@ export interface Hint {
   /** The line of a manifest that the text is about, counted from 1. `path` is `-` for standard input. */
   readonly place?: { readonly path: string; readonly line: number } | undefined
 }
+
+/** Lessons and cards ask for such commands on purpose, and explain their effects themselves. */
+export const isShownInLessons = ({ topic }: Pick<Hint, 'topic'>): boolean => topic !== 'effect'
 
 export interface HintState {
   /** Oldest first. */

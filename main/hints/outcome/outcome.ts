@@ -12,6 +12,7 @@ import { tryKubectl } from '../kubectl/trial.ts'
 import { atField, manifestsOf, nameIn } from '../manifest/manifests.ts'
 import { helmTree } from '../tools/helm.ts'
 import { execScript, flagsBehindDashes, wrongWords } from './container-command.ts'
+import { unexpectedEffect } from './effects.ts'
 import { valuesAdvice } from './helm-values.ts'
 import {
   changedDownstream,
@@ -119,7 +120,7 @@ export async function missedAim(scene: Scene): Promise<Advice | undefined> {
   if (ofWords) return repaired(run, ofWords, run.writes[0])
   const lost = lostInManifest(run) ?? ignoredFlag(run) ?? ignoredPatch(run)
   const slip = lost ? undefined : slipIn(run, run.writes)
-  if (!slip) return lost
+  if (!slip) return lost ?? unexpectedEffect(run, run.writes.slice(0, writesMax))
   const { resource, after } = slip.write
   const manifest = run.manifests.find(
     (each) => each.resource?.kind === resource.kind && nameIn(each) === after.metadata.name,

@@ -127,13 +127,24 @@ export const wholeFile: WriteRule = (write, run) =>
         topic: 'syntax',
         text: `${code(key)} is itself a ${kind}'s manifest, and was stored as one value: ${code('kubectl apply -f')} creates the object that it describes`,
       }
-    if (kind !== 'Secret' || !/^\w*(?:user(?:name)?|pass(?:word)?)$/i.test(key) || !/^[!-~]+\n$/.test(value))
-      return undefined
+    const isCredential = /(?:user(?:name)?|pass(?:word)?|token|secret)(?:\.txt)?$/i.test(key)
+    // A line of htpasswd, JSON or settings is read as a file, and may end in a newline.
+    const word = isCredential ? /^[!-~]+\r?\n$/ : /^[\w!@#$%^&*+/.-]+=*\r?\n$/
+    if (kind !== 'Secret' || !word.test(value)) return undefined
     return {
       topic: 'syntax',
       text: `the value of ${code(key)} ends in its file's newline: write the file with ${code('echo -n')}`,
     }
   })
+
+/** Whether `value` decodes to `inner` by more than chance. The shorter it is, the more it must look like base64. */
+function isEncodedWord(value: string, inner: string): boolean {
+  // `user:password` in base64 is a header's value.
+  if (!/^[\w!@#$%&*.-]+$/.test(inner)) return false
+  if (inner.length >= 5) return true
+  if (value.endsWith('=')) return [btoa(inner), btoa(`${inner}\n`)].includes(value)
+  return /^(?:[a-z]+|\d+)$/.test(inner) && /.[A-Z]|\d[a-z]/.test(value)
+}
 
 /** A Secret's value that was encoded twice, not at all, or with the newline of `echo`. */
 export const wrongEncoding: WriteRule = (write, run) => {
@@ -160,8 +171,7 @@ export const wrongEncoding: WriteRule = (write, run) => {
     if (given.includes(stored) && /^[A-Za-z][a-z]{3,}\d*$/.test(stored) && /[^ -~\n]/.test(value))
       return slip(`was read as base64, and gave other bytes: encode it, or put it under ${code('stringData')}`)
     const inner = decoded(value)?.replace(/\n$/, '')
-    // `user:password` in base64 is a header's value.
-    if (!given.includes(value) || !inner || !/^[\w!@#$%&*.-]{5,}$/.test(inner)) return undefined
+    if (!given.includes(value) || !inner || !isEncodedWord(value, inner)) return undefined
     return slip(
       'was base64 already, and is now encoded twice: give it as plain text',
       run.argv.map((word) => (word.endsWith(`${key}=${value}`) ? word.slice(0, -value.length) + inner : word)),

@@ -5,11 +5,13 @@ import { bridge } from '../bridge/bridge.ts'
 import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
 import { useHints } from './hints.ts'
 import { useLab } from './lab.ts'
+import { useLesson } from './lessons.ts'
 import { useSettings } from './settings.ts'
 import { useTerminals } from './terminals.ts'
 
 const state: HintState = {
   recent: [
+    { id: 0, commandId: 'c', machine: 'controlplane', topic: 'effect', text: 'A taint.' },
     { id: 1, commandId: 'a', machine: 'controlplane', topic: 'syntax', text: 'A flag.' },
     { id: 2, commandId: 'b', machine: 'controlplane', topic: 'cluster', text: 'A name.', correction: 'kubectl get po' },
   ],
@@ -33,6 +35,15 @@ test('a lesson that hides diagnoses leaves only the hints about syntax', async (
   expect(hints.current?.text).toBe('A name.')
   useDiagnosisVisibility().setMode('on-request')
   expect([hints.current, hints.hintOf('b'), hints.hintOf('a')?.text]).toEqual([undefined, undefined, 'A flag.'])
+})
+
+test.each([
+  [false, 'A taint.'],
+  [true, undefined],
+])('only a lesson hides the effect of a correct command (%s)', async (isPractising, text) => {
+  const hints = await hintsInLab()
+  vi.spyOn(useLesson(), 'isPractising', 'get').mockReturnValue(isPractising)
+  expect([hints.hintOf('c')?.text, hints.current?.text]).toEqual([text, 'A name.'])
 })
 
 test('the setting turns every hint off', async () => {

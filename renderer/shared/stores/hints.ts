@@ -1,8 +1,9 @@
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { noHints, type Hint } from '../../../preload/contract/hints.ts'
+import { isShownInLessons, noHints, type Hint } from '../../../preload/contract/hints.ts'
 import { isOffered } from '../bridge/availability.ts'
 import { useLatest } from '../bridge/stream.ts'
+import { useLesson } from './lessons.ts'
 import { reportFailure } from './report-failure.ts'
 import { useSettings } from './settings.ts'
 import { useTerminals } from './terminals.ts'
@@ -16,7 +17,11 @@ export const useHints = defineStore('hints', () => {
   const terminals = useTerminals()
   const isOn = computed(() => isOffered('hints.state') && settings.all.terminalHints !== false)
   const { value: latest } = useLatest('hints.state', () => (isOn.value ? null : undefined))
-  const state = computed(() => latest.value ?? noHints)
+  const lesson = useLesson()
+  const state = computed(() => {
+    const all = latest.value ?? noHints
+    return lesson.isPractising ? { ...all, recent: all.recent.filter(isShownInLessons) } : all
+  })
   const dismissed = ref<Hint>()
   const current = computed(() => {
     const hint = state.value.recent.find(({ id }) => id === state.value.currentId)

@@ -1,4 +1,5 @@
 /** Types damaged solutions into their lessons' clusters, and judges the hints. */
+import { isShownInLessons } from '../../../preload/contract/hints.ts'
 import { HttpClient, type HttpRequest } from '../../../main/kernel/http.ts'
 import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
 import { hintedTerminal, type Type, type Typed } from '../../../main/hints/testing/hinted-terminal.ts'
@@ -139,7 +140,7 @@ async function walk(lesson: Lesson, id: string, random: Random, wanted: number, 
           if (exitCode !== 0) return
           outcome.failures.push(...failures.map((each) => ({ ...each, lesson: id })))
           outcome.working++
-          if (hint) outcome.falseHints.push(`${id}: ${unit.text}: ${hint.text}`)
+          if (hint && isShownInLessons(hint)) outcome.falseHints.push(`${id}: ${unit.text}: ${hint.text}`)
           if (unit.isPrelude) prelude += `${unit.text}\n`
         }
         if (wanted > 0 && outcome.failures.length >= enough) return

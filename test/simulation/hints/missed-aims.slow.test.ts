@@ -160,9 +160,37 @@ const mistakes: readonly (readonly [line: string, named: RegExp, aim?: string])[
   ['kubectl -n kube-system rollout restart pod/etcd-controlplane', /manifests\/etcd\.yaml/],
   ['kubectl -n kube-system set image pod/etcd-controlplane etcd=registry.k8s.io/etcd:3.6.0-0', /manifests\/etcd\.yaml/],
   [`kubectl patch $(kubectl get pod -l app=web -o name) -p '{"spec":{"hostname":"x"}}'`, /Deployment `web`/],
+  [
+    'kubectl create secret generic short --from-literal=pin=MTIzNA==',
+    /twice/,
+    field('secret short', '.data.pin', 'MTIzNA=='),
+  ],
+  ['kubectl create secret generic shorter --from-literal=user=Ym9i', /twice/],
+  ['echo s3cr3t > db.txt; kubectl create secret generic file --from-file=db.txt', /`db.txt`.*echo -n/],
+  ['echo a:b > API_TOKEN; kubectl create secret generic token --from-file=API_TOKEN', /echo -n/],
+  [
+    'kubectl create deployment pair --image=nginx --replicas=2; kubectl expose deployment pair --port=80; kubectl rollout status deployment/pair; kubectl label pod box app=pair --overwrite',
+    /Service `pair` now selects `box`.*Deployment `pair`.*label `app`/,
+  ],
+  ['kubectl label pod box app-; kubectl run stray --image=nginx -l app=pair', /now selects `stray`/],
+  ['kubectl delete pods -l app=pair', /Deployment `pair` still wants 2 pods/],
+  [
+    'kubectl rollout status deployment/pair; kubectl taint node worker-1 a=b:NoSchedule',
+    /only new pods off `worker-1`/,
+  ],
 ]
 
 const correct: readonly string[] = [
+  'kubectl taint node worker-1 a-',
+  'kubectl taint node worker-1 a=b:PreferNoSchedule',
+  'kubectl taint node controlplane a=b:NoSchedule',
+  'kubectl label pod box team=a',
+  'kubectl create service clusterip solo --tcp=80; kubectl run solo --image=nginx -l app=solo',
+  'kubectl delete $(kubectl get pods -l app=pair -o name | head -1)',
+  'kubectl rollout status deployment/pair; kubectl delete pods,deployments -l app=pair',
+  'kubectl -n kube-system delete pods -l k8s-app=kube-dns',
+  'kubectl create secret generic words --from-literal=a=amps --from-literal=b=root --from-literal=c=1234 --from-literal=d=Anna',
+  'echo ann:hash > auth; echo a=b > app.conf; kubectl create secret generic lines --from-file=auth --from-file=app.conf',
   'kubectl create configmap lists --from-literal=hosts=a,b --from-literal=dn=cn=admin,dc=example --from-literal=DSN=db,port=5432',
   'kubectl set resources deploy idle --requests=cpu=250m,memory=1.2Gi --limits=cpu=2,memory=2147483648',
   'kubectl create secret generic random --from-literal=key=$(head -c 18 /dev/urandom | base64) --from-literal=password=password',
