@@ -1,4 +1,5 @@
 import MiniSearch from 'minisearch'
+import { moodOf, type Mood } from './mood.ts'
 import { Spelling } from './spelling.ts'
 import { keyTermsOf, partsOf, termOf, termsOf } from './terms.ts'
 import { nameTerm, withoutNames, type Wish } from './wish.ts'
@@ -55,7 +56,11 @@ export interface Search {
 
 interface Indexed {
   readonly document: SearchDocument
-  readonly phrasings: readonly { readonly terms: readonly string[]; readonly keyTerms: readonly string[] }[]
+  readonly phrasings: readonly {
+    readonly terms: readonly string[]
+    readonly keyTerms: readonly string[]
+    readonly mood: Mood | undefined
+  }[]
   readonly around: readonly string[]
 }
 
@@ -81,7 +86,7 @@ export class SearchIndex {
     const phrasings = all.map((each) => [...new Set(termsOf(each))])
     this.#indexed.set(id, {
       document,
-      phrasings: phrasings.map((terms) => ({ terms, keyTerms: keyTermsOf(terms) })),
+      phrasings: phrasings.map((terms, index) => ({ terms, keyTerms: keyTermsOf(terms), mood: moodOf(all[index]!) })),
       around: termsOf(around),
     })
     // "A" is dropped, and keeps the ends of two phrasings from forming a compound.
@@ -92,6 +97,7 @@ export class SearchIndex {
   search(wish: Wish): Search {
     const { terms, keyTerms } = wish
     const names = wish.names.map(nameTerm)
+    const isOrder = moodOf(wish.text) === 'order'
     const results = this.#index.search({ combineWith: 'OR', queries: [...terms] })
     const hits = new Map(results.map((hit) => [hit.id as string, hit]))
     const fieldsOf = (id: string, term: string): readonly string[] =>
@@ -133,6 +139,8 @@ export class SearchIndex {
       const asked = keyTerms.filter((term) => !isGiven(term))
       const isSame = phrasings.some(
         (each) =>
+          // "Run a pod on every node" has the key terms of "which node runs the pod".
+          !(isOrder && each.mood === 'question') &&
           asked.every((term) => each.terms.includes(term)) &&
           each.keyTerms.every((term) => terms.includes(term) || isSubject(term)),
       )

@@ -1,4 +1,5 @@
 import type { FoundEntry, PaletteEntry } from '../../shared/design/palette-entry.ts'
+import { moodOf } from '../../shared/search/mood.ts'
 import { bestFirst, byTier, fits, type Match, type Search } from '../../shared/search/search.ts'
 
 const shownMax = 60
@@ -66,9 +67,14 @@ function sortOf(ranked: Ranked): number {
   return !reading || isPartial(ranked) ? 0 : reading === 'question' ? 1 : 2
 }
 
-const inOrder = (a: Ranked, b: Ranked): number =>
+/** It changes the cluster at once, or leaves it, and teaches nothing. */
+const isDrastic = ({ entry }: Ranked): number => Number(Boolean(entry.warning) && !entry.reading)
+
+/** A question gets an answer before an action that matches as well. */
+const inOrder = (a: Ranked, b: Ranked, isQuestion: boolean): number =>
   Number(isLast(a)) - Number(isLast(b)) ||
   byTier(a.match.tier, b.match.tier) ||
+  (isQuestion ? isDrastic(a) - isDrastic(b) : 0) ||
   sortOf(a) - sortOf(b) ||
   bestFirst(a.match, b.match)
 
@@ -92,11 +98,12 @@ export function paletteMatches(
     if (match && !(isLast({ entry, match }) && isPartial({ entry, match }))) all.push({ entry, match })
   }
   const anyFits = all.some((each) => fits(each.match) && !isLast(each))
+  const isQuestion = moodOf(typed) === 'question'
   const counts = new Map<string, number>()
   const isWithin = (max: number, key: string): boolean => counts.set(key, (counts.get(key) ?? 0) + 1).get(key)! <= max
   const shown = all
     .filter(({ match }) => !anyFits || fits(match))
-    .sort(inOrder)
+    .sort((a, b) => inOrder(a, b, isQuestion))
     .slice(0, 2 * shownMax)
     // An action on an object can also be an entry of its own.
     .filter(({ entry: { id, title, hint } }) => isWithin(1, `id ${id}`) && isWithin(1, `${title}\n${hint}`))

@@ -60,6 +60,11 @@ beforeAll(async () => {
     addService(cluster, 'default', name, `10.96.1.${name.length}`, 80, { app: name })
   }
   cluster.put({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: 'default' } })
+  cluster.put({
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'floor', namespace: 'default' },
+  })
   const lab = useLab()
   await vi.waitUntil(() => lab.machines.length > 0)
   const machines = lab.machines.map((machine) => ({ ...machine, poweredOn: machine.name !== 'worker-2' }))
@@ -96,6 +101,20 @@ test('the first result fits nearly every wish', () => {
   for (const wish of untried) process.stdout.write(`${firstThree(wish)}\n`)
   expect(1 - missed.length / all.length, report).toBeGreaterThanOrEqual(floor)
 }, 300_000)
+
+test.each([
+  ['is anything wrong', /^object /],
+  ['did I do anything wrong', /^object /],
+  ['I did the wrong thing', /^Branch before/],
+  ['run one pod on every machine', /workload-kinds/],
+  ['which machine runs the pod', /^answer placement/],
+  ['wait for database before starting', /init-container/],
+  ['make a quiz', /lab.exercise/],
+  ['quiz', /quiz.open/],
+  ['floor', /^object .*PodDisruptionBudget/],
+])('%j first finds %s', (wish, id) => {
+  expect(ask(wish)[0]?.id, firstThree(wish)).toMatch(id)
+})
 
 test('no wish is a phrasing', () => {
   const written = new Set([...phrasings.values()].flat().map((each) => wordsOf(each).join(' ')))

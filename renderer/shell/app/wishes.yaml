@@ -305,3 +305,10 @@ kill a web pod and watch: Delete Pod web
 update web to nginx 1.28: set-image|object .*web|rolling-update
 mount a volume in postgres: mount-claim|volume
 pods in kube-system: namespace kube-system
+is everything ok with my cluster: object |go.problems
+did something break: object |go.problems
+put a log collector on all servers: workload-kinds
+run a setup step before my app starts: init-container
+keep two copies off the same machine: affinity|topology-spread
+stop a team from using too much memory: namespace-quota
+keep some pods up during maintenance: disruption-budget

@@ -5,7 +5,7 @@ import type { ApiObject } from '../../../../main/objects/object.ts'
 import { podOf } from '../../../../main/objects/relations/pod-template.ts'
 import { isSystem } from '../../../../main/objects/workloads.ts'
 import { usePaths } from '../../../shared/api/collection.ts'
-import { resourcePath, useDiscovery } from '../../../shared/api/discovery.ts'
+import { resourceName, resourcePath, useDiscovery, type Resource } from '../../../shared/api/discovery.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
 
@@ -26,6 +26,16 @@ const inLabs = [
   'resourcequotas',
   'namespaces',
 ]
+/** Controllers write these, mostly under their owners' names. Pods come from the cluster's store. */
+const derived = /^(?:pods|events|endpoints|endpointslices|leases|replicasets|controllerrevisions|csistoragecapacities)$/
+/** Each kind costs a watch, and an operator may bring hundreds. */
+const kindsMax = 60
+
+/** The kinds above in their order, and then every other namespaced kind that users write. */
+function labKinds(listable: readonly Resource[]): string[] {
+  const others = listable.filter(({ namespaced, plural }) => namespaced && !derived.test(plural)).map(resourceName)
+  return [...new Set([...everywhere, ...inLabs, ...others])].slice(0, kindsMax)
+}
 
 export interface ObjectIndex {
   readonly all: readonly ApiObject[]
@@ -80,7 +90,7 @@ const isControlPlane = ({ metadata }: ApiObject): number =>
 export function useObjectIndex(): ComputedRef<ObjectIndex> {
   const [cluster, discovery, lab] = [useCluster(), useDiscovery(), useLab()]
   const collections = usePaths(() =>
-    [...everywhere, ...(lab.mayWatchAhead ? inLabs : [])].flatMap((name) => {
+    (lab.mayWatchAhead ? labKinds(discovery.listable) : everywhere).flatMap((name) => {
       const resource = discovery.named(name)
       return resource ? resourcePath(resource) : []
     }),

@@ -66,7 +66,7 @@ lab.exercise: create homework, make an assignment, write a lesson for my student
   give this to my class, author a task, build a challenge for others, teacher tools, make a puzzle from this cluster,
   set an interview task, create my own lesson, hand this broken cluster to students, create training for my team,
   share this as an exercise, make a task for a colleague, create an exercise, make a quiz for students,
-  prepare a workshop task, homework for a class
+  prepare a workshop task, homework for a class, make a quiz, create a quiz, write a quiz, make my own exam
 lab.restart: reboot the cluster, restart everything, restart the cluster, turn it off and on again, reboot all machines,
   power cycle the lab, restart the simulation, cold start, boot the cluster again, bounce the whole cluster,
   relaunch the lab, reboot the lab

@@ -35,7 +35,8 @@ lesson/tasks/scheduled-job: cronjobs, jobs, run a job on a schedule, nightly job
   job at night
 lesson/tasks/workload-kinds: daemonsets, statefulsets, a pod on every node, run it on all nodes, one pod per node,
   run an agent on each node, run a database, stateful apps, stable pod names, which workload type, job vs deployment,
-  daemonset vs deployment, create a daemonset, create a statefulset, run a pod on each node
+  daemonset vs deployment, create a daemonset, create a statefulset, run a pod on each node,
+  log collector on each node, monitoring agent on each node
 lesson/tasks/isolate-pods: network policies, only let it talk to it, allow only it to reach it,
   block it from reaching it, restrict access to it, restrict who can connect, stop it from talking to it,
   write a network policy, firewall it, only allow traffic from one app, isolate it, protect it from other pods,
@@ -125,7 +126,9 @@ card/rollouts/set-image: change its image, update the image, new image tag, swit
   update it, update it to a version, update it to the latest, upgrade its image
 card/rollouts/pause: pause the rollout, halt a rollout
 card/manifests/mount-claim: mount a volume, mount a disk in it, attach a volume
-card/manifests/init-container: init container, run something before it starts, wait for a dependency before starting
+card/manifests/init-container: init container, run something before it starts, wait for a dependency before starting,
+  wait for it before starting, wait for the database before starting, wait until the database is up,
+  wait for another service, start it after the database, startup order
 card/nodes/taint: taint it, taint a node, add a taint
 card/nodes/label: label a node, add a label to a node
 card/access/can-i: am I allowed, can I create deployments, can I delete pods, check my permissions, can a user do this,

@@ -10,7 +10,7 @@ problem: what is wrong, it is broken, it is not working, why is it failing, some
   what is up with it, why is it not starting, tell me the cause, why is it sick, something is off, why is it not up,
   why is it unavailable, what are these warnings, it gives errors, why does it fail, my app is broken,
   my app does not work, the app is failing, my cluster is broken, app is down, it fails for no clear reason,
-  my setup fails
+  my setup fails, did it break, did I break something
 status: is it ok, is it healthy, status, is it up, is it running, is everything fine, health, is it ready,
   how is it doing, what is going on, is it working, any problems, is it alive, all good, check the cluster's health,
   current state, is the cluster up, is anything wrong, is it down, is it running properly, health of the cluster,
