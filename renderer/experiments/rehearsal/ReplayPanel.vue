@@ -11,7 +11,7 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useTraffic } from '../traffic/store.ts'
 import { arrangedReplay, dismissedReplay } from './memory.ts'
-import { useReplay } from './replay-store.ts'
+import { useReplay } from '../../shared/stores/replay.ts'
 
 const store = useReplay()
 const branches = useBranches()

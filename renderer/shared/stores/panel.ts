@@ -3,7 +3,7 @@ import { computed, shallowRef } from 'vue'
 import type { ObjectReference } from '../../../main/objects/object.ts'
 
 /** `map` is what the map's route names: a story, a connection, the faults or the versions. */
-export type PanelPart = 'inspector' | 'map' | 'traffic' | 'fields' | 'breakpoint' | 'exercise'
+export type PanelPart = 'inspector' | 'map' | 'traffic' | 'fields' | 'breakpoint' | 'exercise' | 'manual'
 
 /** The object or process that the inspector shows. */
 export type Selection =
@@ -19,7 +19,7 @@ export interface PanelEntry {
   readonly close?: () => void
   /** Back has made this the part's newest entry again. */
   readonly restore?: () => void
-  /** The user cannot close it, so Back moves it to the bottom. */
+  /** Back does not close it, but moves it to the bottom. */
   readonly stays?: boolean
 }
 

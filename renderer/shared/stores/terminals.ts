@@ -16,6 +16,9 @@ const panesMax = 4
 /** After Ctrl-C, a program such as `watch` gets this long to leave the screen. */
 const interruptWaitsMs = [100, 300, 600]
 
+/** Whether Ctrl-C precedes a command. With `typed`, it does only if the command would join a half-typed line. */
+type Interruption = boolean | 'typed'
+
 /** Panes side by side. All have one target, so a tab is never part host and part simulation. */
 export interface TerminalTab {
   readonly id: string
@@ -173,7 +176,7 @@ export const useTerminals = defineStore('terminals', () => {
   }
 
   /** Writes to a control-plane login, never the host's shell. */
-  const send = async (data: string, interrupt = false): Promise<void> => {
+  const send = async (data: string, interruption: Interruption = false): Promise<void> => {
     if (sessions.value.length === 0) await restore()
     const logins = sessions.value.filter(
       ({ id, target }) => target.kind === 'node' && target.machine === '' && !exited.value.has(id),
@@ -182,6 +185,7 @@ export const useTerminals = defineStore('terminals', () => {
     if (!login) return
     activeId.value = login.id
     focus()
+    const interrupt = interruption === 'typed' ? midLine.value.has(login.id) : interruption
     if (interrupt) await write(login.id, '\x03').catch(refuse)
     const waitsMs = interrupt ? [...interruptWaitsMs] : []
     for (;;) {
@@ -199,8 +203,8 @@ export const useTerminals = defineStore('terminals', () => {
   const type = async (command: string): Promise<void> =>
     /\p{Cc}/u.test(command) ? refuse(new Error('It contains control characters.')) : send(command)
 
-  /** Runs lines of a lesson, after Ctrl-C if `interrupt` is set. */
-  const run = async (lines: string, interrupt: boolean): Promise<void> => {
+  /** Runs lines of a lesson or of the manual. */
+  const run = async (lines: string, interrupt: Interruption): Promise<void> => {
     // Replaces control characters, because a tab would trigger completion.
     await send(`${lines.replace(/[^\P{Cc}\n]/gu, ' ').replaceAll('\n', '\r')}\r`, interrupt)
   }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, useTemplateRef, watch } from 'vue'
-import { useReplay } from '../../experiments/rehearsal/replay-store.ts'
+import { useReplay } from '../../shared/stores/replay.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import ResumeOffer from '../../learning/exam/ResumeOffer.vue'
 import ContinueOffer from '../../learning/lessons/ContinueOffer.vue'
@@ -26,6 +26,7 @@ const BreakpointPanel = defineAsyncComponent(() => import('../../dashboards/debu
 const ExercisePanel = defineAsyncComponent(() => import('../../learning/exercises/ExercisePanel.vue'))
 const FieldReference = defineAsyncComponent(() => import('../../objects/field-reference/FieldReference.vue'))
 const Inspector = lazyView(() => import('../../objects/inspector/Inspector.vue'))
+const ManualPanel = defineAsyncComponent(() => import('../help/ManualPanel.vue'))
 const ReplayPanel = defineAsyncComponent(() => import('../../experiments/rehearsal/ReplayPanel.vue'))
 const TrafficPanel = defineAsyncComponent(() => import('../../experiments/traffic/TrafficPanel.vue'))
 
@@ -87,6 +88,7 @@ watch([() => panel.shown, () => panel.previous], async () => {
       <ExercisePanel v-if="exercise.state" v-show="panel.shown === 'exercise'" :state="exercise.state" />
       <div :ref="setSlot" class="slot" />
       <FieldReference v-if="fieldReference.isOpen" v-show="panel.shown === 'fields'" />
+      <ManualPanel v-if="panel.shown === 'manual'" />
       <TrafficPanel v-if="traffic.isShown" />
       <aside
         v-if="navigation.selection"

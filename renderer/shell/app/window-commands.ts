@@ -22,6 +22,7 @@ import { useSettings } from '../../shared/stores/settings.ts'
 import { defaultTarget, useTerminals } from '../../shared/stores/terminals.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { chooseAndOpen } from '../files/open.ts'
+import { useManual } from '../help/store.ts'
 import { storyCommands } from '../story/story-commands.ts'
 import { showLabs } from '../labs/labs.ts'
 import { useTimeline } from '../timeline/store.ts'
@@ -74,6 +75,7 @@ function panelCommands(): CommandHandlers {
 
 function viewCommands(): CommandHandlers {
   const navigation = useNavigation()
+  const manual = useManual()
   const opening = (name: ViewName, ...path: string[]): CommandHandlers[keyof CommandHandlers] => ({
     when: () => availableViews().some((view) => view.name === name),
     run: () => {
@@ -84,6 +86,12 @@ function viewCommands(): CommandHandlers {
   return {
     ...Object.fromEntries(viewDeclarations.map(({ name }) => [`go.${name}`, opening(name)])),
     'go.graph': opening('map', 'application'),
+    'go.manual': {
+      run: () => {
+        overlay.value = undefined
+        manual.resume()
+      },
+    },
   }
 }
 

@@ -1,17 +1,19 @@
 <script setup lang="ts">
-import { ArrowLeft } from '@lucide/vue'
-import { computed, ref, useTemplateRef, watch } from 'vue'
+import { ArrowLeft, PanelRight } from '@lucide/vue'
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
-import ManualArticle from './ManualArticle.vue'
+import ManualArticle, { type Visit } from './ManualArticle.vue'
 import { currentPlace } from './moved.ts'
-import { groups, indexPage, pages } from './pages.ts'
+import { groups, indexPage, pages, tutorialPages } from './pages.ts'
 import { manualLink } from './render.ts'
 import { searchManual } from './search.ts'
+import { useManual } from './store.ts'
 
 /** The manual: the pages of docs/. The route is `manual/PAGE/ANCHOR`. */
 const navigation = useNavigation()
+const manual = useManual()
 const searchBox = useTemplateRef('searchBox')
 const contents = useTemplateRef('contents')
 const query = ref('')
@@ -21,6 +23,21 @@ const page = computed(() => pages.get(name.value))
 const isSearching = computed(() => query.value.trim() !== '')
 const results = computed(() => searchManual(query.value))
 
+const visit = shallowRef<Visit>()
+watch(
+  [page, () => place.value.anchor, isSearching],
+  ([page, anchor]) => {
+    if (navigation.place.view !== 'manual') return
+    const position = page?.name === manual.bookmark.page ? manual.bookmark.position : 0
+    visit.value = page && { page, anchor, position }
+    // A look at the contents does not lose the place.
+    if (!page || page === indexPage) return
+    // The tutorial tells its reader to go to other views, so it comes along.
+    const comesAlong = tutorialPages.includes(page) && !manual.whyNoRun
+    manual.mark({ page: page.name, position, shownIn: comesAlong ? 'panel' : 'view' })
+  },
+  { immediate: true },
+)
 watch(
   () => navigation.place,
   () => (query.value = ''),
@@ -34,6 +51,16 @@ provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
 function goBack(): void {
   if (isSearching.value) query.value = ''
   else history.back()
+}
+
+function onMoved(position: number): void {
+  if (name.value === manual.bookmark.page) manual.mark({ position })
+}
+
+function openBeside(): void {
+  if (name.value !== manual.bookmark.page) manual.mark({ page: name.value, position: 0 })
+  manual.openBeside()
+  manual.wantsFocus = true
 }
 
 function openFirstResult(): void {
@@ -61,6 +88,9 @@ function openFirstResult(): void {
           @keydown.enter="openFirstResult"
         />
       </div>
+      <button class="button beside" :disabled="!page" @click="openBeside">
+        <PanelRight :size="15" aria-hidden="true" />Open beside the map
+      </button>
       <nav ref="contents" aria-label="Manual pages">
         <a
           :href="manualLink(indexPage.name)"
@@ -95,7 +125,7 @@ function openFirstResult(): void {
       <EmptyState v-else title="No matches">No section contains any of these words.</EmptyState>
     </section>
     <section v-else class="content" tabindex="0" aria-label="Manual page">
-      <ManualArticle v-if="page" :page="page" :anchor="place.anchor" />
+      <ManualArticle v-if="visit" :visit="visit" @moved="onMoved" />
       <EmptyState v-else title="No such page">Choose a page from the list, or search.</EmptyState>
     </section>
   </div>
@@ -121,6 +151,11 @@ function openFirstResult(): void {
 .field {
   flex: 1;
   min-width: 0;
+}
+.beside {
+  flex: none;
+  justify-content: center;
+  margin: var(--space-1) var(--space-3) var(--space-2);
 }
 nav {
   padding: 0 6px var(--space-3);

@@ -3,43 +3,69 @@ import { useTemplateRef, watch } from 'vue'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import type { ManualPage } from './pages.ts'
+import { positionIn, scrollToPosition } from './position.ts'
 import { renderPage } from './render.ts'
+import { useManual } from './store.ts'
 
-const props = defineProps<{ page: ManualPage; anchor?: string }>()
+/** A page, and the heading or else the position at which it opens. */
+export interface Visit {
+  readonly page: ManualPage
+  readonly anchor?: string
+  readonly position?: number
+}
+
+/** The parent element scrolls. */
+const props = defineProps<{ visit: Visit; isNarrow?: boolean }>()
+const emit = defineEmits<{ moved: [position: number] }>()
 const root = useTemplateRef('root')
+const manual = useManual()
 const toasts = useToasts()
 
 watch(
-  [root, () => props.page, () => props.anchor],
-  async ([element, page, anchor], _, onCleanup) => {
+  [root, () => props.visit, () => manual.whyNoRun],
+  async ([element, visit, whyNoRun], [oldElement, oldVisit], onCleanup) => {
     if (!element) return
-    let isCurrent = true
-    onCleanup(() => (isCurrent = false))
-    element.innerHTML = renderPage(page)
+    const listening = new AbortController()
+    onCleanup(() => listening.abort())
+    const isSame = element === oldElement && visit === oldVisit
+    const { anchor, position = 0 } = isSame ? { anchor: undefined, position: positionIn(element) } : visit
+    element.innerHTML = renderPage(visit.page, whyNoRun)
     const headings = [...element.querySelectorAll<HTMLElement>('[data-anchor]')]
-    const target = headings.find(({ dataset }) => dataset['anchor'] === anchor) ?? headings[0]
-    target?.scrollIntoView()
-    // Waits for images, because loading one shifts the heading.
-    await Promise.allSettled([...element.querySelectorAll('img')].map((picture) => picture.decode()))
-    if (isCurrent) target?.scrollIntoView()
+    const target = headings.find(({ dataset }) => dataset['anchor'] === anchor)
+    const scroll = (): void => (target ? target.scrollIntoView() : scrollToPosition(element, position))
+    scroll()
+    if (!props.isNarrow) {
+      // Waits for images, because loading one shifts the text.
+      await Promise.allSettled([...element.querySelectorAll('img')].map((picture) => picture.decode()))
+      if (listening.signal.aborted) return
+      scroll()
+    }
+    const report = (): void => emit('moved', positionIn(element))
+    if (target) report()
+    element.parentElement!.addEventListener('scroll', report, { signal: listening.signal })
   },
   { flush: 'post' },
 )
 
 function onClick(event: MouseEvent): void {
-  const target = (event.target as Element).closest('a[rel=external], .code > button')
+  const target = (event.target as Element).closest('a[rel=external], .code button')
   if (!target) return
   event.preventDefault()
   if (target instanceof HTMLAnchorElement) {
     call('lab.openExternal', { url: target.href }).catch((error) => toasts.failure('The browser did not open', error))
     return
   }
-  toasts.copy(target.previousElementSibling!.textContent, '')
+  const block = target.closest('.code')!
+  const text = block.querySelector('pre')!.textContent
+  if (!target.matches('[data-run]')) return void toasts.copy(text, '')
+  // The page moves to the panel, and opens there at the paragraph that introduces these commands.
+  if (!props.isNarrow) emit('moved', [...root.value!.children].findIndex((each) => each.contains(block)) - 1)
+  void manual.run(text)
 }
 </script>
 
 <template>
-  <article ref="root" class="selectable" @click="onClick" />
+  <article ref="root" class="selectable" :class="{ narrow: isNarrow }" @click="onClick" />
 </template>
 
 <style scoped>
@@ -120,7 +146,46 @@ article :deep(pre code) {
   padding: 0;
   background: none;
 }
-article :deep(.code button) {
+article :deep(.actions) {
+  display: flex;
+  align-items: center;
+  justify-content: end;
+  gap: var(--space-2);
+  color: var(--text-second);
+  font-size: var(--size-text);
+  line-height: 1.3;
   user-select: none;
+}
+article :deep([data-run]) {
+  color: var(--accent-text);
+}
+.narrow {
+  line-height: 1.5;
+}
+.narrow :deep(h1) {
+  font-size: var(--size-heading);
+}
+.narrow :deep(h2) {
+  font-size: var(--size-lead);
+}
+/* A screenshot is unreadable at this width, and the window itself is beside the text. */
+.narrow :deep(p:has(> img)) {
+  display: none;
+}
+.narrow :deep(table) {
+  display: block;
+  overflow-x: auto;
+}
+.narrow :deep(.code) {
+  flex-direction: column;
+  align-items: stretch;
+  gap: 2px;
+  background: var(--depth-0);
+}
+/* The indent tells a wrapped line from the next command. */
+article :deep(.line) {
+  display: block;
+  padding-left: 2ch;
+  text-indent: -2ch;
 }
 </style>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { currentPlace, moved } from './moved.ts'
-import { groups, listedPages, pages } from './pages.ts'
+import { groups, listedPages, pages, tutorialPages } from './pages.ts'
 import { manualLink, renderPage } from './render.ts'
 import { searchManual } from './search.ts'
 
@@ -95,6 +95,27 @@ it('shows HTML as text, and links only to pages and the web', () => {
   expect(found(text, /data-anchor="(.*?)"/g)).toEqual(['a-b', 'a-b-1'])
   expect(found(text, /href="(.*?)"/g)).toEqual(['https://k8s.test', '#/manual/page/a-b'])
   expect(text).not.toMatch(/<img|note/)
+})
+
+it.each([
+  ['sh lab', undefined, ['Copy', 'Run']],
+  ['sh lab', 'Run is off.', ['Run is off.', 'Copy']],
+  ['sh host', undefined, ['On your computer', 'Copy']],
+  ['sh', undefined, ['Copy']],
+  ['yaml', undefined, ['Copy']],
+])('gives a block fenced as %s (%s) the actions %j', (fence, whyNoRun, actions) => {
+  const text = renderPage({ name: 'page', title: '', markdown: `~~~${fence}\nls\n~~~` }, whyNoRun)
+  expect(found(text.split('</pre>')[1]!, />([^<]+)</g)).toEqual(actions)
+})
+
+it('says where each command of the tutorial runs', () => {
+  const fences = tutorialPages.flatMap(({ markdown }) => found(markdown, /^ *```(.+)/gm))
+  expect(new Set(fences)).toEqual(new Set(['sh lab', 'sh host', 'yaml']))
+})
+
+it('redirects no heading that exists', () => {
+  const sections = [...moved.keys()].filter((key) => key.includes('#'))
+  expect(sections.filter((key) => targets.has(manualLink(...(key.split('#') as [string, string]))))).toEqual([])
 })
 
 it('finds headings first, and flags and variables inside tables', () => {

@@ -32,6 +32,8 @@ export const groups = indexPage.markdown
   }))
   .filter((group) => group.pages.length > 0)
 
+export const tutorialPages: readonly ManualPage[] = groups.find(({ title }) => title === 'Tutorial')!.pages
+
 /** In the order of the index. */
 export const listedPages: readonly ManualPage[] = groups.flatMap((group) => group.pages)
 

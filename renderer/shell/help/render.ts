@@ -31,8 +31,21 @@ export function plainText(token: Token): string {
   return 'text' in token ? (token.text as string) : ' '
 }
 
+/** Only a block fenced as `sh lab` has Run, so that an unmarked command for the user's computer never reaches the lab. */
+function codeBlock({ text, lang }: Tokens.Code, whyNoRun: string | undefined): string {
+  const isForLab = lang === 'sh lab'
+  const note = lang === 'sh host' ? 'On your computer' : isForLab && whyNoRun
+  const actions = [
+    note ? `<span>${escapeHtml(note)}</span>` : '',
+    '<button class="button">Copy</button>',
+    isForLab && !whyNoRun ? '<button class="button" data-run title="Run in the lab’s terminal">Run</button>' : '',
+  ]
+  const lines = text.split(/(?<=\n)/).map((line) => `<span class="line">${escapeHtml(line)}</span>`)
+  return `<div class="code"><pre><code>${lines.join('')}</code></pre><div class="actions">${actions.join('')}</div></div>`
+}
+
 /** HTML in the source is shown as text, so the result needs no sanitizing. */
-export function renderPage({ name, markdown }: ManualPage): string {
+export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): string {
   const anchorOf = anchorMaker()
   const marked = new Marked({
     renderer: {
@@ -41,8 +54,7 @@ export function renderPage({ name, markdown }: ManualPage): string {
         const anchor = anchorOf(plainText(token))
         return `<h${token.depth} data-anchor="${anchor}">${this.parser.parseInline(token.tokens)}</h${token.depth}>`
       },
-      code: ({ text }) =>
-        `<div class="code"><pre><code>${escapeHtml(text)}</code></pre><button class="button">Copy</button></div>`,
+      code: (token) => codeBlock(token, whyNoRun),
       image({ href, text }) {
         const url = pictureUrl(href)
         return url ? `<img src="${escapeHtml(url)}" alt="${escapeHtml(text)}">` : `<em>${escapeHtml(text)}</em>`

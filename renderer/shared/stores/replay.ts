@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
-import { useLatest } from '../../shared/bridge/stream.ts'
-import { useLab } from '../../shared/stores/lab.ts'
+import { useLatest } from '../bridge/stream.ts'
+import { useLab } from './lab.ts'
 
 /** The open replay of a rehearsal's run. Empty on a real cluster. */
 export const useReplay = defineStore('replay', () => {
