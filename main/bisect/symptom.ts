@@ -34,7 +34,7 @@ const callsOf = ({ members }: Entry): FailingCall[] => [
 ]
 /** Nothing repeats it unless the user does. */
 const isUsers = ({ caller }: FailingCall): boolean =>
-  caller.type === 'pod' ? caller.isSession : !caller.user.startsWith('system:')
+  caller.type === 'pod' ? caller.isSession : caller.type === 'client' && !caller.user.startsWith('system:')
 const sufferersOf = ({ members }: Entry, snapshot: Snapshot): ApiObject[] => [
   ...new Set(
     members.flatMap(({ object, diagnosis }) => [object, diagnosis.origin]).map((each) => workloadOf(each, snapshot)),

@@ -1,15 +1,17 @@
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { TrafficCalls, TrafficState } from '../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { trafficResults } from '../cluster/traffic-results.ts'
 
-export function trafficCalls({ load }: Cluster): Pick<LabServices['calls'], keyof TrafficCalls> {
+export function trafficCalls(cluster: Cluster): Pick<LabServices['calls'], keyof TrafficCalls> {
+  const { load } = cluster
   return {
     'traffic.start': (request) => load.start(request),
     'traffic.change': ({ id, rate }) => load.change(id, rate),
     'traffic.stop': ({ id }) => load.stop(id),
     'traffic.remove': ({ id }) => load.remove(id).then(() => null),
     'traffic.stateAt': ({ at }) => load.state(at),
-    'traffic.results': (query) => load.results(query ?? {}),
+    'traffic.results': (query) => trafficResults(cluster, query ?? {}),
   }
 }
 

@@ -32,7 +32,7 @@ import { withAdmission } from './rules/admission.ts'
 import { withRouteCause } from './rules/cni.ts'
 import { withInfrastructure } from './rules/infrastructure.ts'
 import { isInDeletedNamespace } from './rules/waiting.ts'
-import { podNamed } from './calls/call.ts'
+import { callingPod } from './calls/call.ts'
 
 const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) => RuleResult } = {
   Pod: diagnosePod,
@@ -95,7 +95,7 @@ function createEngine(snapshot: Snapshot): Engine {
       return diagnosis && withRefusingRule(diagnosis, engine)
     }),
     explainCall: once((call: FailingCall) => {
-      const caller = call.caller.type === 'pod' ? podNamed(snapshot, call.caller.pod) : undefined
+      const caller = callingPod(call.caller, snapshot)
       if (caller && isInDeletedNamespace(caller, snapshot)) return undefined
       const judged = withoutPlaceholder(call, snapshot)
       return judged && withRouteCause(judged, explainCall(judged, engine), engine)

@@ -30,8 +30,12 @@ export function isPlaceholderPort(pod: Stored<'Pod'>, port: number, snapshot: Sn
 /** Undefined if a placeholder failed the call. One that stopped on its way to a placeholder had the right port. */
 export function withoutPlaceholder(call: FailingCall, snapshot: Snapshot): FailingCall | undefined {
   const { failure, caller } = call
-  if (caller.type !== 'pod' || !('destination' in failure) || !failure.target) return call
+  if (caller.type === 'client' || !('destination' in failure) || !failure.target) return call
   const { target, destination, protocol } = failure
+  const behind = failure.type === 'http' && failure.proxied?.outcome === 'forwarded' && failure.proxied.backend
+  const backend = behind && snapshot.get('Pod', behind.name, behind.namespace)
+  if (backend && runsPlaceholder(backend, snapshot) && 'outcome' in failure && failure.outcome !== 'no-answer')
+    return undefined
   const pod = snapshot.get('Pod', target.name, target.namespace)
   if (!pod || !isPlaceholderPort(pod, destination.port, snapshot)) return call
   if (failure.type === 'http' || failure.obstacle.type === 'no-listener') return undefined

@@ -160,8 +160,9 @@ export function culpritOf({ suspects }: Diagnosis, snapshot: Snapshot): ApiObjec
 /** The diagnosis that speaks for a group. It is an error if any of them is. */
 function leadOf(members: readonly Member[]): Diagnosis {
   const score = ({ object, diagnosis }: Member): number =>
-    (diagnosis.warning ? 0 : 8) +
-    (diagnosis.isUnused ? 0 : 4) +
+    (diagnosis.warning ? 0 : 16) +
+    (diagnosis.isUnused ? 0 : 8) +
+    (diagnosis.isSuspected ? 4 : 0) +
     (diagnosis.call && !isAboutEvents(diagnosis.call) ? 2 : 0) +
     Number(object === diagnosis.origin)
   const { diagnosis } = members.reduce((best, each) => (score(each) > score(best) ? each : best))

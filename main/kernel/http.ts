@@ -1,6 +1,6 @@
 import type { TrafficKind } from './traffic-kind.ts'
 import type { Clock } from './clock.ts'
-import type { CallOrigin } from './network/call-watcher.ts'
+import type { CallOrigin, SentRequest } from './network/call-watcher.ts'
 import { DialError, type Connection, type Endpoint, type Message } from './network/connection.ts'
 import type { FlowObserver } from './network/flow.ts'
 import type { NetworkStack } from './network/stack.ts'
@@ -440,18 +440,15 @@ export class HttpClient implements HttpTransport {
     try {
       await this.#connect(onDialed)
     } catch (error) {
-      if (this.#dialed && error instanceof Error)
-        this.#host.stack.network.watcher?.answered(this.#host, this.#dialed, this.#reached, '/', error)
+      if (error instanceof Error) this.#tellWatcher({ path: '/' }, error)
       throw error
     }
   }
 
   close(): void {
     // A program that gives up, or is ended, leaves its requests without an answer.
-    const { watcher } = this.#host.stack.network
-    if (this.#established && this.#dialed)
-      for (const { request } of this.#pending.values())
-        watcher?.answered(this.#host, this.#dialed, this.#reached, request.path, new HttpTimeout(request))
+    if (this.#established)
+      for (const { request } of this.#pending.values()) this.#tellWatcher(request, new HttpTimeout(request))
     const connection = this.#connection
     this.#connection = this.#established = undefined
     void connection?.then(
@@ -516,12 +513,16 @@ export class HttpClient implements HttpTransport {
     pending.reject(urlError(error, method, this.origin + path + timeout))
   }
 
-  #report({ path }: HttpRequest, outcome: Error | HttpResponse): void {
+  #report(request: HttpRequest, outcome: Error | HttpResponse): void {
     if (!this.#dialed) return
-    const { network } = this.#host.stack
-    network.onCall?.(this.#host, this.#dialed, path, outcome)
-    const result = outcome instanceof Error ? outcome : outcome.status
-    network.watcher?.answered(this.#host, this.#dialed, this.#reached, path, result)
+    this.#host.stack.network.onCall?.(this.#host, this.#dialed, request.path, outcome)
+    this.#tellWatcher(request, outcome instanceof Error ? outcome : outcome.status)
+  }
+
+  #tellWatcher(request: SentRequest, result: number | Error): void {
+    if (!this.#dialed) return
+    const serverName = this.#security === 'plain' ? undefined : this.#security?.serverName
+    this.#host.stack.network.watcher?.answered(this.#host, this.#dialed, this.#reached, request, result, serverName)
   }
 
   #armSweep(): void {

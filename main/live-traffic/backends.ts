@@ -3,7 +3,7 @@ import { replicaSetKind } from '../api/kinds/apps/replica-set.ts'
 import { podKind } from '../api/kinds/core/pod/pod.ts'
 import { serviceKind } from '../api/kinds/core/service/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../api/kinds/discovery/endpoint-slice.ts'
-import { endpointGap, listenerGap, type EndpointGap, type ListenerGap } from '../diagnosis/judges/connection.ts'
+import { endpointGap, listenerGap, type ListenerGap } from '../diagnosis/judges/connection.ts'
 import type { Machine } from '../kernel/machine.ts'
 import type { Endpoint } from '../kernel/network/connection.ts'
 import type { Network } from '../kernel/network/network.ts'
@@ -55,13 +55,12 @@ export class Backends {
     return backend
   }
 
-  /** `service` is `namespace/name`. */
-  endpointGap(service: string): EndpointGap {
+  /** Whether a Service (`namespace/name`) without endpoints only waits for its pods to be Ready. */
+  awaitsPods(service: string): boolean {
     const [namespace, name = ''] = service.split('/')
     const found = this.#objects.get<Service>(serviceKind, namespace, name)
-    if (!found) return 'no-selector'
     // A proxy can be behind a pod that has just become ready.
-    return endpointGap(found, this.#objects.list<Pod>(podKind, namespace)) ?? 'not-ready'
+    return !!found && (endpointGap(found, this.#objects.list<Pod>(podKind, namespace)) ?? 'not-ready') === 'not-ready'
   }
 
   /** Whether a Service (`namespace/name`) has an endpoint on another node. */

@@ -10,7 +10,7 @@ test("a request that times out during a proxy's retry is blamed on the node that
     { role: 'proxy', destination, obstacle: { type: 'down' }, backend: { name: 'web-a', node: 'worker-1' } as never },
     { role: 'proxy', destination, backend: { name: 'web-b', node: 'worker-2' } as never },
   )
-  expect(diagnose(trace, { type: 'timed out', message: '' }, 'shop/', () => 'not-ready')).toMatchObject({
+  expect(diagnose(trace, { type: 'timed out', message: '' }, 'shop/', () => true)).toMatchObject({
     cause: 'node-down',
     reason: 'sent to web-a on worker-1, which was down',
   })

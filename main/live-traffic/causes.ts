@@ -1,5 +1,6 @@
+import type { NameFailure } from '../../preload/contract/evidence.ts'
 import type { TrafficCause } from '../../preload/contract/traffic.ts'
-import { listenerText, outranksPolicy, type EndpointGap } from '../diagnosis/judges/connection.ts'
+import { listenerText, outranksPolicy } from '../diagnosis/judges/connection.ts'
 import type { HttpResponse } from '../kernel/http.ts'
 import { hostPort } from '../kernel/network/connection.ts'
 import type { Backend } from './backends.ts'
@@ -10,40 +11,41 @@ import type { Hop, RequestTrace } from './request-trace.ts'
 export type Ending =
   | ({ readonly type: 'status' } & HttpResponse)
   | { readonly type: 'refused' | 'unreachable' | 'timed out' | 'reset' | 'failed'; readonly message: string }
-  | { readonly type: 'unresolved'; readonly message: string; readonly answered: boolean }
+  | { readonly type: 'unresolved'; readonly message: string; readonly status: NameFailure['status'] }
 
-/** Why a request failed. Requests with the same cause and reason form a group. */
+/** What happened to a request. Requests with the same cause and reason form a group. */
 export interface Diagnosis {
   readonly cause: TrafficCause
   /** If `after` is set, the message is `reason`, then the nodes whose kube-proxy chose the pod, then `after`. */
   readonly reason: string
   readonly after?: string
   readonly chosenOn?: string
-  readonly fix: string
+  /** Only how to avoid a loss while pods come and go. A lasting fault gets its fix from Problems. */
+  readonly fix?: string | undefined
   readonly pod?: Backend | undefined
   readonly nodes?: readonly string[]
 }
 
-type GapOf = (service: string) => EndpointGap
+type AwaitsPods = (service: string) => boolean
 
-/** Reads the cause of a failure from the request's trace. `asked` is its host and path; `gapOf` picks a fix. */
-export function diagnose(trace: RequestTrace, ending: Ending, asked: string, gapOf: GapOf): Diagnosis {
+/** Reads the cause of a failure from the request's trace. `asked` is its host and path. */
+export function diagnose(trace: RequestTrace, ending: Ending, asked: string, awaitsPods: AwaitsPods): Diagnosis {
   const hop = trace.hops.at(-1)
-  if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.answered, gapOf)
+  if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.status !== 'TIMEOUT', awaitsPods)
   // A proxy's retry may come too late for the client. The cause is then the node that it waited for.
   const waitedFor = ending.type === 'timed out' && trace.hops.find((each) => each.role === 'proxy' && isDown(each))
-  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy, gapOf)
+  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy, awaitsPods)
   if (down) return down
   const { decision } = trace
   const isProxys = decision !== undefined && ending.type === 'status'
   if (isProxys && decision.outcome === 'no-endpoints')
-    return noEndpoints(decision.service ?? '', `${decision.proxy} found`, gapOf)
+    return noEndpoints(decision.service ?? '', `${decision.proxy} found`, awaitsPods)
   const byProxy = isProxys ? proxyCause(decision, asked) : undefined
   const wasSent = decision?.outcome === 'timeout' || decision?.outcome === 'upstream-failed'
   if (byProxy && (!wasSent || hop?.role !== 'proxy')) return byProxy
   // A response proves that the first hop worked. Without one, the proxy itself may have failed, not its backend.
   const failed = ending.type === 'status' ? hop : (trace.hops.findLast(isBrokenProxy) ?? hop)
-  const found = failed && connectionFailure(failed, decision?.proxy, gapOf)
+  const found = failed && connectionFailure(failed, decision?.proxy, awaitsPods)
   if (found) return found
   const pod = hop?.backend
   if (byProxy) return { ...byProxy, pod }
@@ -52,17 +54,12 @@ export function diagnose(trace: RequestTrace, ending: Ending, asked: string, gap
     return {
       cause: 'app-error',
       reason: `${name} answered ${asked} with status ${ending.status}`,
-      fix:
-        ending.status < 500
-          ? 'Check the path and Host header that the clients send.'
-          : "Read the pod's logs. A readiness probe that fails with the app takes the pod out of the Service.",
       pod,
     }
   if (ending.type === 'timed out' && hop?.destination && !hop.obstacle)
     return {
       cause: 'slow',
       reason: `${name} accepted the connection but did not answer in time`,
-      fix: 'If it is overloaded, add replicas or raise its CPU limit. Check that the port speaks HTTP.',
       pod,
     }
   return {
@@ -70,7 +67,6 @@ export function diagnose(trace: RequestTrace, ending: Ending, asked: string, gap
     reason: hop?.broken
       ? `${name} closed the connection without an answer, and the trace does not show why`
       : `the trace shows no known cause (${ending.message})`,
-    fix: hop?.broken ? "Check that the port speaks HTTP, and read the pod's logs." : '',
     pod,
   }
 }
@@ -84,10 +80,10 @@ export function wrongAnswer(pod: Backend | undefined, how: string): Diagnosis {
 const isDown = (hop: Hop): boolean => hop.obstacle?.type === 'down' || hop.condition?.type === 'node-down'
 const isBrokenProxy = (hop: Hop): boolean => hop.role === 'client' && hop.condition?.type === 'node-down'
 
-function connectionFailure(hop: Hop, proxy: string | undefined, gapOf: GapOf): Diagnosis | undefined {
+function connectionFailure(hop: Hop, proxy: string | undefined, awaitsPods: AwaitsPods): Diagnosis | undefined {
   const { backend: pod, destination } = hop
   const obstacle = hop.obstacle?.type
-  const stopped = outranksPolicy(hop.condition) ? undefined : blocked(hop, gapOf)
+  const stopped = outranksPolicy(hop.condition) ? undefined : blocked(hop, awaitsPods)
   if (stopped) return stopped
   if (!destination) return undefined
   const name = pod?.name ?? hostPort(destination)
@@ -106,7 +102,6 @@ function connectionFailure(hop: Hop, proxy: string | undefined, gapOf: GapOf): D
     return {
       cause: 'partition',
       reason: `sent to ${name}${pod ? ` on ${pod.node}` : ''} across a network partition`,
-      fix: 'Heal the partition. Endpoints stay in use while their node can reach the API server.',
       pod,
       nodes: pod ? [pod.node] : [],
     }
@@ -114,7 +109,6 @@ function connectionFailure(hop: Hop, proxy: string | undefined, gapOf: GapOf): D
     return {
       cause: 'no-route',
       reason: `sent to ${name}, with no route there or back`,
-      fix: "Give each node a route to the other nodes' pod subnets, with ip route add.",
       pod,
     }
   if (pod) return podFailure(hop, pod, destination.port, proxy)
@@ -124,9 +118,6 @@ function connectionFailure(hop: Hop, proxy: string | undefined, gapOf: GapOf): D
       reason: hop.service
         ? `sent to ${name}, an endpoint of Service ${hop.service} at which nothing answers`
         : `no kube-proxy rule or listener matched ${name}`,
-      fix: hop.service
-        ? "Correct the Service's EndpointSlice."
-        : 'Check that the Service still has this port, and that kube-proxy runs on every node.',
     }
   return undefined
 }
@@ -176,26 +167,10 @@ function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefi
         pod,
       }
     case 'no-ports':
-      return {
-        cause: 'not-listening',
-        reason: `sent to ${listenerText(condition, name, port)}`,
-        fix: "Check the container's command and logs, and that the Service selects the right pods.",
-        pod,
-      }
+      return { cause: 'not-listening', reason: `sent to ${listenerText(condition, name, port)}`, pod }
     case 'other-ports':
-      return {
-        cause: 'wrong-port',
-        reason: `sent to ${listenerText(condition, name, port)}`,
-        fix: "Set the Service's targetPort to the port that the app listens on.",
-        pod,
-      }
     case 'other-address':
-      return {
-        cause: 'wrong-port',
-        reason: `sent to ${listenerText(condition, name, port)}`,
-        fix: 'Make the app listen on 0.0.0.0.',
-        pod,
-      }
+      return { cause: 'wrong-port', reason: `sent to ${listenerText(condition, name, port)}`, pod }
     default:
       return undefined
   }
@@ -203,24 +178,22 @@ function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefi
 
 function blocked(
   { service = '', backend: pod, translatedOn = '', obstacle: fact }: Hop,
-  gapOf: GapOf,
+  awaitsPods: AwaitsPods,
 ): Diagnosis | undefined {
   switch (fact?.type) {
     case 'no-endpoints':
-      return noEndpoints(service, 'kube-proxy had', gapOf)
+      return noEndpoints(service, 'kube-proxy had', awaitsPods)
     case 'no-local-endpoints':
       return {
         cause: 'no-endpoints',
         reason: `Service ${service} has the traffic policy Local and no endpoint on `,
         chosenOn: translatedOn,
         after: '',
-        fix: 'Run a pod on every node that gets requests, or use the traffic policy Cluster.',
       }
     case 'source-range':
       return {
         cause: 'policy-drop',
         reason: `dropped by the loadBalancerSourceRanges of Service ${service}`,
-        fix: `Add ${fact.source} to the ranges.`,
       }
     case 'policy':
       return {
@@ -228,7 +201,6 @@ function blocked(
         reason:
           `dropped by NetworkPolicy ${fact.policies.join(', ')}, which allows no such ` +
           `${fact.direction === 'ingress' ? 'ingress to' : 'egress from'} ${fact.pod.split('/')[1]}`,
-        fix: `Add an ${fact.direction} rule that allows this client and port.`,
         pod: fact.direction === 'ingress' ? pod : undefined,
       }
     default:
@@ -236,43 +208,28 @@ function blocked(
   }
 }
 
-const endpointFixes: Readonly<Record<EndpointGap, string>> = {
-  'no-selector': 'It has no selector. Add one, or an EndpointSlice with its addresses.',
-  'no-pods': "Its selector matches no pod. Compare it with the pods' labels, and check that the workload has replicas.",
-  'no-port': 'Its targetPort names a port that none of its pods has. Make the two names agree.',
-  'not-ready':
-    'None of its pods was Ready: find out why with kubectl describe pod. ' +
-    'If a drain evicted them, run several replicas with a PodDisruptionBudget.',
-}
-
-function noEndpoints(service: string, who: string, gapOf: GapOf): Diagnosis {
+function noEndpoints(service: string, who: string, awaitsPods: AwaitsPods): Diagnosis {
   return {
     cause: 'no-endpoints',
     reason: `${who} no ready endpoint for Service ${service}`,
-    fix: endpointFixes[gapOf(service)],
+    fix: awaitsPods(service)
+      ? 'To serve while a pod is replaced, run several replicas with a PodDisruptionBudget.'
+      : undefined,
   }
 }
 
-function dnsFailure(hop: Hop | undefined, message: string, answered: boolean, gapOf: GapOf): Diagnosis {
-  if (answered)
-    return {
-      cause: 'dns',
-      reason: `DNS had no address for ${message}`,
-      fix: "Check that the Service exists, that a headless one has Ready pods, and CoreDNS's Corefile.",
-    }
+function dnsFailure(hop: Hop | undefined, message: string, answered: boolean, awaitsPods: AwaitsPods): Diagnosis {
+  if (answered) return { cause: 'dns', reason: `DNS had no address for ${message}` }
   const fact = hop?.obstacle
-  const isStopped = hop && blocked(hop, gapOf) !== undefined
+  const isStopped = hop && blocked(hop, awaitsPods) !== undefined
   const found =
-    hop && (isStopped || fact?.type === 'down' || fact?.type === 'partition') && connectionFailure(hop, '', gapOf)
+    hop && (isStopped || fact?.type === 'down' || fact?.type === 'partition') && connectionFailure(hop, '', awaitsPods)
   const start = !isStopped || fact?.type === 'policy' ? 'the DNS query was' : 'for the DNS query,'
   const server = hop?.backend?.name ?? 'the name server'
   return {
     cause: 'dns',
     reason: found ? `${start} ${found.reason}${found.chosenOn ?? ''}` : `the DNS query got no answer from ${server}`,
-    fix:
-      fact?.type === 'policy'
-        ? `Add an ${fact.direction} rule that allows UDP and TCP port 53 to the CoreDNS pods.`
-        : `Check the CoreDNS pods in kube-system${hop?.isSpread ? '' : ', and spread them over nodes'}.`,
+    fix: found && found.cause === 'node-down' && hop?.isSpread ? found.fix : undefined,
     pod: hop?.backend,
     nodes: (found && found.nodes) || [],
   }

@@ -28,12 +28,14 @@ import { testRoute } from './routes/route-test.ts'
 import { Run } from './run.ts'
 import type { Scoring } from './score.ts'
 import { invalid, planFor } from './targets.ts'
+import { callRecorder, type Ledger } from './failing-calls.ts'
 
 /** The cluster that the clients send to. */
 interface TrafficCluster {
   readonly kernel: Kernel
   readonly network: Network
   readonly inputs: ExternalInputs
+  readonly observer: { readonly evidence: { readonly ledger: Ledger } }
   readonly machines: ReadonlyMap<string, Machine>
   readonly nodes: ReadonlyMap<string, ClientNode>
   readonly options: { readonly spec: { readonly clusterDomain: string; readonly dnsAddress: string } }
@@ -171,7 +173,7 @@ export class LiveTraffic {
   }
 
   #start(request: TrafficRequest, scoring: Scoring | undefined): Run {
-    const { kernel, nodes, options } = this.#cluster
+    const { kernel, nodes, observer, options } = this.#cluster
     const objects = this.objects
     const plan = planFor(request, objects, options.spec.clusterDomain, () => this.entries())
     const namespace = request.client?.namespace
@@ -191,7 +193,8 @@ export class LiveTraffic {
     // kubeadm init may have chosen another Service range.
     const dnsAddress =
       objects.get<Service>(serviceKind, 'kube-system', 'kube-dns')?.spec?.clusterIP ?? options.spec.dnsAddress
-    const sender = { plan, backends: this.backends, dnsAddress, random, scoring }
+    const record = callRecorder(observer.evidence.ledger, id, request, plan)
+    const sender = { plan, backends: this.backends, dnsAddress, random, scoring, record }
     const run = new Run(kernel, id, request.target, request.rate, sender, clients)
     this.#runs.set(id, run)
     if (scoring) this.#scored = run

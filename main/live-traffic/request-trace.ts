@@ -7,6 +7,8 @@ import type { Backend, Backends, PodCondition } from './backends.ts'
 /** One connection of a request: to the name server, to the Service, or from a proxy to a pod. */
 export interface Hop {
   readonly role: 'dns' | 'client' | 'proxy'
+  /** Absent for a proxy's connection. */
+  readonly dialed?: Endpoint | undefined
   /** After all address translation. */
   destination?: Endpoint
   /** The Service whose rules or endpoints chose the destination, and the node on which kube-proxy's rules did. */
@@ -27,6 +29,8 @@ export class RequestTrace implements RequestObserver {
   readonly hops: Hop[] = []
   readonly steps: string[] = []
   decision: ProxyDecision | undefined
+  /** What the client connects to. */
+  server: Endpoint | undefined
   readonly #backends: Backends
   #next: Hop['role'] = 'client'
 
@@ -35,13 +39,14 @@ export class RequestTrace implements RequestObserver {
   }
 
   /** Observes the DNS query. */
-  lookup(): FlowObserver {
-    return this.#observe({ role: 'dns' })
+  lookup(address: string): FlowObserver {
+    return this.#observe({ role: 'dns', dialed: { address, port: 53 } })
   }
 
   sending(): FlowObserver {
-    const service = this.#next === 'proxy' ? this.decision?.service : undefined
-    return this.#observe({ role: this.#next, ...(service && { service }) })
+    if (this.#next === 'client') return this.#observe({ role: 'client', dialed: this.server })
+    const service = this.decision?.service
+    return this.#observe({ role: 'proxy', ...(service && { service }) })
   }
 
   broken(): void {

@@ -141,7 +141,9 @@ export class Results {
 function keyOf(outcome: Outcome): string {
   const { from, proxy, service, pod, failure } = outcome
   const path = `${from} ${proxy?.uid} ${service} ${pod?.uid} ${pod?.version} ${routeKey(outcome)}`
-  return failure ? `${path} ${failure.verb} ${failure.cause} ${failure.chosenOn} ${failure.reason}` : path
+  return failure
+    ? `${path} ${failure.verb} ${failure.cause} ${failure.chosenOn} ${failure.call} ${failure.reason}`
+    : path
 }
 
 function withoutDetail({ failure }: Outcome): Outcome {

@@ -3,7 +3,7 @@ import type { Kernel, Timer } from '../kernel/kernel.ts'
 import type { Clients } from './clients.ts'
 import { Results } from './results.ts'
 import { Score } from './score.ts'
-import { sendRequest, type Sender } from './send-request.ts'
+import { isLost, sendRequest, type Sender } from './send-request.ts'
 import type { Outcome } from './summary.ts'
 import { urlOf } from './targets.ts'
 
@@ -16,7 +16,6 @@ const noClient: Outcome = {
     cause: 'node-down',
     verb: 'not sent',
     reason: 'no Ready node could take the clients or their connections',
-    fix: 'Bring a node back.',
     trace: [],
   },
 }
@@ -105,8 +104,7 @@ export class Run {
     this.inFlight++
     void sendRequest(this.#sender, client).then((outcome) => {
       this.inFlight--
-      // A client that went down with its node saw no result.
-      if (client.node && (this.#sender.backends.isDown(client.node) || client.stack.addresses.length === 0)) return
+      if (isLost(client, this.#sender)) return
       this.#count(outcome, this.#kernel.now() - now)
     })
   }

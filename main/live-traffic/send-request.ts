@@ -13,6 +13,7 @@ import { RequestTrace } from './request-trace.ts'
 import { mismatch, type Scoring } from './score.ts'
 import type { Outcome } from './summary.ts'
 import type { Plan } from './targets.ts'
+import type { RecordCall } from './failing-calls.ts'
 
 export interface Sender {
   readonly plan: Plan
@@ -20,6 +21,7 @@ export interface Sender {
   readonly dnsAddress: string
   readonly random: Random
   readonly scoring?: Scoring | undefined
+  readonly record?: RecordCall
   /** Default: `trafficLimits.timeoutMs`. */
   readonly timeoutMs?: number
   /** Is told of each request that a run counts. */
@@ -41,7 +43,14 @@ export async function sendRequest(sender: Sender, client: Client): Promise<Outco
     exchange(sender, client, trace, scope, clock).then(resolve, reject)
   })
   scope.close()
-  return outcomeOf(trace, ending, client, sender)
+  const outcome = outcomeOf(trace, ending, client, sender)
+  const call = isLost(client, sender) ? undefined : sender.record?.(client, trace, ending, outcome)
+  return call && outcome.failure ? { ...outcome, failure: { ...outcome.failure, call } } : outcome
+}
+
+/** A client that went down with its node saw no result. */
+export function isLost({ node, stack }: Client, { backends }: Sender): boolean {
+  return node !== '' && (backends.isDown(node) || stack.addresses.length === 0)
 }
 
 async function exchange(
@@ -55,15 +64,22 @@ async function exchange(
   if (!server) {
     const question = plan.lookup!
     try {
-      const { status, answers } = await dnsResolver.query(stack, dnsAddress, question, undefined, trace.lookup())
+      const { status, answers } = await dnsResolver.query(
+        stack,
+        dnsAddress,
+        question,
+        undefined,
+        trace.lookup(dnsAddress),
+      )
       const records = answers.filter(({ type }) => type === question.type)
-      if (records.length === 0) return { type: 'unresolved', message: `${question.name} (${status})`, answered: true }
+      if (records.length === 0) return { type: 'unresolved', message: `${question.name} (${status})`, status }
       server = { address: random.pick(records).data, port: plan.port }
       trace.steps.push(`DNS: ${question.name} is ${server.address}`)
     } catch (error) {
-      return { type: 'unresolved', message: (error as Error).message, answered: false }
+      return { type: 'unresolved', message: (error as Error).message, status: 'TIMEOUT' }
     }
   }
+  trace.server = server
   const host = { name: userAgent, stack, clock, scope, kernel: stack.network.kernel }
   const http = new HttpClient(host, server, undefined, plan.secure ? insecureClient(plan.host) : 'plain')
   const headers = { host: plan.host, 'user-agent': userAgent, accept: '*/*' }
@@ -81,7 +97,7 @@ async function exchange(
 
 function timedOut(trace: RequestTrace, timeoutMs: number): Ending {
   const message = `no answer within ${timeoutMs / 1000} s`
-  if (trace.hops.at(-1)?.role === 'dns') return { type: 'unresolved', message, answered: false }
+  if (trace.hops.at(-1)?.role === 'dns') return { type: 'unresolved', message, status: 'TIMEOUT' }
   // A node may have gone down under an open connection.
   for (const hop of trace.hops) if (hop.role !== 'dns' && !hop.obstacle && !hop.broken) trace.inspect(hop)
   return { type: 'timed out', message }
@@ -117,7 +133,7 @@ function outcomeOf(
   const diagnosis =
     unexpected && trace.decision?.outcome !== 'redirect'
       ? wrongAnswer(path.pod, unexpected)
-      : diagnose(trace, ending, plan.host + plan.path, (service) => backends.endpointGap(service))
+      : diagnose(trace, ending, plan.host + plan.path, (service) => backends.awaitsPods(service))
   const verb = ending.type === 'status' ? `got HTTP ${ending.status}` : ending.type
   const steps = [...trace.steps, `client: ${ending.type === 'status' ? `HTTP ${ending.status}` : ending.message}`]
   return { ...path, failure: { ...diagnosis, verb, trace: steps } }

@@ -12,6 +12,8 @@ import { percentiles } from './latency.ts'
 export interface Failure extends Diagnosis {
   /** What the client saw, such as `refused` or `got HTTP 502`. */
   readonly verb: string
+  /** The ID of its failing call. */
+  readonly call?: string
   readonly trace: readonly string[]
 }
 
@@ -86,7 +88,9 @@ export function shares(tallies: readonly Counted[], nameOf: (pod: Backend) => st
 
 function failureOf(key: string, group: readonly Tally[]): TrafficFailure {
   const first = group.reduce((earliest, each) => (each.firstAt < earliest.firstAt ? each : earliest))
-  const { cause, reason, after, fix, pod, nodes = [], trace } = first.outcome.failure!
+  const { cause, reason, after, fix = '', pod, nodes = [], trace } = first.outcome.failure!
+  const last = group.reduce((latest, each) => (each.lastAt > latest.lastAt ? each : latest))
+  const { call } = last.outcome.failure!
   const count = countsOf(group).failed
   const verbs = groups(group, ({ failure }) => failure!.verb)
   const verb =
@@ -102,10 +106,11 @@ function failureOf(key: string, group: readonly Tally[]): TrafficFailure {
     count,
     text: `${count} ${verb}: ${reason}${after === undefined ? '' : where + after}.`,
     fix,
+    ...(call && { call }),
     ...(pod && { pod: { namespace: pod.namespace, name: pod.name } }),
     nodes: [...nodes, ...named],
     firstAt: first.firstAt,
-    lastAt: group.reduce((latest, { lastAt }) => Math.max(latest, lastAt), 0),
+    lastAt: last.lastAt,
     trace,
   }
 }

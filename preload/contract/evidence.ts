@@ -2,6 +2,7 @@
 import type { ObjectId } from './api-object.ts'
 import type { ObjectFailure } from './object-failure.ts'
 import type { Obstacle } from './topics/node-network.ts'
+import type { TrafficCause, TrafficTarget } from './traffic.ts'
 
 export interface PodName {
   readonly namespace: string
@@ -20,6 +21,19 @@ export type Caller =
     }
   /** A component or a person, known by its user name. */
   | { readonly type: 'client'; readonly user: string; readonly program: string }
+  | TrafficCaller
+
+/** A client of live traffic. */
+export interface TrafficCaller {
+  readonly type: 'traffic'
+  readonly target: TrafficTarget
+  readonly cause: TrafficCause
+  readonly address: string
+  /** Where it runs, or enters the cluster. */
+  readonly node: string
+  /** What NetworkPolicies take it for. Absent outside the cluster. */
+  readonly client?: { readonly namespace: string; readonly labels: Readonly<Record<string, string>> } | undefined
+}
 
 export interface Address {
   readonly address: string
@@ -58,8 +72,23 @@ export interface NameFailure {
   readonly error?: string | undefined
 }
 
+/** What an Ingress or Gateway proxy did with a request. */
+export interface Proxied {
+  /** As in `ProxyDecision`, such as `forwarded` or `no-route`. */
+  readonly outcome: string
+  /** A clause. Absent if the backend answered. */
+  readonly reason?: string | undefined
+  readonly route?: (PodName & { readonly kind: string }) | undefined
+  readonly service?: PodName | undefined
+  /** The last pod that it tried. */
+  readonly backend?: PodName | undefined
+}
+
 export interface HttpFailure extends CallRoute {
   readonly type: 'http'
+  /** From the Host header or the TLS server name, without a port. */
+  readonly host?: string | undefined
+  readonly proxied?: Proxied | undefined
   readonly path: string
   /** A status of 400 or more, why the TLS handshake failed, or that the connection gave no answer. */
   readonly outcome: number | 'no-answer' | 'untrusted' | 'not-tls' | 'tls-refused'
@@ -117,6 +146,14 @@ export interface Share {
   readonly isIntermittent: boolean
 }
 
+/** The pods at one end of a call, where it fails with some and has only worked with others. */
+export interface Split {
+  readonly end: 'caller' | 'server'
+  /** In both, the latest comes last. */
+  readonly failing: readonly PodName[]
+  readonly working: readonly PodName[]
+}
+
 /** Attempts at one call that failed with no success between them, or by turns with some. A workload's pods count together. */
 export interface FailingCall<F extends CallFailure = CallFailure> {
   readonly id: string
@@ -132,6 +169,7 @@ export interface FailingCall<F extends CallFailure = CallFailure> {
   readonly workedAt?: number | undefined
   /** As of `lastAt`. Absent if nearly every attempt fails. */
   readonly share?: Share | undefined
+  readonly split?: Split | undefined
 }
 
 interface PodEnd {
@@ -280,8 +318,6 @@ export interface ClosedEndpoint extends Address {
   readonly since: number
   /** Another pod of the Service, which does listen on the port. */
   readonly openIn: string | undefined
-  /** It has refused a request of live traffic. */
-  readonly hasRefusedTraffic: boolean
 }
 
 export interface LabEvidence {

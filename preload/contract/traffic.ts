@@ -140,8 +140,13 @@ export interface TrafficFailure {
    * worker-2 removed it.`
    */
   readonly text: string
-  /** The usual fix, in a sentence; '' if there is none. */
+  /**
+   * How to avoid such a loss while pods come and go, or ''. While a fault lasts, `traffic.results` gives its finding's
+   * cause and fix instead.
+   */
   readonly fix: string
+  /** The `id` of the failing call that Problems judges. */
+  readonly call?: string
   readonly pod?: { readonly namespace: string; readonly name: string }
   /** The nodes that the text names. */
   readonly nodes?: readonly string[]

@@ -7,12 +7,14 @@ import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf, podField, workloadOf } from '../suspects.ts'
 import { editStep, titleOf } from '../wording.ts'
 import { podNamed, type Call } from './call.ts'
+import { sidesOf } from '../judges/difference.ts'
 
 const isIn = ({ target }: Suspect, objects: readonly ApiObject[]): boolean =>
   'kind' in target && objects.some((each) => sameReference(target, referenceTo(each)))
 
 /** What the pods that answer depend on cannot be the culprit, since changing it would break them. */
-export function withWorkingBackends({ failure, share, snapshot, who }: Call, own: RuleResult): RuleResult {
+export function withWorkingBackends(call: Call, own: RuleResult): RuleResult {
+  const { failure, share, snapshot, who } = call
   if (!own || !share || 'effect' in own || !('dialed' in failure)) return own
   // These depend on the caller or on its node.
   if (failure.type === 'connection' && !['no-listener', 'policy'].includes(failure.obstacle.type)) return own
@@ -25,9 +27,13 @@ export function withWorkingBackends({ failure, share, snapshot, who }: Call, own
   const strangers = others.filter((each) => workloadOf(each, snapshot) !== workload)
   const [stranger] = strangers
   const suspects = (own.suspects ?? []).filter((each) => !isIn(each, [service]))
+  const sides = sidesOf(call, snapshot)
+  const isSplit = sides?.end === 'server'
   // It is intermittent if the workload that fails also answers.
   if (!stranger || share.isIntermittent) {
-    if (own.denial || !share.isIntermittent) return own
+    if (own.denial || !(share.isIntermittent || isSplit)) return own
+    // The history compares the two sides.
+    if (sides && own.checked && !own.suspects?.length) return own
     const cause = `${own.cause} The last failure was on pod ${code(target.metadata.name)}, and other calls to ${titleOf(service)} work.`
     if (suspects[0] === own.suspects?.[0]) return { ...own, cause }
     const compare = listStep('pods', service.metadata.namespace, 'Compare the replicas', {

@@ -1,4 +1,4 @@
-import type { CallFailure, FailingCall } from '../../../preload/contract/evidence.ts'
+import type { Caller, CallFailure, FailingCall } from '../../../preload/contract/evidence.ts'
 import { isSystemNamespace } from '../../api/machinery/system-namespace.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
 import { groupBy } from '../../objects/group-by.ts'
@@ -8,7 +8,7 @@ import { code, evidence, type Context, type Diagnosis, type RuleResult } from '.
 import { partsOf } from '../pod-settings.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { explainApiFailure } from './api.ts'
-import { podNamed, type Call, type PodCall } from './call.ts'
+import { callingPod, podNamed, type Call, type PodCall } from './call.ts'
 import { nameOf } from '../wording.ts'
 import { explainConnection } from './connection.ts'
 import { explainEviction } from './eviction.ts'
@@ -18,6 +18,8 @@ import { explainName } from './name.ts'
 import { withWorkingBackends } from './backends.ts'
 import { unexplained } from './unexplained.ts'
 import { isApiServerCall } from '../rules/backend.ts'
+import { isToldByClient } from './proxy.ts'
+import { trafficName, withoutClient } from './traffic.ts'
 
 // These limits are stated in docs/objects.md.
 const attemptsMin = 3
@@ -61,19 +63,19 @@ export const stands = (call: FailingCall, snapshot: Snapshot): boolean =>
 export function explainCall(failing: FailingCall, context: Context): Diagnosis | undefined {
   const { snapshot } = context
   const { caller, failure, count, since, lastAt, share } = failing
-  const pod = caller.type === 'pod' ? podNamed(snapshot, caller.pod) : undefined
+  const pod = callingPod(caller, snapshot)
   if (caller.type === 'pod' && (!pod || pod.metadata.deletionTimestamp)) return undefined
-  const who = pod ? nameOf(pod, snapshot) : code(caller.type === 'client' ? caller.program || caller.user : '')
+  const { who, from } = namesOf(caller, pod, snapshot)
   const call = { ...failing, context, snapshot, pod, who }
   const effect = (): string => `${who} ${effectOf(failure, snapshot)}`
   const result = withWorkingBackends(call, explain(call)) ?? unexplained(call, effect)
   const origin = result && ('origin' in result ? result.origin : pod)
   if (!result || !origin) return undefined
-  const from = caller.type === 'pod' ? [caller.pod.name, caller.container].filter(Boolean).join('/') : caller.user
   const isSession = caller.type === 'pod' && caller.isSession
   const attempts = `${counted(count, 'attempt')} since ${clockText(since)}, the last at ${clockText(lastAt)}`
   const isInherited = 'effect' in result
-  return {
+  if (!isInherited && result.checked && isToldByClient(call, (each) => keepsFailing(each, snapshot))) return undefined
+  const found: Diagnosis = {
     ...result,
     origin,
     effect: `${isSession ? 'A command in ' : ''}${effect()}${share ? `, in ${share.failed} of its last ${share.total} attempts` : ''}.`,
@@ -82,6 +84,14 @@ export function explainCall(failing: FailingCall, context: Context): Diagnosis |
     warning: result.warning === true || (isSession && !isInherited),
     ...(!isInherited && { call: failing, path: [...(result.path ?? []), ...(pod ? partsOf(pod, snapshot) : [])] }),
   }
+  return caller.type === 'traffic' && pod ? withoutClient(found, caller, pod, snapshot) : found
+}
+
+/** The caller in a sentence, and in the evidence. */
+function namesOf(caller: Caller, pod: Stored<'Pod'> | undefined, snapshot: Snapshot): { who: string; from: string } {
+  if (caller.type === 'traffic') return { who: trafficName, from: trafficName }
+  if (caller.type === 'client') return { who: code(caller.program || caller.user), from: caller.user }
+  return { who: nameOf(pod!, snapshot), from: [caller.pod.name, caller.container].filter(Boolean).join('/') }
 }
 
 function explain(call: Call): RuleResult {
@@ -92,7 +102,8 @@ function explain(call: Call): RuleResult {
   if (failure.type === 'webhook' || !pod) return undefined
   const isDenial = failure.type === 'connection' && failure.obstacle.type === 'policy'
   // The cluster's own pods have dashboards, whose findings know their flags and files.
-  if (isSystemNamespace(pod.metadata.namespace ?? '') && !isDenial && !isApiServerCall(call)) return undefined
+  const isSystem = call.caller.type === 'pod' && isSystemNamespace(call.caller.pod.namespace)
+  if (isSystem && !isDenial && !isApiServerCall(call)) return undefined
   const typed = <F extends CallFailure>(narrowed: F): PodCall<F> => ({ ...call, pod, failure: narrowed })
   switch (failure.type) {
     case 'connection':

@@ -12,6 +12,8 @@ import { present } from '../present.ts'
 import { editStep, titleOf } from '../wording.ts'
 import { explainListener } from './listener.ts'
 import { explainPolicy } from './policy.ts'
+import { targetPortOf } from '../../api/machinery/pod.ts'
+import { routesOf, servicesOf } from '../judges/routes.ts'
 
 type Connection = PodCall<ConnectionFailure>
 type Service = Stored<'Service'>
@@ -35,13 +37,31 @@ export function explainConnection(call: Connection): RuleResult {
     case 'policy':
       return (service && target && explainListener(call, target, service)) ?? explainPolicy(call, target, service)
     case 'no-listener':
-      return target ? explainListener(call, target, service) : noServer(call, service)
+      if (!target) return noServer(call, service)
+      return service ? explainListener(call, target, service) : refusedByPod(call, target)
     case 'no-host':
     case 'no-rule':
       return noServer(call, service)
     default:
       return causedBy(context, [snapshot.get('Node', target?.spec?.nodeName ?? '')], '') ?? blocked(call, target)
   }
+}
+
+/** A proxy dials pods directly, at the port that their Service gives it. */
+function refusedByPod(call: Connection, target: Stored<'Pod'>): RuleResult {
+  const { failure, pod, snapshot } = call
+  const services = servicesOf(routesOf(pod, snapshot), snapshot).filter((each) =>
+    snapshot.podsOf(each).includes(target),
+  )
+  for (const service of services)
+    for (const { port, targetPort = port, protocol = 'TCP' } of service.spec?.ports ?? [])
+      if (targetPortOf(target, targetPort, protocol) === failure.destination.port)
+        return explainListener(
+          { ...call, failure: { ...failure, dialed: { ...failure.dialed, port } } },
+          target,
+          service,
+        )
+  return services.length > 0 ? undefined : explainListener(call, target, undefined)
 }
 
 function noEndpoints({ context, who }: Connection, service: Service): RuleResult {
@@ -173,7 +193,7 @@ function blocked({ failure, pod, who }: Connection, target: Stored<'Pod'> | unde
   const ping = { purpose: 'Test the path', command: buildCommand('ping -c 1 -W 2', [address], {}, { node }) }
   const findings = {
     partition: ['partition', 'Partition', `The network between node ${code(node)} and ${to} is partitioned`, ping],
-    down: ['powered-off', 'Node down', `The machine of ${code(address)} is off`, ping],
+    down: ['powered-off', 'Node down', `The machine of ${to} is off`, ping],
     'no-route': [
       'no-route',
       'No route',

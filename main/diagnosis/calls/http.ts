@@ -8,6 +8,7 @@ import { explainSymptom } from '../symptoms.ts'
 import { callerSetting, podNamed, type PodCall } from './call.ts'
 import { present } from '../present.ts'
 import { editStep, logStep, nameOf } from '../wording.ts'
+import { explainProxyAnswer, isForwarded, isRerouted, routeCause } from './proxy.ts'
 
 /** A server's own failure and the errors that it causes begin within this time of each other. */
 const togetherMs = 60_000
@@ -21,32 +22,51 @@ const handshakes = {
 /** An error answer is a symptom. Its cause is the server's own failing call, if there is one. */
 export function explainHttp(call: PodCall<HttpFailure>): RuleResult {
   const { failure, pod, snapshot, context, who } = call
-  const { outcome, path, dialed } = failure
+  const { outcome, path, dialed, proxied } = failure
   const target = podNamed(snapshot, failure.target)
   if (failure.target && (!target || target.metadata.deletionTimestamp)) return undefined
   const service = snapshot.serviceAt(dialed.address, dialed.port)
   if (target && service?.spec?.selector && !snapshot.podsOf(service).includes(target)) return undefined
+  if (target && isRerouted(call, target)) return undefined
   const server = target ? nameOf(target, snapshot) : code(service?.metadata.name ?? dialed.address)
-  const common = { path: objectsOn(call, snapshot), evidence: [] }
   // A client may give up by design, as on a long poll.
-  if (outcome === 'no-answer' && call.workedAt === undefined) return undefined
+  if (outcome === 'no-answer' && call.workedAt === undefined && call.caller.type === 'pod') return undefined
   if (typeof outcome !== 'number' && outcome !== 'no-answer') {
     const cause = `${who} ${handshakes[outcome]} ${server}.`
     const next = logStep(pod, 'Read the error')
-    return explainSymptom(
-      { ...common, origin: pod, code: 'tls', reason: 'TLS failure', cause, next },
-      present(pod, target),
-      context,
+    return (
+      routeCause(call) ??
+      explainSymptom(
+        { path: objectsOn(call, snapshot), evidence: [], origin: pod, code: 'tls', reason: 'TLS failure', cause, next },
+        present(pod, target),
+        context,
+      )
     )
   }
   if (!target) return undefined
+  if (!proxied) return explainAnswer(call, target)
+  const wasSent = ['forwarded', 'timeout', 'upstream-failed'].includes(proxied.outcome)
+  const upstream = wasSent
+    ? upstreamCause(call, target, (each) => isForwarded(each, proxied, snapshot) && each.failure.type !== 'http')
+    : undefined
+  if (upstream) return upstream
+  const backend = podNamed(snapshot, proxied.backend)
+  if (proxied.backend && (!backend || backend.metadata.deletionTimestamp)) return undefined
+  if (proxied.outcome === 'forwarded') return explainAnswer(call, backend ?? target)
+  return (backend && upstreamCause(call, backend)) ?? explainProxyAnswer(call, proxied, server)
+}
+
+function explainAnswer(call: PodCall<HttpFailure>, target: Stored<'Pod'>): RuleResult {
+  const { failure, snapshot, context, who } = call
+  const { outcome, path } = failure
+  const server = nameOf(target, snapshot)
   const inherited =
     upstreamCause(call, target) ?? (condition(target, 'Ready', 'True') ? undefined : causedBy(context, [target], ''))
   if (inherited) return inherited
   if (outcome === 'no-answer' && mayWaitForAnother(call)) return undefined
   const asked = outcome === 404 && path !== '/' ? callerSetting(call, path) : undefined
   const symptom: Diagnosis = {
-    ...common,
+    path: objectsOn(call, snapshot),
     origin: target,
     code: 'error-answer',
     reason: outcome === 'no-answer' ? 'No answer' : `HTTP ${outcome}`,
@@ -93,7 +113,11 @@ function mayWaitForAnother({ snapshot, context, since, lastAt }: PodCall<HttpFai
   })
 }
 
-function upstreamCause(call: PodCall<HttpFailure>, server: Stored<'Pod'>): Diagnosis | undefined {
+function upstreamCause(
+  call: PodCall<HttpFailure>,
+  server: Stored<'Pod'>,
+  matches: (call: FailingCall) => boolean = () => true,
+): Diagnosis | undefined {
   const { outcome } = call.failure
   const isServersFault = outcome === 'no-answer' || Number(outcome) >= 500
   const isRelated = ({ caller, failure, since, lastAt }: FailingCall): boolean => {
@@ -104,7 +128,7 @@ function upstreamCause(call: PodCall<HttpFailure>, server: Stored<'Pod'>): Diagn
     // A proxy passes its backend's status on.
     return failure.type !== 'http' || failure.outcome === outcome || isServersFault
   }
-  const causes = call.context.failingCalls(server, isRelated)
+  const causes = call.context.failingCalls(server, (each) => isRelated(each) && matches(each))
   const cause = causes.find(({ checked }) => !checked) ?? causes[0]
   // An error answer shows that the failure does harm, so a denial is no longer only a warning.
   return cause && { ...cause, warning: cause.warning === true && !isServersFault && call.workedAt === undefined }

@@ -1,6 +1,6 @@
 import type { LoginFailure } from '../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../preload/contract/finding.ts'
-import { code, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { code, kubectl, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
 import { passwordsOf, settingWith } from '../pod-settings.ts'
 import { explainSymptom } from '../symptoms.ts'
@@ -37,7 +37,10 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
     cause: `${server} refuses the login of ${who}: ${what}.`,
     path: objectsOn(call, snapshot),
     evidence: [],
-    next: logStep(pod, 'Read the error'),
+    next:
+      failure.reason === 'no-password'
+        ? kubectl('describe', pod, 'Check how the client is given its password')
+        : logStep(pod, 'Read the error'),
   }
   const blame = (suspects: Suspect[], more = ''): Diagnosis => ({
     ...symptom,

@@ -13,6 +13,7 @@ import { explainEmptyValue } from './empty-value.ts'
 import { callerSetting, type PodCall } from './call.ts'
 import { present } from '../present.ts'
 import { editStep, titleOf } from '../wording.ts'
+import { resolverSetting } from '../judges/failing-setting.ts'
 
 type Lookup = PodCall<NameFailure>
 type Service = Stored<'Service'>
@@ -33,6 +34,17 @@ export function explainName(call: Lookup): RuleResult {
   if (service) return unresolvedService(call, service, domain ?? '')
   if (failure.error) return notForwarded(call, failure.error)
   const unknown = unknownName(host, own, snapshot)
+  // A name need not be a Service's if the pod or the Corefile resolves it in another way.
+  if (unknown && resolverSetting(failure.name, pod, snapshot))
+    return {
+      code: 'unknown-host',
+      reason: 'Name not found',
+      cause: `${call.who} looks up ${code(failure.name)} with custom DNS settings, but ${unknown.text}`,
+      checked: ['a name server answers'],
+      path: objectsOn(call, snapshot),
+      evidence: evidence('DNS answer', failure.status),
+      next: kubectl('get', pod, 'Compare the name with its DNS settings', { '-o': 'yaml' }),
+    }
   // The lab has no internet, and the container's log already says so.
   if (!unknown) return undefined
   const setting = callerSetting(call, failure.name)

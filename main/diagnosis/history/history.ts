@@ -193,7 +193,7 @@ function withPathSuspect(
   const { call, suspects, checked } = diagnosis
   if (!call || suspects?.length) return past
   const [first, ...others] = checked ? changesOnPath(call, revisions, known, snapshot) : []
-  if (!first) return { ...past, ...withSuspectedSetting(diagnosis, snapshot) }
+  if (!first) return { ...past, ...withSuspectedSetting(diagnosis, call, snapshot) }
   const [suspect] = withCulprit([], first.revision, '')
   const history = { ...past.history, nearby: changeOf(first.revision, undefined) }
   return { ...past, ...withSuspectedChange(diagnosis, suspect, [first, ...others]), history }

@@ -21,7 +21,7 @@ type Write = Pick<ObjectWrite, 'object' | 'time'>
 export const takesEffectMs = 90_000
 export const roundingMs = 1_000
 /** Kinds that act on pods that already run, and the time that they need for it. */
-const immediateKinds = /^(Service|NetworkPolicy|Ingress|(Cluster)?Role(Binding)?)$/
+const immediateKinds = /^(Service|NetworkPolicy|Ingress|Gateway|HTTPRoute|(Cluster)?Role(Binding)?)$/
 const immediateMs = 5_000
 
 /** A container that keeps ending is Ready between its ends, so only a much longer run shows that it once worked. */
@@ -118,8 +118,8 @@ export class KnownGood {
     const object = snapshot.find(write.object)
     const { watched } = this.#observation
     // Before its workload was created, no pod could have made the call.
-    if (object && watched && object === workloadOf(watched, snapshot) && write.time <= createdAt(object))
-      return write.time
+    const isOwn = object && watched && isKind(watched, 'Pod') && partsOf(watched, snapshot).includes(object)
+    if (isOwn && write.time <= createdAt(workloadOf(watched, snapshot))) return write.time
     const target = call && 'target' in call.failure ? podNamed(snapshot, call.failure.target) : undefined
     const pods = [
       ...present<ApiObject>(watched, target),

@@ -1,30 +1,31 @@
 /** What to suspect when no rule finds why a call fails. Nothing here is proof, so no suspect has an undo. */
 import type { FailingCall } from '../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../preload/contract/finding.ts'
-import { keyOf, referenceTo } from '../../objects/object.ts'
-import { groupBy } from '../../objects/group-by.ts'
-import { podNamed } from '../calls/call.ts'
-import { kubectl, type Diagnosis } from '../diagnosis.ts'
-import { failingSetting, pathOf, type Role, type Step } from '../judges/path.ts'
-import type { Snapshot } from '../snapshot.ts'
-import { workloadOf } from '../suspects.ts'
+import { referenceTo, sameReference } from '../../objects/object.ts'
+import { kubectl, listStep, type Diagnosis } from '../diagnosis.ts'
+import { differenceOf, sidesOf, type Sides } from '../judges/difference.ts'
+import { failingSetting } from '../judges/failing-setting.ts'
+import { pathOf, startedAt, type Role, type Step } from '../judges/path.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
 import { titleOf } from '../wording.ts'
 import { overlaps, type Edit } from './edits.ts'
 import { roundingMs, takesEffectMs, type KnownGood } from './known-good.ts'
 import { createdAt } from './observation.ts'
-import type { Revision } from './revisions.ts'
+import { without, type Revision } from './revisions.ts'
 
 export interface PathChange {
   readonly step: Step
   /** With only the edits that the call read. */
   readonly revision: Revision
-  /** Some calls work, and the caller has replicas from before the change. */
-  readonly dividesReplicas: boolean
+  /** Set if the failing pods started on this side of the change, and the working ones on the other. */
+  readonly failingStarted: 'before' | 'after' | undefined
 }
 
 /** The kubelet updates the Corefile, CoreDNS reloads it, and its cache expires. */
 const dnsSettlesMs = 2 * takesEffectMs
 const othersMax = 2
+/** Each builds the path again. */
+const undoneMax = 24
 
 const roles: Readonly<Record<Role, string>> = {
   caller: 'makes the call',
@@ -38,6 +39,18 @@ const roles: Readonly<Record<Role, string>> = {
   'server-input': 'the server reads',
 }
 
+function failingStarted({ role }: Step, { time }: Revision, sides: Sides | undefined): PathChange['failingStarted'] {
+  if (!sides || !role.startsWith(sides.end)) return undefined
+  const has = (pod: Stored<'Pod'>): boolean =>
+    ((role === sides.end ? undefined : startedAt(pod)) ?? createdAt(pod)) + roundingMs >= time
+  if (sides.failing.every(has) && !sides.working.some(has)) return 'after'
+  return sides.working.every(has) && !sides.failing.some(has) ? 'before' : undefined
+}
+
+/** A proxy reads only its controller's annotations. */
+const isNote = ({ path: [, section, key] }: Edit): boolean =>
+  section === 'annotations' && typeof key === 'string' && !/ingress|gateway/.test(key)
+
 /** What changed on the path between the calls that worked and the first that failed, the likeliest first. */
 export function changesOnPath(
   call: FailingCall,
@@ -45,43 +58,59 @@ export function changesOnPath(
   known: KnownGood,
   snapshot: Snapshot,
 ): PathChange[] {
-  const { workedAt, since, share, caller } = call
+  const { workedAt, since } = call
   if (workedAt === undefined) return []
-  const byObject = groupBy(revisions, ({ object }) => [keyOf(object)])
-  const pod = caller.type === 'pod' ? podNamed(snapshot, caller.pod) : undefined
-  const replicas = pod && share ? snapshot.podsOfWorkload(workloadOf(pod, snapshot)) : []
-  const changes = pathOf(call, snapshot).flatMap((step) =>
-    (byObject.get(keyOf(referenceTo(step.object))) ?? []).flatMap((revision): PathChange[] => {
-      const { role, fields, readAt } = step
-      const { time, verb } = revision
-      if (time > Math.min(since, (readAt ?? Infinity) + roundingMs)) return []
-      const edits = revision.edits.filter(({ path }) => fields.some((field) => overlaps(field, path)))
-      if (verb === 'created' ? time < workedAt - roundingMs : edits.length === 0) return []
-      if (role === 'dns' ? time + dnsSettlesMs <= workedAt : known.workedWith(revision, edits)) return []
-      const isOlder = replicas.some((each) => each !== pod && createdAt(each) + roundingMs < time)
-      const dividesReplicas = role === 'caller-input' && readAt !== undefined && isOlder
-      return [{ step, revision: { ...revision, edits }, dividesReplicas }]
-    }),
+  const sides = sidesOf(call, snapshot)
+  const path = pathOf(call, snapshot)
+  const earlier = revisions.filter(({ time }) => time <= since)
+  const isOf = (step: Step, { object }: Revision): boolean => sameReference(referenceTo(step.object), object)
+  const onPath = path.flatMap((step) => earlier.flatMap((revision) => (isOf(step, revision) ? { step, revision } : [])))
+  // A deletion, or a new host or selector, takes an object off the path.
+  const takenOff = earlier
+    .filter(
+      ({ verb, edits, object }) =>
+        object.kind !== 'Pod' && (verb === 'deleted' || edits.some((edit) => edit.path[0] === 'spec')),
+    )
+    .filter((revision) => !path.some((step) => isOf(step, revision)))
+    .slice(0, undoneMax)
+    .flatMap((revision) =>
+      pathOf(call, without(revision, snapshot)).flatMap((step) => (isOf(step, revision) ? { step, revision } : [])),
+    )
+  const changes = [...takenOff, ...onPath].flatMap(({ step, revision }): PathChange[] => {
+    const { role, fields, readAt = Infinity } = step
+    const { time, verb } = revision
+    const edits = revision.edits.filter((edit) => !isNote(edit) && fields.some((field) => overlaps(field, edit.path)))
+    if (verb === 'changed' && edits.length === 0) return []
+    const change = { step, revision: { ...revision, edits }, failingStarted: failingStarted(step, revision, sides) }
+    if (change.failingStarted) return [change]
+    if (time > readAt + roundingMs || (verb === 'created' && time < workedAt - roundingMs)) return []
+    // The pods that work have it too.
+    if (sides && role.startsWith(sides.end)) return []
+    return (role === 'dns' ? time + dnsSettlesMs <= workedAt : known.workedWith(revision, edits)) ? [] : [change]
+  })
+  // A new key or variable rarely breaks anything.
+  const isAddition = ({ revision: { verb, edits } }: PathChange): boolean =>
+    verb === 'changed' &&
+    edits.every(({ path, before }) => before === undefined && (path[0] === 'data' || path.includes('env')))
+  return changes.sort(
+    (a, b) => Number(!a.failingStarted) - Number(!b.failingStarted) || Number(isAddition(a)) - Number(isAddition(b)),
   )
-  // A pod rarely breaks on a new key or variable.
-  const isAddition = ({ before }: Edit): boolean => before === undefined
-  const rank = ({ dividesReplicas, revision, step }: PathChange): number =>
-    dividesReplicas ? 0 : 1 + Number(/^(caller|server)/.test(step.role) && revision.edits.every(isAddition))
-  return changes.sort((a, b) => rank(a) - rank(b))
 }
 
 /** `suspect` is the field that the first of the changes wrote. */
 export function withSuspectedChange(
   { cause, symptom = cause }: Diagnosis,
   suspect: Suspect,
-  [{ step, revision, dividesReplicas }, ...rest]: readonly [PathChange, ...PathChange[]],
+  [{ step, revision, failingStarted: started }, ...rest]: readonly [PathChange, ...PathChange[]],
 ): Partial<Diagnosis> {
+  const { kind, namespace } = revision.object
+  const isGone = revision.verb === 'deleted'
   const title = titleOf(step.object)
   const others = [...new Set(rest.map((each) => titleOf(each.step.object)))].filter((each) => each !== title)
   const sentences = [
     symptom,
-    `The cause may be ${title}, which ${roles[step.role]}: it was ${revision.verb} before the failures began.`,
-    dividesReplicas && 'The failing pod started after that, and other replicas are older.',
+    `The cause may be ${title}, which ${isGone ? "was on the call's path" : roles[step.role]}: it was ${revision.verb} before the failures began.`,
+    started && `Only the pods that started ${started} that fail.`,
     others.length > 0 && `${others.slice(0, othersMax).join(' and ')} also changed on the call's path.`,
   ]
   return {
@@ -89,12 +118,23 @@ export function withSuspectedChange(
     symptom,
     suspects: [suspect],
     isSuspected: true,
-    next: kubectl('describe', step.object, 'Check whether the change was intended'),
+    next: isGone
+      ? listStep(kind.toLowerCase(), namespace, 'Check whether the deletion was intended')
+      : kubectl('describe', step.object, 'Check whether the change was intended'),
   }
 }
 
-/** For a call that no change explains. A setting that has worked is no suspect. */
-export function withSuspectedSetting({ call, suspects, checked }: Diagnosis, snapshot: Snapshot): Partial<Diagnosis> {
-  const setting = call && call.workedAt === undefined && !suspects?.length && failingSetting(call, snapshot)
+/** For a call that no change explains. A setting that has worked is no suspect, unless the answer itself points to it. */
+export function withSuspectedSetting(diagnosis: Diagnosis, call: FailingCall, snapshot: Snapshot): Partial<Diagnosis> {
+  const { cause, symptom = cause, checked } = diagnosis
+  const sides = checked && sidesOf(call, snapshot)
+  if (sides) {
+    const { suspect, text } = differenceOf(sides, snapshot)
+    return { cause: `${symptom} ${text}`, symptom, suspects: [suspect], isSuspected: true }
+  }
+  const { failure, workedAt } = call
+  const isKnown =
+    failure.type === 'login' ? failure.reason === 'no-password' : 'proxied' in failure && !!failure.proxied?.route
+  const setting = (workedAt === undefined || isKnown) && failingSetting(call, snapshot)
   return setting ? { suspects: [setting], isSuspected: true, checked: checked ?? ['no such call has worked'] } : {}
 }

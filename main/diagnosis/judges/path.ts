@@ -1,17 +1,16 @@
 /** Which objects did a failing call read, and which of their fields? */
 import type { FailingCall, HttpFailure } from '../../../preload/contract/evidence.ts'
-import type { Suspect } from '../../../preload/contract/finding.ts'
 import { fieldAt, leavesOf, parsePath, type FieldPath } from '../../objects/field-path.ts'
 import { gatewayGroup, type ApiObject } from '../../objects/object.ts'
 import { templatePathOf } from '../../objects/relations/pod-template.ts'
-import { backendsOf } from '../../objects/relations/routes.ts'
-import { podNamed } from '../calls/call.ts'
-import { containersOf, partsOf, passwordsOf, settingWith } from '../pod-settings.ts'
+import { callingPod, podNamed } from '../calls/call.ts'
+import { containersOf, partsOf } from '../pod-settings.ts'
 import { present } from '../present.ts'
 import { inputsOf, mountedFiles } from '../rules/container-inputs.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
-import { podField, workloadOf } from '../suspects.ts'
+import { workloadOf } from '../suspects.ts'
 import { lookUpName } from './name.ts'
+import { routeNamed, routesFor, routesOf, servicesOf } from './routes.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -27,8 +26,8 @@ export interface Step {
   readonly readAt?: number | undefined
 }
 
-const dnsFields = ['dnsPolicy', 'dnsConfig', 'hostNetwork', 'hostAliases']
-const programFields = ['containers', 'initContainers', 'volumes', 'securityContext']
+export const dnsFields = ['dnsPolicy', 'dnsConfig', 'hostNetwork', 'hostAliases']
+export const programFields = ['containers', 'initContainers', 'volumes', 'securityContext']
 
 const stepsOf = (role: Role, objects: readonly (ApiObject | undefined)[], ...fields: string[]): Step[] =>
   present(...objects).map((object) => ({ object, role, fields: fields.map((field) => parsePath(field)) }))
@@ -40,12 +39,16 @@ function templateStep(role: Role, pod: Pod, fields: readonly string[], snapshot:
   return { object, role, fields: fields.map((field) => [...prefix, 'spec', field]), readAt }
 }
 
+/** When its last container started. Undefined unless all of them run. */
+export function startedAt({ status }: Pod): number | undefined {
+  const starts = (status?.containerStatuses ?? []).map(({ state }) => Date.parse(state?.running?.startedAt ?? ''))
+  return starts.length > 0 && starts.every(Number.isFinite) ? Math.max(...starts) : undefined
+}
+
 function podSteps(role: 'caller' | 'server', pod: Pod | undefined, snapshot: Snapshot): Step[] {
   if (!pod) return []
   const subjects = containersOf(pod).map(({ container: spec, path }) => ({ object: pod, snapshot, spec, path }))
   const [inputs, files] = [subjects.flatMap(inputsOf), subjects.flatMap(mountedFiles)]
-  const starts = (pod.status?.containerStatuses ?? []).map(({ state }) => Date.parse(state?.running?.startedAt ?? ''))
-  const startedAt = starts.length > 0 && starts.every(Number.isFinite) ? Math.max(...starts) : undefined
   const [, ...parts] = partsOf(pod, snapshot)
   const read = parts.map((object): Step => {
     // A mounted file follows its source, and a variable does not.
@@ -53,16 +56,22 @@ function podSteps(role: 'caller' | 'server', pod: Pod | undefined, snapshot: Sna
     const fields = inputs
       .filter(({ source }) => source === object)
       .map(({ suspect }) => parsePath(suspect().field ?? ''))
-    return { object, role: `${role}-input`, fields, readAt: startedAt }
+    return { object, role: `${role}-input`, fields, readAt: startedAt(pod) }
   })
   return [...read, templateStep(role, pod, [...programFields, ...dnsFields], snapshot)]
 }
 
-function lookupSteps(caller: Pod, snapshot: Snapshot): Step[] {
-  const corefile = snapshot.get('ConfigMap', 'coredns', 'kube-system')
+function lookupSteps(caller: Pod | undefined, snapshot: Snapshot): Step[] {
+  const service = snapshot.get('Service', 'kube-dns', 'kube-system')
+  const [server] = service ? snapshot.podsOf(service) : []
+  const parts = new Set([
+    snapshot.get('ConfigMap', 'coredns', 'kube-system'),
+    ...(server ? partsOf(server, snapshot) : []),
+  ])
   return [
-    templateStep('caller', caller, dnsFields, snapshot),
-    ...stepsOf('dns', [corefile, snapshot.get('Service', 'kube-dns', 'kube-system')], 'data', 'spec'),
+    ...present(caller && templateStep('caller', caller, dnsFields, snapshot)),
+    ...stepsOf('dns', [...parts], 'data', 'spec.template.spec'),
+    ...stepsOf('dns', [service], 'spec'),
   ]
 }
 
@@ -76,45 +85,67 @@ function namedIn(object: ApiObject, list: string, group: string, kind: string, s
   })
 }
 
-/** The routes of the proxy that was called. A call's host is not recorded, so the caller's settings narrow them. */
-function routesBehind(proxy: ApiObject, caller: Pod, snapshot: Snapshot): ApiObject[] {
-  const routes = snapshot.sources.routes().flatMap(({ source, example }) => {
-    if (!example.entry?.startsWith(`${proxy.metadata.namespace}/${proxy.metadata.name}:`)) return []
-    const { kind, namespace = '', name } = source
-    return (
-      snapshot.find({ group: kind === 'Ingress' ? 'networking.k8s.io' : gatewayGroup, kind, namespace, name }) ?? []
-    )
-  })
-  const hostsOf = (route: ApiObject): string[] => backendsOf(route).flatMap(({ hosts }) => hosts)
-  const asked = routes.filter((route) => settingWith(caller, hostsOf(route), snapshot))
-  return asked.length > 0 ? asked : routes
+/** The route that took a request, or else those that were meant to. Empty unless it went to a proxy. */
+export function routesOn({ proxied, host = '', target }: HttpFailure, snapshot: Snapshot): ApiObject[] {
+  if (proxied?.route && proxied.outcome !== 'no-route') return present(routeNamed(proxied.route, snapshot))
+  const server = podNamed(snapshot, target)
+  return proxied || (server && routesOf(server, snapshot).length > 0) ? routesFor(host, snapshot) : []
 }
 
-function proxySteps({ outcome }: HttpFailure, routes: readonly ApiObject[], snapshot: Snapshot): Step[] {
+/** A proxy reads these through the API, because an annotation or a flag names them. */
+function namedByText(texts: readonly string[], home: string | undefined, snapshot: Snapshot): ApiObject[] {
+  return texts.flatMap((text) => {
+    const [name = '', given] = text
+      .replace(/^--[\w-]+=/, '')
+      .split('/')
+      .reverse()
+    const namespace = given === undefined || given.startsWith('$') ? home : given
+    return present<ApiObject>(snapshot.get('Secret', name, namespace), snapshot.get('ConfigMap', name, namespace))
+  })
+}
+
+function proxySteps(failure: HttpFailure, snapshot: Snapshot): Step[] {
+  const { outcome, proxied, host = '' } = failure
+  const taken = routesOn(failure, snapshot)
+  if (taken.length === 0) return []
+  // Another route for the host may have lost the request to this one.
+  const routes = [...new Set([...taken, ...routesFor(host, snapshot)])]
   const gateways = routes.flatMap((route) => namedIn(route, 'parentRefs', gatewayGroup, 'Gateway', snapshot))
-  const routing = stepsOf('route', [...routes, ...gateways], 'spec', 'metadata.annotations')
+  const proxy = podNamed(snapshot, failure.target)
+  const settings = [
+    ...taken.flatMap(({ metadata }) =>
+      namedByText(Object.values(metadata.annotations ?? {}), metadata.namespace, snapshot),
+    ),
+    ...namedByText(proxy?.spec?.containers.flatMap(({ args = [] }) => args) ?? [], proxy?.metadata.namespace, snapshot),
+  ]
+  const routing = [
+    ...stepsOf('route', [...routes, ...gateways], 'spec', 'metadata.annotations'),
+    ...stepsOf('route', settings, 'data'),
+  ]
   if (typeof outcome !== 'number' && outcome !== 'no-answer') {
-    const secrets = routing.flatMap(({ object }) =>
+    const secrets = [...routes, ...gateways].flatMap((object) =>
       ['tls', 'certificateRefs'].flatMap((list) => namedIn(object, list, '', 'Secret', snapshot)),
     )
     return [...stepsOf('certificate', secrets, 'data'), ...routing]
   }
-  const services = routes
-    .flatMap((route) => backendsOf(route))
-    .flatMap(({ service = '', namespace }) => snapshot.get('Service', service, namespace) ?? [])
+  const services = servicesOf(taken, snapshot).filter(
+    ({ metadata }) => !proxied || metadata.name === proxied.service?.name,
+  )
+  const backends = proxied ? [podNamed(snapshot, proxied.backend)] : services.map((each) => snapshot.podsOf(each)[0])
   return [
     ...routing,
     ...stepsOf('service', services, 'spec'),
-    ...[...new Set(services)].flatMap((service) => podSteps('server', snapshot.podsOf(service)[0], snapshot)),
+    ...backends.flatMap((backend) => podSteps('server', backend, snapshot)),
   ]
 }
 
-/** The steps nearest to the failure come first. Empty unless a pod made a network call. */
+/** The steps nearest to the failure come first. Empty unless a pod or live traffic made a network call. */
 export function pathOf({ caller, failure }: FailingCall, snapshot: Snapshot): Step[] {
-  const pod = caller.type === 'pod' ? podNamed(snapshot, caller.pod) : undefined
-  if (!pod || failure.type === 'api' || failure.type === 'webhook' || failure.type === 'eviction') return []
+  const client = callingPod(caller, snapshot)
+  if (!client || failure.type === 'api' || failure.type === 'webhook' || failure.type === 'eviction') return []
+  const pod = caller.type === 'pod' ? client : undefined
   if (failure.type === 'name') {
-    const { service } = lookUpName(failure.name, pod.metadata.namespace ?? '', snapshot)
+    const { service } = lookUpName(failure.name, client.metadata.namespace ?? '', snapshot)
     return [...lookupSteps(pod, snapshot), ...stepsOf('service', [service], 'spec')]
   }
   const target = podNamed(snapshot, failure.target)
@@ -128,29 +159,17 @@ export function pathOf({ caller, failure }: FailingCall, snapshot: Snapshot): St
   }
   const service = snapshot.serviceAt(failure.dialed.address, failure.dialed.port)
   const served = [...stepsOf('service', [service], 'spec'), ...far]
-  if (failure.type === 'http')
-    return [...proxySteps(failure, service ? routesBehind(service, pod, snapshot) : [], snapshot), ...served, ...near]
+  if (failure.type === 'http') return [...proxySteps(failure, snapshot), ...served, ...near]
   const { obstacle, dialed } = failure
   const policies =
     obstacle.type === 'policy'
       ? obstacle.policies.map((name) => snapshot.get('NetworkPolicy', name, obstacle.pod.split('/')[0]))
       : []
-  return [...stepsOf('policy', policies, 'spec'), ...(dialed.port === 53 ? lookupSteps(pod, snapshot) : served)]
+  // An address that nothing has may have come from a lookup.
+  const isOfLookup = dialed.port === 53 || served.length === 0
+  return [...stepsOf('policy', policies, 'spec'), ...(isOfLookup ? lookupSteps(pod, snapshot) : served)]
 }
 
 export const objectsOn = (call: FailingCall, snapshot: Snapshot): ApiObject[] => [
   ...new Set(pathOf(call, snapshot).map(({ object }) => object)),
 ]
-
-/** The caller's setting that holds the very value with which the call fails. */
-export function failingSetting({ caller, failure }: FailingCall, snapshot: Snapshot): Suspect | undefined {
-  const pod = caller.type === 'pod' && !caller.isSession ? podNamed(snapshot, caller.pod) : undefined
-  if (!pod) return undefined
-  if (failure.type === 'login' && failure.reason === 'wrong-password') {
-    const [only, another] = passwordsOf(pod, snapshot)
-    return another ? undefined : (only?.stored ?? only?.variable)
-  }
-  if (failure.type !== 'connection' || snapshot.serviceAt(failure.dialed.address)) return undefined
-  const index = pod.spec?.dnsConfig?.nameservers?.indexOf(failure.dialed.address) ?? -1
-  return index < 0 ? undefined : podField(pod, ['spec', 'dnsConfig', 'nameservers', index], snapshot)
-}

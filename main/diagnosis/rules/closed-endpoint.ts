@@ -1,4 +1,4 @@
-/** A Service's ready pod that refuses connections, where no pod's call shows it. */
+/** A Service's ready pod that refuses connections, where no call shows it. */
 import type { ClosedEndpoint } from '../../../preload/contract/evidence.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { referenceTo } from '../../objects/object.ts'
@@ -42,7 +42,7 @@ export function diagnoseClosedEndpoint(service: Stored<'Service'>, context: Cont
 }
 
 function explain(closed: ClosedEndpoint, service: Stored<'Service'>, { snapshot, diagnose }: Context): RuleResult {
-  const { address, port, listening, since, openIn = '', hasRefusedTraffic } = closed
+  const { address, port, listening, since, openIn = '' } = closed
   const { namespace } = closed.pod
   const isReal = (name: string): boolean =>
     !snapshot.sources.lab()?.placeholders.some((each) => each.namespace === namespace && each.pod === name)
@@ -51,20 +51,20 @@ function explain(closed: ClosedEndpoint, service: Stored<'Service'>, { snapshot,
   const workload = workloadOf(pod, snapshot)
   // A port that no pod serves may be unused, and the clients of a headless Service choose their pod.
   const isOdd = open && workloadOf(open, snapshot) !== workload && service.spec?.clusterIP !== 'None' && isReal(openIn)
-  if (!(isOdd || hasRefusedTraffic) || !isReal(pod.metadata.name) || snapshot.now() - since < startsMs) return undefined
+  if (!isOdd || !isReal(pod.metadata.name) || snapshot.now() - since < startsMs) return undefined
   const isTarget = service.spec?.ports?.some(({ targetPort }) => typeof targetPort === 'string' || targetPort === port)
   const gap = listenerGap(listening, { protocol: 'tcp', address, port })
   if (!gap || !isTarget || !snapshot.podsOf(service).includes(pod) || diagnose(pod)) return undefined
   const where = listenerText(gap, nameOf(pod, snapshot), port, code)
   const common = {
-    warning: !hasRefusedTraffic,
-    checked: [open ? `pod ${code(openIn)} listens on port ${code(port)}` : 'the pod is ready'],
+    warning: true,
+    checked: [`pod ${code(openIn)} listens on port ${code(port)}`],
     evidence: evidence(
       `Open ports of ${pod.metadata.name}`,
       listening.map((each) => `${each.address}:${each.port}`).join(', ') || 'none',
     ),
   }
-  if (isOdd && imageOf(open) !== imageOf(pod))
+  if (imageOf(open) !== imageOf(pod))
     return { ...sharedLabel(service, pod, open, `Some connections go to ${where}.`, snapshot), ...common }
   return {
     ...common,

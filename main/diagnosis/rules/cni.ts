@@ -1,6 +1,6 @@
 /** Follows a missing or unreachable pod network to the node's CNI file, or to the add-on that provides it. */
 import type { FailingCall } from '../../../preload/contract/evidence.ts'
-import { podNamed } from '../calls/call.ts'
+import { callingPod, podNamed } from '../calls/call.ts'
 import type { Context, Diagnosis } from '../diagnosis.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { partsOf, settingWith } from '../pod-settings.ts'
@@ -42,9 +42,8 @@ export function podNetworkCause(victim: ApiObject, node: string, context: Contex
 export function withRouteCause(call: FailingCall, own: Diagnosis | undefined, context: Context): Diagnosis | undefined {
   const { caller, failure } = call
   if (own?.suspects?.length || failure.type !== 'connection' || failure.obstacle.type !== 'no-route') return own
-  const [target, source] = [failure.target, caller.type === 'pod' ? caller.pod : undefined].map((name) =>
-    podNamed(context.snapshot, name),
-  )
+  const target = podNamed(context.snapshot, failure.target)
+  const source = callingPod(caller, context.snapshot)
   // The calls of the cluster's own pods have no finding, and yet share this cause.
   if (!source || source.metadata.deletionTimestamp) return own
   const [cause] = [target, source].flatMap((pod) => {

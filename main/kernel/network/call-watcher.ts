@@ -42,8 +42,12 @@ export interface ProxiedRequest {
   /** The address that the connection came from, and the pod that sent the request, if it said so. */
   readonly peer: string
   readonly sender: ObjectName | undefined
-  /** The Ingress or Gateway. */
-  readonly entry: ObjectName & { readonly kind: string }
+  readonly host: string | undefined
+  readonly path: string
+  /** The Ingress or Gateway, and the Ingress or route. Either is absent if none matched. */
+  readonly entry: (ObjectName & { readonly kind: string }) | undefined
+  readonly route: (ObjectName & { readonly kind: string }) | undefined
+  readonly outcome: string
   /** Absent if the proxy answered before it chose a backend. */
   readonly service: (ObjectName & { readonly port: number | string }) | undefined
   /** The last one that it tried. */
@@ -51,6 +55,11 @@ export interface ProxiedRequest {
   readonly status: number
   /** Why the proxy answered by itself. */
   readonly reason: string | undefined
+}
+
+export interface SentRequest {
+  readonly path: string
+  readonly headers?: Readonly<Record<string, string | undefined>>
 }
 
 /** Learns how calls end, from the code that decided it. It must only read. */
@@ -67,13 +76,14 @@ export interface CallWatcher {
   /** A request to the real internet, which dials nothing. `status` is absent if the lab did not let it out. */
   fetched(source: CallSource, host: string, to: Endpoint, status: number | undefined): void
   proxied(proxy: NetworkStack, request: ProxiedRequest): void
-  /** `destination` is absent if no connection was established. */
+  /** `destination` is absent if no connection was established, and `serverName` without TLS. */
   answered(
     source: CallSource,
     to: Endpoint,
     destination: Endpoint | undefined,
-    path: string,
+    request: SentRequest,
     outcome: number | Error,
+    serverName: string | undefined,
   ): void
   /** `connection` is the server's end. `name` is the user, or the database if that is unknown. */
   loggedIn(server: NetworkStack, connection: Pick<Connection, 'remote'>, outcome: LoginOutcome, name?: string): void

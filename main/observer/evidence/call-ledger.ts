@@ -1,6 +1,7 @@
 import type { Caller, CallFailure, FailingCall, SeenCall, SeenRoute } from '../../../preload/contract/evidence.ts'
 import { CallTally } from './call-tally.ts'
 import { FailureShare } from './failure-share.ts'
+import { CallEnds, type CallPods } from './call-ends.ts'
 
 // These limits are stated in docs/limits.md.
 const callsMax = 200
@@ -22,11 +23,13 @@ export interface Attempt {
   readonly owner: string
   readonly target: string
   readonly variant: string
+  readonly pods?: CallPods
 }
 
 interface Entry extends Attempt {
   call: FailingCall
   share: FailureShare
+  ends: CallEnds
   /** A success has ended it. It is kept unlisted until it has recovered, since it may fail again. */
   isPaused: boolean
 }
@@ -108,7 +111,7 @@ export class CallLedger {
   }
 
   /** `ends` says whether this success counts for a failure's caller: one replica may work while another does not. */
-  succeeded({ owner, target, variant }: Attempt, ends: (failed: Caller) => boolean): void {
+  succeeded({ owner, target, variant, pods }: Attempt, ends: (failed: Caller) => boolean): void {
     const { failing, successes } = this.#accountOf(owner)
     if (successes.size === successesPerCallerMax && !successes.has(target)) deleteFirst(successes)
     const now = this.#now()
@@ -117,6 +120,7 @@ export class CallLedger {
       if (entry.target !== target) continue
       const { call, share } = entry
       const isOwn = (entry.variant === variant || entry.variant === '') && ends(call.caller)
+      entry.ends.count(pods, false)
       share.succeeded(now, isOwn)
       if (!isOwn) continue
       if (share.hasRecovered(now) || isFinal(call.failure)) this.#drop(entry)
@@ -131,14 +135,14 @@ export class CallLedger {
     const { owner, target, variant } = attempt
     const account = this.#accountOf(owner)
     const now = this.#now()
-    // Counted apart, so that one container never speaks for another, nor a user's experiment for the application.
-    const source = caller.type === 'pod' ? `${caller.container ?? ''} ${caller.isSession}` : ''
-    const id = `${owner} ${target} ${variant} ${source}`
+    const id = `${owner} ${target} ${variant} ${sourceOf(caller)}`
     const known = account.failing.find(({ call }) => call.id === id)
     const recent = known && now - known.call.lastAt <= silenceMaxMs ? known : undefined
     const workedAt = account.successes.get(target)
     const share = recent?.share ?? new FailureShare(now, workedAt)
     share.failed(now)
+    const ends = recent?.ends ?? new CallEnds()
+    ends.count(attempt.pods, true)
     const mix = share.view()
     const before = recent && (!recent.isPaused || mix?.isIntermittent) ? recent.call : undefined
     const start = mix?.isIntermittent ? share : (before ?? { since: now, workedAt })
@@ -157,10 +161,10 @@ export class CallLedger {
       expiresAt: now + Math.min(Math.max(silenceMs, silenceMinMs), silenceMaxMs),
       workedAt: start.workedAt,
       // The successes before a pause say nothing about the failures after it.
-      ...(mix && (mix.isIntermittent || share.since === start.since) && { share: mix }),
+      ...(mix && (mix.isIntermittent || share.since === start.since) && { share: mix, split: ends.split() }),
     }
-    const entry = known ?? { ...attempt, call, share, isPaused: false }
-    Object.assign(entry, { call, share, isPaused: false })
+    const entry = known ?? { ...attempt, call, share, ends, isPaused: false }
+    Object.assign(entry, { call, share, ends, isPaused: false })
     if (!known) {
       this.#makeRoom(account.failing, callsPerCallerMax)
       if (this.#entries.size >= callsMax) this.#makeRoom([...this.#entries], callsMax)
@@ -223,6 +227,12 @@ export class CallLedger {
     }
     if (found && this.#accounts.delete(found[0])) this.#routeCount -= found[1].routes.size
   }
+}
+
+/** Counted apart, so that one container never speaks for another, nor a user's experiment for the application. */
+function sourceOf(caller: Caller): string {
+  if (caller.type === 'traffic') return caller.cause
+  return caller.type === 'pod' ? `${caller.container ?? ''} ${caller.isSession}` : ''
 }
 
 function deleteFirst(map: Map<string, unknown>): void {

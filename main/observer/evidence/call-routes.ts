@@ -165,7 +165,7 @@ export class CallRoutes {
   /** Counts two calls: the client's to the entry, and the entry's to the backend. An error is on the one where it arose. */
   proxied(stack: NetworkStack, request: ProxiedRequest): void {
     const proxy = this.#pods.ofStack(stack)
-    if (!proxy) return
+    if (!proxy || !request.entry) return
     const { service, endpoint, status, reason = '' } = request
     const { kind, namespace, name } = request.entry
     const entry = { type: 'entry', entry: { kind, namespace, name }, proxy } as const

@@ -37,17 +37,6 @@ export class ClosedEndpoints {
     for (const uid of this.#slicesOf.get(stack) ?? []) this.#update(uid)
   }
 
-  refusedTraffic(stack: NetworkStack, port: number): void {
-    for (const uid of this.#slicesOf.get(stack) ?? []) {
-      const closed = this.#closed.get(uid) ?? []
-      const index = closed.findIndex((each) => each.port === port && stack.addresses.includes(each.address))
-      const found = closed[index]
-      if (!found || found.hasRefusedTraffic) continue
-      closed[index] = { ...found, hasRefusedTraffic: true }
-      this.#changed()
-    }
-  }
-
   #update(uid: string): void {
     const [slice, before = []] = [this.#slices.get(uid), this.#closed.get(uid)]
     const closed = slice ? this.#closedIn(slice, before) : []
@@ -69,10 +58,10 @@ export class ClosedEndpoints {
       const closed = new Set(ready.filter(({ stack, address }) => !stack.listenerOn({ address, port }, 'tcp')))
       const openIn = ready.find((each) => !closed.has(each))?.name
       return [...closed].map(({ stack, address, name }): ClosedEndpoint => {
-        const { since = this.#network.kernel.now(), hasRefusedTraffic = false } =
+        const { since = this.#network.kernel.now() } =
           before.find((each) => each.address === address && each.port === port) ?? {}
         const listening = stack.listening().slice(0, socketsMax)
-        return { service, pod: { namespace, name }, address, port, listening, since, openIn, hasRefusedTraffic }
+        return { service, pod: { namespace, name }, address, port, listening, since, openIn }
       })
     })
   }

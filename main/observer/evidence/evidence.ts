@@ -82,6 +82,11 @@ export class Evidence {
     }
   }
 
+  /** Live traffic enters its own requests, since its clients have no Pod objects. */
+  get ledger(): Pick<CallLedger, 'succeeded' | 'failed'> {
+    return this.#calls
+  }
+
   failing(): Pick<LabEvidence, 'calls' | 'failures'> {
     return { calls: this.#calls.list(), failures: this.#failures.list() }
   }

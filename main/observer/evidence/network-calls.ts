@@ -5,6 +5,8 @@ import type {
   HttpFailure,
   LoginFailure,
   NameFailure,
+  PodName,
+  Proxied,
 } from '../../../preload/contract/evidence.ts'
 import type {
   CallSource,
@@ -12,6 +14,7 @@ import type {
   LoginOutcome,
   NameOutcome,
   ProxiedRequest,
+  SentRequest,
 } from '../../kernel/network/call-watcher.ts'
 import type { Connection, Endpoint } from '../../kernel/network/connection.ts'
 import type { Flow } from '../../kernel/network/flow.ts'
@@ -26,6 +29,10 @@ import { stackAt, type PodIdentities, type PodIdentity } from './pod-identities.
 
 const textMax = 253
 const socketsMax = 16
+const proxiedMax = 64
+
+const hostIn = (header = ''): string => shortText(header, textMax).replace(/:\d+$/, '').toLowerCase()
+const pathIn = (url: string): string => copyText(url.slice(0, textMax).split('?', 1)[0] ?? '')
 
 /** Enters connections, lookups, HTTP requests and logins in the ledger. Only those of pods can be problems. */
 export class NetworkCalls implements CallWatcher {
@@ -33,6 +40,8 @@ export class NetworkCalls implements CallWatcher {
   readonly #pods: PodIdentities
   readonly #routes: CallRoutes | undefined
   readonly #endpoints: ClosedEndpoints
+  /** The proxies' last error answers, which their clients get a moment later. */
+  readonly #proxied = new Map<string, Proxied>()
 
   constructor(ledger: CallLedger, pods: PodIdentities, routes: CallRoutes | undefined, endpoints: ClosedEndpoints) {
     this.#ledger = ledger
@@ -43,10 +52,6 @@ export class NetworkCalls implements CallWatcher {
 
   dialed(source: CallSource, to: Endpoint, flow: Flow, obstacle: Obstacle | undefined): void {
     const caller = this.#pods.ofSource(source) ?? this.#apiServerOf(source, to, flow)
-    // Only live traffic has a pod's network without a pod.
-    const refusing =
-      !caller && source.stack.parent && obstacle?.type === 'no-listener' && stackAt(source.stack, flow.destination)
-    if (refusing) this.#endpoints.refusedTraffic(refusing, flow.destination.port)
     if (!caller && (!this.#routes || to.port === 53)) return this.#routes?.ignoreDial()
     const { protocol, destination } = flow
     const stack = stackAt(source.stack, destination)
@@ -62,7 +67,8 @@ export class NetworkCalls implements CallWatcher {
     }
     // One of a Service's endpoints may be an address that nothing has, while the others work.
     const backend = server?.workload ?? (stack || destination.address === to.address ? '' : destination.address)
-    const call = caller && this.#enter(source, caller, `${protocol} ${to.address} ${to.port}`, backend, failure)
+    const call =
+      caller && this.#enter(source, caller, `${protocol} ${to.address} ${to.port}`, backend, failure, server?.pod)
     this.#routes?.dialed({ source, caller, to, stack, server }, flow, failure, call)
   }
 
@@ -95,14 +101,27 @@ export class NetworkCalls implements CallWatcher {
 
   proxied(proxy: NetworkStack, request: ProxiedRequest): void {
     this.#routes?.proxied(proxy, request)
+    const { status, host, path, outcome, reason, route, service, endpoint } = request
+    if (status < 400) return
+    const key = `${proxy.name} ${status} ${hostIn(host)} ${pathIn(path)}`
+    this.#proxied.delete(key)
+    this.#proxied.set(key, {
+      outcome,
+      reason: reason && shortText(reason, textMax),
+      route: route && { kind: route.kind, namespace: route.namespace, name: route.name },
+      service: service && { namespace: service.namespace, name: service.name },
+      backend: this.#pods.ofStack(endpoint && stackAt(proxy, endpoint))?.pod,
+    })
+    if (this.#proxied.size > proxiedMax) this.#proxied.delete(this.#proxied.keys().next().value!)
   }
 
   answered(
     source: CallSource,
     to: Endpoint,
     destination: Endpoint | undefined,
-    url: string,
+    request: SentRequest,
     result: number | Error,
+    serverName: string | undefined,
   ): void {
     const caller = this.#pods.ofSource(source)
     if (!destination || !(caller ?? this.#routes)) return
@@ -114,12 +133,20 @@ export class NetworkCalls implements CallWatcher {
     const ends = { source, caller, to, stack, server }
     if (!server && outcome === 'no-answer') return
     const hasFailed = typeof outcome !== 'number' || outcome >= 400
-    const path = caller || hasFailed ? copyText(url.slice(0, textMax).split('?', 1)[0] ?? '') : ''
+    if (!caller && !hasFailed) return this.#routes?.answered(ends, undefined, undefined)
+    const path = pathIn(request.path)
+    const host = hostIn(request.headers?.host ?? serverName)
+    const proxied = hasFailed ? this.#proxied.get(`${stack?.name} ${outcome} ${host} ${path}`) : undefined
     const failure: HttpFailure | undefined = hasFailed
-      ? { type: 'http', protocol: 'tcp', dialed: to, destination, target: server?.pod, path, outcome }
+      ? { type: 'http', protocol: 'tcp', dialed: to, destination, target: server?.pod, host, path, outcome, proxied }
       : undefined
-    const call =
-      caller && this.#enter(source, caller, `http ${to.address} ${to.port} ${path}`, server?.workload ?? '', failure)
+    const enter = (target: string, failed: HttpFailure | undefined): FailingCall | undefined =>
+      caller && this.#enter(source, caller, target, server?.workload ?? '', failed, server?.pod)
+    // A handshake precedes the path, so an answer for any path shows that it works.
+    const handshake = serverName !== undefined && `tls ${to.address} ${to.port} ${hostIn(serverName)}`
+    if (handshake && typeof outcome === 'number') enter(handshake, undefined)
+    const isRejected = outcome === 'untrusted' || outcome === 'tls-refused'
+    const call = enter(handshake && isRejected ? handshake : `http ${to.address} ${to.port} ${path} ${host}`, failure)
     this.#routes?.answered(ends, outcome === 'no-answer' ? { type: outcome } : failure, call)
   }
 
@@ -131,7 +158,7 @@ export class NetworkCalls implements CallWatcher {
       outcome === 'accepted'
         ? undefined
         : { type: 'login', target: server.pod, reason: outcome, name: name && shortText(name, textMax) }
-    const call = this.#enter({ stack: client }, caller, `login ${server.workload}`, '', failure)
+    const call = this.#enter({ stack: client }, caller, `login ${server.workload}`, '', failure, server.pod)
     if (client !== stack) this.#routes?.loggedIn(caller, server, failure, call)
   }
 
@@ -147,8 +174,9 @@ export class NetworkCalls implements CallWatcher {
     target: string,
     variant: string,
     failure: CallFailure | undefined,
+    server?: PodName,
   ): FailingCall | undefined {
-    const attempt = { owner: workload, target, variant }
+    const attempt = { owner: workload, target, variant, pods: { caller: pod, server } }
     if (!failure) return void this.#ledger.succeeded(attempt, (failed) => this.#pods.supersedes(pod, failed))
     const isSession = origin?.fromExecSession ?? false
     return this.#ledger.failed(

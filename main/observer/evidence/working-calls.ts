@@ -29,6 +29,7 @@ export function workingCalls(ledger: CallLedger, objects: ObjectCache, now: numb
     const [type, first = '', second = '', path] = target.split(' ')
     if (type === 'login') return [`${first} *`]
     if (type === 'api') return second ? ['api *', `api ${first}:${second.split('/')[1]}`] : []
+    if (type === 'tls') return (servers.get(first) ?? []).map((server) => `${server} *`)
     if ((type !== 'tcp' && type !== 'http') || second === '53') return []
     return (servers.get(first) ?? []).flatMap((server) => [`${server} *`, ...(path ? [`${server} ${path}`] : [])])
   }
@@ -39,8 +40,13 @@ export function workingCalls(ledger: CallLedger, objects: ObjectCache, now: numb
     const last = new Map<string, number>()
     for (const [target, at] of successes)
       for (const key of at >= since ? keysOf(target) : []) last.set(key, Math.max(at, last.get(key) ?? at))
+    // A failing handshake ends the requests for every path.
+    const endedBy = (target: string): string[] =>
+      target.startsWith('tls ')
+        ? keysOf(target).flatMap((all) => [...last.keys()].filter((key) => key.startsWith(all.slice(0, -1))))
+        : keysOf(target)
     for (const { target, call } of failures)
-      for (const key of isByRunningContainer(call, own) ? keysOf(target) : [])
+      for (const key of isByRunningContainer(call, own) ? endedBy(target) : [])
         if (now <= call.expiresAt || call.lastAt >= (last.get(key) ?? 0)) last.delete(key)
     return [...last].map(([key, at]) => {
       const [to = '', request = ''] = key.split(' ')

@@ -7,6 +7,9 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
 import { clockText } from '../../../main/wording/time.ts'
 import PodLink from './PodLink.vue'
+import { problemOfTraffic } from '../../../main/diagnosis/traffic-problems.ts'
+import CauseText from '../../objects/diagnosis/CauseText.vue'
+import { countedProblems } from '../../objects/diagnosis/counted-problems.ts'
 
 /** Set `links` to false for results from a lab that the window is not showing. */
 const props = withDefaults(defineProps<{ failures: readonly TrafficFailure[]; links?: boolean }>(), { links: true })
@@ -16,12 +19,19 @@ const limit = ref(pageSize)
 const opened = ref<string>()
 
 const rows = computed(() =>
-  props.failures.slice(0, limit.value).map((failure, index, all) => ({
-    failure,
-    // Odd-indexed parts are words that could be object names.
-    parts: failure.text.split(/([a-z0-9](?:[a-z0-9.-]*[a-z0-9])?)/),
-    firstWithFix: all.findIndex(({ fix }) => fix === failure.fix) === index,
-  })),
+  props.failures
+    .slice(0, limit.value)
+    .map((failure) => {
+      const problem = props.links ? problemOfTraffic(failure, countedProblems.value) : undefined
+      return { failure, problem, advice: problem?.id ?? failure.fix }
+    })
+    .map(({ failure, problem, advice }, index, all) => ({
+      failure,
+      problem,
+      // Odd-indexed parts are words that could be object names.
+      parts: failure.text.split(/([a-z0-9](?:[a-z0-9.-]*[a-z0-9])?)/),
+      showsAdvice: opened.value === failure.key || all.findIndex((each) => each.advice === advice) === index,
+    })),
 )
 const openNode = (name: string): void => navigation.selectObject(nodeReference(name))
 </script>
@@ -31,7 +41,7 @@ const openNode = (name: string): void => navigation.selectObject(nodeReference(n
     <p v-if="failures.length === 0" class="second">No failed requests</p>
     <DiagnosisGate v-else>
       <ul aria-label="Causes of failures">
-        <li v-for="{ failure, parts, firstWithFix } in rows" :key="failure.key">
+        <li v-for="{ failure, problem, parts, showsAdvice } in rows" :key="failure.key">
           <button
             class="icon-button"
             aria-label="Trace of the first request"
@@ -60,7 +70,11 @@ const openNode = (name: string): void => navigation.selectObject(nodeReference(n
                 <template v-else>{{ part }}</template>
               </template>
             </p>
-            <p v-if="failure.fix && (firstWithFix || opened === failure.key)" class="second">Fix: {{ failure.fix }}</p>
+            <p v-if="problem && showsAdvice" class="second">
+              <CauseText :text="`${problem.diagnosis.cause} `" />
+              <a href="#" @click.prevent="navigation.go('problems', problem.id)">Open in Problems</a>
+            </p>
+            <p v-else-if="failure.fix && showsAdvice" class="second">Fix: {{ failure.fix }}</p>
             <template v-if="opened === failure.key">
               <p class="third">From {{ clockText(failure.firstAt) }} to {{ clockText(failure.lastAt + 1_000) }}</p>
               <ol class="second fact">

@@ -1,6 +1,7 @@
 import type { TrafficRequest, TrafficSummary } from '../../../preload/contract/traffic.ts'
 import { adminShell, apply } from './admin-shell.ts'
 import { bootedLab } from './simulated-lab.ts'
+import { trafficResults } from '../../../main/cluster/traffic-results.ts'
 
 export const probe = 'readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}'
 export const preStop = 'lifecycle: {preStop: {sleep: {seconds: 3}}}'
@@ -53,7 +54,7 @@ export async function trafficLab(seed = 1, workers = 2) {
     await (typeof action === 'string' ? ok(action) : action?.())
     await lab.settle(cluster.load.stop(id))
     await cluster.kernel.runFor(5_100)
-    return cluster.load.results({ id })[0]!.summary
+    return trafficResults(cluster, { id })[0]!.summary
   }
   return { lab, cluster, ok, start, during }
 }

@@ -89,10 +89,10 @@ describe('live traffic', { timeout: 120_000 }, () => {
     expect([summary.ok, summary.failures.length]).toEqual([0, 1])
   })
 
-  test.each(['empty', 'Ingress/empty'])('the fix for %s is about its selector, not about drains', async (target) => {
+  test.each(['empty', 'Ingress/empty'])('the fix for %s is about its replicas, not about drains', async (target) => {
     const { failures } = await lab.during(target)
     expect(failures.map(({ fix }) => fix)).toEqual([
-      expect.stringMatching(/^Its selector matches no pod[^]*replicas\.$/),
+      expect.stringMatching(/Deployment empty is scaled to zero\. Start a replica\.$/),
     ])
   })
 

@@ -24,6 +24,7 @@ import { pastLife } from '../../../main/observer/timeline/past-life.ts'
 import type { ComponentName } from '../../../preload/contract/components.ts'
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
 import { durationMs } from './transcript-file.ts'
+import { trafficResults } from '../../../main/cluster/traffic-results.ts'
 
 type Line = string | false | undefined
 type View = (cluster: Cluster, ...words: string[]) => Line[]
@@ -63,20 +64,18 @@ function steps(cluster: Cluster): Line[] {
 const answered = ({ ok, failed }: TrafficCounts): string =>
   failed === 0 ? (ok === 0 ? 'no requests' : 'all answered') : ok === 0 ? 'all failed' : 'some failed'
 
-function traffic({ load, kernel }: Cluster, last = ''): Line[] {
-  return load
-    .results({ from: kernel.now() - durationMs(last) })
-    .flatMap(({ run, summary }) => [
-      `${run.url}: ${answered(summary)}`,
-      labelled('Versions', ...summary.versions.map((each) => `${each.name} ${answered(each)}`)),
-      labelled('Nodes', ...summary.nodes.map((each) => `${each.name} ${answered(each)}`)),
-      ...summary.failures
-        .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-        .flatMap(({ cause, text, fix }) => [
-          labelled(cause, text.replace(/(?<=^|\(|, )\d+(?= [a-z])/g, 'N')),
-          fix && `    Fix: ${fix}`,
-        ]),
-    ])
+function traffic(cluster: Cluster, last = ''): Line[] {
+  return trafficResults(cluster, { from: cluster.kernel.now() - durationMs(last) }).flatMap(({ run, summary }) => [
+    `${run.url}: ${answered(summary)}`,
+    labelled('Versions', ...summary.versions.map((each) => `${each.name} ${answered(each)}`)),
+    labelled('Nodes', ...summary.nodes.map((each) => `${each.name} ${answered(each)}`)),
+    ...summary.failures
+      .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+      .flatMap(({ cause, text, fix }) => [
+        labelled(cause, text.replace(/(?<=^|\(|, )\d+(?= [a-z])/g, 'N')),
+        fix && `    Fix: ${fix}`,
+      ]),
+  ])
 }
 
 /** The route tester. */

@@ -209,11 +209,14 @@ export class DataPlane {
     const { peer, listener, rule, backend, attempts, answer } = call
     const route = backend?.source ?? rule?.source
     const entry = route?.kind === 'Ingress' ? route : (listener?.source ?? route)
-    if (!entry) return
     stack.network.watcher?.proxied(stack, {
       peer,
       sender: sender?.pod,
+      host: call.request.headers.host,
+      path: call.request.path,
       entry,
+      route,
+      outcome: answer?.outcome ?? 'forwarded',
       service: backend?.service,
       endpoint: attempts.at(-1)?.endpoint,
       status,

@@ -191,10 +191,8 @@ function connectionTexts(
       (connection) => connection.close(),
       () => {},
     )
-    const { reason, fix } = diagnoseRequest(trace, { type: 'failed', message: '' }, '', (name) =>
-      load.backends.endpointGap(name),
-    )
-    if (protocol === 'tcp') texts['traffic'] = `${reason}. ${fix}`
+    const { reason } = diagnoseRequest(trace, { type: 'failed', message: '' }, '', () => false)
+    if (protocol === 'tcp') texts['traffic'] = reason
   }
   if (!service) return texts
   const { name, namespace = '' } = service.metadata
