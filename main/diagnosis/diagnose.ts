@@ -33,6 +33,7 @@ import { withRouteCause } from './rules/cni.ts'
 import { withInfrastructure } from './rules/infrastructure.ts'
 import { isInDeletedNamespace } from './rules/waiting.ts'
 import { callingPod } from './calls/call.ts'
+import { deviceGroup } from './rules/devices.ts'
 
 const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) => RuleResult } = {
   Pod: diagnosePod,
@@ -199,5 +200,5 @@ function otherRuleFor(object: ApiObject): Rule | undefined {
  */
 export function mayMatter(object: ApiObject, diagnose: Context['diagnose']): boolean {
   const isRead = ['ReplicationController', 'PodDisruptionBudget', 'CSINode'].includes(object.kind)
-  return isRead || groupOf(object.apiVersion) === gatewayGroup || !!diagnose(object)
+  return isRead || [gatewayGroup, deviceGroup].includes(groupOf(object.apiVersion)) || !!diagnose(object)
 }

@@ -41,6 +41,30 @@ export interface FilterRejection {
   readonly nodes?: readonly string[] | undefined
 }
 
+/** An allocated ResourceClaim, and the names of the pods that it is reserved for. */
+export interface DeviceHolder {
+  readonly namespace: string
+  readonly claim: string
+  readonly pods: readonly string[]
+}
+
+/** Why a pod's claims could not be allocated. */
+export type DeviceShortage =
+  /** They could be, if other claims held no devices. */
+  | { readonly reason: 'held'; readonly classes: readonly string[]; readonly holders: readonly DeviceHolder[] }
+  | {
+      /** The first step that leaves too few devices for one request, even with all of them free. */
+      readonly reason: 'class' | 'selectors' | 'count' | 'taints'
+      /** '' for an extended resource. */
+      readonly claim: string
+      /** An index into the claim's requests. */
+      readonly request: number
+      readonly className: string
+      readonly wanted: number
+      /** The most devices that match on one node. */
+      readonly matching: number
+    }
+
 export type MissingData =
   | { readonly reason: 'missing-object'; readonly kind: 'ConfigMap' | 'Secret'; readonly name: string }
   | { readonly reason: 'missing-key'; readonly kind: 'ConfigMap' | 'Secret'; readonly key: string }
@@ -100,6 +124,8 @@ export interface Failures {
     readonly rejections: readonly FilterRejection[]
     /** Every filter's result on the few nodes that came nearest to fitting. Lab only. */
     readonly nearest?: Pick<PodTrial, 'requests' | 'nodes'> | undefined
+    /** On the nodes that only DynamicResources rejected. Lab only. */
+    readonly devices?: DeviceShortage | undefined
   }
   /** Volumes, devices and the sandbox. */
   readonly setup: SetupFailure

@@ -85,6 +85,12 @@ gateway() {
     spec: {gatewayClassName: orrery, listeners: [{name: http, protocol: HTTP, port: 80}]}}" | create
 }
 
+# gpu_template NAME: a ResourceClaimTemplate for one GPU. No driver runs, so its claims stay pending.
+gpu_template() {
+  echo "{apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, metadata: {name: $1},
+    spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu.example.com}}]}}}}" | create
+}
+
 # For a card's output and check. A check also has the helpers of lesson.sh and exam.sh.
 
 # More conditions for `conforms`.
@@ -103,6 +109,8 @@ _conditions+='
     any(test("^\($port):\($target)/TCP$")); "one that leads to TCP port \($target)");
   def container($name): one(.containers + .initContainers | named($name));
   def mounted($name; $path): .containers = [container($name)] | mounted($path);
+  def claims_devices($class; $count): [.devices.requests[]?.exactly]
+    | want("the device classes"; map(.deviceClassName) | unique; [$class]), want("the device count"; map(.count) | add; $count);
   def security: pod.securityContext + main.securityContext;
   # A probe of the first container, with its port as a number.
   def probe($name): main | .ports as $ports | .[$name] | (.. | objects | select(.port | type == "string").port) |=

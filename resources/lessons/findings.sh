@@ -43,6 +43,8 @@ _name() {
     sa | serviceaccount) kind=ServiceAccount ;;
     pv | persistentvolume) kind=PersistentVolume ;;
     pvc | persistentvolumeclaim) kind=PersistentVolumeClaim ;;
+    resourceclaim) kind=ResourceClaim ;;
+    resourceclaimtemplate) kind=ResourceClaimTemplate ;;
     hpa) kind=HorizontalPodAutoscaler ;;
     pdb | poddisruptionbudget) kind=PodDisruptionBudget ;;
     crd | customresourcedefinition) kind=CustomResourceDefinition ;;
@@ -231,7 +233,7 @@ _pod_problem='
   def problem: . as $pod | (.status.conditions // [] | map({(.type): .}) | add) as $is
     | if .metadata.deletionTimestamp then "is being deleted"
       elif .spec.nodeName == null then "has not been given a node"
-        + ($is.PodScheduled.message // "" | sub("\\.? (preemption:|no new claims|not found$).*"; "")
+        + ($is.PodScheduled.message // "" | sub("\\.? (preemption:|no new claims|still not schedulable|not found$).*"; "")
           | if . == "" then . else ": " + . end)
       elif .status.reason then "has stopped (\(.status.reason))"
       else first(

@@ -92,7 +92,9 @@ function neededChange(plugin: string, status: Status, pod: PodInfo, info: NodeIn
     case 'NodeVolumeLimits':
       return 'a volume detached from the node, or a higher limit of its CSI driver'
     case 'DynamicResources':
-      return `free matching devices on the node (${status.reasons.join('; ')})`
+      return status.details?.includes('elsewhere')
+        ? 'a claim whose devices this node can reach'
+        : 'free devices that meet the pod’s claims'
     default:
       return status.reasons.join('; ')
   }

@@ -28,7 +28,7 @@ const plainObstacles: Readonly<Record<string, string>> = {
   VolumeZone: 'its volume is in another zone',
   VolumeRestrictions: 'another pod holds its volume, which only one may use, as with ReadWriteOncePod',
   NodeVolumeLimits: 'no more volumes can be attached',
-  DynamicResources: 'no matching device is free',
+  DynamicResources: 'no free devices meet its claims',
 }
 
 /** Nearly every pod is, so this explains little. */
@@ -66,6 +66,7 @@ export function obstacleText(
     const rules = distinct(misses.flatMap(({ terms }) => terms.flat().map(({ wanted }) => wanted)))
     return rules ? `the rule “${rules}” of its node affinity is not met` : 'its node affinity does not match'
   }
+  if (filter === 'DynamicResources' && detail === 'elsewhere') return 'its claim’s devices are out of reach'
   if (filter === 'InterPodAffinity') return affinityText(info.pod, detail)
   const skews = filter === 'PodTopologySpread' ? nodes.flatMap((node) => skewOf(state, info.pod, node) ?? []) : []
   if (skews.length > 0 && skews.every(({ index }) => index === skews[0]!.index)) return skewText(skews)

@@ -35,6 +35,7 @@ import { PreemptionExecutor } from './preemption-executor.ts'
 import type { QueueEntry } from './queue/queue-entry.ts'
 import { SchedulingQueue } from './queue/scheduling-queue.ts'
 import { placementRules } from './placement-rules.ts'
+import { deviceShortage } from './plugins/dynamic-resources.ts'
 import { rankingOf } from './ranking.ts'
 import { placementReason } from './reason.ts'
 import { tryDrain, tryPod } from './trial.ts'
@@ -42,7 +43,7 @@ import type { VolumeSources } from './volumes/volume-sources.ts'
 import { reportFailure } from '../../api/machinery/typed-failure.ts'
 import { victimsText } from '../../api/machinery/decision-reason.ts'
 import { emitDecision, type OwnDecision } from '../../api/machinery/component-record.ts'
-import { waitsForGates, waitsForNode, waitsForVictims } from './wait-decisions.ts'
+import { waitsForClaim, waitsForGates, waitsForNode, waitsForVictims } from './wait-decisions.ts'
 
 /** More than one, since a node can be cordoned or tainted before the pod's next attempt. */
 const nearestNodesMax = 3
@@ -127,7 +128,7 @@ export class Scheduler {
         if (move?.to === 'unschedulable') {
           const { namespace, name } = splitKey(move.pod)
           const pod = pods.get(namespace, name)
-          this.#decided(pod && waitsForGates(pod))
+          this.#decided(pod && (waitsForGates(pod) ?? waitsForClaim(pod, options.devices)))
         }
         process.changed('queues')
       },
@@ -378,11 +379,16 @@ export class Scheduler {
       const nodes = rejectedNodes(more.explained ?? [], requests)
         .slice(0, nearestNodesMax)
         .map(({ verdicts: _, ...node }) => node)
-      reportFailure(process.kernel.trace, info.uid, 'scheduling', { rejections, nearest: { requests, nodes } })
+      const devices = deviceShortage(selection.state, selection.nodeToStatus)
+      reportFailure(process.kernel.trace, info.uid, 'scheduling', {
+        rejections,
+        nearest: { requests, nodes },
+        ...(devices && { devices }),
+      })
       if (nominatedNode) this.#decided(waitsForVictims(info, nominatedNode, more.preemption))
       // A pod that keeps its nomination still waits for the same victims.
       else if (nominatedNode === '' || !this.queue.nominator.nodeOf(info.uid))
-        this.#decided(waitsForNode(info, rejections, selection, (name) => this.cache.node(name)))
+        this.#decided(waitsForNode(info, rejections, selection, (name) => this.cache.node(name), devices))
     }
     this.metrics.attempted(framework.profileName, outcome, 0)
     const setOutcome = this.decisions.add({

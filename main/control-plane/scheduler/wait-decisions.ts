@@ -1,13 +1,15 @@
 /** Why the scheduler leaves a pod Pending, in a story's words. */
-import type { FilterRejection } from '../../../preload/contract/object-failure.ts'
+import type { DeviceShortage, FilterRejection } from '../../../preload/contract/object-failure.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import type { PreemptionTrial } from '../../../preload/contract/topics/scheduler.ts'
 import type { Pod } from '../../api/generated/types.ts'
 import { objectKey, objectKeyOf, type OwnDecision } from '../../api/machinery/component-record.ts'
 import { victimsText } from '../../api/machinery/decision-reason.ts'
+import { shortageText } from '../../api/machinery/device-shortage.ts'
 import { controllerOf } from '../../api/machinery/object.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
 import type { Selection } from './cycle.ts'
+import type { DeviceSources } from './devices/device-sources.ts'
 import type { NodeInfo } from './framework/node-info.ts'
 import type { PodInfo } from './framework/pod-info.ts'
 import { amountOf } from './framework/resources.ts'
@@ -30,6 +32,22 @@ export function waitsForGates(pod: Pod): OwnDecision | undefined {
     saw: `Pod ${pod.metadata.name} has the scheduling ${gates.length === 1 ? 'gate' : 'gates'} ${proseList(gates)}`,
     action: 'looks for no node until every gate is removed',
     awaits: [object],
+  }
+}
+
+export function waitsForClaim(pod: Pod, { claims }: DeviceSources): OwnDecision | undefined {
+  const { namespace, name } = pod.metadata
+  const missing = pod.spec?.resourceClaims
+    ?.flatMap(({ resourceClaimName }) => resourceClaimName ?? [])
+    .find((claim) => !claims.get(namespace, claim))
+  if (missing === undefined) return undefined
+  return {
+    type: 'waits',
+    object: objectKeyOf('Pod', pod),
+    saw: `ResourceClaim ${missing} does not exist`,
+    action: `looks for no node for Pod ${name}`,
+    awaits: [objectKey('ResourceClaim', `${namespace}/${missing}`)],
+    isFault: true,
   }
 }
 
@@ -56,6 +74,7 @@ export function waitsForNode(
   rejections: readonly FilterRejection[],
   { preFilterMessage: refusal, state }: Selection,
   nodeOf: NodeOf,
+  devices?: DeviceShortage,
 ): OwnDecision {
   const { pod } = info
   const { name } = pod.metadata
@@ -85,16 +104,29 @@ export function waitsForNode(
   const isUsual = (each: FilterRejection): number =>
     Number(nodesOf(each).every((node) => isKeptOffControlPlane(info, node)))
   const sorted = rejections.toSorted((a, b) => isUsual(a) - isUsual(b))
-  const obstacles = sorted
-    .slice(0, 3)
-    .map((each) => `on ${nodesText(each)}, ${obstacleText(info, state, each, nodesOf(each))}`)
+  const textOf = (each: FilterRejection): string =>
+    devices && each.filter === 'DynamicResources' && each.detail === ''
+      ? shortageText(devices, pod.metadata.namespace)
+      : obstacleText(info, state, each, nodesOf(each))
+  const obstacles = sorted.slice(0, 3).map((each) => `on ${nodesText(each)}, ${textOf(each)}`)
   const blockers = sorted.flatMap((each) => blockersOf(info, each, nodesOf(each)))
   return {
     ...waits,
     saw: `no node fits Pod ${name} (${obstacles.join('; ')}${sorted.length > 3 ? '; and more' : ''})${pod.spec?.preemptionPolicy === 'Never' ? ', and its preemptionPolicy of Never lets it evict no other pod' : ''}`,
-    awaits: [anyNode, ...new Set(blockers)].slice(0, blockersMax),
+    awaits: [...new Set([...deviceBlockers(devices), anyNode, ...blockers])].slice(0, blockersMax),
     isFault: !rejections.flatMap(nodesOf).some(isStarting),
   }
+}
+
+function deviceBlockers(shortage: DeviceShortage | undefined): ObjectKey[] {
+  if (!shortage) return []
+  const holders = shortage.reason === 'held' ? shortage.holders : []
+  const keys = holders.flatMap(({ namespace, claim, pods }) =>
+    pods.length > 0
+      ? pods.map((pod) => objectKey('Pod', `${namespace}/${pod}`))
+      : objectKey('ResourceClaim', `${namespace}/${claim}`),
+  )
+  return ['ResourceSlice//*', ...keys.slice(0, blockersMax / 2)]
 }
 
 /** A node that has just joined has these taints for a moment. */

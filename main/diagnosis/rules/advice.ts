@@ -37,6 +37,7 @@ function isImmutable(object: ApiObject, field: string): boolean {
   if (object.kind.endsWith('RoleBinding')) return /^(roleRef|metadata\.namespace)/.test(field)
   if (object.kind === 'StatefulSet') return /^(metadata\.name$|spec\.(volumeClaimTemplates|serviceName))/.test(field)
   if (object.kind === 'PersistentVolume') return /^spec\.(nodeAffinity|volumeMode)/.test(field)
+  if (object.kind.startsWith('ResourceClaim')) return field.startsWith('spec')
   return ['Job', 'PersistentVolumeClaim', 'RuntimeClass', 'StorageClass'].includes(object.kind)
 }
 

@@ -14,6 +14,7 @@ import {
 import type { Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
 import { fixStep, namesOf, nearestText } from './advice.ts'
+import { missingClaim } from './devices.ts'
 import { unschedulable } from './unschedulable.ts'
 import { present } from '../present.ts'
 
@@ -41,6 +42,8 @@ export function diagnoseScheduling(pod: Pod, context: Context): RuleResult {
       next,
     }
   }
+  const unclaimed = missingClaim(pod, snapshot)
+  if (unclaimed) return unclaimed
   const unscheduled = condition(pod, 'PodScheduled', 'False')
   const broken = schedulerName === defaultScheduler ? causedByComponent(snapshot, 'scheduler', pod) : undefined
   // A scheduler with a partial fault may still place the pod, or may have said why it does not fit.

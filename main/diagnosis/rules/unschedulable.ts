@@ -9,6 +9,7 @@ import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
 import { fixStep, nearestText, withoutValue } from './advice.ts'
 import { nearestVolume } from './claim.ts'
+import { deviceObstacle } from './devices.ts'
 import { failureEvidence } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { barrierOf, labelKeysOf, type Obstacle } from './node-choice.ts'
@@ -56,7 +57,9 @@ export function unschedulable(pod: Pod, context: Context): RuleResult {
   const unfit = whyUnfit(pod, snapshot.list('Node'), report, isPinned)
   const first = unfit.obstacles.find(({ filter }) => filter === 'NodeAffinity') ?? unfit.obstacles[0]
   const obstacle: Partial<Rivalry> & Obstacle =
-    rivalryOf(pod, first, unfit.node, snapshot) ?? obstacleOf(pod, first, unfit.node, snapshot)
+    (first?.filter === 'DynamicResources' ? deviceObstacle(pod, report.devices, snapshot) : undefined) ??
+    rivalryOf(pod, first, unfit.node, snapshot) ??
+    obstacleOf(pod, first, unfit.node, snapshot)
   const { why, more = '', node, facts = [], ...advice } = obstacle
   const others = unfit.obstacles.filter((each) => each !== first).map(ruleText)
   const also = others.length > 0 ? `, and node ${code(unfit.node)} is also ruled out by ${others.join(' and ')}` : ''

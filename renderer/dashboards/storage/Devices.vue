@@ -51,7 +51,7 @@ function open(row: DeviceRow): void {
           >{{ slices.error.value?.message }}</EmptyState
         ><EmptyState v-else title="No devices"
           >Two samples provide devices: <span class="fact">kubectl apply -f dra-gpu.yaml</span> installs a DRA driver
-          with GPUs, and, <span class="fact">sample-device-plugin.yaml</span> a device plugin.</EmptyState
+          with GPUs, and <span class="fact">sample-device-plugin.yaml</span> a device plugin.</EmptyState
         ></template
       >
     </DataTable>

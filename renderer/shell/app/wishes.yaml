@@ -312,3 +312,4 @@ run a setup step before my app starts: init-container
 keep two copies off the same machine: affinity|topology-spread
 stop a team from using too much memory: namespace-quota
 keep some pods up during maintenance: disruption-budget
+let my pod use a gpu: claim-gpu|device-

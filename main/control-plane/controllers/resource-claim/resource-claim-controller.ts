@@ -26,6 +26,7 @@ import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import { OwnWrites } from '../framework/own-writes.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
+import { objectKeyOf } from '../../../api/machinery/component-record.ts'
 
 const podClaimAnnotation = 'resource.kubernetes.io/pod-claim-name'
 const extendedClaimAnnotation = 'resource.kubernetes.io/extended-resource-claim'
@@ -213,10 +214,19 @@ class ResourceClaimController {
     const made = this.#made.get(id)
     if (made) return made
     const template = this.#templates.get(namespace, resourceClaimTemplateName!)
-    if (!template)
+    if (!template) {
+      this.#context.decided(podPrefix + keyOf(pod), {
+        type: 'waits',
+        object: objectKeyOf('Pod', pod),
+        saw: `ResourceClaimTemplate ${resourceClaimTemplateName} does not exist`,
+        action: `creates no claim for Pod ${pod.metadata.name}`,
+        awaits: [`ResourceClaimTemplate/${namespace}/${resourceClaimTemplateName}`],
+        isFault: true,
+      })
       throw new Error(
         `resource claim template ${quote(resourceClaimTemplateName!)}: resourceclaimtemplate.resource.k8s.io ${quote(resourceClaimTemplateName!)} not found`,
       )
+    }
     const { labels, annotations } = (template.spec.metadata ?? {}) as Partial<ObjectMeta>
     const metadata = {
       generateName: generateNameOf(pod.metadata.name, name),

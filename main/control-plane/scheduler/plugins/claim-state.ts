@@ -1,4 +1,5 @@
 import type { AllocationResult, ContainerExtendedResourceRequest, ResourceClaim } from '../../../api/generated/types.ts'
+import type { Refusal } from '../devices/shortage.ts'
 
 /** The devices that a pod's unallocated claims would get on one node. */
 export interface NodeDevices {
@@ -26,6 +27,8 @@ export class ClaimState {
   /** The extended resource claim. It has no name until it is created. */
   readonly extended: ResourceClaim | undefined
   readonly byNode = new Map<string, NodeDevices>()
+  /** By node name. */
+  readonly refusals = new Map<string, Refusal>()
   /** Allocated claims that are unavailable on at least one node. */
   readonly unavailable = new Set<ResourceClaim>()
   /** Set by Reserve. */

@@ -1,3 +1,4 @@
+import type { DeviceShortage } from '../../../../preload/contract/object-failure.ts'
 import type { ApiClient } from '../../../api/client/contract.ts'
 import type { Pod, ResourceClaim } from '../../../api/generated/types.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
@@ -9,10 +10,11 @@ import { ClaimWriter } from '../devices/claim-writer.ts'
 import { DeviceLedger } from '../devices/device-ledger.ts'
 import type { DeviceSources } from '../devices/device-sources.ts'
 import { poolsOf } from '../devices/pools.ts'
+import { shortageOf, type Refusal } from '../devices/shortage.ts'
 import type { QueueingHint } from '../framework/cluster-event.ts'
-import { StateKey } from '../framework/cycle-state.ts'
-import type { FrameworkHandle, Plugin } from '../framework/plugin.ts'
-import { failed, skip, unresolvable, unschedulable } from '../framework/status.ts'
+import { StateKey, type CycleState } from '../framework/cycle-state.ts'
+import type { FrameworkHandle, NodeToStatus, Plugin } from '../framework/plugin.ts'
+import { detailed, failed, skip, unresolvable, unschedulable } from '../framework/status.ts'
 import { ClaimState, type NodeDevices } from './claim-state.ts'
 import { onlyIn } from './contrast.ts'
 import { normalizeByLargest } from './normalize.ts'
@@ -36,6 +38,7 @@ export interface DynamicResourcesOptions {
 }
 
 const stateKey = new StateKey<ClaimState>('DynamicResources')
+const explainerKey = new StateKey<(refusals: readonly Refusal[]) => DeviceShortage | undefined>('DeviceShortage')
 /** The score of a request's first subrequest. Each later one scores one less. */
 const alternativesMax = 8
 
@@ -93,6 +96,7 @@ export function dynamicResources(options: DynamicResourcesOptions): Plugin {
         if (status) return { status }
       }
       state.write(stateKey, new ClaimState(claims, extended))
+      state.write(explainerKey, (refusals) => shortageOf(devices, ledger, refusals))
       return undefined
     },
     filter(state, info, node) {
@@ -105,7 +109,10 @@ export function dynamicResources(options: DynamicResourcesOptions): Plugin {
       if (open.length > 0) {
         try {
           const allocations = allocate(open, poolsOf(devices, node.node), node.node, context)
-          if (!allocations) return unresolvable('cannot allocate all claims')
+          if (!allocations) {
+            claimState.refusals.set(node.name, { node: node.node, claims: open })
+            return unresolvable('cannot allocate all claims')
+          }
           found = { allocations, extended }
         } catch (error) {
           return error instanceof InvalidPools ? unresolvable(error.message) : failed(error)
@@ -113,7 +120,7 @@ export function dynamicResources(options: DynamicResourcesOptions): Plugin {
       }
       if (unusable.length > 0) {
         for (const claim of unusable) claimState.unavailable.add(claim)
-        return unresolvable('resourceclaim not available on the node')
+        return detailed(unresolvable('resourceclaim not available on the node'), 'elsewhere')
       }
       claimState.byNode.set(node.name, found)
       return undefined
@@ -153,6 +160,14 @@ export function dynamicResources(options: DynamicResourcesOptions): Plugin {
   }
 }
 
+/** Why the claims could not be allocated on the nodes that passed the earlier filters. Call it before Reserve. */
+export function deviceShortage(state: CycleState, { byNode }: NodeToStatus): DeviceShortage | undefined {
+  const refusals = [...(state.find(stateKey)?.refusals ?? [])].flatMap(([node, refusal]) =>
+    byNode.get(node)?.plugin === 'DynamicResources' ? refusal : [],
+  )
+  return refusals.length > 0 ? state.read(explainerKey)(refusals) : undefined
+}
+
 /** The subrequests that the node's devices would satisfy, with their places in `firstAvailable`. */
 function alternativesOn(claimState: ClaimState, node: string): { name: string; index: number }[] {
   return claimState.allocationsOn(node).flatMap(({ claim, allocation }) => {
@@ -173,13 +188,13 @@ function bindingPhases(
   time: BindingTime,
 ): Pick<Plugin, 'reserve' | 'unreserve' | 'willPreBind' | 'preBind'> {
   return {
-    reserve(state, _, node) {
+    reserve(state, { pod }, node) {
       const claimState = state.find(stateKey)
       if (!claimState || claimState.isEmpty) return undefined
       const found = claimState.byNode.get(node)
       if (!found) return failed('claim allocation not found for node')
       claimState.reserve(found)
-      for (const { claim, allocation } of claimState.reserved) ledger.assume(claim.metadata.uid ?? '', allocation)
+      for (const { claim, allocation } of claimState.reserved) ledger.assume(claim, allocation, pod)
       return undefined
     },
     unreserve(state, { pod }) {
@@ -208,7 +223,7 @@ function bindingPhases(
           const written = mappings ? claimState.wroteExtended(await writer.create(claim)) : claim
           if (mappings) {
             // Track its devices under the UID that the API server assigned.
-            ledger.assume(written.metadata.uid ?? '', allocation)
+            ledger.assume(written, allocation, pod)
             ledger.forget(claim.metadata.uid ?? '')
           }
           claims.push(claimState.wrote(await writer.reserve(pod, written, allocation)))

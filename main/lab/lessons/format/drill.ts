@@ -2,10 +2,13 @@ import { builtInIds, builtInLesson } from './catalogue.ts'
 import { pagePicture, type Lesson } from './lesson.ts'
 import { seeded, vary } from './variation.ts'
 
+/** Neither curriculum names their subjects. */
+const beyondExams = ['repairs/gpu-rollout']
+
 /** Drills practise for the CKA and CKAD, so repairs with only CKS topics stay out. */
 export function builtInRepairs(): Lesson[] {
   return builtInIds()
-    .filter((id) => id.startsWith('repairs/'))
+    .filter((id) => id.startsWith('repairs/') && !beyondExams.includes(id))
     .map(builtInLesson)
     .filter(({ topics }) => topics.some((topic) => !topic.startsWith('cks/')))
 }

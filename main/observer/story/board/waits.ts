@@ -18,6 +18,7 @@ const textMax = 80
 function namesOf(key: ObjectKey): Texts {
   const kind = shortKind(kindOfKey(key))
   if (nameOfKey(key) !== '*') return [`${kind} ${nameOfKey(key)}`, `the ${kind}`]
+  if (kindOfKey(key) === 'ResourceSlice') return ['a device']
   // These two exist, and do not answer.
   return kind.includes('Webhook')
     ? ['a webhook']

@@ -19,6 +19,8 @@ const spellings: Readonly<Record<string, string>> = {
   endpoint: 'Endpoints',
   endpoints: 'Endpoints',
   endpointslice: 'EndpointSlice',
+  resourceclaim: 'ResourceClaim',
+  'resource claim': 'ResourceClaim',
   resourcequota: 'ResourceQuota',
   'service account': 'ServiceAccount',
   'pvc protection': 'PVC protection',

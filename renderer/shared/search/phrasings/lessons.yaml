@@ -67,6 +67,8 @@ lesson/tasks/affinity: affinity, node affinity, anti affinity, pin it to a node,
   node selector, keep it off a node, keep pods apart, put pods on the same node, force it onto a node,
   move it to another node, pin it, keep it off, run it only there, keep it away from it, choose the node for a pod,
   move it
+lesson/tasks/claim-gpu: gpu, dra, dynamic resource allocation, give it a gpu, request a gpu, share a gpu between pods,
+  use an accelerator, claim a device
 lesson/tasks/dedicated-node: taints, tolerations, taints and tolerations, reserve a node, gpu nodes,
   keep other pods off a node, node for one team only
 lesson/tasks/topology-spread: spread it across nodes, spread it over zones, spread replicas evenly, balance pods,

@@ -1,0 +1,1 @@
+kubectl -n shop patch deployment recommender --type=merge -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'

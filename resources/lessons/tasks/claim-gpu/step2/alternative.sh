@@ -1,0 +1,1 @@
+kubectl patch deployment train -p '{"spec": {"replicas": 3}}'

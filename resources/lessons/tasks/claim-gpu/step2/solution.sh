@@ -1,0 +1,1 @@
+kubectl scale deployment train --replicas=3

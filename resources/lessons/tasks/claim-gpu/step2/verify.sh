@@ -1,0 +1,13 @@
+. /opt/orrery/lesson.sh
+# gpus APP: prints how many of its containers see exactly one GPU, and how many different GPUs those are.
+gpus() {
+  local pod
+  for pod in $(kubectl get pods -l "app=$1" --field-selector status.phase=Running -o name); do
+    echo $(kubectl exec "$pod" -- env | grep -E '^GPU_DEVICE_[0-9]+=')
+  done | awk 'NF == 1 { pods++; if (!seen[$1]++) gpus++ } END { print pods + 0, gpus + 0 }'
+}
+counts='Containers with exactly one GPU: \(split(" ")[0]). Different GPUs among them: \(split(" ")[1])'
+check 'train asks for 3 replicas' equals 3 deployment/train .spec.replicas
+check 'Two of its pods have a GPU each' saying "$counts" prints '^2 2$' gpus train
+check 'The third waits for a device' saying 'No pod of train is Pending for lack of a device' \
+  prints 'cannot allocate all claims' kubectl get pods -l app=train -o 'jsonpath={.items[*].status.conditions[*].message}'

@@ -1,0 +1,2 @@
+kubectl cordon node01
+kubectl scale deployment train --replicas=3

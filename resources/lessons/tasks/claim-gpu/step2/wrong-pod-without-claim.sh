@@ -1,0 +1,1 @@
+kubectl run third --image=nginx -l app=train

@@ -1,0 +1,13 @@
+kubectl apply -f - <<'EOF'
+apiVersion: resource.k8s.io/v1
+kind: ResourceClaim
+metadata:
+  name: shared-gpu
+spec:
+  devices:
+    requests:
+    - name: gpu
+      exactly:
+        deviceClassName: gpu.example.com
+EOF
+kubectl get deployment train -o yaml | sed 's/resourceClaimTemplateName: one-gpu/resourceClaimName: shared-gpu/' | kubectl replace -f -

@@ -1,0 +1,13 @@
+. /opt/orrery/lesson.sh
+# gpus APP: prints how many of its containers see exactly one GPU, and how many different GPUs those are.
+gpus() {
+  local pod
+  for pod in $(kubectl get pods -l "app=$1" --field-selector status.phase=Running -o name); do
+    echo $(kubectl exec "$pod" -- env | grep -E '^GPU_DEVICE_[0-9]+=')
+  done | awk 'NF == 1 { pods++; if (!seen[$1]++) gpus++ } END { print pods + 0, gpus + 0 }'
+}
+counts='Containers with exactly one GPU: \(split(" ")[0]). Different GPUs among them: \(split(" ")[1])'
+check 'shared-gpu is reserved for 3 pods' conforms resourceclaim/shared-gpu \
+  'must(.status.reservedFor | length >= 3; "is reserved for fewer than 3 pods")'
+check 'train has 3 ready, up-to-date replicas' rolled_out deployment/train 3
+check 'Its containers have the same GPU' saying "$counts" prints '^3 1$' gpus train
