@@ -88,6 +88,8 @@ export interface CallPort {
   /** Undefined if a setting names only the host. */
   readonly port: number | undefined
   readonly protocol: 'TCP' | 'UDP' | 'SCTP'
+  /** No setting names it, and a NetworkPolicy drops the calls to it. */
+  readonly isDenied?: boolean
 }
 
 /**
@@ -111,14 +113,22 @@ export interface Call {
   readonly stop: CallStop | undefined
   /** Set if the call is one of many alike that would hide the application's own, so that it is folded away. */
   readonly background?: CallBackground | undefined
+  readonly correction?: 'added' | 'left-out' | undefined
 }
 
 export interface Application {
   readonly cards: readonly Card[]
   /** Both ends of each are among `cards`. Calls to DNS and to Kubernetes itself are not here. */
   readonly calls: readonly Call[]
+  /** The calls that the user has hidden. Their ends need not be among `cards`. */
+  readonly hidden?: readonly Call[]
   /** The pods of the system's namespaces and of proxies that an entry stands for, which get no card. */
   readonly system: { readonly pods: number; readonly ready: number }
 }
 
 export const callId = (from: string, to: string): string => `${from}>${to}`
+
+export const externalPrefix = '/External/'
+
+/** A card's name, also if the card has gone. */
+export const nameIn = (id: string): string => (id === outsideId ? 'Outside' : id.slice(id.lastIndexOf('/') + 1))

@@ -4,6 +4,7 @@ import { gatewayGroup } from '../objects/object.ts'
 import type { Application } from './application.ts'
 import { resourceCards, serviceCard, workloadCard } from './cards.ts'
 import { addConfiguredCalls } from './configured/calls.ts'
+import { withCorrections } from './corrections.ts'
 import { Drawing } from './drawing.ts'
 import { addEntries } from './entries.ts'
 import { CallJudge } from './judge.ts'
@@ -79,5 +80,5 @@ export function configuredApplicationOf(snapshot: Snapshot): Application {
 }
 
 export function applicationOf(snapshot: Snapshot): Application {
-  return withSeenCalls(configuredApplicationOf(snapshot), snapshot)
+  return withCorrections(withSeenCalls(configuredApplicationOf(snapshot), snapshot), snapshot)
 }

@@ -2,16 +2,17 @@
 import type { ServicePort } from '../api/generated/types.ts'
 import { isHeadless } from '../api/kinds/discovery/service-endpoints.ts'
 import { internetAddress } from '../api/machinery/internet.ts'
-import { isPodTerminal, targetPortOf } from '../api/machinery/pod.ts'
+import { containersOf, isPodTerminal, targetPortOf } from '../api/machinery/pod.ts'
 import { explainPolicy, policySetOf } from '../diagnosis/calls/policy.ts'
 import { code, labelText } from '../diagnosis/diagnosis.ts'
 import { endpointGap, isSelected, lacksPort, servicePortGap, type EndpointGap } from '../diagnosis/judges/connection.ts'
 import { unknownName } from '../diagnosis/judges/name.ts'
 import { addressPeer, droppedAt, nearestMiss, type PeerGroup } from '../diagnosis/judges/policies.ts'
+import { targetPortMismatch } from '../diagnosis/rules/network.ts'
 import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import { titleOf } from '../diagnosis/wording.ts'
 import { referenceTo, type ObjectReference } from '../objects/object.ts'
-import { outsideId, type Call, type CallPort, type CallStop } from './application.ts'
+import { externalPrefix, outsideId, type Call, type CallPort, type CallStop } from './application.ts'
 import { memo } from '../objects/memo.ts'
 import { clusterDns, dnsPort, dnsPortsOf } from './dns.ts'
 import { proxiesOf } from './proxies.ts'
@@ -53,6 +54,8 @@ function sampleOf({ pods, templates }: Workload, service?: Service): Pod | undef
   return pods.find((pod) => pod.status?.podIP && !isPodTerminal(pod) && fits(pod)) ?? templates.find(fits)
 }
 
+export const wrongTargetPort = 'wrong targetPort'
+
 const gaps = memo<EndpointGap | undefined>()
 const peers = memo<PeerGroup>()
 const drops = memo<CallStop | undefined>()
@@ -87,7 +90,7 @@ export class CallJudge {
     const [caller, server] = [this.#workloads.byId.get(from), this.#workloads.byId.get(to)]
     const who = from === outsideId ? 'a client outside' : code(from.slice(from.lastIndexOf('/') + 1))
     const client = caller && sampleOf(caller)
-    const isExternal = to.startsWith('/External/')
+    const isExternal = to.startsWith(externalPrefix)
     const service = dialed.service && snapshot.get('Service', dialed.service.name, dialed.service.namespace)
     if (dialed.service && !service) return this.#nameStop(from, who, dialed.service)
 
@@ -113,10 +116,18 @@ export class CallJudge {
     const pod = server && sampleOf(server, service)
     const stopAt = (each: ServicePort | undefined): CallStop | undefined => {
       const target = isDirect || !each || !pod ? port : targetPortOf(pod, each.targetPort ?? each.port, protocol)
-      return (
-        this.#endpointStop(service, isDirect ? undefined : each) ??
-        (pod && target ? this.#dropFrom(from, client, who, pod, target, protocol, port ?? each?.port) : undefined)
-      )
+      const gap = this.#endpointStop(service, isDirect ? undefined : each)
+      if (gap || !pod || !target) return gap
+      const dropAt = (number: number): CallStop | undefined =>
+        this.#dropFrom(from, client, who, pod, number, protocol, port ?? each?.port)
+      const drop = dropAt(target)
+      if (!drop || isDirect) return drop
+      // If the policies allow a port that the pod declares, it is the Service that disagrees with both.
+      const own = containersOf(pod).flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort))
+      const mismatch = !own.includes(target) && !own.every(dropAt) && targetPortMismatch(service, [pod], snapshot)
+      if (!mismatch) return drop
+      const reason = `${mismatch.cause} The NetworkPolicies allow the pods’ port, and drop calls to ${code(target)}.`
+      return { at: 'way', label: wrongTargetPort, reason, culprit: referenceTo(service) }
     }
     // Without a port in the setting, any of the Service's may be the one.
     const stops = (candidates.length > 0 ? candidates : [undefined]).map(stopAt)

@@ -10,6 +10,7 @@ import { groupBy } from '../objects/group-by.ts'
 import { referenceTo } from '../objects/object.ts'
 import type { Application, CallPort, Card } from './application.ts'
 import { resolversOf } from './dns.ts'
+import { callsToAllow } from './policies-calls.ts'
 import {
   addonSelector,
   addressBlock,
@@ -27,7 +28,6 @@ import { clusterDnsRules, dnsServiceRule, ownDnsRules } from './policies-dns.ts'
 import { anyOf, joined, numbered, unique, type Peers, type Ports, type Rule } from './policies-rule.ts'
 import { selectorFor } from './policies-selector.ts'
 import { ingressClassOf, proxiesOf } from './proxies.ts'
-import { liveTrafficRoute } from './seen.ts'
 import { workloadsOf, type Workload } from './workloads.ts'
 
 export interface PolicyDraft {
@@ -46,6 +46,11 @@ const prefix = 'calls-'
 const aliasesMax = 4
 
 const needed: readonly KindName[] = ['NetworkPolicy', 'Node', 'RoleBinding', 'ClusterRoleBinding']
+
+function policyName(wanted: string): string {
+  const plain = wanted.toLowerCase().replace(/[^a-z\d]+/g, '-')
+  return `${prefix}${plain.slice(0, 200)}`.replace(/-$/, '')
+}
 
 const isOnHost = ({ spec }: Pod): boolean => spec?.hostNetwork === true
 /** Admission may give a pod ports and resolvers that its template lacks. */
@@ -84,11 +89,13 @@ class Drafter {
   /** Of each workload that gets a policy. */
   readonly #rules = new Map<Workload, Record<Direction, Rule[]>>()
   readonly #selectors = new Map<Workload, LabelSelector>()
-  readonly #notes = new Set<string>()
+  readonly #notes: Set<string>
   readonly #isCilium: boolean
 
   constructor(application: Application, snapshot: Snapshot, namespaces: readonly string[]) {
-    this.#application = application
+    const { calls, notes } = callsToAllow(application, namespaces)
+    this.#application = { ...application, calls }
+    this.#notes = new Set(notes)
     this.#snapshot = snapshot
     this.#namespaces = namespaces
     this.#cards = new Map(application.cards.map((card) => [card.id, card]))
@@ -103,9 +110,7 @@ class Drafter {
   draft(): Omit<PolicyDraft, 'warning'> {
     const dns = clusterDnsRules(this.#snapshot)
     if (dns.note) this.#notes.add(dns.note)
-    for (const { from, to, ports, routes } of this.#application.calls) {
-      // Its clients have no label to select, and are no reason to let the outside in.
-      if (routes.length === 1 && routes[0] === liveTrafficRoute) continue
+    for (const { from, to, ports } of this.#application.calls) {
       const [caller, server] = [this.#cards.get(from), this.#cards.get(to)]
       if (caller && server && caller.type !== 'service') this.#allowCall(caller, server, ports)
     }
@@ -356,10 +361,7 @@ class Drafter {
   #policiesOf(namespace: string, dns: readonly Rule[]): NetworkPolicy[] {
     const taken = new Set<string>()
     const policy = (wanted: string, spec: NonNullable<NetworkPolicy['spec']>): NetworkPolicy => {
-      const stem = `${prefix}${wanted
-        .toLowerCase()
-        .replace(/[^a-z\d]+/g, '-')
-        .slice(0, 200)}`.replace(/-$/, '')
+      const stem = policyName(wanted)
       let name = stem
       for (let count = 2; taken.has(name); count++) name = `${stem}-${count}`
       taken.add(name)
@@ -372,7 +374,9 @@ class Drafter {
     ]
     for (const workload of this.#byNamespace.get(namespace)?.toSorted((a, b) => (a.id < b.id ? -1 : 1)) ?? []) {
       const { ingress = [], egress = [] } = this.#rules.get(workload) ?? {}
-      if (ingress.length + egress.length === 0) continue
+      // An earlier draft's policy would go on allowing its calls, unless an empty one replaces it.
+      const earlier = this.#snapshot.get('NetworkPolicy', policyName(workload.name), namespace)
+      if (ingress.length + egress.length === 0 && !earlier) continue
       allowing.push(
         policy(workload.name, {
           podSelector: this.#selectorOf(workload),

@@ -4,7 +4,8 @@ import { lazy } from '../diagnosis/lazy.ts'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { groupBy } from '../objects/group-by.ts'
 import { referenceTo, sameReference } from '../objects/object.ts'
-import { callId, type Application, type Call, type CallPort, type SeenCalls } from './application.ts'
+import { callId, type Application, type Call, type CallPort, type CallStop, type SeenCalls } from './application.ts'
+import { judgeCall, wrongTargetPort } from './judge.ts'
 import { SeenCards, type PlacedCall } from './seen-cards.ts'
 import { seenStop } from './seen-stop.ts'
 
@@ -49,7 +50,7 @@ export function withSeenCalls(application: Application, snapshot: Snapshot): App
       id,
       from: from.id,
       to: to.id,
-      ports: mergePorts(configured?.ports ?? [], placed.flatMap(portOf)),
+      ports: portsOf(configured?.ports ?? [], placed),
       routes: configured?.routes.length ? configured.routes : [...new Set(placed.flatMap(routeOf))],
       settings: configured?.settings ?? [],
       seen: totalOf(
@@ -58,7 +59,9 @@ export function withSeenCalls(application: Application, snapshot: Snapshot): App
       ),
       // A shared list of addresses did not say who uses which, and the call does.
       background: configured?.background === 'shared' ? undefined : configured?.background,
-      stop: failure && seenStop(failing, failure, configured?.stop, snapshot, diagnoser),
+      stop:
+        failure &&
+        (misdirected(failing, snapshot) ?? seenStop(failing, failure, configured?.stop, snapshot, diagnoser)),
     })
   }
   const all = cards.size === application.cards.length ? application.cards : [...cards.values()].sort(byId)
@@ -89,6 +92,26 @@ function failingOf(placed: readonly PlacedCall[], snapshot: Snapshot): PlacedCal
     })
   }
   return placed.filter((each) => !isOver(each)).sort((a, b) => b.call.failure!.at - a.call.failure!.at)[0]
+}
+
+const wasDropped = ({ failure }: SeenCall): boolean =>
+  failure?.cause?.type === 'connection' && failure.cause.obstacle.type === 'policy'
+
+/** Set if a policy dropped the call only because its Service sent it to the wrong port. */
+function misdirected(placed: PlacedCall, snapshot: Snapshot): CallStop | undefined {
+  if (!wasDropped(placed.call) || snapshot.sources.hidesDiagnoses()) return undefined
+  const stop = judgeCall({ from: placed.from.id, to: placed.to.id, ports: portOf(placed) }, snapshot)
+  return stop?.label === wrongTargetPort ? stop : undefined
+}
+
+function portsOf(configured: Call['ports'], placed: readonly PlacedCall[]): CallPort[] {
+  const drops = placed.map(({ call }) => call).filter(wasDropped)
+  const isDenied = ({ call: { dialed, workedAt = -Infinity } }: PlacedCall): boolean =>
+    drops.some((drop) => (!dialed || drop.dialed?.port === dialed.port) && workedAt <= drop.failure!.at)
+  const wanted = mergePorts(configured, placed.filter((each) => !isDenied(each)).flatMap(portOf))
+  return mergePorts(wanted, placed.filter(isDenied).flatMap(portOf)).map((port, index) =>
+    index < wanted.length ? port : { ...port, isDenied: true },
+  )
 }
 
 function portOf({ call, service }: PlacedCall): CallPort[] {

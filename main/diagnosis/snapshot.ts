@@ -2,6 +2,7 @@ import type { ComponentProblem } from '../../preload/contract/component-health.t
 import type { Wait } from '../../preload/contract/debugger.ts'
 import type { LabEvidence, ObjectWrite, SeenCall } from '../../preload/contract/evidence.ts'
 import type { PlaceholderContainer } from '../../preload/contract/images.ts'
+import type { Correction } from '../../preload/contract/picture.ts'
 import type * as Api from '../api/generated/types.ts'
 import type { RouteState } from '../../preload/contract/routing.ts'
 import { groupOf, referenceTo, sameReference, type ApiObject, type ObjectReference } from '../objects/object.ts'
@@ -137,6 +138,8 @@ export interface Sources {
   readonly evidence: () => LabEvidence | undefined
   /** They change with every call, so the window's diagnosis worker does not get them. */
   readonly seenCalls: () => readonly SeenCall[]
+  /** The user's corrections to the Application picture. */
+  readonly corrections: () => readonly Correction[]
   readonly writes: () => readonly ObjectWrite[]
   /** Set in a lab's present, where Orrery has remedies of its own to offer. */
   readonly lab: () => { readonly placeholders: readonly PlaceholderContainer[] } | undefined
@@ -155,6 +158,7 @@ export const noSources: Sources = {
   waits: () => [],
   evidence: () => undefined,
   seenCalls: () => [],
+  corrections: () => [],
   writes: () => [],
   lab: () => undefined,
   isExpected: () => false,

@@ -28,6 +28,7 @@ import { quizServices } from './lessons/quiz/services.ts'
 import { withExams, type OtherServices } from './lessons/exam/services.ts'
 import { resultCalls } from './lessons/results/calls.ts'
 import { lessonServices, type LessonServices } from './lessons/services.ts'
+import { pictureServices } from './picture-services.ts'
 import { PortForwards } from './port-forwards.ts'
 import type { FixServices } from './problems/fix-services.ts'
 import type { RehearsalServices } from './rehearsal/services.ts'
@@ -84,6 +85,7 @@ export function labServices(
     return forwardsByLab.get(current.lab)!
   }
   const downloads = downloadServices(current)
+  const picture = pictureServices(current)
   const debug = debuggerServices(thread, () => Boolean(current.lab.options.exam))
   const branch = branchServices(branches)
   const labs = protectingBranch(labCalls(current, settings), current, branches)
@@ -173,6 +175,7 @@ export function labServices(
       ...lessons.calls,
       ...resultCalls(current.own.options.home),
       ...downloads.calls,
+      ...picture.calls,
       ...debug.calls,
       'lab.openExternal': async ({ url }) => {
         if (!/^https?:\/\//.test(url))
@@ -190,6 +193,7 @@ export function labServices(
       ...cards.streams,
       ...lessons.streams,
       ...downloads.streams,
+      ...picture.streams,
       ...debug.streams,
       'api.watch': relayStream('api.watch'),
       'api.stream': relayStream('api.stream'),

@@ -21,6 +21,7 @@ import type { LabCalls, LabStreams } from './lab.ts'
 import type { LessonCalls, LessonStreams } from './lessons.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
 import type { PacketCalls } from './packet.ts'
+import type { PictureCalls, PictureStreams } from './picture.ts'
 import type { ForwardCalls, ForwardStreams } from './port-forward.ts'
 import type { RehearsalCalls, RehearsalStreams } from './rehearsal-window.ts'
 import type { RemoteCalls } from './remote.ts'
@@ -67,6 +68,7 @@ export interface Calls
     RehearsalCalls,
     RemoteCalls,
     ResultCalls,
+    PictureCalls,
     PacketCalls {}
 
 /** Every stream by name, with its argument and event types. */
@@ -87,6 +89,7 @@ export interface Streams
     HintStreams,
     ImageStreams,
     ObserveStreams,
+    PictureStreams,
     RehearsalStreams,
     TimeStreams,
     TrafficStreams,

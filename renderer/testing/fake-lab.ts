@@ -340,6 +340,9 @@ export function fakeLab(
       'downloads.clearCache': unsupported,
       'images.findMissing': () => [],
       'images.setPlaceholder': unsupported,
+      'picture.correct': unsupported,
+      'picture.takeBack': unsupported,
+      'picture.keepLook': () => null,
       'traffic.start': unsupported,
       'traffic.change': unsupported,
       'traffic.stop': unsupported,
@@ -470,6 +473,7 @@ export function fakeLab(
         emit({ type: 'data', data: shellText(prompt) })
         return () => outputs.delete(id)
       },
+      'picture.state': once({ corrections: [] }),
       'forward.state': once([]),
       'branch.state': once({ allowed: true }),
       'rehearsal.state': once({}),

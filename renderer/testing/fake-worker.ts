@@ -1,9 +1,13 @@
 import { Checker } from '../../main/diagnosis/worker/checker.ts'
 import type { Answer, Update } from '../../main/diagnosis/worker/messages.ts'
 
-class FakeWorker {
+export class FakeWorker {
   onmessage: ((event: { data: Answer }) => void) | undefined
-  readonly #checker = new Checker(() => 0)
+  readonly #checker: Checker
+
+  constructor(checker = new Checker(() => 0)) {
+    this.#checker = checker
+  }
 
   postMessage(update: Update): void {
     const copy = structuredClone(update)

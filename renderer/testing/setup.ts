@@ -3,6 +3,7 @@ import { afterAll, afterEach, vi } from 'vitest'
 import { disposeLab } from './mount.ts'
 
 vi.mock('../objects/diagnosis/start-worker.ts', () => import('./fake-worker.ts'))
+vi.mock('../map/application/start-model.ts', () => import('./fake-model.ts'))
 vi.mock('../map/application/layout/start-layout.ts', () => import('./fake-layout.ts'))
 
 /** Unmounts components after each test, which stops their timers and streams. */

@@ -104,6 +104,8 @@ function certaintyOf(
 function purposeOf(host: string, keys: readonly string[]): Address['purpose'] {
   const words = keys.map(wordsOf).join(' ')
   if (/\b(?:scrape|static) configs\b/.test(words) && !/\balertmanagers\b/.test(words)) return 'scrape'
+  // An OpenTelemetry Collector's receiver that has another's address polls it for metrics.
+  if (/\breceivers\b/.test(words) && /\bendpoint\b/.test(words)) return 'scrape'
   return isTelemetry(words) || collectors.test(host) ? 'telemetry' : undefined
 }
 

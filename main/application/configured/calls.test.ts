@@ -207,7 +207,7 @@ describe('Secrets', () => {
       { container: { envFrom: [{ secretRef: { name: 'keys' } }] }, env: { U: 'http://$(CART_HOST)/$(TOKEN)' } },
     ],
     [
-      'command',
+      'variable ALLOWED_DATABASE_URL, used in command',
       {
         container: {
           envFrom: [{ prefix: 'ALLOWED_', secretRef: { name: 'keys' } }],

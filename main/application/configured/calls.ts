@@ -60,7 +60,9 @@ export function addConfiguredCalls(drawing: Drawing): void {
 
   for (const use of uses) {
     const { workload, setting, target, servers } = use
-    const { source, place } = setting
+    const { variable } = setting
+    const { source } = variable ?? setting
+    const place = variable ? `variable ${variable.name}, used in ${setting.place}` : setting.place
     const port = setting.isPortGuessed && setting.form === 'file' ? undefined : setting.port
     const background = backgroundOf(use)
     const details = { setting: { object: source ? referenceTo(source) : workload.reference, place }, background }

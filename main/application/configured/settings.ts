@@ -18,6 +18,8 @@ export interface Setting extends Address {
   readonly place: string
   /** The ConfigMap or Secret that has it. */
   readonly source: ApiObject | undefined
+  /** The variable that has the host, if the text only refers to it. */
+  readonly variable: { readonly name: string; readonly source: ApiObject | undefined } | undefined
   /** The pod takes all of the source, and so may not use this part. */
   readonly isImported: boolean
   /** Neither the host nor the port may be shown. */
@@ -71,14 +73,41 @@ function containerSettings(subject: PodContainer): Setting[] {
     }
   }
 
-  type Origin = Pick<Setting, 'form' | 'source' | 'isImported'>
-  const add = (origin: Origin, place: (address: Address) => string, read: (values: Values) => Address[]): void => {
+  const byName = new Map(inOrder.map((each) => [each.name, each]))
+  const variableWith = (host: string, text: string, visited = new Set<string>()): Setting['variable'] => {
+    for (const [, name = ''] of text.matchAll(/\$[({]?(?:env:)?(\w+)/g)) {
+      const words =
+        all
+          .get(name)
+          ?.toLowerCase()
+          .split(/[^\w.-]+/) ?? []
+      if (visited.has(name) || !words.some((word) => word === host || host.startsWith(`${word}.`))) continue
+      const { value } = byName.get(name)!
+      return variableWith(host, value?.text ?? '', visited.add(name)) ?? { name, source: value?.source }
+    }
+    return undefined
+  }
+
+  type Origin = Pick<Setting, 'form' | 'source' | 'isImported'> & { readonly text: string }
+  const add = (
+    { text, ...origin }: Origin,
+    place: (address: Address) => string,
+    read: (values: Values) => Address[],
+  ): void => {
     const shown = origin.source?.kind === 'Secret' ? [] : read(open)
     const hasSecrets = origin.source?.kind === 'Secret' || variables.some(({ value }) => value?.isSecret)
     const hidden = hasSecrets ? read(all).filter(({ host }) => !shown.some((each) => each.host === host)) : []
-    for (const address of shown) settings.push({ ...address, ...origin, place: place(address), isSecret: false })
-    for (const address of hidden)
-      settings.push({ ...address, ...origin, place: place({ ...address, key: '' }), isSecret: true })
+    for (const address of [...shown, ...hidden]) {
+      const isSecret = hidden.includes(address)
+      const variable = variableWith(address.host, text)
+      settings.push({
+        ...address,
+        ...origin,
+        variable,
+        place: place(isSecret ? { ...address, key: '' } : address),
+        isSecret,
+      })
+    }
   }
   const scan = (text: string, values: Values, form: TextForm, name?: string): Address[] => [
     ...addressesIn(filledIn(text, values), form, name),
@@ -90,14 +119,14 @@ function containerSettings(subject: PodContainer): Setting[] {
       .filter(([name, text]) => /PORT(?:_NUMBER)?$/i.test(name) && /^\d+$/.test(text))
       .map(([name, text]) => [stemOf(wordsOf(name)), Number(text)]),
   )
-  for (const { name, value, declared } of new Map(inOrder.map((each) => [each.name, each])).values()) {
+  for (const { name, value, declared } of byName.values()) {
     if (!value || (!declared && isDataStore(spec))) continue
     const stem = stemOf(wordsOf(name))
     const port = stem ? ports.get(stem) : undefined
     const withPort = (address: Address, text: string): Address =>
       port && !/:\d/.test(text) ? { ...address, port, isPortGuessed: false } : address
     add(
-      { form: 'variable', source: value.source, isImported: !declared },
+      { form: 'variable', source: value.source, isImported: !declared, text: value.text },
       () => `variable ${name}`,
       (values) => scan(values.get(name)!, values, 'variable', name).map((each) => withPort(each, values.get(name)!)),
     )
@@ -105,7 +134,7 @@ function containerSettings(subject: PodContainer): Setting[] {
 
   const command = [...(spec.command ?? []), ...(spec.args ?? [])].join(' ')
   add(
-    { form: 'command', source: undefined, isImported: false },
+    { form: 'command', source: undefined, isImported: false, text: command },
     ({ key }) => (key.startsWith('--') ? `argument ${key}` : 'command'),
     (values) =>
       scan(
@@ -126,7 +155,7 @@ function containerSettings(subject: PodContainer): Setting[] {
     // A file with one value, such as `db-host`, is a variable in all but name.
     const isValue = !/\s/.test(file.text.trim())
     add(
-      { form: 'file', source: file.source, isImported: true },
+      { form: 'file', source: file.source, isImported: true, text: file.text },
       () => `file ${name}`,
       (values) => (isValue ? scan(file.text, values, 'variable', name) : readFile(file, name, values)),
     )

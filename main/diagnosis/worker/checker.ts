@@ -29,6 +29,7 @@ const noValues: Values = { ...noSources, now: () => 0, outage: () => undefined, 
 /** The worker's side: keeps a copy of the inputs, and runs a pass when something that the last one read has changed. */
 export class Checker {
   readonly #clock: () => number
+  readonly #compute: ((snapshot: Snapshot) => unknown) | undefined
   readonly #incoming = new Map<ObjectId, ApiObject>()
   readonly #ids = new WeakMap<object, ObjectId>()
   #lists = new Map<string, readonly ApiObject[]>()
@@ -36,8 +37,9 @@ export class Checker {
   #lastPass: { readonly reads: Reads; readonly digest: string } | undefined
   #lastResult: unknown
 
-  /** `clock` only times a pass. */
-  constructor(clock: () => number) {
+  /** `clock` only times a pass. With `compute`, a pass gives its result in place of the problems. */
+  constructor(clock: () => number, compute?: (snapshot: Snapshot) => unknown) {
+    this.#compute = compute
     this.#clock = clock
   }
 
@@ -56,7 +58,7 @@ export class Checker {
       const result = this.#pass(reads)
       const lacking = [...reads.inputs].filter((input) => !cut.inputs.includes(input))
       if (lacking.length > 0) return { type: 'lacks', inputs: lacking }
-      this.#lastPass = { reads, digest: this.#digest(reads) }
+      this.#lastPass = { reads, digest: this.#compute ? '' : this.#digest(reads) }
       const isSame = jsonEqual(result, this.#lastResult)
       this.#lastResult = result
       return { type: 'checked', tookMs: this.#clock() - from, ...(!isSame && { result }) }
@@ -92,6 +94,7 @@ export class Checker {
     if (!this.#lastPass) return true
     const { reads, digest } = this.#lastPass
     const read = [...changed].filter((input) => reads.inputs.has(input))
+    if (this.#compute) return read.length > 0
     if (read.some((input) => input !== 'Lease' && input !== 'otherKinds')) return true
     return read.length > 0 && this.#digest(reads) !== digest
   }
@@ -110,6 +113,7 @@ export class Checker {
 
   #pass(reads: Reads): unknown {
     const snapshot = this.#snapshot(reads)
+    if (this.#compute) return this.#compute(snapshot)
     const report = reportOf(snapshot, this.#value('outage', reads))
     const result: Result = { ...report, marks: marksOf(report.problems, snapshot) }
     return swapped(result, (part) => this.#ids.get(part as object))

@@ -6,27 +6,24 @@ import { swapped, type Cut, type Input, type ObjectId, type Result, type Update,
 /** Copying this many objects to another thread takes a few milliseconds. */
 const objectsPerUpdate = 100
 
+const problemInputs: readonly Input[] = [...checkedKinds, 'now', 'outage', 'componentProblems']
+
 interface SentList {
   readonly items: readonly ApiObject[]
   readonly ids: ReadonlyMap<ApiObject, ObjectId>
 }
 
 /** The window's side: turns a snapshot into updates for a `Checker`, and sends each version of an object once. */
-export class Feed {
+export class Feed<T = Result> {
   /** Grows as passes read more. The rest is neither watched nor sent. */
-  readonly inputs = new Set<Input>([
-    ...checkedKinds,
-    'otherKinds',
-    'now',
-    'outage',
-    'scope',
-    'hidesSecrets',
-    'hidesDiagnoses',
-    'componentProblems',
-  ])
+  readonly inputs: Set<Input>
   #lists = new Map<string, SentList>()
   readonly #values = new Map<keyof Values, { readonly value: unknown; readonly text: string }>()
   #lastId = 0n
+
+  constructor(inputs = problemInputs) {
+    this.inputs = new Set([...inputs, 'otherKinds', 'scope', 'hidesSecrets', 'hidesDiagnoses'])
+  }
 
   updates(snapshot: Snapshot, values: Values): Update[] {
     const objects: [ObjectId, ApiObject][] = []
@@ -52,10 +49,10 @@ export class Feed {
   }
 
   /** Puts the window's own objects back into the result of the last cut. */
-  resultOf(data: unknown): Result {
+  resultOf(data: unknown): T {
     const objects = new Map<unknown, ApiObject>()
     for (const { ids } of this.#lists.values()) for (const [object, id] of ids) objects.set(id, object)
-    return swapped(data, (part) => (typeof part === 'bigint' ? objects.get(part) : undefined)) as Result
+    return swapped(data, (part) => (typeof part === 'bigint' ? objects.get(part) : undefined)) as T
   }
 
   #listsOf(snapshot: Snapshot): (readonly [string, readonly ApiObject[]])[] {

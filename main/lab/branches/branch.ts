@@ -66,12 +66,12 @@ export async function branchLab(original: Lab, moment: Moment, options: BranchOp
       inheritPermissions(branch, original)
       // If it fails, a whole replay decides whether the moment can be reached.
       await Promise.race([cancelled, trail.goLive(plan, live, onProgress).catch(() => trail.discard())])
-      if (branch.origin) return branch
+      if (branch.origin) return withPictureOf(original, branch)
     }
     branch = labLike(original, options, speed)
     inheritPermissions(branch, original)
     await Promise.race([cancelled, branch.startAsBranch({ lab: original.state.name, plan, live, onProgress })])
-    return branch
+    return withPictureOf(original, branch)
   } catch (error) {
     if (branch) await discardLab(branch, options)
     throw error instanceof BranchError && !options.lesson
@@ -80,6 +80,12 @@ export async function branchLab(original: Lab, moment: Moment, options: BranchOp
   } finally {
     options.signal?.removeEventListener('abort', cancel)
   }
+}
+
+function withPictureOf(original: Lab, branch: Lab): Lab {
+  const picture = readLabFile(original.folder)?.picture
+  if (picture) writeLabFile(branch.folder, { spec: branch.spec, ...readLabFile(branch.folder), picture })
+  return branch
 }
 
 /** Saves a running branch as the stored lab `name`. Like any stored lab, that restarts its containers when it opens. */
@@ -94,7 +100,8 @@ export async function keepBranch(branch: Lab, name: string): Promise<void> {
     if (revisionFloor) writePrivate(join(folder, revisionFloorFile), String(revisionFloor))
     if (isUntrusted(branch)) writePrivate(join(folder, untrustedFile), '')
     copyPortAccess(branch.folder, folder)
-    writeLabFile(folder, { spec: branch.spec, pki: readLabFile(branch.folder)?.pki })
+    const { pki, picture } = readLabFile(branch.folder) ?? {}
+    writeLabFile(folder, { spec: branch.spec, pki, picture })
     await copyTree(branch.workspace, join(folder, 'workspace'))
     declineSamples(folder, product)
     await flushTree(folder)

@@ -31,7 +31,7 @@ export async function importLab(store: LabStore, file: string, name: string, sho
       throw new LabUsageError(`${shown} is damaged or is not an exported lab (${reason})`)
     }
     if (lab.spec.machines.length > machinesMax) throw new LabUsageError(`a lab has at most ${machinesMax} nodes`)
-    writeLabFile(folder, { spec: lab.spec, ...(lab.pki && { pki: lab.pki }) })
+    writeLabFile(folder, { spec: lab.spec, picture: lab.picture, ...(lab.pki && { pki: lab.pki }) })
     writePrivate(join(folder, untrustedFile), '')
     declineSamples(folder, productFolder())
     await flushTree(folder)

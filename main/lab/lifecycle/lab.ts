@@ -353,7 +353,8 @@ export class Lab {
           if (cause && !branch) resolve(this.#state)
         } else if (message.type === 'listening') {
           watchdog.heartbeat()
-          writeLabFile(this.folder, { spec, pki: message.pki, port: message.port })
+          const picture = readLabFile(this.folder)?.picture
+          writeLabFile(this.folder, { spec, pki: message.pki, port: message.port, picture })
           this.#writeKubeconfig(message.kubeconfig)
           writePrivate(this.consolePath, JSON.stringify(message.console))
           this.#update({ server: `https://127.0.0.1:${message.port}`, restarted: message.isRestart })

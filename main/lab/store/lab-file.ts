@@ -29,6 +29,8 @@ export interface LabFile {
   readonly spec: ClusterSpec
   readonly pki?: Pki
   readonly port?: number
+  /** Read it with `pictureFrom`. */
+  readonly picture?: unknown
   /** Absent when the lab was last opened by a release that takes no lock. */
   readonly locking?: true
 }

@@ -56,7 +56,7 @@ export class LabStore {
       return this.build(to, async (folder) => {
         await cp(source, folder, { recursive: true, verbatimSymlinks: true, filter })
         // The nodes' disks hold certificates from this CA, so the copy keeps it. It gets its own port.
-        if (file) writeLabFile(folder, { spec: file.spec, ...(file.pki && { pki: file.pki }) })
+        if (file) writeLabFile(folder, { spec: file.spec, picture: file.picture, ...(file.pki && { pki: file.pki }) })
       })
     })
   }

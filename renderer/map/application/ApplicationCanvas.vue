@@ -13,6 +13,8 @@ import ApplicationGround from './ApplicationGround.vue'
 import ApplicationLegend from './ApplicationLegend.vue'
 import { draws } from './card-of.ts'
 import { drawnLines } from './drawn-lines.ts'
+import { hubsOf } from './hubs.ts'
+import { extentOf, scrolledTo } from './line-extent.ts'
 import { linesMax } from './layout/shape.ts'
 import { around, shapeOf } from './shape-of.ts'
 import { useLayout } from './use-layout.ts'
@@ -49,8 +51,9 @@ const pointed = ref<string>()
 const focus = computed(() => pointed.value ?? (lit.value.size === 1 && !props.touched ? [...lit.value][0] : undefined))
 
 const namespace = computed(() => (props.scope.startsWith('in/') ? props.scope.slice(3).replace('*', '') : undefined))
+const hubs = computed(() => hubsOf(props.application, namespace.value))
 const shape = computed(() => {
-  const whole = shapeOf(props.application)
+  const whole = shapeOf(props.application, hubs.value)
   return namespace.value === undefined ? whole : around(whole, namespace.value)
 })
 const hasMoreLines = computed(
@@ -67,7 +70,7 @@ watch(
   () => (holdsStill.value = false),
 )
 const scrollbar = 12
-const { layout, error, rearrange } = useLayout(() => {
+const { layout, error, rearrange, touch } = useLayout(() => {
   const namespaces = new Set(shape.value.cards.map((card) => card.namespace))
   return view.width === 0 || shape.value.cards.length === 0
     ? undefined
@@ -79,14 +82,26 @@ const { layout, error, rearrange } = useLayout(() => {
           ? undefined
           : [...namespaces].filter((each) => each !== namespace.value),
         focus: hasMoreLines.value ? focus.value : undefined,
+        chosen: hasMoreLines.value ? props.chosenCall : undefined,
         holdsStill: holdsStill.value,
       }
 })
 const lines = computed(() => (layout.value ? drawnLines(layout.value, props.application, cards.value) : []))
 
+const drawnHubs = computed(() => hubs.value.filter(({ calls }) => layout.value?.cards.some(({ id }) => calls.has(id))))
+
+/** The line whose panel is open, with its two cards. */
+const chosenExtent = computed(() => layout.value && extentOf(layout.value, props.chosenCall))
+/** The picture shrinks only if scrolling cannot bring that line out from under its panel. */
+const scale = computed(() =>
+  Math.min(
+    layout.value?.arrangement.grid.scale ?? 1,
+    chosenExtent.value ? Math.max(0.5, (view.width - scrollbar) / chosenExtent.value.width) : Infinity,
+  ),
+)
 const visible = computed((): Rect => {
-  const scale = layout.value?.arrangement.grid.scale ?? 1
-  return { x: view.x / scale, y: view.y / scale, width: view.width / scale, height: view.height / scale }
+  const by = scale.value
+  return { x: view.x / by, y: view.y / by, width: view.width / by, height: view.height / by }
 })
 /** The keyboard can reach the rows just out of view. */
 const near = computed(() => ({ x: 0, width: Infinity, y: visible.value.y - 200, height: visible.value.height + 400 }))
@@ -108,21 +123,33 @@ const leftOut = computed(() => {
 
 function reveal(id: string | undefined): void {
   const rect = outOfView.value.find((card) => card.id === id)?.rect
-  if (!rect || !layout.value) return
-  const { scale } = layout.value.arrangement.grid
-  const [left, top] = [(rect.x + rect.width / 2) * scale, (rect.y + rect.height / 2) * scale]
+  if (!rect) return
+  const [left, top] = [(rect.x + rect.width / 2) * scale.value, (rect.y + rect.height / 2) * scale.value]
   scroller.value?.scrollTo({ left: left - view.width / 2, top: top - view.height / 2 })
 }
-watch([() => [...lit.value][0], () => view.width, () => layout.value?.arrangement.room], ([id]) => reveal(id), {
-  flush: 'post',
-})
+watch(
+  [() => [...lit.value][0], () => view.width, () => JSON.stringify(layout.value?.arrangement.room)],
+  ([id]) => reveal(id),
+  {
+    flush: 'post',
+  },
+)
+watch(
+  [() => JSON.stringify(chosenExtent.value), () => view.width],
+  () => {
+    if (!chosenExtent.value) return
+    const { x, y } = scrolledTo(chosenExtent.value, visible.value)
+    scroller.value?.scrollTo({ left: x * scale.value, top: y * scale.value })
+  },
+  { flush: 'post' },
+)
 watch([layout, near], () => scroller.value && ensureTabStop(scroller.value), { flush: 'post' })
 
 function focused({ target }: FocusEvent): void {
   if ((target as HTMLElement).matches('[data-map-item]')) setTabStop(scroller.value!, target as HTMLElement)
 }
 
-defineExpose({ layout, lines, leftOut, outOfView, rearrange, reveal })
+defineExpose({ layout, lines, leftOut, outOfView, rearrange, reveal, touch })
 </script>
 
 <template>
@@ -150,16 +177,21 @@ defineExpose({ layout, lines, leftOut, outOfView, rearrange, reveal })
         :near="near"
         :lit="lit"
         :focus="focus"
+        :pointed="pointed"
+        :hubs="hubs"
+        :scale="scale"
         :chosen-call="chosenCall"
+        @click.capture="$event.target !== $event.currentTarget && touch()"
         @point="pointed = $event"
         @open="emit('open', $event)"
         @click.self="navigation.clear()"
       />
     </div>
     <ApplicationLegend
-      v-if="layout && view.x === 0"
+      v-if="layout && view.x === 0 && scale >= 1"
       :system="application.system"
-      :has-lines="application.calls.length > 0"
+      :calls="application.calls"
+      :hubs="drawnHubs"
     />
   </div>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Database, Maximize2 } from '@lucide/vue'
 import { computed } from 'vue'
-import type { Card } from '../../../main/application/application.ts'
+import type { Call, Card } from '../../../main/application/application.ts'
 import { textWidth } from '../../../main/storyboard/text-width.ts'
 import FittedName from '../../shared/design/FittedName.vue'
 import StateMark from '../../shared/design/StateMark.vue'
@@ -21,21 +21,26 @@ import {
   serviceWidthOf,
 } from './card-words.ts'
 import './card.css'
+import HubMarks from './HubMarks.vue'
+import { marksWidthOf, type Hub } from './hubs.ts'
 import { serviceIndent } from './layout/shape.ts'
 import PodMarks from './PodMarks.vue'
 import { closeUpPlace } from './route.ts'
 
 /** A workload, an entry, or a Service or resource without pods. A low card leaves out what does not fit whole. */
-const props = defineProps<{ card: Card; rect: Rect; isLit: boolean }>()
+const props = defineProps<{ card: Card; rect: Rect; isLit: boolean; hubs: readonly Hub[] }>()
+const emit = defineEmits<{ open: [call: Call] }>()
 const navigation = useNavigation()
 
 const room = computed(() => props.rect.width - 22)
 const isTall = computed(() => props.rect.height >= 70)
 const kind = computed(() => kindOf(props.card))
 const hasKindAbove = computed(() => textWidth(props.card.name, true) + textWidth(kind.value) + 6 <= room.value)
+const marksWidth = computed(() => marksWidthOf(props.card.id, props.hubs))
+const serviceRoom = computed(() => props.rect.width - 2 * serviceIndent - marksWidth.value)
 const service = computed(() => {
-  const { card, rect } = props
-  const fits = serviceWidthOf(serviceText(card)) <= rect.width - 2 * serviceIndent
+  const { card } = props
+  const fits = serviceWidthOf(serviceText(card)) <= serviceRoom.value
   return serviceText(card, fits || card.services[0]?.reference.name !== card.name)
 })
 const edge = computed(() => {
@@ -112,12 +117,14 @@ function choose(): void {
       :class="{ chosen: edge.reference !== card.reference && navigation.isSelected(edge.reference) }"
       data-map-item
       tabindex="-1"
+      :style="{ maxWidth: `${serviceRoom}px` }"
       :aria-label="edge.label"
       :title="edge.title"
       @click="navigation.selectObject(edge.reference)"
     >
       {{ service }}
     </button>
+    <HubMarks v-if="marksWidth > 0" :card="card" :hubs="hubs" @open="emit('open', $event)" />
     <button
       v-if="card.reference"
       class="closer"
@@ -174,7 +181,6 @@ function choose(): void {
 .service-name {
   top: -11px;
   left: 8px;
-  max-width: calc(100% - 16px);
   height: 20px;
   padding: 0 8px;
   font-size: 13px;

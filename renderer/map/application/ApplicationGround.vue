@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Globe } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import type { Call, Card } from '../../../main/application/application.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { place, type Rect } from '../canvas/geometry.ts'
@@ -9,6 +9,7 @@ import { isFailing } from './call-words.ts'
 import CallLine from './CallLine.vue'
 import type { DrawnLine } from './drawn-lines.ts'
 import FoldedCard from './FoldedCard.vue'
+import type { Hub } from './hubs.ts'
 import type { Layout, PlacedLine } from './layout/layout.ts'
 import { overlaps } from './layout/shape.ts'
 import { applicationPlace } from './route.ts'
@@ -23,7 +24,11 @@ const props = defineProps<{
   lit: ReadonlySet<string>
   /** The lines of other cards are dimmed. */
   focus: string | undefined
+  /** The cards that have no call with this one are dimmed too. */
+  pointed: string | undefined
   chosenCall: string | undefined
+  hubs: readonly Hub[]
+  scale: number
 }>()
 const emit = defineEmits<{ point: [card: string | undefined]; open: [call: Call] }>()
 const navigation = useNavigation()
@@ -38,12 +43,32 @@ const shown = computed(() =>
       members: members?.flatMap((member) => props.cards.get(member) ?? []),
     })),
 )
-const touches = ({ from, to }: PlacedLine): boolean => from === props.focus || to === props.focus
-const hasFocus = computed(() => props.layout.lines.some(touches))
+const pointedLine = ref<string>()
+/** The lines that are not dimmed. Undefined while nothing is. */
+const followed = computed(() => {
+  const { lines } = props.layout
+  const lineOf = (call = ''): PlacedLine | undefined => lines.find(({ calls }) => calls.includes(call))
+  const line = props.pointed === undefined && (lineOf(pointedLine.value) ?? lineOf(props.chosenCall))
+  if (line) return { lines: [line], dimsCards: true }
+  const own = lines.filter(({ from, to }) => from === props.focus || to === props.focus)
+  const dimsCards = props.layout.cards.some(({ id }) => id === props.pointed)
+  return own.length > 0 || dimsCards ? { lines: own, dimsCards } : undefined
+})
+const isDimLine = (line: PlacedLine, call: Call): boolean =>
+  followed.value?.lines.includes(line) === false && !isFailing(call)
+const isDimCard = (id: string): boolean =>
+  followed.value?.dimsCards === true &&
+  id !== props.pointed &&
+  props.cards.get(id)?.mark !== 'failed' &&
+  !followed.value.lines.some(({ from, to }) => from === id || to === id)
 /** Solid lines cover the dashed ones with which they share their start. */
 const ordered = computed(() => props.lines.toSorted((a, b) => Number(!!a.call.seen) - Number(!!b.call.seen)))
-function pointing(id: string): Record<string, () => void> {
-  const [enter, leave] = [(): void => emit('point', id), (): void => emit('point', undefined)]
+const pointAtLine = (id: string | undefined): void => void (pointedLine.value = id)
+function pointing(
+  id: string,
+  point = (card: string | undefined): void => emit('point', card),
+): Record<string, () => void> {
+  const [enter, leave] = [(): void => point(id), (): void => point(undefined)]
   return { pointerenter: enter, focusin: enter, pointerleave: leave, focusout: leave }
 }
 const spotOf = ({ label, middle }: PlacedLine): Rect =>
@@ -51,10 +76,7 @@ const spotOf = ({ label, middle }: PlacedLine): Rect =>
 </script>
 
 <template>
-  <div
-    class="ground"
-    :style="{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: layout.arrangement.grid.scale }"
-  >
+  <div class="ground" :style="{ width: `${layout.width}px`, height: `${layout.height}px`, zoom: scale }">
     <div
       v-for="({ rect, namespace }, index) in layout.boxes"
       :key="index"
@@ -66,12 +88,13 @@ const spotOf = ({ label, middle }: PlacedLine): Rect =>
       <CallLine
         v-for="{ line, call, colour, text } in ordered"
         :key="line.id"
-        :class="{ dim: hasFocus && !touches(line) && !isFailing(call), chosen: call.id === chosenCall }"
+        :class="{ dim: isDimLine(line, call), chosen: call.id === chosenCall }"
         :data-call="line.id"
         :line="line"
         :call="call"
         :colour="colour"
         :text="text"
+        v-on="pointing(call.id, pointAtLine)"
         @click="emit('open', call)"
       />
     </svg>
@@ -93,23 +116,34 @@ const spotOf = ({ label, middle }: PlacedLine): Rect =>
     <template v-for="{ id, rect, card, members } in shown" :key="id">
       <FoldedCard
         v-if="members"
+        :class="{ dimmed: isDimCard(id) }"
         :members="members"
         :rect="rect"
         :is-lit="members.some((each) => lit.has(each.id))"
         v-on="pointing(id)"
       />
-      <ApplicationCard v-else-if="card" :card="card" :rect="rect" :is-lit="lit.has(id)" v-on="pointing(id)" />
+      <ApplicationCard
+        v-else-if="card"
+        :card="card"
+        :rect="rect"
+        :class="{ dimmed: isDimCard(id) }"
+        :is-lit="lit.has(id)"
+        :hubs="hubs"
+        v-on="pointing(id)"
+        @open="emit('open', $event)"
+      />
     </template>
     <button
       v-for="{ line, call, label, text } in lines"
       :key="line.id"
       class="label"
-      :class="{ failing: isFailing(call), bare: !label }"
+      :class="{ failing: isFailing(call), bare: !label, faint: isDimLine(line, call) }"
       :style="place(spotOf(line))"
       data-map-item
       tabindex="-1"
       :aria-label="text"
       :title="text"
+      v-on="pointing(call.id, pointAtLine)"
       @click="emit('open', call)"
     >
       {{ label?.join('\n') }}
@@ -175,6 +209,9 @@ svg {
   text-align: center;
   white-space: pre;
   cursor: pointer;
+}
+.label.faint {
+  color: var(--text-third);
 }
 .label.failing {
   color: var(--danger);

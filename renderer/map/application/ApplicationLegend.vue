@@ -2,15 +2,35 @@
 import type { Application } from '../../../main/application/application.ts'
 import { counted } from '../../../main/wording/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { cardColour } from './card-colour.ts'
+import CorrectionMark from './CorrectionMark.vue'
+import type { Hub } from './hubs.ts'
 
 /** What the lines mean, and the pods that have no card. */
-defineProps<{ system: Application['system']; hasLines: boolean }>()
+defineProps<{ system: Application['system']; calls: Application['calls']; hubs: readonly Hub[] }>()
+const corrections = [
+  ['added', 'you added'],
+  ['left-out', 'you left out'],
+] as const
 const navigation = useNavigation()
 </script>
 
 <template>
   <div class="legend second">
-    <template v-if="hasLines">
+    <p v-for="{ card, letter } in hubs" :key="letter" class="hub" :title="`A card marked ${letter} calls ${card.name}`">
+      <span
+        ><b class="hub-mark" :style="{ '--hub': cardColour(card) }">{{ letter }}</b
+        >calls</span
+      >
+      <b class="clip">{{ card.name }}</b>
+    </p>
+    <template v-for="[type, text] in corrections" :key="type">
+      <span v-if="calls.some(({ correction }) => correction === type)"
+        ><svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true"><CorrectionMark :type="type" /></svg
+        >{{ text }}</span
+      >
+    </template>
+    <template v-if="calls.length > 0">
       <span title="Calls that the lab has seen, with their rate"><i />seen</span>
       <span title="A variable, an argument or a file names the Service"><i class="dashed" />configured</span>
     </template>
@@ -40,6 +60,14 @@ span {
   display: flex;
   align-items: center;
   gap: 4px;
+}
+.hub {
+  display: grid;
+  max-width: 92px;
+  margin-bottom: 4px;
+}
+.hub b {
+  font-weight: 600;
 }
 i {
   width: 16px;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, FoldVertical, LayoutGrid, ShieldCheck, UnfoldVertical } from '@lucide/vue'
+import { ChevronRight, FoldVertical, LayoutGrid, PencilLine, ShieldCheck, UnfoldVertical } from '@lucide/vue'
 import { computed, defineAsyncComponent, shallowRef, useTemplateRef, watch } from 'vue'
 import { callId, type Call } from '../../../main/application/application.ts'
 import type { ObjectReference } from '../../../main/objects/object.ts'
@@ -19,20 +19,21 @@ import { useApplication } from './use-application.ts'
 
 const ObjectCloseUp = defineAsyncComponent(() => import('../closer/ObjectCloseUp.vue'))
 const CallPanel = defineAsyncComponent(() => import('../calls/CallPanel.vue'))
+const CorrectionPanel = defineAsyncComponent(() => import('../calls/CorrectionPanel.vue'))
 const PolicyPanel = defineAsyncComponent(() => import('../calls/PolicyPanel.vue'))
 
 /** The map's picture of what the application is made of, and who calls whom. */
 defineProps<{ touched: readonly ObjectReference[] | undefined }>()
 const lesson = useLesson()
 const navigation = useNavigation()
-const { application, snapshot, failures } = useApplication()
+const { application, snapshot, failures, error } = useApplication()
 const canvas = useTemplateRef('canvas')
 
 const route = computed(() => applicationRouteOf(navigation.place.path))
 /** A panel opens over the part that was shown, and closes back to it. */
 const partPlace = shallowRef(applicationPlace())
 const part = computed(() => applicationRouteOf(partPlace.value.path))
-const isPanel = ({ type }: ApplicationRoute): boolean => type === 'call' || type === 'policies'
+const isPanel = ({ type }: ApplicationRoute): boolean => ['call', 'policies', 'corrections'].includes(type)
 watch(
   route,
   (next, before) => {
@@ -42,6 +43,7 @@ watch(
   },
   { immediate: true },
 )
+watch(route, (next) => isPanel(next) && canvas.value?.touch())
 const scope = computed(() => (part.value.type === 'in' ? `in/${part.value.namespace}` : part.value.type))
 const trail = computed(() => {
   const shown = part.value
@@ -91,17 +93,32 @@ const draft = (): void =>
         <span v-if="failures[0]" class="clip incomplete" role="status" :title="describeFailures(failures)"
           >May be incomplete or out of date</span
         >
-        <span class="second counts">{{ counts }}</span>
+        <span class="second counts clip" :title="counts">{{ counts }}</span>
         <span
           v-if="unlinked > 1"
           class="second clip"
           title="No setting names their Services, and no call has been seen. A program may have the address in its code."
           >· callers of {{ unlinked }} unknown</span
         >
+        <button
+          v-if="application.hidden?.length"
+          class="out second"
+          @click="navigation.open(applicationPlace('corrections'))"
+        >
+          {{ counted(application.hidden.length, 'call') }} hidden
+        </button>
       </template>
       <div class="tools">
         <slot name="tools" />
         <template v-if="canvas?.layout && !touched">
+          <button
+            class="icon-button"
+            aria-label="Correct the picture"
+            title="Correct the picture: add a call, or take a correction back"
+            @click="navigation.open(applicationPlace('corrections'))"
+          >
+            <PencilLine :size="15" />
+          </button>
           <button
             v-if="application?.calls.length"
             class="icon-button"
@@ -141,6 +158,7 @@ const draft = (): void =>
       </div>
     </div>
     <ObjectCloseUp v-if="part.type === 'of'" :reference="part.reference" />
+    <EmptyState v-else-if="error" title="The picture could not be built">{{ error.message }}</EmptyState>
     <EmptyState v-else-if="!application" title="Reading the application" busy />
     <ApplicationCanvas
       v-else-if="application.cards.length > 0"
@@ -162,6 +180,7 @@ const draft = (): void =>
     </EmptyState>
     <template v-if="application">
       <CallPanel v-if="call" :call="call" :application="application" :snapshot="snapshot" />
+      <CorrectionPanel v-else-if="route.type === 'corrections'" :application="application" />
       <PolicyPanel
         v-else-if="route.type === 'policies'"
         :application="application"

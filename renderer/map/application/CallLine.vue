@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { Call } from '../../../main/application/application.ts'
 import { isFailing, isStopped } from './call-words.ts'
+import CorrectionMark from './CorrectionMark.vue'
 import type { PlacedLine } from './layout/layout.ts'
 import { barPath, headPath, roundedPath, shortened, split } from './line-path.ts'
 
@@ -16,7 +17,7 @@ const parts = computed(() => {
 <template>
   <g
     class="call"
-    :class="{ configured: !call.seen }"
+    :class="{ configured: !call.seen, added: !call.seen && call.correction === 'added' }"
     :style="{ color: isFailing(call) && call.stop?.label !== '' ? 'var(--danger)' : colour }"
   >
     <title>{{ text }}</title>
@@ -27,6 +28,11 @@ const parts = computed(() => {
       <path class="bar" :d="barPath(parts[0])" />
     </template>
     <path class="head" :d="headPath(line.points)" />
+    <CorrectionMark
+      v-if="call.correction"
+      :type="call.correction"
+      :transform="`translate(${line.middle.x} ${line.middle.y})`"
+    />
   </g>
 </template>
 
@@ -47,6 +53,11 @@ path {
 .configured .line {
   stroke-width: 1.5;
   stroke-dasharray: 5 4;
+}
+.added .line {
+  stroke-width: 2.5;
+  stroke-dasharray: 0 5;
+  stroke-linecap: round;
 }
 .rest {
   stroke-width: 1.5;

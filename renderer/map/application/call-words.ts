@@ -1,5 +1,6 @@
 import type { Call, Card, SeenCalls } from '../../../main/application/application.ts'
 import { partialPercent, rateText } from '../../../main/wording/number.ts'
+import { correctionTexts } from '../calls/call-text.ts'
 
 /** A label's lines. */
 export type LabelForm = readonly string[]
@@ -46,7 +47,7 @@ export function labelForms(call: Call, isWidest = false): LabelForm[] {
 
 /** A line in words, for a tooltip, a screen reader and the list of what fails. */
 export function callText(call: Call, from: Pick<Card, 'name'>, to: Pick<Card, 'name'>): string {
-  const { seen, stop, routes } = call
+  const { seen, stop, routes, correction } = call
   const failures = !seen
     ? stop && 'would fail'
     : !seen.failedShare
@@ -54,7 +55,13 @@ export function callText(call: Call, from: Pick<Card, 'name'>, to: Pick<Card, 'n
       : isStopped(call)
         ? 'all fail'
         : `${shareOf(seen)} fail`
-  const facts = [routes.join(', '), seen ? rateOf(seen) || 'seen' : 'only configured', failures, stop?.label]
+  const facts = [
+    routes.join(', '),
+    seen ? rateOf(seen) || 'seen' : correction !== 'added' && 'only configured',
+    correction && correctionTexts[correction],
+    failures,
+    stop?.label,
+  ]
   return `${from.name} calls ${to.name}: ${facts.filter(Boolean).join(', ')}`
 }
 
@@ -63,5 +70,5 @@ export function summed(calls: readonly Call[]): Call | undefined {
   const seen = calls.flatMap((call) => call.seen ?? [])
   if (calls.length < 2) return calls[0]
   const perSecond = seen.reduce((sum, each) => sum + each.perSecond, 0)
-  return { ...calls[0]!, routes: [], seen: seen[0] && { ...seen[0], perSecond } }
+  return { ...calls[0]!, routes: [], correction: undefined, seen: seen[0] && { ...seen[0], perSecond } }
 }

@@ -23,7 +23,7 @@ export function drawnLines(layout: Layout, { calls }: Application, cards: Readon
       line,
       call,
       label,
-      colour: cardColour(cards.get(line.from)),
+      colour: call.correction === 'added' ? 'var(--text)' : cardColour(cards.get(line.from)),
       text: callText(call, endOf(line.from), endOf(line.to)),
     }
   })

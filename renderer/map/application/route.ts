@@ -7,6 +7,7 @@ export type ApplicationRoute =
   | { readonly type: 'whole' }
   /** Every namespace is folded. */
   | { readonly type: 'namespaces' }
+  | { readonly type: 'corrections' }
   | { readonly type: 'in'; readonly namespace: string }
   | { readonly type: 'of'; readonly reference: ObjectReference }
   | { readonly type: 'call'; readonly from: string; readonly to: string }
@@ -14,7 +15,7 @@ export type ApplicationRoute =
 
 export function applicationRouteOf([picture, type, first, second, third]: readonly string[]): ApplicationRoute {
   if (picture !== 'application') return { type: 'whole' }
-  if (type === 'namespaces') return { type }
+  if (type === 'namespaces' || type === 'corrections') return { type }
   if (type === 'policies') return { type, namespace: first }
   if (type === 'in' && first) return { type, namespace: first }
   if (type === 'call' && first && second) return { type, from: first, to: second }

@@ -2,12 +2,13 @@ import type { Application, Card } from '../../../main/application/application.ts
 import { textWidth } from '../../../main/storyboard/text-width.ts'
 import { isFailing, labelForms } from './call-words.ts'
 import { isBroken, keepsData, serviceText, serviceWidthOf } from './card-words.ts'
+import { isMarked, marksWidthOf, type Hub } from './hubs.ts'
 import { serviceIndent, type Shape } from './layout/shape.ts'
 
 export const labelLineHeight = 16
 const cardPadding = 22
 
-export function shapeOf({ cards, calls }: Application): Shape {
+export function shapeOf({ cards, calls }: Application, hubs: readonly Hub[] = []): Shape {
   return {
     cards: cards
       .filter(({ type }) => type !== 'outside')
@@ -17,6 +18,7 @@ export function shapeOf({ cards, calls }: Application): Shape {
         side: card.type === 'entry' ? 'entry' : keepsData(card) ? 'data' : undefined,
         width: widthOf(card),
         serviceWidth: serviceWidthOf(serviceText(card)),
+        marksWidth: marksWidthOf(card.id, hubs),
         isBroken: isBroken(card),
       })),
     lines: calls.map((call) => ({
@@ -24,7 +26,9 @@ export function shapeOf({ cards, calls }: Application): Shape {
       from: call.from,
       to: call.to,
       isFailing: isFailing(call) && (call.background === undefined || call.seen !== undefined),
-      isBackground: call.background !== undefined && !(call.seen && isFailing(call)),
+      isBackground:
+        isMarked(call, hubs) || (call.background !== undefined && !call.correction && !(call.seen && isFailing(call))),
+      isMarked: call.background === undefined && isMarked(call, hubs),
       labels: labelForms(call, true).map((form) => ({
         width: Math.max(...form.map((line) => textWidth(line))),
         height: form.length * labelLineHeight,

@@ -1,19 +1,40 @@
-import type { ShallowRef } from 'vue'
+import { computed, type ShallowRef } from 'vue'
 import type { Application, Call, Card } from '../../../main/application/application.ts'
-import { applicationKinds, applicationOf } from '../../../main/application/build.ts'
+import { applicationKinds } from '../../../main/application/build.ts'
 import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import { paced } from '../../objects/diagnosis/paced.ts'
+import { Feed } from '../../../main/diagnosis/worker/feed.ts'
+import { useExpectedDenials } from '../../objects/diagnosis/expected-denials.ts'
+import { useChecker } from '../../objects/diagnosis/use-checker.ts'
 import { useSnapshot, type LiveSnapshot } from '../../objects/diagnosis/use-snapshot.ts'
+import { reuseEqual } from '../../shared/bridge/reuse-equal.ts'
 import { useFindings } from '../../shared/stores/findings.ts'
+import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
+import { startModel } from './start-model.ts'
 
 const pauseMs = 150
 
-/** The application at the shown moment. It is undefined while the objects load. */
+/** The application at the shown moment, built in a worker. It is undefined while the objects load. */
 export function useApplication(): LiveSnapshot & {
   readonly application: Readonly<ShallowRef<Application | undefined>>
+  readonly error: Readonly<ShallowRef<Error | undefined>>
 } {
   const live = useSnapshot(applicationKinds)
   const findings = useFindings()
+  const kept = useKeptPicture()
+  const { result, error } = useChecker({
+    worker: startModel(),
+    feed: new Feed<Application>([...applicationKinds, 'IngressClass', 'routes', 'lab', 'seenCalls', 'corrections']),
+    snapshot: live.snapshot,
+    values: {
+      ...live.snapshot.sources,
+      now: live.snapshot.now,
+      outage: () => undefined,
+      expectedDenials: useExpectedDenials().list,
+      corrections: () => kept.corrections,
+    },
+    isLoading: () => live.loading.value || !kept.isLoaded,
+    pauseMs: () => pauseMs,
+  })
 
   /** A card is in trouble if Problems blames one of its objects. */
   function withFindings(card: Card, snapshot: Snapshot): Card {
@@ -27,13 +48,13 @@ export function useApplication(): LiveSnapshot & {
     return card
   }
 
-  const application = paced(pauseMs, () => {
-    if (live.loading.value) return undefined
-    const built = applicationOf(live.snapshot)
+  const application = computed<Application | undefined>((before) => {
+    const built = result.value
+    if (!built || live.loading.value) return undefined
     const cards = findings.byUid.size === 0 ? built.cards : built.cards.map((card) => withFindings(card, live.snapshot))
-    return { ...built, cards, calls: withoutEchoes(built.calls, cards) }
+    return reuseEqual(before, { ...built, cards, calls: withoutEchoes(built.calls, cards) })
   })
-  return { ...live, application }
+  return { ...live, application, error }
 }
 
 /** A configured call to a broken card keeps its bar and loses its label, since the card says what is wrong. */

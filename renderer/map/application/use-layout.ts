@@ -1,12 +1,12 @@
-import { defineStore } from 'pinia'
-import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
-import { Burst } from './burst.ts'
+import { computed, nextTick, onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
+import { isPast } from '../../shared/bridge/past.ts'
+import { useArrangements } from './arrangements.ts'
+import { lastingCards } from './layout/basis.ts'
 import type { Layout, LayoutRequest } from './layout/layout.ts'
-import type { Size } from './layout/shape.ts'
 import { startLayout } from './layout/start-layout.ts'
 
-/** By scope. They outlast the picture, so that it looks the same after a visit to another view. */
-const useLayouts = defineStore('application-layouts', () => ({ kept: shallowRef(new Map<string, Layout>()) }))
+/** An apply has settled when no card or line has come or gone for this long. */
+const settleMs = 2_500
 
 export interface LayoutInput extends Pick<LayoutRequest, 'shape' | 'room' | 'folded' | 'focus'> {
   readonly scope: string
@@ -18,60 +18,80 @@ export interface LiveLayout {
   readonly layout: Readonly<ShallowRef<Layout | undefined>>
   readonly error: Readonly<ShallowRef<Error | undefined>>
   readonly rearrange: () => void
+  /** The user has chosen something in the picture, so small changes move no card from now on. */
+  readonly touch: () => void
 }
 
 /** Lays out in a worker whenever `input` changes. It is undefined while the objects load. */
 export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
-  const { kept } = useLayouts()
+  const arrangements = useArrangements()
   const thread = startLayout()
   const layout = shallowRef<Layout>()
   const error = shallowRef<Error>()
-  const burst = new Burst()
-  let [isBusy, isStale, isAsked] = [false, false, false]
+  let isBusy = false
+  let isStale = false
+  let isSettled = false
+  let action: 'arrange' | 'touch' | undefined
+
+  async function layOut({ scope, holdsStill, ...request }: LayoutInput): Promise<void> {
+    if (action === 'arrange') arrangements.forget(scope)
+    const found = arrangements.find(scope, holdsStill ? undefined : request.room)
+    const previous = found && action === 'touch' ? { ...found, isTouched: true } : found
+    action = undefined
+    // What was applied while the picture was closed is arranged before it is first drawn.
+    const hasNews = !layout.value && lastingCards(request.shape).some((id) => !previous?.basis.cards.includes(id))
+    const isFinal = (isSettled || hasNews) && !isPast.value
+    const next = await thread.layOut({ ...request, previous, isSettled: isFinal })
+    arrangements.put(scope, next.arrangement)
+    if (scope === input()?.scope) layout.value = next
+    // Drawing gives out the colours, which are saved too.
+    if (isFinal && scope !== 'review') void nextTick(arrangements.save)
+  }
 
   async function run(): Promise<void> {
     isStale = true
     if (isBusy) return
     isBusy = true
     for (let next = input(); isStale && next; next = input()) {
-      const { scope, holdsStill, ...request } = next
-      const last = kept.get(scope)
-      const previous = last && !isAsked && (holdsStill || suits(last, request.room)) ? last.arrangement : undefined
-      const drawn = new Set(last?.cards.flatMap(({ id, members }) => members ?? id))
-      const recent = burst.update(
-        request.shape,
-        (id) => drawn.has(id) || !!last?.arrangement.places.has(id),
-        performance.now(),
+      isStale = false
+      error.value = await layOut(next).then(
+        () => undefined,
+        (failure: Error) => failure,
       )
-      isStale = isAsked = false
-      try {
-        kept.set(scope, await thread.layOut({ ...request, previous, recent }))
-        if (scope === input()?.scope) layout.value = kept.get(scope)
-        error.value = undefined
-      } catch (failure) {
-        error.value = failure as Error
-      }
     }
     isBusy = false
   }
 
+  const shape = computed(() => input()?.shape)
+  watch(
+    () => shape.value && [...shape.value.cards, ...shape.value.lines].map(({ id }) => id).join(),
+    (_, __, onCleanup) => {
+      isSettled = false
+      const timer = setTimeout(() => {
+        isSettled = true
+        void run()
+      }, settleMs)
+      onCleanup(() => clearTimeout(timer))
+    },
+    { immediate: true, flush: 'sync' },
+  )
   watch(() => JSON.stringify(input()), run, { immediate: true })
   onScopeDispose(() => {
     thread.stop()
     // The next review is of another manifest.
-    kept.delete('review')
+    arrangements.forget('review')
   })
   return {
     layout,
     error,
     rearrange(): void {
-      isAsked = true
+      action = 'arrange'
+      void run()
+    },
+    touch(): void {
+      if (layout.value?.arrangement.isTouched) return
+      action ??= 'touch'
       void run()
     },
   }
-}
-
-/** A caption that comes or goes under the picture is no reason to move the cards. */
-function suits({ arrangement: { room: before } }: Layout, room: Size): boolean {
-  return Math.abs(room.width - before.width) <= 24 && Math.abs(room.height - before.height) <= 72
 }

@@ -13,6 +13,7 @@ import StateMark from '../../shared/design/StateMark.vue'
 import SidePanel from '../canvas/SidePanel.vue'
 import { seenText } from './call-text.ts'
 import { trafficFor } from './call-traffic.ts'
+import CallCorrection from './CallCorrection.vue'
 import LastConnection from './LastConnection.vue'
 
 const props = defineProps<{ call: Call; application: Application; snapshot: Snapshot }>()
@@ -56,6 +57,7 @@ const places: Readonly<Record<CallStop['at'], string>> = {
             routes.some(({ isOpen }) => isOpen),
           )
         }}</span>
+        <span v-else-if="call.correction === 'added'">You added this call.</span>
         <span v-else-if="isAvailable('observe.calls')">Configured, and no recent call was seen.</span>
         <span v-else>Configured. Calls are seen only in a lab’s present.</span>
       </p>
@@ -107,6 +109,8 @@ const places: Readonly<Record<CallStop['at'], string>> = {
           <Send :size="12" aria-hidden="true" />Send traffic…
         </button>
       </p>
+      <h3>Correct the picture</h3>
+      <CallCorrection :call="call" />
       <template v-if="told">
         <h3>Last connection</h3>
         <LastConnection :call="told" />

@@ -93,6 +93,7 @@ async function save(): Promise<void> {
           The editor takes {{ objectsMax }} objects. Choose one namespace, or save the file and apply it with kubectl.
         </p>
         <p class="second">{{ draft.warning }}</p>
+        <p><button class="button" @click="navigation.go('map', 'application', 'corrections')">Add a call…</button></p>
         <template v-if="cut.length">
           <h3 class="trouble">In use, and would be cut</h3>
           <PathTable :paths="cut" :namespace="only" />

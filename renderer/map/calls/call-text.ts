@@ -1,6 +1,13 @@
 import type { SeenCalls } from '../../../main/application/application.ts'
 import { partialPercent } from '../../../main/wording/number.ts'
 import { clockText } from '../../../main/wording/time.ts'
+import type { Correction } from '../../../preload/contract/picture.ts'
+
+export const correctionTexts: Readonly<Record<Correction['type'], string>> = {
+  added: 'added by you',
+  'left-out': 'left out of policy drafts',
+  hidden: 'hidden',
+}
 
 function paceText(perSecond: number): string {
   const [amount, unit] =

@@ -27,6 +27,7 @@ import { condition } from '../../../main/diagnosis/diagnosis.ts'
 import { isKind } from '../../../main/diagnosis/snapshot.ts'
 import { counted } from '../../../main/wording/number.ts'
 import { placeholdersSuffix } from '../../../main/wording/placeholders.ts'
+import ObjectLink from '../../shared/components/ObjectLink.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import PodChip from '../../dashboards/picture/PodChip.vue'
 import CardLoad from './CardLoad.vue'
@@ -134,6 +135,15 @@ const mark = computed(() => object.value && healthOf(object.value).mark)
         />
       </MoreItems>
     </template>
+    <div v-else-if="node.objects.length > 1" class="object" role="group" :aria-label="`NetworkPolicies. ${links}`">
+      <span class="kind"
+        ><Shield :size="12" aria-hidden="true" /><span class="clip">{{ kind }}</span></span
+      >
+      <MoreItems :count="node.objects.length" :text="`${node.objects.length} policies`" label="NetworkPolicies">
+        <ObjectLink v-for="each in node.objects" :key="each.metadata.name" :reference="referenceTo(each)" />
+      </MoreItems>
+      <span v-if="fault" class="summary clip">{{ fault.reason }}</span>
+    </div>
     <button
       v-else
       class="object"

@@ -23,9 +23,13 @@ const props = defineProps<{ graph: Graph; snapshot: Snapshot }>()
 const navigation = useNavigation()
 const scroller = useTemplateRef('scroller')
 const width = ref(1_000)
+const height = ref(0)
 onResize(
   () => [scroller.value],
-  () => (width.value = scroller.value?.clientWidth || width.value),
+  () => {
+    width.value = scroller.value?.clientWidth || width.value
+    height.value = scroller.value?.clientHeight ?? 0
+  },
 )
 
 // Comparing the shape as text keeps status changes from running the layout again.
@@ -96,7 +100,7 @@ const traffic = useTraffic()
 const load = computed(() => loadOf(props.graph, traffic.flows))
 // An object with many links is in the middle of a tall picture.
 watch(
-  [scroller, () => props.graph.nodes.length],
+  [scroller, width, height, layout],
   () => scroller.value?.querySelector('.centre')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
   { flush: 'post' },
 )

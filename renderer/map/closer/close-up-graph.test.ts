@@ -42,13 +42,13 @@ const objects = [
   }),
 ]
 
-function graphOf(name: string, showFaults = true): Graph {
+function graphOf(name: string, showFaults = true, all = objects): Graph {
   const snapshot = new Snapshot(
-    (kind) => objects.filter((each) => each.kind === kind) as never,
+    (kind) => all.filter((each) => each.kind === kind) as never,
     () => 0,
   )
   const object = objects.find(({ metadata }) => metadata.name === name)!
-  return closeUpGraph(object, { snapshot, reader: readerOf(objects), routes: [], showFaults })
+  return closeUpGraph(object, { snapshot, reader: readerOf(all), routes: [], showFaults })
 }
 function linksOf({ nodes, edges }: Graph): string[] {
   const nameOf = (id: string): string => nodes.find((node) => node.id === id)!.reference.name
@@ -89,4 +89,11 @@ test.each(objects.map(({ metadata }) => metadata.name))('every link of %s points
     )
     expect(crossed).toEqual([])
   }
+})
+
+test('policies that select the same pods share a card', () => {
+  const all = [...objects, objectOf('NetworkPolicy.networking.k8s.io', 'second', { spec: { podSelector: {} } })]
+  const graph = graphOf('redis', true, all)
+  expect(linksOf(graph)).toEqual(linksOf(graphOf('redis')))
+  expect(graph.nodes.find(({ reference }) => reference.kind === 'NetworkPolicy')!.objects).toHaveLength(2)
 })

@@ -20,7 +20,29 @@ export function closeUpGraph(object: ApiObject, { snapshot, reader, routes, show
   const isOwnCard = ({ objects }: GraphNode): boolean => objects.some((each) => identityOf(each) === identityOf(object))
   const centre = { id: all?.nodes.find(isOwnCard)?.id ?? keyOf(reference), reference, objects: [object] }
   const around = withAttachments(all ? reachedFrom(centre, all) : { nodes: [centre], edges: [] }, reader, showFaults)
-  return withNeighbours(around, reader, showFaults, (each) => !isRolloutHistory(each, snapshot))
+  return withPoliciesJoined(withNeighbours(around, reader, showFaults, (each) => !isRolloutHistory(each, snapshot)))
+}
+
+/** NetworkPolicies that select the same pods share a card, so that they leave the room to the workload. */
+function withPoliciesJoined({ nodes, edges }: Graph): Graph {
+  const groups = groupBy(nodes.slice(1), ({ id, objects }) =>
+    objects[0]?.kind === 'NetworkPolicy'
+      ? [
+          edges
+            .flatMap(({ from, to }) => (from === id ? to : []))
+            .sort()
+            .join(),
+        ]
+      : [],
+  )
+  const joined = new Map([...groups.values()].map((all) => [all[0]!.id, all.flatMap(({ objects }) => objects)]))
+  const gone = new Set([...groups.values()].flatMap((all) => all.slice(1).map(({ id }) => id)))
+  return {
+    nodes: nodes
+      .filter(({ id }) => !gone.has(id))
+      .map((node) => ({ ...node, objects: joined.get(node.id) ?? node.objects })),
+    edges: edges.filter(({ from, to }) => !gone.has(from) && !gone.has(to)),
+  }
 }
 
 /** Links are never followed back from something shared, so another workload with the same ConfigMap stays out. */

@@ -15,7 +15,7 @@ import { groupBy } from '../../../main/objects/group-by.ts'
 export interface GraphNode {
   readonly id: string
   readonly reference: ObjectReference
-  /** Several for replicas with the same links; none when the object is missing or was not read. */
+  /** Several for replicas or NetworkPolicies with the same links; none when the object is missing or was not read. */
   readonly objects: readonly ApiObject[]
   readonly missing?: boolean
 }

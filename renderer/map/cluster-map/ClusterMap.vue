@@ -5,6 +5,7 @@ import { referenceTo, type ApiObject, type ObjectReference } from '../../../main
 import { commandStepKey } from '../../../preload/contract/story.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { mapPictures, useMapPicture } from '../../shared/stores/map-picture.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -45,10 +46,13 @@ const subject = useSubject()
 const faults = useFaults()
 const versions = useVersions()
 usePathMessages()
+// Restores the workloads' colours, which both pictures share.
+useKeptPicture()
 
 const applicationPanels = new Map([
   ['call', 'Call'],
   ['policies', 'Policies'],
+  ['corrections', 'Corrections'],
 ])
 const mode = computed(() => (isOffered('observe.machinery') ? navigation.place.path[0] : undefined))
 const argument = computed(() => navigation.place.path[1] ?? '')

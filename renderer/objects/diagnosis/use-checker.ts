@@ -1,15 +1,17 @@
 import { onScopeDispose, ReactiveEffect, shallowRef, type ShallowRef } from 'vue'
 import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import { Feed } from '../../../main/diagnosis/worker/feed.ts'
-import type { Answer, Result, Update, Values } from '../../../main/diagnosis/worker/messages.ts'
+import type { Feed } from '../../../main/diagnosis/worker/feed.ts'
+import type { Answer, Update, Values } from '../../../main/diagnosis/worker/messages.ts'
 import { coalesce } from '../../shared/api/shared.ts'
-import { startWorker } from './start-worker.ts'
 
 /** A slow pass runs less often, so that it takes about this share of a core from the simulation. */
 const timeShare = 0.1
 const pauseMaxMs = 5_000
 
-export interface CheckerOptions {
+export interface CheckerOptions<T> {
+  /** Runs a `Checker`. */
+  readonly worker: Worker
+  readonly feed: Feed<T>
   readonly snapshot: Snapshot
   readonly values: Values
   /** Nothing is checked while the lists load. */
@@ -18,18 +20,16 @@ export interface CheckerOptions {
   readonly pauseMs: () => number
 }
 
-export interface Checked {
+export interface Checked<T> {
   /** Undefined before the first pass, and after one that failed. */
-  readonly result: Readonly<ShallowRef<Result | undefined>>
+  readonly result: Readonly<ShallowRef<T | undefined>>
   readonly error: Readonly<ShallowRef<Error | undefined>>
 }
 
 /** Keeps a worker checking a reactive snapshot, until the calling scope is disposed. One update is under way at a time. */
-export function useChecker({ snapshot, values, isLoading, pauseMs }: CheckerOptions): Checked {
-  const result = shallowRef<Result>()
+export function useChecker<T>({ worker, feed, snapshot, values, isLoading, pauseMs }: CheckerOptions<T>): Checked<T> {
+  const result = shallowRef<T>()
   const error = shallowRef<Error>()
-  const feed = new Feed()
-  const worker = startWorker()
   let unanswered: Update[] = []
   let tookMs = 0
 

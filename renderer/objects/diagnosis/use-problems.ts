@@ -4,6 +4,7 @@ import { findingsWithoutObjects } from '../../../main/diagnosis/component-proble
 import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
 import { checkedKinds } from '../../../main/diagnosis/problems.ts'
 import type { Report } from '../../../main/diagnosis/report.ts'
+import { Feed } from '../../../main/diagnosis/worker/feed.ts'
 import { usePageHidden } from '../../shared/bridge/page-hidden.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
@@ -12,6 +13,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useApiOutage } from './api-outage.ts'
 import { countedProblems } from './counted-problems.ts'
 import { useExpectedDenials } from './expected-denials.ts'
+import { startWorker } from './start-worker.ts'
 import { useChecker } from './use-checker.ts'
 import type { ListFailure } from '../../shared/api/watched-lists.ts'
 import { useSnapshot } from './use-snapshot.ts'
@@ -74,6 +76,8 @@ function startChecking(isShown: () => boolean): ComputedRef<Check> {
   const outage = useApiOutage(live)
   const expected = useExpectedDenials()
   const { result, error } = useChecker({
+    worker: startWorker(),
+    feed: new Feed(),
     snapshot,
     values: { ...snapshot.sources, now: snapshot.now, outage: () => outage.value, expectedDenials: expected.list },
     isLoading: () => live.loading.value,

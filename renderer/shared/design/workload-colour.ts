@@ -1,12 +1,22 @@
+import { shallowRef } from 'vue'
+import type { PictureLook } from '../../../preload/contract/picture.ts'
+
 /** The most distinct hues come first. */
 const order = [0, 1, 2, 3, 7, 6, 5, 4]
 const workloadsMax = 10_000
-const assigned = new Map<string, number>()
+const hues = shallowRef(new Map<string, number>())
+
+export const givenColours = (): PictureLook['colours'] => [...hues.value]
+
+export function restoreColours(colours: PictureLook['colours']): void {
+  hues.value = new Map(colours)
+}
 
 /** A workload's colour, as a CSS value. Colours are given out in turn, because hashes of even a few names collide. */
 export function workloadColour(namespace: string, workload: string): string {
   const key = `${namespace}/${workload}`
-  if (assigned.size > workloadsMax) assigned.clear()
+  const assigned = hues.value
+  if (assigned.size >= workloadsMax) assigned.clear()
   if (!assigned.has(key)) assigned.set(key, order[assigned.size % order.length]!)
   return `var(--workload-${assigned.get(key)})`
 }

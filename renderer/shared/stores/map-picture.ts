@@ -13,7 +13,7 @@ export const mapPictures = [
 export type MapPicture = (typeof mapPictures)[number]['id']
 
 const clusterRoutes = ['cluster', 'node', 'nodes', 'pod', 'path', 'versions']
-const panelRoutes = ['call', 'policies']
+const panelRoutes = ['call', 'policies', 'corrections']
 
 function pictureAt({ view, path: [first = ''] }: Place): MapPicture | undefined {
   if (view !== 'map') return undefined

@@ -24,7 +24,10 @@ export function viewHint({ name }: View): string {
 
 /** Places that a view has besides its tabs and sections. */
 const otherPlaces: Readonly<Partial<Record<ViewName, View['sections']>>> = {
-  map: [{ title: 'Policies for the application', path: ['application', 'policies'] }],
+  map: [
+    { title: 'Policies for the application', path: ['application', 'policies'] },
+    { title: 'Correct the picture', path: ['application', 'corrections'] },
+  ],
   lessons: [
     { title: 'Practise', path: ['practise'] },
     { title: 'Drills', path: ['drill'] },

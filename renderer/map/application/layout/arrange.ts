@@ -1,5 +1,6 @@
 import { outsideId } from '../../../../main/application/application.ts'
 import { clamp } from '../../canvas/geometry.ts'
+import { basisOf } from './basis.ts'
 import { flowsOf, type Flow } from './flow.ts'
 import { fold, foldingOrder } from './fold.ts'
 import { pack, type Packing } from './pack.ts'
@@ -27,6 +28,8 @@ const tangleWeight = 0.25
 const roomyWidth = 188
 /** The legend stands under the outside. */
 const legendHeight = 100
+/** With the key to the hubs' marks. */
+const longLegendHeight = 220
 
 interface Fit {
   readonly grid: Grid
@@ -59,7 +62,7 @@ export function arrange(whole: Shape, room: Size, chosen?: readonly string[]): A
     // What has to scroll anyway keeps its names whole.
     const tried = fits.length > 0 ? fits.slice(0, fitsMax) : fitsOf(gridOf(shape, 1, 1), 0).slice(0, 1)
     const [best] = tried.map((fit) => placed(shape, flows, fit, room)).sort((a, b) => a.cost - b.cost)
-    return { ...best!.parts, room, folded }
+    return { ...best!.parts, room, folded, basis: basisOf(whole, folded), isTouched: false }
   }
   throw new Error('The last folding always gives an arrangement')
 }
@@ -100,7 +103,7 @@ function placed(
   flows: readonly Flow[],
   { grid: tight, packing, cost }: Fit,
   room: Size,
-): { readonly parts: Omit<Arrangement, 'room' | 'folded'>; readonly cost: number } {
+): { readonly parts: Pick<Arrangement, 'grid' | 'blocks' | 'places' | 'outside'>; readonly cost: number } {
   const used = Math.max(1, ...packing.boxes.map(({ column, columns }) => column + columns))
   const columns = Math.max(used, columnsMin)
   const spare = (spanOf(tight, room) - (columns - 1) * tight.pitchX) / columns
@@ -126,7 +129,8 @@ function placed(
   const { places, cost: tangle } = untangle(shape, grid, namespaces)
   const entered = shape.lines.flatMap(({ from, to }) => (from === outsideId ? places.get(to)! : []))
   const [nearest = { y: top + padding.top }] = entered.sort((a, b) => a.x - b.x || a.y - b.y)
-  const lowest = heightOf(grid, room) - outsideSize.height - legendHeight / grid.scale
+  const legend = shape.cards.some(({ marksWidth }) => marksWidth) ? longLegendHeight : legendHeight
+  const lowest = heightOf(grid, room) - outsideSize.height - legend / grid.scale
   const outside = { x: left - outsideRoom + 6, y: Math.max(0, Math.min(nearest.y + grid.height / 2 - 24, lowest)) }
   return {
     parts: {

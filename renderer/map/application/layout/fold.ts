@@ -40,7 +40,8 @@ export function fold({ cards, lines }: Shape, namespaces: readonly string[]): Fo
     cards: [...cards.filter((card) => !isHidden(card)), ...folds],
     lines: [...merged].map(([id, all]) => {
       const [from, to] = ends(all[0]!)
-      const isBackground = all.every((each) => each.isBackground)
+      // A folded namespace has no marks.
+      const isBackground = all.every((each) => each.isBackground && (!each.isMarked || each.id === id))
       return {
         ...all[0]!,
         id,

@@ -33,7 +33,14 @@ function faultsOf({ boxes, cards, lines, outside, width }: Layout) {
         rect.x + rect.width < box.x + box.width &&
         rect.y + rect.height < box.y + box.height,
     )
+  const leavesFrame = ({ from, to, points }: (typeof lines)[number]) =>
+    boxes.some(
+      ({ rect }) =>
+        [from, to].every((end) => cards.some((each) => each.id === end && overlaps(each.rect, rect))) &&
+        points.some((point) => !overlaps({ ...point, width: 0, height: 0 }, rect)),
+    )
   return [
+    ...lines.filter(leavesFrame).map(({ id }) => `${id} leaves its namespace`),
     ...pairs(solid).map(([a, b]) => `${a!.id} lies on ${b!.id}`),
     ...pairs(boxes).map(([a, b]) => `${a!.namespace} lies on ${b!.namespace}`),
     ...cards.filter((card) => !isInBox(card)).map(({ id }) => `${id} is outside its namespace`),
@@ -165,4 +172,24 @@ test('an application that arrives at once is arranged as a whole', () => {
   const shape = generated(12, 1)
   const previous = layOut({ shape: { cards: shape.cards.slice(0, 2), lines: [] }, room: laptop }).arrangement
   expect(layOut({ shape, room: laptop, previous }).cards).toEqual(layOut({ shape, room: laptop }).cards)
+})
+
+test('calls that are seen late turn an untouched picture round once it has settled, and their end moves nothing', () => {
+  const cards = ['hasher', 'rng', 'worker'].map((name) => card('coins', name))
+  const silent = { cards, lines: [] }
+  const shape = { cards, lines: cards.slice(0, 2).map(({ id }) => line(cards[2]!.id, id)) }
+  const first = layOut({ shape: silent, room: laptop })
+  const request = { shape, room: laptop, previous: first.arrangement, isSettled: true }
+  expect(layOut({ ...request, isSettled: false }).cards).toEqual(first.cards)
+  expect(layOut({ ...request, previous: { ...first.arrangement, isTouched: true } }).cards).toEqual(first.cards)
+  const settled = layOut(request)
+  expect(settled.lines.map(({ points }) => points[0]!.x < points.at(-1)!.x)).toEqual([true, true])
+  expect(layOut({ ...request, shape: silent, previous: settled.arrangement }).cards).toEqual(settled.cards)
+})
+
+test.each([false, true])('a deleted namespace leaves no hole (touched: %s)', (isTouched) => {
+  const cards = Array.from({ length: 12 }, (_, index) => card(index < 7 ? 'old' : 'new', `app-${index}`))
+  const previous = { ...layOut({ shape: { cards, lines: [] }, room: laptop }).arrangement, isTouched }
+  const request = { shape: { cards: cards.slice(7), lines: [] }, room: laptop }
+  expect(layOut({ ...request, previous, isSettled: true }).cards).toEqual(layOut(request).cards)
 })

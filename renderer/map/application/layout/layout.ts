@@ -2,6 +2,7 @@ import { outsideId } from '../../../../main/application/application.ts'
 import { textWidth } from '../../../../main/storyboard/text-width.ts'
 import type { Rect } from '../../canvas/geometry.ts'
 import { arrange } from './arrange.ts'
+import { isLargeChange, isOutdated } from './basis.ts'
 import { extend } from './extend.ts'
 import { fold, type FoldedLine } from './fold.ts'
 import { placeLabel, spotsOf, type Label } from './labels.ts'
@@ -15,12 +16,14 @@ export interface LayoutRequest {
   readonly room: Size
   /** Its cards stay where they are, unless many arrive at once. */
   readonly previous?: Arrangement | undefined
-  /** The cards that have only just arrived. They count with the new ones. */
-  readonly recent?: ReadonlySet<string> | undefined
+  /** The shape has stopped changing, so an outdated `previous` is replaced. */
+  readonly isSettled?: boolean
   /** The namespaces to fold. Without it, they fold where the room is short. */
   readonly folded?: readonly string[] | undefined
   /** This card's lines are drawn, also those that are otherwise left out. */
   readonly focus?: string | undefined
+  /** So is this call's line. */
+  readonly chosen?: string | undefined
 }
 
 export interface PlacedCard {
@@ -89,11 +92,15 @@ export function layOut(request: LayoutRequest): Layout {
     for (const y of [rect.y, rect.y + rect.height]) raster.mark({ ...rect, y, height: 0 }, 3, marks.border)
     for (const x of [rect.x, rect.x + rect.width]) raster.mark({ ...rect, x, width: 0 }, 3, marks.border)
   }
-  shape.cards.forEach(({ serviceWidth }, index) => {
+  shape.cards.forEach(({ serviceWidth, marksWidth }, index) => {
     const { rect } = cards[index]!
     const width = Math.min(serviceWidth, rect.width - 2 * serviceIndent)
     raster.mark(rect, 4, marks.wall)
     if (width > 0) raster.mark({ x: rect.x + serviceIndent, y: rect.y - serviceRise, width, height: 8 }, 4, marks.wall)
+    if (marksWidth) {
+      const x = rect.x + rect.width - serviceIndent - marksWidth
+      raster.mark({ x, y: rect.y - serviceRise, width: marksWidth, height: 8 }, 4, marks.wall)
+    }
   })
   if (outside) raster.mark(outside, 4, marks.wall)
 
@@ -101,10 +108,12 @@ export function layOut(request: LayoutRequest): Layout {
   // Lines leave the circle at its widest.
   if (outside) rects.set(outsideId, { ...outside, y: outside.y + 10, height: 28, x: outside.x + 4, width: 52 })
   const usual = usualLines(shape.lines)
-  const { focus } = request
-  const ofFocus = shape.lines.filter((line) => [line.from, line.to].includes(focus ?? '') && !usual.includes(line))
+  const { focus = '', chosen = '' } = request
+  const others = shape.lines.filter((line) => !usual.includes(line))
+  const ofChoice = others.filter((line) => line.calls.includes(chosen))
+  const ofFocus = others.filter((line) => [line.from, line.to].includes(focus) && !ofChoice.includes(line))
   // Apart, so that the focus moves none of the usual lines.
-  const lines = [usual, ofFocus.slice(0, linesMax)].flatMap((some) => drawn(some, rects, raster))
+  const lines = [usual, ofChoice, ofFocus.slice(0, linesMax)].flatMap((some) => drawn(some, rects, boxes, raster))
   const bottom = Math.max(size.height, ...lines.flatMap(({ points }) => points.map(({ y }) => y + 3)))
   return {
     ...size,
@@ -118,16 +127,16 @@ export function layOut(request: LayoutRequest): Layout {
   }
 }
 
-function arrangementOf({ shape: whole, room, previous, recent, folded }: LayoutRequest): Arrangement {
+function arrangementOf({ shape: whole, room, previous, isSettled, folded }: LayoutRequest): Arrangement {
   if (!previous) return arrange(whole, room, folded)
   // A namespace that is new to a folded view is folded too.
   const next = { ...previous, folded: folded ?? previous.folded }
   const shape = fold(whole, next.folded)
-  const unplaced = shape.cards.filter(({ id }) => !previous.places.has(id))
-  const arriving = new Set([...unplaced, ...whole.cards.filter(({ id }) => recent?.has(id))].map(({ id }) => id)).size
-  const staying = whole.cards.length - arriving
-  const isNew = unplaced.length === shape.cards.length || (arriving >= 3 && arriving > staying / 3)
-  return isNew ? arrange(whole, room, folded) : extend(next, shape)
+  const arriving = shape.cards.filter(({ id }) => !previous.places.has(id)).length
+  if (arriving === shape.cards.length || isLargeChange(arriving, whole.cards.length - arriving))
+    return arrange(whole, room, folded)
+  const extended = extend(next, shape)
+  return isSettled && isOutdated(extended, whole) ? arrange(whole, room, folded) : extended
 }
 
 function usualLines(all: readonly FoldedLine[]): readonly FoldedLine[] {
@@ -135,7 +144,12 @@ function usualLines(all: readonly FoldedLine[]): readonly FoldedLine[] {
   return own.length <= linesMax ? own : own.filter(({ isFailing }) => isFailing).slice(0, linesMax)
 }
 
-function drawn(lines: readonly FoldedLine[], rects: ReadonlyMap<string, Rect>, raster: Raster): PlacedLine[] {
+function drawn(
+  lines: readonly FoldedLine[],
+  rects: ReadonlyMap<string, Rect>,
+  boxes: readonly PlacedBox[],
+  raster: Raster,
+): PlacedLine[] {
   if (lines.length === 0) return []
   const router = new Router(raster)
   const lengthOf = ({ from, to }: FoldedLine): number =>
@@ -147,11 +161,10 @@ function drawn(lines: readonly FoldedLine[], rects: ReadonlyMap<string, Rect>, r
       ([other, way]) =>
         other.from === line.from && !other.isFailing && !line.isFailing && cornersOf(way, raster).length > 2,
     )
-    const way = router.route(
-      rects.get(line.from)!,
-      rects.get(line.to)!,
-      siblings.map(([, each]) => each),
-    )
+    const [from, to] = [rects.get(line.from)!, rects.get(line.to)!]
+    const frame = boxes.find(({ rect }) => overlaps(rect, from) && overlaps(rect, to))?.rect
+    const shared = siblings.map(([, each]) => each)
+    const way = (frame && router.route(from, to, shared, frame)) ?? router.route(from, to, shared)
     if (way) ways.set(line, way)
   }
   const uses = new Map<number, number>()

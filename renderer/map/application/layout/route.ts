@@ -49,8 +49,8 @@ export class Router {
     this.#parents = new Int32Array(raster.points.length * 4)
   }
 
-  /** Undefined if the cards leave no way. It marks the way as taken. */
-  route(from: Rect, to: Rect, siblings: readonly Way[]): Way | undefined {
+  /** Undefined if the cards leave no way inside `frame`. It marks the way as taken. */
+  route(from: Rect, to: Rect, siblings: readonly Way[], frame?: Rect): Way | undefined {
     const { points, columns } = this.#raster
     const [best, parents] = [this.#costs.fill(-1), this.#parents]
     const queue: number[][] = []
@@ -63,9 +63,15 @@ export class Router {
       const y = (index - x) / columns
       return Math.floor((Math.max(0, left - x, x - right) + Math.max(0, top - y, y - bottom)) * costs.remaining)
     }
+    const isInFrame = (index: number): boolean => {
+      if (!frame) return true
+      const x = (index % columns) * step - frame.x
+      const y = Math.floor(index / columns) * step - frame.y
+      return x > 0 && x < frame.width && y > 0 && y < frame.height
+    }
     let estimate = 0
     const reach = (state: number, cost: number, parent: number): boolean => {
-      if (best[state] !== -1 && best[state]! <= cost) return false
+      if ((best[state] !== -1 && best[state]! <= cost) || !isInFrame(state >> 2)) return false
       best[state] = cost
       parents[state] = parent
       ;(queue[Math.max(estimate, cost + remaining(state >> 2))] ??= []).push(state)
@@ -77,7 +83,7 @@ export class Router {
       if (reach(states.at(-1)!, cost, -1)) beginnings.set(states.at(-1)!, { start: edge, states, shared: 0 })
     }
     for (const { start, states } of siblings)
-      for (let shared = 3; shared <= states.length - 3; shared++)
+      for (let shared = 3; shared <= states.length - 3 && isInFrame(states[shared - 1]! >> 2); shared++)
         if (reach(states[shared - 1]!, shared * costs.sharedStep, -1))
           beginnings.set(states[shared - 1]!, { start, states: states.slice(0, shared), shared })
 

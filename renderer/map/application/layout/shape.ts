@@ -1,14 +1,7 @@
+import type { Block, Grid, Point, Size, StoredArrangement } from '../../../../preload/contract/picture.ts'
 import type { Rect } from '../../canvas/geometry.ts'
 
-export interface Size {
-  readonly width: number
-  readonly height: number
-}
-
-export interface Point {
-  readonly x: number
-  readonly y: number
-}
+export type { Block, Grid, Point, Size }
 
 export interface ShapeCard {
   readonly id: string
@@ -19,6 +12,8 @@ export interface ShapeCard {
   readonly width: number
   /** Of the Service on its upper edge, or 0. */
   readonly serviceWidth: number
+  /** Of the hubs' marks, at the other end of that edge. */
+  readonly marksWidth?: number
   readonly isBroken: boolean
 }
 
@@ -29,6 +24,8 @@ export interface ShapeLine {
   readonly isFailing: boolean
   /** One of many alike, such as a scraper's. It is drawn only for the card in focus, and places no card. */
   readonly isBackground: boolean
+  /** It is in the background because a mark on its caller stands for it. */
+  readonly isMarked?: boolean
   /** The sizes of its label's forms, the fullest first. */
   readonly labels: readonly Size[]
 }
@@ -40,37 +37,15 @@ export interface Shape {
   readonly lines: readonly ShapeLine[]
 }
 
-/** The measures that all cards share. */
-export interface Grid extends Size {
-  /** By how much the picture is enlarged. Everything else is in px before that. */
-  readonly scale: number
-  readonly pitchX: number
-  readonly pitchY: number
-}
-
-/** A namespace's cells. `x` and `y` are the corner of its first card. */
-export interface Block extends Point {
-  readonly namespace: string
-  readonly columns: number
-  readonly rows: number
-}
-
 /** Where the cards stand. The next layout starts from it. */
-export interface Arrangement {
-  /** In the window's px. */
-  readonly room: Size
-  readonly grid: Grid
-  readonly blocks: readonly Block[]
-  /** Also of cards that have gone, which may return. */
+export interface Arrangement extends Omit<StoredArrangement, 'places'> {
   readonly places: ReadonlyMap<string, Point>
-  readonly outside: Point
-  readonly folded: readonly string[]
 }
 
 /** More cannot be followed by eye. Stated in docs/limits.md. */
 export const linesMax = 60
 export const margin = 16
-export const padding = { side: 14, top: 38, bottom: 12 }
+export const padding = { side: 14, top: 38, bottom: 18 }
 export const blockGap = 8
 /** A Service stands this far out of its card. */
 export const serviceRise = 11

@@ -9,10 +9,12 @@ export interface Seating {
 
 /** What a swap may cost in each pass of each attempt. Accepting a loss leads out of a poor start. */
 const attempts = [
-  [0, 0, 0],
-  [2, 1.5, 1, 0.7, 0.4, 0.2, 0, 0],
-  [1, 0.7, 0.4, 0.2, 0, 0],
-  [0.4, 0.2, 0, 0],
+  { tolerances: [0, 0, 0], isSpread: false },
+  { tolerances: [2, 1.5, 1, 0.7, 0.4, 0.2, 0, 0], isSpread: false },
+  { tolerances: [1, 0.7, 0.4, 0.2, 0, 0], isSpread: false },
+  // Swaps cannot shift a whole picture out of its crowded first columns, so these start with free cells throughout.
+  { tolerances: [1, 0.7, 0.4, 0.2, 0, 0], isSpread: true },
+  { tolerances: [0.4, 0.2, 0, 0], isSpread: true },
 ]
 /** With more cards, the first attempt has to do. */
 const thoroughCardsMax = 40
@@ -47,17 +49,23 @@ export function untangle(
       }
   }
 
-  const results = attempts.slice(0, shape.cards.length > thoroughCardsMax ? 1 : undefined).map((tolerances) => {
-    for (const { ids, cells } of namespaces) ids.forEach((id, at) => tangle.move(id, cells[at]!))
-    const seats = namespaces.map(({ ids, cells }) => ({
-      cells,
-      seated: cells.map((_, at): string | undefined => ids[at]),
-    }))
-    for (const tolerance of tolerances) for (const { seated, cells } of seats) improve(seated, cells, tolerance)
-    const places = new Map(
-      seats.flatMap(({ seated, cells }) => seated.flatMap((id, at) => (id ? [[id, cells[at]!] as const] : []))),
-    )
-    return { places, cost: shape.cards.reduce((sum, { id }) => sum + costOf(id), 0) }
-  })
+  const results = attempts
+    .slice(0, shape.cards.length > thoroughCardsMax ? 1 : undefined)
+    .map(({ tolerances, isSpread }) => {
+      const seats = namespaces.map(({ ids, cells }) => {
+        const seated = cells.map((): string | undefined => undefined)
+        ids.forEach((id, index) => {
+          const at = isSpread ? Math.floor((index * cells.length) / ids.length) : index
+          seated[at] = id
+          tangle.move(id, cells[at]!)
+        })
+        return { cells, seated }
+      })
+      for (const tolerance of tolerances) for (const { seated, cells } of seats) improve(seated, cells, tolerance)
+      const places = new Map(
+        seats.flatMap(({ seated, cells }) => seated.flatMap((id, at) => (id ? [[id, cells[at]!] as const] : []))),
+      )
+      return { places, cost: shape.cards.reduce((sum, { id }) => sum + costOf(id), 0) }
+    })
   return results.reduce((a, b) => (b.cost < a.cost - 1e-6 ? b : a))
 }
