@@ -11,7 +11,7 @@ import {
   type Pairing,
 } from '../api/machinery/object-changes.ts'
 import { proseList } from '../api/machinery/prose-list.ts'
-import { leavesOf, pathText, type FieldPath } from './field-path.ts'
+import { leavesOf, overlaps, pathText, type FieldPath } from './field-path.ts'
 
 /** A longer value is left out and never cut, so that no part of a secret escapes its mask. */
 export const valueMax = 60
@@ -50,11 +50,11 @@ const pairing: Pairing = (before, after, path) => {
   return byIndex(old, next, path)
 }
 
-const overlap = (a: FieldPath, b: FieldPath): boolean => a.every((key, index) => index >= b.length || key === b[index])
-
 /** With `within`, only the changes of those fields. */
 export const changesOf = (before: unknown, after: unknown, within?: readonly FieldPath[]): FieldDifference[] =>
-  changesBetween(before, after, { pairing }).filter(({ path }) => within?.some((field) => overlap(field, path)) ?? true)
+  changesBetween(before, after, { pairing }).filter(
+    ({ path }) => within?.some((field) => overlaps(field, path)) ?? true,
+  )
 
 export function valueText(value: unknown, path: FieldPath): string {
   if (typeof value !== 'object' || value === null) return value === '' ? '""' : String(value)

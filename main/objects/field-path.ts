@@ -33,6 +33,10 @@ export function fieldAt(source: unknown, path: FieldPath): unknown {
   )
 }
 
+/** Whether one path is the other, or lies below it. */
+export const overlaps = (a: FieldPath, b: FieldPath): boolean =>
+  a.every((key, index) => index >= b.length || key === b[index])
+
 export interface Leaf {
   readonly path: FieldPath
   readonly value: string | number | boolean

@@ -14,9 +14,6 @@ const isBookkeeping = (path: FieldPath): boolean =>
 /** For values inside an object, where no field is bookkeeping. */
 export const isSame = (a: unknown, b: unknown): boolean => editsBetween(a, b, ['value']).length === 0
 
-export const overlaps = (a: FieldPath, b: FieldPath): boolean =>
-  a.every((key, index) => index >= b.length || key === b[index])
-
 export const isOfTemplate = ({ path }: Edit): boolean => path[0] === 'spec' && path[1] === 'template'
 
 export function editsBetween(before: unknown, after: unknown, path: FieldPath = []): Edit[] {

@@ -8,10 +8,11 @@ import { failingSetting } from '../judges/failing-setting.ts'
 import { pathOf, startedAt, type Role, type Step } from '../judges/path.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { titleOf } from '../wording.ts'
-import { overlaps, type Edit } from './edits.ts'
+import type { Edit } from './edits.ts'
 import { roundingMs, takesEffectMs, type KnownGood } from './known-good.ts'
 import { createdAt } from './observation.ts'
 import { without, type Revision } from './revisions.ts'
+import { overlaps } from '../../objects/field-path.ts'
 
 export interface PathChange {
   readonly step: Step

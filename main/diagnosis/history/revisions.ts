@@ -1,10 +1,10 @@
 import type { ObjectWrite } from '../../../preload/contract/evidence.ts'
 import { applyJsonPatch, type JsonPatchOperation } from '../../api/machinery/json-patch.ts'
-import { fieldAt } from '../../objects/field-path.ts'
+import { fieldAt, overlaps } from '../../objects/field-path.ts'
 import { keyOf, type ApiObject } from '../../objects/object.ts'
 import { present } from '../present.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { editsBetween, overlaps, reversalOf, type Edit } from './edits.ts'
+import { editsBetween, reversalOf, type Edit } from './edits.ts'
 
 /** A write that still has its effect. Deleting an object and creating it again counts as one change. */
 export interface Revision extends Omit<ObjectWrite, 'before' | 'after'> {

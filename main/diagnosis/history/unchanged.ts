@@ -1,10 +1,9 @@
 /** A rule is certain only if it may be: a field that worked, and has not changed since, is only where the fault shows. */
 import type { Suspect } from '../../../preload/contract/finding.ts'
-import { fieldAt, parsePath } from '../../objects/field-path.ts'
+import { fieldAt, overlaps, parsePath } from '../../objects/field-path.ts'
 import { keyOf, sameReference } from '../../objects/object.ts'
 import { code, evidence, kubectl, type Diagnosis } from '../diagnosis.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { overlaps } from './edits.ts'
 import type { KnownGood } from './known-good.ts'
 import { createdAt } from './observation.ts'
 import { editsOf, type Revision } from './revisions.ts'

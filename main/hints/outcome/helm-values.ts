@@ -6,7 +6,7 @@ import type { Chart } from '../../cli/helm/chart/chart.ts'
 import { computeValues } from '../../cli/helm/chart/coalesce.ts'
 import type { Rendering } from '../../cli/helm/machine.ts'
 import { toJson } from '../../cli/helm/values.ts'
-import { fieldAt } from '../../objects/field-path.ts'
+import { fieldAt, overlaps } from '../../objects/field-path.ts'
 import { code, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
 import { firstOf } from './slip.ts'
 
@@ -20,8 +20,6 @@ const pathsIn = (values: unknown, path: Path = []): Path[] =>
   isObject(values) && Object.keys(values).length > 0
     ? Object.entries(values).flatMap(([key, value]) => pathsIn(value, [...path, key]))
     : [path]
-
-const overlaps = (one: Path, other: Path): boolean => one.every((key, at) => at >= other.length || key === other[at])
 
 /** The values that a chart may read, each with all below it. A template that passes on `.Values` may read any. */
 function readPaths(chart: Chart): Path[] {

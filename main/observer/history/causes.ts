@@ -6,7 +6,7 @@ import type { RecordStore } from './record-store.ts'
 import { standingOf, gone, type Standing } from './standing.ts'
 import { ServiceLoad, type Caller } from './service-load.ts'
 import { Waits } from './waits.ts'
-import type { WriteFacts } from './write-facts.ts'
+import { isRemoval, type WriteFacts } from './write-facts.ts'
 
 /** A pod or a node that fails this soon after it has settled fails in the same story. */
 const lingerMs = 60_000
@@ -180,7 +180,7 @@ export class Causes {
     const isUp = direction === 'up'
     const caller = isUp ? this.load.mainCaller(isServed, this.#now()) : this.load.formerCaller(isServed, this.#now())
     const isTrigger = ({ object, effect }: WriteFacts): boolean =>
-      isUp || (object === caller?.client && (effect.type === 'terminating' || effect.type === 'deleted'))
+      isUp || (object === caller?.client && isRemoval(effect.type))
     const turn =
       caller &&
       [...this.#store.naming(caller.client)].findLast((each) => each.command && each.request?.writes.some(isTrigger))

@@ -5,6 +5,7 @@ import { machineOf } from '../../../preload/contract/process-id.ts'
 import { nodeKey } from './causes.ts'
 import type { History } from './history.ts'
 import { viewOf, type RecordStore, type StoredRecord } from './record-store.ts'
+import { isRemoval } from './write-facts.ts'
 
 const causesMax = 200
 
@@ -84,7 +85,7 @@ function causesOf(store: RecordStore, record: StoredRecord, object: ObjectKey): 
   for (let count = 0; at?.request?.cause && count < causesMax; count++) {
     at = store.latest('request', String(at.request.cause.spanId))
     const isCause = at?.request?.writes.some(({ object: written, effect: { type } }) =>
-      owners.includes(written) ? type !== 'status' : count === 0 && (type === 'deleted' || type === 'terminating'),
+      owners.includes(written) ? type !== 'status' : count === 0 && isRemoval(type),
     )
     if (at && (isCause || at.request?.userRoot)) causes.push(at)
   }

@@ -263,3 +263,6 @@ function reached(before: KubeObject, after: KubeObject): WriteEffect | undefined
   }
   return undefined
 }
+
+/** Whether a write's effect, or a story's act, deletes its object or begins to. */
+export const isRemoval = (type: string): boolean => type === 'deleted' || type === 'terminating'

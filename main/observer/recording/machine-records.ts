@@ -107,7 +107,7 @@ export class MachineRecords {
     const words: Words = {
       step,
       sentence: `You ${lowerFirst(step)}, which ends all its containers.`,
-      result: isReboot ? `${name} has rebooted` : '',
+      result: isReboot ? `${name} began to reboot` : '',
       state: isReboot ? 'rebooting' : 'powered off',
       target: 'machine',
       failed: true,

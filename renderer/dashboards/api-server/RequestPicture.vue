@@ -84,7 +84,7 @@ const noted = computed(() => {
   return current.value ?? stages.value.find(({ name }) => name === wanted)
 })
 const notedError = computed(
-  () => ((failed.value ? noted.value === failed.value : !asked.value) && detail.value?.error) || '',
+  () => ((failed.value ? noted.value === failed.value : !asked.value && !current.value) && detail.value?.error) || '',
 )
 
 const outage = useOutage('etcd')

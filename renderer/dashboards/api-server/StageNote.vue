@@ -5,16 +5,24 @@ import { stages } from './stages.ts'
 
 /** What one stage found, or the error that the client received. */
 const props = defineProps<{ stage: RequestStage; error: string }>()
+/** An error that no gate caused, such as a 404. */
+const isAnswer = computed(() => props.error !== '' && props.stage.outcome !== 'failed')
 const facts = computed((): RequestStage['facts'] => {
   const { facts: found, deltas, name } = props.stage
-  if (props.error && props.stage.outcome !== 'failed') return []
+  if (isAnswer.value) return []
   const changes = deltas.map(({ label }) => label).join(', ')
   return changes ? [[name === 'etcd' ? 'Write' : 'Changed by', changes], ...found] : found
 })
 </script>
 
 <template>
-  <section class="note selectable" :class="{ refused: error }" :aria-label="stage.name" tabindex="0" data-part="reason">
+  <section
+    class="note selectable"
+    :class="{ refused: error }"
+    :aria-label="isAnswer ? 'The answer' : stage.name"
+    tabindex="0"
+    data-part="reason"
+  >
     <p v-if="error" class="fact">{{ error }}</p>
     <p v-else>
       <b>{{ stage.name }}&nbsp;</b>

@@ -110,5 +110,8 @@ export function requestSteps(detail: RequestDetail): string[] {
       ({ name, summary }) => `${name} ${stages[name].text.toLowerCase()}. Result: ${summary}.`,
     ),
     ...(detail.relay ? [relayOutcome(detail)] : []),
+    ...(!detail.relay && detail.code >= 400 && !failedStage(detail)
+      ? [`No gate refused it. ${serverOutcome(detail)}`]
+      : []),
   ]
 }

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import type { LoggedRequest } from '../../../preload/contract/topics/api-server.ts'
 import { filterRequests, isHeartbeat, latency, requestRate } from './requests.ts'
+import type { RequestDetail } from '../../../preload/contract/dashboards.ts'
+import { requestSteps } from './request-text.ts'
 
 const request = (change: Partial<LoggedRequest>): LoggedRequest => ({
   id: 1,
@@ -54,4 +56,13 @@ it("does not count the window's own reads as user requests", () => {
     request({ id: 4, agent: 'kubeadm', byUser: false }),
   ]
   expect(filterRequests(log, { ...all, userOnly: true }).map(({ id }) => id)).toEqual([2, 3])
+})
+
+it('gives an error that no gate caused a step of its own', () => {
+  const stages = [{ name: 'Authorization', outcome: 'passed', summary: 'Allowed' }]
+  const detail = { summary: { client: 'kubectl' }, title: 'GET /x', stages, code: 404, error: 'not found' }
+  expect(requestSteps(detail as unknown as RequestDetail).slice(1)).toEqual([
+    'Authorization checks permissions. Result: Allowed.',
+    'No gate refused it. It failed with 404: not found.',
+  ])
 })

@@ -1,6 +1,7 @@
 /** The roles that depend on several of an event's values. */
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import type { ActOf, Observation, Role } from './event.ts'
+import { isRemoval } from '../../history/write-facts.ts'
 
 /** `variant` keeps apart the steps of one actor and type. By default, a stage is one step. */
 export type Traits = Partial<Omit<Role, 'stepKey'>> & { readonly variant?: string }
@@ -25,7 +26,7 @@ export function requestTraits({ record, write }: Observation): { stage: string }
   if (rejection)
     return { stage: `refusal ${rejection.obstacle ?? (rejection.type === 'other' ? rejection.cause : rejection.type)}` }
   if (!write) return { stage: 'request' }
-  return { stage: write.effect.type === 'deleted' || write.effect.type === 'terminating' ? 'deletion' : 'write' }
+  return { stage: isRemoval(write.effect.type) ? 'deletion' : 'write' }
 }
 
 export function shutdownTraits({ act: { lane, shutdown } }: Observation<ActOf<'shut down'>>): Traits {

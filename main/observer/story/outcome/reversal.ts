@@ -1,7 +1,6 @@
 import { changesOf } from '../../../objects/change-words.ts'
 import { isUsers, type StoryEvent } from '../acts/event.ts'
-
-const isRemoval = (type: string): boolean => type === 'deleted' || type === 'terminating'
+import { isRemoval } from '../../history/write-facts.ts'
 
 function undoes({ write: later }: StoryEvent, { write: edit }: StoryEvent): boolean {
   const [did, does] = [edit!.effect.type, later!.effect.type]

@@ -1,6 +1,6 @@
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { Pod } from '../../../api/generated/types.ts'
-import type { WriteFacts } from '../../history/write-facts.ts'
+import { isRemoval, type WriteFacts } from '../../history/write-facts.ts'
 import type { StoryEvent } from '../acts/event.ts'
 
 /** What became of one workload's pods in a story. */
@@ -29,7 +29,7 @@ export function turnoverOf(
       own.ready.push(act.ready)
       own.desired = act.desired
     } else if (act.type === 'created') own.created.set(write.object, write)
-    else if (act.type === 'terminating' || act.type === 'deleted') own.stopped.set(write.object, write)
+    else if (isRemoval(act.type)) own.stopped.set(write.object, write)
     else if (act.type === 'phase' && act.phase === 'Ready' && own.created.has(write.object))
       own.started.set(write.object, write)
   }

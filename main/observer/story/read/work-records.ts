@@ -1,15 +1,13 @@
 import { factsOf, type StoredRecord } from '../../history/record-store.ts'
 import type { RequestFacts } from '../../history/request-facts.ts'
 import type { Selection } from '../../history/selection.ts'
-import type { WriteFacts } from '../../history/write-facts.ts'
+import { isRemoval, type WriteFacts } from '../../history/write-facts.ts'
 
 /** Finds the reconcile or the scheduling decision behind a write. */
 export interface WorkRecords {
   recordBehind(request: StoredRecord, write: WriteFacts): StoredRecord | undefined
   controllerOf(request: RequestFacts): string | undefined
 }
-
-const isRemoval = ({ type }: WriteFacts['effect']): boolean => type === 'terminating' || type === 'deleted'
 
 export function workRecords({ records }: Selection): WorkRecords {
   const bySpan = new Map<number, StoredRecord>()
@@ -22,7 +20,7 @@ export function workRecords({ records }: Selection): WorkRecords {
   return {
     recordBehind({ request, order }, { object, effect }) {
       if (request?.work) return bySpan.get(request.work.id)
-      if (request?.span.attributes.user === 'system:kube-scheduler' && isRemoval(effect))
+      if (request?.span.attributes.user === 'system:kube-scheduler' && isRemoval(effect.type))
         return byObject
           .get(object)
           ?.findLast((each) => each.kind === 'decision' && each.objects[0] !== object && each.order < order)

@@ -10,7 +10,7 @@ import { isSideEffect } from '../../history/reconcile-facts.ts'
 import { factsOf, type StoredRecord } from '../../history/record-store.ts'
 import type { RequestFacts } from '../../history/request-facts.ts'
 import type { Selection } from '../../history/selection.ts'
-import { objectsOf, type WriteFacts } from '../../history/write-facts.ts'
+import { isRemoval, objectsOf, type WriteFacts } from '../../history/write-facts.ts'
 import { observed, type Act, type Observation } from '../acts/event.ts'
 import { actorNamed, componentOf } from './actors.ts'
 import { attribute } from './attribute.ts'
@@ -98,7 +98,7 @@ function schedulerReason(record: StoredRecord<'decision'>, { effect }: WriteFact
     )
     return `${choiceReason(decision)}${reasons.size > 0 ? ` (the others: ${proseList([...reasons])})` : ''}`
   }
-  return effect.type === 'terminating' || effect.type === 'deleted' ? preemptionReason(factsOf(record)) : undefined
+  return isRemoval(effect.type) ? preemptionReason(factsOf(record)) : undefined
 }
 
 /** In a pod's story, only that pod counts. */

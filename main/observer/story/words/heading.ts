@@ -150,6 +150,16 @@ function nodeText(object: ObjectKey, { events }: Ending): string | undefined {
   return `${nameOfKey(object)} is ${wordsOfOne(last).title}`
 }
 
+/** A service that starts on the machine shows that it is up again. */
+function hasRebooted({ fault, events }: Ending): boolean {
+  if (fault?.act.state !== 'rebooting') return false
+  const machine = machineOf(fault.record.process)
+  return events.some(
+    ({ act, record, time }) =>
+      act.type === 'noted' && !act.failed && time > fault.time && machineOf(record.process) === machine,
+  )
+}
+
 /** Undefined if the story has no result of its own. */
 function resultText(ending: Ending): string | undefined {
   const { election, events, repair, results, edits, targets, familyOf, turnover, fault } = ending
@@ -172,6 +182,7 @@ function resultText(ending: Ending): string | undefined {
   const [nodeState, freed] = [node && nodeText(node.object, ending), freedOf(ending)]
   if (nodeState) return nodeState
   if (freed) return settledText(freed, ending)
+  if (fault && hasRebooted(ending)) return `${machineOf(fault.record.process)} has rebooted`
   if (fault?.act.result) return fault.act.result
   if (repair && !ending.isBeside(repair.object)) return `${nameOf(familyOf(repair.object))} is repaired`
   if (own) return own

@@ -1,7 +1,7 @@
 /** What a write leaves as it was, and why. No component records that, since none has anything to do. */
 import { changesOf } from '../../../objects/change-words.ts'
 import { gone } from '../../history/standing.ts'
-import type { WriteFacts } from '../../history/write-facts.ts'
+import { isRemoval, type WriteFacts } from '../../history/write-facts.ts'
 import { outageText } from '../../recording/outage-text.ts'
 import { isEviction, isHelmRecord, isUsers } from '../acts/event.ts'
 import { objectsText } from '../acts/phrases.ts'
@@ -9,7 +9,7 @@ import { isWorkload, type Ending } from '../outcome/ending.ts'
 
 const onLaterRequests = 'The API server checks this on later requests only, so existing pods stay as they are.'
 
-/** By `KIND created`, `KIND deleted` or `KIND changed FIELD`. The first match counts. */
+/** By `KIND created`, `KIND deleted` or `KIND changed FIELD`, with a boolean's new value. The first match counts. */
 const scopes: readonly (readonly [RegExp, string])[] = [
   [/^(LimitRange|ResourceQuota|\w+AdmissionPolicyBinding|\w+WebhookConfiguration) c/, onLaterRequests],
   [/^Namespace changed metadata.labels.pod-security/, onLaterRequests],
@@ -28,7 +28,7 @@ const scopes: readonly (readonly [RegExp, string])[] = [
     /^PersistentVolume changed spec.persistentVolumeReclaimPolicy/,
     'The policy decides what happens to the data once the claim is deleted.',
   ],
-  [/^(ConfigMap|Secret) changed immutable/, 'From now on, the API server refuses every change to its data.'],
+  [/^(ConfigMap|Secret) changed (.* )?immutable=true/, 'From now on, the API server refuses every change to its data.'],
   [
     /^(ConfigMap|Secret) deleted/,
     'A running container would keep what it got from it, but a new one that needs it cannot start.',
@@ -61,10 +61,13 @@ const scopes: readonly (readonly [RegExp, string])[] = [
 ]
 
 function scopeOf({ kind, effect, change, sentFields }: WriteFacts): string | undefined {
-  const fields = (): string[] => changesOf(change?.before, change?.after, sentFields).map(({ path }) => path.join('.'))
-  const isRemoval = effect.type === 'deleted' || effect.type === 'terminating'
-  if (!isRemoval && effect.type !== 'created' && !change) return undefined
-  const key = `${kind} ${isRemoval ? 'deleted' : effect.type === 'created' ? 'created' : `changed ${fields().join(' ')}`}`
+  const fields = (): string[] =>
+    changesOf(change?.before, change?.after, sentFields).map(
+      ({ path, after }) => `${path.join('.')}${typeof after === 'boolean' ? `=${after}` : ''}`,
+    )
+  const isDeleted = isRemoval(effect.type)
+  if (!isDeleted && effect.type !== 'created' && !change) return undefined
+  const key = `${kind} ${isDeleted ? 'deleted' : effect.type === 'created' ? 'created' : `changed ${fields().join(' ')}`}`
   return scopes.find(([pattern]) => pattern.test(key))?.[1]
 }
 
