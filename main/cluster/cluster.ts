@@ -41,6 +41,7 @@ import { clusterVersion } from './startup/cluster-version.ts'
 import { uidRepairListener } from './startup/uid-repair.ts'
 import { stopWorkloads } from './shutdown.ts'
 import { StoredNotes } from './stored-notes.ts'
+import { placeholderSecrets } from './placeholder-secrets.ts'
 
 /** How long a reopened lab's pods take to start again. */
 const settlingMs = 15_000
@@ -99,6 +100,7 @@ export class Cluster {
   #onReady!: () => void
   readonly #controlPlanes: ClusterNode[] = []
   readonly #stored: StoredObjects
+  readonly #onPlaceholder = placeholderSecrets(this)
   readonly #history: History
   readonly #uidRepair: ReturnType<typeof uidRepairListener> | undefined
   readonly #storedNotes: StoredNotes
@@ -261,6 +263,7 @@ export class Cluster {
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       labNodes: () => [...this.nodes.values()].map((each) => each.seenFrom(machineSpec.name)),
       placeholderImageOf: (pod) => this.images.placeholderImageOf(pod),
+      onPlaceholder: this.#onPlaceholder,
       apiServerStarted: (apiServer, scope) => this.apiServers.started(machineSpec.name, apiServer, scope),
       podRoutes: () =>
         options.spec.cloud

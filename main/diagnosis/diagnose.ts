@@ -25,7 +25,7 @@ import { withWait } from './rules/wait.ts'
 import { diagnoseWebhooks } from './rules/webhook.ts'
 import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './rules/workload.ts'
 import { lazy } from './lazy.ts'
-import { withoutPlaceholder } from './placeholders.ts'
+import { withoutPlaceholder, withPlaceholderMaker } from './placeholders.ts'
 import { maskOf, withoutSecrets } from './secret-masking.ts'
 import { isKind, type KindName, type Snapshot, type Stored } from './snapshot.ts'
 import { withAdmission } from './rules/admission.ts'
@@ -160,7 +160,7 @@ export function createDiagnoser(snapshot: Snapshot): Diagnoser {
           snapshot.memoized((other) => isGoneIn(other, diagnosis)),
         ),
       )
-    return masked({ ...diagnosis, ...pasts.get(key) })
+    return masked(withPlaceholderMaker({ ...diagnosis, ...pasts.get(key) }, snapshot))
   }
   return Object.assign(
     once((object: ApiObject) => withPast(engine.diagnose(object))),

@@ -7,6 +7,7 @@ import { commandInputs, variablesOf } from './rules/container-inputs.ts'
 import type { PodContainer } from './rules/container-subject.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
 import { fieldOf, podField } from './suspects.ts'
+import { runsPlaceholder } from './placeholders.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -56,7 +57,9 @@ function variableMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapsho
   const nameField = (name: string): Suspect => podField(pod, [...path, 'env', own.indexOf(name), 'name'], snapshot)
   const title = `Container ${code(container.name)}`
   const unset = uses
-    .filter(({ name }) => !isSet(name))
+    // A placeholder lacks the variables of its image, and awk has its own.
+    .filter(({ name }) => !isSet(name) && !(/^N[FR]$/.test(name) && script.includes('awk')))
+    .filter(({ name }) => !runsPlaceholder(pod, snapshot, [container]) || nearestName(name, unused))
     .map(({ word, use, name }): Mismatch => {
       const near = nearestName(name, defined)
       const sources = container.envFrom?.length ? 'envFrom' : 'env'
@@ -130,17 +133,19 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
 
 const schemes = ['http', 'https']
 
-/** A URL in the command or a variable, whose scheme or Service is nearly right. */
+/** `scheme://host`, or `host:port` as a whole value or a flag's. The host may have a namespace. */
+const addresses =
+  /(?:\b([a-z]+):\/\/|(?<=^|=)(?=[a-z\d.-]+:\d{2,5}$))([a-z][a-z\d-]+)(?:\.([a-z\d-]+)(?:\.svc(?:\.cluster\.local)?)?)?(?![\w.$@{-])/g
+
+/** An address in the command or a variable, whose scheme or Service is nearly right. */
 function urlMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mismatch[] {
   const subject = subjectOf(pod, placed, snapshot)
   const inputs = [...commandInputs(subject), ...variablesOf(subject).flatMap(({ value }) => value ?? [])]
-  const services = snapshot.names('Service', pod.metadata.namespace)
   return inputs
     .filter(({ isSecret }) => !isSecret)
-    .flatMap((input) =>
-      [...input.text.matchAll(/\b([a-z]+):\/\/([a-z][a-z\d-]+)(?![\w.$@{-])/g)].map((match) => ({ input, match })),
-    )
-    .flatMap(({ input, match: [url, scheme = '', host = ''] }): Mismatch[] => {
+    .flatMap((input) => [...input.text.matchAll(addresses)].map((match) => ({ input, match })))
+    .flatMap(({ input, match: [url, scheme = '', host = '', namespace = pod.metadata.namespace] }): Mismatch[] => {
+      const services = snapshot.names('Service', namespace)
       const isKnown = services.includes(host)
       const [found, near] = isKnown
         ? [

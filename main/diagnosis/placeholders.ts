@@ -4,6 +4,12 @@ import type { PlaceholderContainer } from '../../preload/contract/images.ts'
 import { groupBy } from '../objects/group-by.ts'
 import { perObject } from '../objects/memo.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
+import { Grants } from '../api/kinds/rbac/grants.ts'
+import { serviceAccountName } from '../api/kinds/rbac/subjects.ts'
+import { nearestName } from '../api/machinery/nearest-name.ts'
+import { code, type Diagnosis } from './diagnosis.ts'
+import { workloadOf } from './suspects.ts'
+import type { ApiObject } from '../objects/object.ts'
 
 const byPod = perObject((all: readonly PlaceholderContainer[]) =>
   groupBy(all, ({ namespace, pod }) => [`${namespace}/${pod}`]),
@@ -30,6 +36,10 @@ export function isPlaceholderPort(pod: Stored<'Pod'>, port: number, snapshot: Sn
 /** Undefined if a placeholder failed the call. One that stopped on its way to a placeholder had the right port. */
 export function withoutPlaceholder(call: FailingCall, snapshot: Snapshot): FailingCall | undefined {
   const { failure, caller } = call
+  if (failure.type === 'login' && failure.reason === 'not-http') {
+    const server = snapshot.get('Pod', failure.target.name, failure.target.namespace)
+    return server && runsPlaceholder(server, snapshot) ? undefined : call
+  }
   if (caller.type === 'client' || !('destination' in failure) || !failure.target) return call
   const { target, destination, protocol } = failure
   const behind = failure.type === 'http' && failure.proxied?.outcome === 'forwarded' && failure.proxied.backend
@@ -40,4 +50,50 @@ export function withoutPlaceholder(call: FailingCall, snapshot: Snapshot): Faili
   if (!pod || !isPlaceholderPort(pod, destination.port, snapshot)) return call
   if (failure.type === 'http' || failure.obstacle.type === 'no-listener') return undefined
   return { ...call, failure: { ...failure, listening: [{ ...destination, protocol }] } }
+}
+
+/** Whether a binding of the pod's own service account lets it create such objects in its namespace. */
+export function mayCreate(
+  { metadata: { namespace = '' }, spec }: Stored<'Pod'>,
+  type: { readonly group: string; readonly resource: string },
+  snapshot: Snapshot,
+): boolean {
+  const account = spec?.serviceAccountName ?? 'default'
+  const bindings = [...snapshot.list('RoleBinding', namespace), ...snapshot.list('ClusterRoleBinding')]
+  const grants = new Grants(
+    bindings.filter(({ subjects }) => subjects?.some(({ name }) => name === account)),
+    (within, name) => (within ? snapshot.get('Role', name, within) : snapshot.get('ClusterRole', name))?.rules,
+  )
+  const request = { ...type, verb: 'create', isResource: true, subresource: '', namespace, name: '', path: '' }
+  return [...grants.of({ name: serviceAccountName(namespace, account), groups: [] })].some((grant) =>
+    grants.allowingRule(grant, request),
+  )
+}
+
+const podMakers = [
+  { group: '', resource: 'pods' },
+  { group: 'apps', resource: 'deployments' },
+  { group: 'apps', resource: 'statefulsets' },
+]
+/** Objects that were created this close together belong to one installation. */
+export const installationMs = 120_000
+export const createdAt = ({ metadata }: ApiObject): number => Date.parse(metadata.creationTimestamp ?? '')
+
+/** Blames no one for pods or a ConfigMap that never existed, if a placeholder of the same installation may create them. */
+export function withPlaceholderMaker<T extends Diagnosis>(diagnosis: T, snapshot: Snapshot): T {
+  const { origin, missing, history, cause, suspects = [] } = diagnosis
+  const lacksPods = diagnosis.code === 'no-matching-pods' && origin.kind === 'Service' && suspects.length < 2
+  const { namespace } = origin.metadata
+  const lacksMap = missing?.kind === 'ConfigMap' && !nearestName(missing.name, snapshot.names('ConfigMap', namespace))
+  const isChanged = history?.worked || (history?.change && history.change.verb !== 'created')
+  if ((!lacksPods && !lacksMap) || isChanged) return diagnosis
+  const types = lacksPods ? podMakers : [{ group: '', resource: 'configmaps' }]
+  const maker = snapshot.sources.lab()?.placeholders.find((each) => {
+    const pod = each.namespace === namespace && snapshot.get('Pod', each.pod, namespace)
+    const isOfSame = pod && Math.abs(createdAt(workloadOf(pod, snapshot)) - createdAt(origin)) < installationMs
+    return isOfSame && types.some((type) => mayCreate(pod, type, snapshot))
+  })
+  if (!maker) return diagnosis
+  const lack = `${code(maker.image)} may be meant to create ${lacksPods ? 'the pods' : 'it'}, but runs as a placeholder.`
+  return { ...diagnosis, warning: true, cause: `${cause} ${lack}`, suspects: undefined, history: undefined }
 }

@@ -5,7 +5,7 @@ import { collidingLinks } from './service-links.ts'
 import type { Stored } from './snapshot.ts'
 import { workloadOf } from './suspects.ts'
 import { editStep, nameOf } from './wording.ts'
-import { errorsOf, lastErrorText } from './rules/last-error.ts'
+import { errorsOf, lastErrorText, lastLimitOf } from './rules/last-error.ts'
 
 /**
  * Looks for a cause in the pods that take part in a symptom. A near miss is the cause. Any other broken reference is
@@ -37,6 +37,11 @@ export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[
       next,
       evidence: facts,
     }
+  }
+  const limit = lastLimitOf(symptom, snapshot)
+  if (limit) {
+    const cause = `${symptom.cause} That may be Orrery's limit: ${limit}.`
+    return { ...symptom, code: 'not-simulated', warning: true, cause, suspects: undefined, checked: undefined }
   }
   if (symptom.suspects?.length) return symptom
   const calls = snapshot.sources.evidence()

@@ -49,6 +49,8 @@ export type AlertName =
 export interface ServerCertificate {
   readonly certificate: string
   readonly key: string
+  /** Set by a server that stands in for another. It `isGenerated` if the server found none to use. */
+  readonly placeholder?: { readonly name: string; readonly isGenerated: boolean }
 }
 
 /** A server's TLS configuration. */

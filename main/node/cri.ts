@@ -117,6 +117,8 @@ export interface ContainerConfig {
   readonly tty: boolean
   /** Not in the CRI: set for init containers and Job pods, so that a placeholder program exits. */
   readonly runsToCompletion?: boolean
+  /** An init container other than a sidecar. */
+  readonly isInit?: boolean
   /** Not in the CRI: where a placeholder listens if neither the pod nor its image declares a port. */
   readonly likelyPorts?: readonly number[]
   /** Not in the CRI: the kubelet restarts it after any exit, so a placeholder must not exit. */

@@ -141,6 +141,7 @@ export class ClusterNode {
       registries: dependencies.registries,
       programs,
       placeholder,
+      onPlaceholder: dependencies.onPlaceholder,
       resolver: dnsResolver,
       machineCpus: spec.cpuMillis / 1_000,
       machineMemoryBytes: spec.memoryBytes,

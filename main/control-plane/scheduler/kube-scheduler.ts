@@ -53,6 +53,8 @@ export interface KubeSchedulerOptions {
   readonly rateLimit?: RateLimit
   /** --leader-elect; default true. */
   readonly leaderElect?: boolean
+  /** Default: `kube-scheduler` in `kube-system`. */
+  readonly lease?: { readonly name: string; readonly namespace: string }
   /** --secure-port; default 10259, 0 = none. */
   readonly port?: number
   readonly serving?: SecureServing
@@ -103,6 +105,7 @@ function optionsOf(
   const { profiles, percentageOfNodesToScore, podInitialBackoffMs, podMaxBackoffMs } = configuration
   return {
     leaderElect,
+    lease: configuration.lease,
     port,
     annotates,
     rateLimit,
@@ -180,7 +183,7 @@ function start(process: Process, options: StartOptions): Program {
   else {
     const electing = connect('leader-election')
     election = leaderElection(process, electing, {
-      name: 'kube-scheduler',
+      ...(options.lease ?? { name: 'kube-scheduler' }),
       identity: `${process.machine.name}_${process.random.uuid()}`,
       events: eventRecorder(process, electing, 'default-scheduler'),
       onStarted: run,

@@ -5,11 +5,18 @@ import type { Snapshot } from '../snapshot.ts'
 import { failureOf } from './failures.ts'
 import { errorsIn, quoted } from './log-causes.ts'
 
-/** The errors in the last output of the container that a finding is about, last first. */
-export function errorsOf({ log }: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string[] {
+function lastLinesOf({ log }: Pick<Diagnosis, 'log'>, snapshot: Snapshot): readonly string[] {
   const object = log && snapshot.get('Pod', log.pod, log.namespace)
-  return object ? errorsIn(failureOf({ object, snapshot, container: log.container }, 'exit')?.lines ?? []) : []
+  return object ? (failureOf({ object, snapshot, container: log.container }, 'exit')?.lines ?? []) : []
 }
+
+/** The errors in the last output of the container that a finding is about, last first. */
+export const errorsOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string[] =>
+  errorsIn(lastLinesOf(finding, snapshot))
+
+/** Orrery's own note, as a clause, if it is the last thing that the container printed. */
+export const lastLimitOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string | undefined =>
+  /^orrery: (?!.*placeholder, which)(.+?)\.?$/.exec(lastLinesOf(finding, snapshot).at(-1)?.trim() ?? '')?.[1]
 
 export function lastWarning(object: ApiObject, snapshot: Snapshot): string | undefined {
   // A node without a network has a finding of its own while that lasts.

@@ -6,7 +6,14 @@ import type { Actor } from '../sender.ts'
 
 /** The container process that makes a call. A `ProcessContext` is one. */
 export interface CallOrigin {
-  readonly facts: { readonly container: string; readonly pod?: { namespace: string; name: string } } | undefined
+  readonly facts:
+    | {
+        readonly container: string
+        readonly pod?: { namespace: string; name: string }
+        /** Learns of a connection that reached a placeholder, with its name, or that failed. */
+        readonly onAttempt?: (placeholder: string | undefined) => void
+      }
+    | undefined
   readonly fromExecSession: boolean
   readonly argv?: readonly string[]
   readonly actor?: Actor

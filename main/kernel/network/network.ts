@@ -254,6 +254,8 @@ export class Network {
           this.watcher?.dialed(caller, to, flow, obstacle)
           this.onDialed?.(caller, to, flow, obstacle)
         }
+        const placeholder = 'failure' in route ? undefined : route.target.placeholderOf(route.listener)
+        if ((obstacle ?? placeholder) && !origin?.fromExecSession) origin?.facts?.onAttempt?.(placeholder)
         const target = source.parent && this.stackAt(flow.destination.address, source)
         if (target) this.onPodDial?.(source, target, obstacle)
         if ('failure' in route) {

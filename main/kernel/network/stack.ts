@@ -36,6 +36,7 @@ export class NetworkStack {
   masqueradeToward: ((destination: string) => string | undefined) | undefined
   readonly #listeners = new Map<string, (connection: Connection) => void>()
   readonly #wires = new Set<Wire>()
+  #placeholders: WeakMap<object, string> | undefined
   #nextPort = 32_768
 
   constructor(network: Network, machine: string, name: string, parent: NetworkStack | undefined) {
@@ -72,6 +73,17 @@ export class NetworkStack {
       if (this.#listeners.get(key) === accept) this.#listeners.delete(key)
       this.network.watcher?.listenersChanged(this)
     }
+  }
+
+  /** Records that the port's present listener only stands in for the server called `name`. */
+  markPlaceholder(port: number, name: string): void {
+    const listener = this.#listeners.get(`tcp:*:${port}`)
+    if (listener) (this.#placeholders ??= new WeakMap()).set(listener, name)
+  }
+
+  /** @internal */
+  placeholderOf(listener: object): string | undefined {
+    return this.#placeholders?.get(listener)
   }
 
   /** `dialer` is the process name that network observers see. */

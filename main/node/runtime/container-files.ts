@@ -40,6 +40,8 @@ export function containerFiles(options: {
       ...new Set([...(config.strictGroups ? [] : groupsOf(user.name, root)), ...(config.supplementalGroups ?? [])]),
     ],
     readOnly: config.readOnlyRootFilesystem,
+    // containerd and Docker mount a volume at each VOLUME of the image. CRI-O only creates the directory.
+    writable: state.identity.name === 'cri-o' ? undefined : image.config.volumes,
     medium: state.disk,
     charge: processes.tmpfs,
   })

@@ -12,8 +12,15 @@ import { Pipe } from './processes/pipe.ts'
 import { Terminal } from './processes/terminal.ts'
 import { ExecError, type ContainerLimits } from './processes/program.ts'
 import { userOf } from './image-users.ts'
-import { factsOf, initialReason, isPlaceholder, placeholderFor, withNativePrograms } from './placeholder-fallback.ts'
-import { reasonToContinue } from './placeholder-exit.ts'
+import {
+  factsOf,
+  initialReason,
+  isPlaceholder,
+  placeholderFor,
+  startBeside,
+  withNativePrograms,
+} from './placeholder-fallback.ts'
+import { isExcusedStep, reasonToContinue } from './placeholder-exit.ts'
 import type { Sandbox } from './sandbox.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
@@ -29,6 +36,9 @@ import { withFields } from '../../kernel/with-fields.ts'
 
 /** The size that container runtimes give /dev/shm. */
 const shmBytes = 64 * 1_048_576
+
+/** A placeholder's script that has not opened its probed port by then waits for something of the real image's. */
+const scriptMs = 15_000
 
 const terminationMessageBytesMax = 4096
 
@@ -184,8 +194,8 @@ export class ContainerLauncher {
     this.#start(container, sandbox, stack)
   }
 
-  #note(container: Container, sandbox: Sandbox, instead: string): void {
-    const note = placeholderNote(container.config.image, instead)
+  #note(container: Container, sandbox: Sandbox, instead: string, image = container.config.image): void {
+    const note = placeholderNote(image, instead)
     this.#process.kernel.notes.record(note, placeOf(container, sandbox))
     container.noteOutput.show(noteText(note))
   }
@@ -235,6 +245,11 @@ export class ContainerLauncher {
       container.startedAt = 0
       throw error
     }
+    if (!isPlaceholder(container) || container.substitute) return
+    const { placeholder, onPlaceholder } = this.#options
+    onPlaceholder?.({ namespace: sandbox.config.namespace, pod: sandbox.config.name, image: config.image })
+    if (config.probedPorts?.length && config.command.length + config.args.length > 0)
+      startBeside(container, { argv, env: new Map() }, placeholder, scriptMs)
   }
 
   get #machineMemoryBytes(): number {
@@ -268,6 +283,13 @@ export class ContainerLauncher {
       } catch (error) {
         if (!(error instanceof InitError)) throw error
       }
+    }
+    const awaited = exitCode !== 0 && signal === 0 && !container.stopping && container.placeholderWait
+    if (awaited) {
+      const isExcused = isExcusedStep(container)
+      const effect = isExcused ? `so exit code ${exitCode} is ignored` : 'whose answer may have caused this exit'
+      this.#note(container, sandbox, `it runs as a placeholder, ${effect}`, awaited.image)
+      if (isExcused) exitCode = 0
     }
     container.finish({
       time: this.#process.kernel.now(),

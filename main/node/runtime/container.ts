@@ -11,6 +11,7 @@ import type { PidNamespace } from './processes/pid-namespace.ts'
 import { parseSignal, type Signal } from './processes/signals.ts'
 import type { Terminal } from './processes/terminal.ts'
 import type { Substitute } from './substitution.ts'
+import type { PlaceholderWait } from './placeholder-waits.ts'
 
 export type OutputListener = (stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string) => void
 
@@ -52,6 +53,8 @@ export class Container {
   ranPlaceholder = false
   /** The last program that its command called, and that the placeholder lacks. */
   skippedProgram: string | undefined
+  /** Its latest calls, if they reached a placeholder. */
+  placeholderWait: PlaceholderWait | undefined
   substitute: Substitute | undefined
   /** The last CPU sample, for computing the usage rate. */
   lastUsage: { readonly time: number; readonly cpuMs: number; readonly nanoCores: number } | undefined

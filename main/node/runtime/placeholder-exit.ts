@@ -21,6 +21,11 @@ export function reasonToContinue(container: Container, exitCode: number, now: nu
   return reason ?? (image.placeholder ? scriptReason(container, exitCode) : undefined)
 }
 
+/** Whether a container that failed after a placeholder's answer counts as done, so that its pod can start. */
+export function isExcusedStep(container: Container): boolean {
+  return container.config.isInit === true && !missingFileOrUser.test(lastOutput(container))
+}
+
 function lastOutput({ log }: Container): string {
   const lines = log.lines().slice(-logLinesRead)
   return lines.map(({ bytes }) => new TextDecoder().decode(bytes.subarray(0, 500))).join('\n')
@@ -31,6 +36,7 @@ function scriptReason(container: Container, exitCode: number): string | undefine
   const { config, command, skippedProgram } = container
   if (exitCode === 0 && !config.runsForever) return undefined
   if (skippedProgram !== undefined) return `its command needs the real image's ${skippedProgram}`
+  if (exitCode !== 0 && container.placeholderWait) return 'its command needs answers that placeholders do not give'
   const output = lastOutput(container)
   // The runtime refused these before the command ran.
   if (exitCode === 0 || (exitCode === 255 && output.startsWith('exec '))) return undefined

@@ -7,6 +7,7 @@ import { nullFile } from './processes/open-file.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { ContainerFacts, ProcessContext, Program, ProgramLookup } from './processes/program.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
+import { countAttempt } from './placeholder-waits.ts'
 
 /** A script that still runs this long after it called its application will not hand over to it. */
 const handOverMs = 2_000
@@ -18,11 +19,8 @@ export function initialReason({ image }: Container): string | undefined {
   return image.placeholder ? (image.placeholderReason ?? 'Orrery does not simulate its programs') : undefined
 }
 
-export function factsOf(
-  { config, image }: Container,
-  { namespace, name }: PodSandboxConfig,
-  node: string,
-): ContainerFacts {
+export function factsOf(container: Container, { namespace, name }: PodSandboxConfig, node: string): ContainerFacts {
+  const { config, image } = container
   const standsIn = image.placeholder || image.foreign === true
   // A known sidecar, such as a log shipper, must not answer for the application beside it.
   const mayBeServer = config.isFirst || image.genericFiles || image.foreign
@@ -34,6 +32,7 @@ export function factsOf(
     anyPortExcept: standsIn && mayBeServer ? config.reservedPorts : undefined,
     isProbed: standsIn && Boolean(config.probedPorts?.length),
     runsForever: config.runsForever === true,
+    onAttempt: (placeholder) => countAttempt(container, placeholder),
     env: config.declared?.env ?? [],
     mounts: config.declared?.mounts ?? [],
   }
@@ -56,15 +55,26 @@ export function placeholderFor(container: Container, placeholder: Program): Prog
   }
 }
 
-/** A script such as `app & sleep infinity` neither exits nor becomes the placeholder, so one starts beside it. */
 function noteSkipped(container: Container, context: ProcessContext, placeholder: Program): void {
   const { processes, config, image, skippedProgram } = container
   if (!processes || !belongsToMain(processes, context)) return
-  const { argv, env } = context
-  container.skippedProgram = argv[0]
-  if (skippedProgram !== undefined || !config.runsForever || !image.placeholder || image.listsPorts) return
-  processes.get(processes.mainPid)?.clock.after(handOverMs, () => {
-    if (container.ranPlaceholder || container.state !== 'running') return
+  container.skippedProgram = context.argv[0]
+  countAttempt(container, config.image)
+  if (skippedProgram === undefined && !image.listsPorts) startBeside(container, context, placeholder, handOverMs)
+}
+
+/** A script such as `app & sleep infinity` neither exits nor becomes the placeholder, so one starts beside it. */
+export function startBeside(
+  container: Container,
+  { argv, env }: Pick<ProcessContext, 'argv' | 'env'>,
+  placeholder: Program,
+  afterMs: number,
+): void {
+  const { processes, config, image } = container
+  if (!config.runsForever || !image.placeholder) return
+  processes?.get(processes.mainPid)?.clock.after(afterMs, () => {
+    const isServed = processes.stack.listening().some(({ port }) => config.probedPorts?.includes(port))
+    if (container.ranPlaceholder || container.state !== 'running' || isServed) return
     const files = [nullFile, nullFile, nullFile]
     processes.create(undefined, argv, { env, cwd: '/', files, settings: { isServer: true } }).run(placeholder)
   })
@@ -109,6 +119,7 @@ async function runTool(
   if (substitute || !processes || !belongsToMain(processes, context)) return placeholder(context)
   if (config.stdin) return tool(context)
   const code = await context.fork(tool).wait()
+  countAttempt(container, config.image)
   if (code === 0) return 0
   const note = placeholderNote(
     config.image,

@@ -53,6 +53,8 @@ export interface ContainerRuntimeOptions {
   readonly programs: ProgramLookup
   /** Runs in place of every executable of an image that is not simulated. */
   readonly placeholder: Executable
+  /** Called when a container starts as a placeholder. */
+  readonly onPlaceholder?: (started: { namespace: string; pod: string; image: string }) => void
   readonly resolver?: Resolver
   readonly machineCpus?: number
   readonly machineMemoryBytes?: number

@@ -149,11 +149,22 @@ function ephemeralClaims(object: ApiObject): Use[] {
     }))
 }
 
+/** A StatefulSet's claim template replaces the volume of the same name. */
+function withoutClaimed(pod: NonNullable<ReturnType<typeof podOf>>, { spec }: ApiObject): ApiObject {
+  const claims =
+    (spec as { volumeClaimTemplates?: readonly Partial<ApiObject>[] } | undefined)?.volumeClaimTemplates ?? []
+  const volumes = pod.spec?.volumes?.filter(({ name }) => !claims.some(({ metadata }) => metadata?.name === name))
+  return { ...pod, spec: { ...pod.spec, volumes } }
+}
+
 /** What an object names, in its pod template too. */
 export function usesOf(object: ApiObject, scopes: KindScopes): Use[] {
   const pod = podOf(object)
   const optional = (pod ? dependenciesOf(pod) : []).filter((each) => each.optional)
-  const uses = [...directUses(object, scopes), ...(pod && pod !== object ? directUses(pod, scopes) : [])]
+  const uses = [
+    ...directUses(object, scopes),
+    ...(pod && pod !== object ? directUses(withoutClaimed(pod, object), scopes) : []),
+  ]
   return [...new Map(uses.map((use) => [keyOf(use.reference), use])).values()].map((use) => ({
     ...use,
     optional: optional.some(({ kind, name }) => kind === use.reference.kind && name === use.reference.name),

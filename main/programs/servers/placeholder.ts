@@ -82,6 +82,7 @@ export function answerOn(
       takesPlain: true,
       certificateFor: certificateOf(context),
     })
+    context.stack.markPlaceholder(port, context.image)
     return true
   } catch {
     return false
@@ -115,9 +116,9 @@ export function certificateOf(context: ProcessContext): () => ServerCertificate 
   return () => {
     for (const [certificate, key] of keyPairPaths(context.argv)) {
       const pair = goKeyPair(context, certificate, key)
-      if (typeof pair !== 'string') return pair
+      if (typeof pair !== 'string') return { ...pair, placeholder: { name: context.image, isGenerated: false } }
     }
-    return own()
+    return { ...own(), placeholder: { name: context.image, isGenerated: true } }
   }
 }
 
@@ -162,17 +163,23 @@ export const isPlaceholderProbe = ({ facts }: ProcessContext, { headers }: HttpR
 
 export const pathOf = ({ path }: HttpRequest): string => path.split('?')[0]!
 
-/** Builds an "allowed" response if the body is an AdmissionReview request. Otherwise returns undefined. */
+interface Review {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly request?: { readonly uid: string; readonly desiredAPIVersion?: string; readonly objects?: readonly object[] }
+}
+
+/** Allows an AdmissionReview, and converts as the strategy `None` does. Undefined for any other body. */
 function reviewed(body: string): unknown {
-  if (!body.includes('"AdmissionReview"')) return undefined
+  if (!body.includes('Review"')) return undefined
   try {
-    const { apiVersion, kind, request } = JSON.parse(body) as {
-      readonly apiVersion: string
-      readonly kind: string
-      readonly request?: { readonly uid: string }
-    }
-    return kind === 'AdmissionReview' && request
-      ? { apiVersion, kind, response: { uid: request.uid, allowed: true } }
+    const { apiVersion, kind, request } = JSON.parse(body) as Review
+    if (!request) return undefined
+    const { uid, desiredAPIVersion, objects = [] } = request
+    if (kind === 'AdmissionReview') return { apiVersion, kind, response: { uid, allowed: true } }
+    const convertedObjects = objects.map((object) => ({ ...object, apiVersion: desiredAPIVersion }))
+    return kind === 'ConversionReview'
+      ? { apiVersion, kind, response: { uid, convertedObjects, result: { status: 'Success' } } }
       : undefined
   } catch {
     return undefined

@@ -73,6 +73,8 @@ const table = {
   'kube-scheduler': {
     simulated: `--config --kube-api-burst --kube-api-qps --kubeconfig --leader-elect --secure-port ${serving}
       --simulator-annotations clientConnection.burst clientConnection.kubeconfig clientConnection.qps
+      --leader-elect-resource-name --leader-elect-resource-namespace
+      leaderElection.resourceName leaderElection.resourceNamespace
       leaderElection.leaderElect percentageOfNodesToScore podInitialBackoffSeconds podMaxBackoffSeconds profiles`,
     fixed: '',
     files: `${servingFiles} ${delegationFiles} --config`,

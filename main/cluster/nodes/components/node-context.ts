@@ -16,6 +16,7 @@ import type { StoredObjects } from '../../../control-plane/apiserver/storage/sto
 import type { Registries } from '../../../node/runtime/images/registry.ts'
 import type { NodePodNetwork } from '../../../node/network/pod-network.ts'
 import type { Program } from '../../../node/runtime/processes/program.ts'
+import type { ContainerRuntimeOptions } from '../../../node/runtime/runtime.ts'
 
 /** The cluster-wide endpoints and services that a node needs. */
 export interface NodeDependencies {
@@ -43,6 +44,7 @@ export interface NodeDependencies {
   /** Every node, the first control-plane node first. */
   readonly labNodes: () => readonly LabNode[]
   readonly placeholderImageOf: ApiServerOptions['placeholderImageOf']
+  readonly onPlaceholder: ContainerRuntimeOptions['onPlaceholder']
   readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void
   /** Routes to other nodes' pod CIDRs. In a cloud, the provider has them instead. */
   readonly podRoutes: () => readonly { readonly destination: string; readonly via: string }[]

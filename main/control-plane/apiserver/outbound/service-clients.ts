@@ -40,9 +40,18 @@ export class ServiceClients {
   }
 
   #security({ serverName, authorities }: ServiceTrust): TlsClient {
-    return authorities === undefined
-      ? insecureClient(serverName)
-      : verifyingClient({ serverName, authorities, now: () => this.#process.clock.now() })
+    if (authorities === undefined) return insecureClient(serverName)
+    const client = verifyingClient({ serverName, authorities, now: () => this.#process.clock.now() })
+    const verify: TlsClient['verify'] = (hello) => {
+      const { placeholder } = hello.certificate
+      // The real server would have found its certificate, or filled in the empty caBundle.
+      if (!placeholder || (!placeholder.isGenerated && authorities.includes('CERTIFICATE'))) return client.verify(hello)
+      const instead = 'it runs as a placeholder, whose certificate the API server accepts unchecked'
+      const note = { feature: `the image ${placeholder.name}`, instead, manual: 'images.md#placeholders' }
+      this.#process.kernel.notes.record(note, `Service ${serverName}`)
+      return undefined
+    }
+    return { ...client, verify }
   }
 }
 

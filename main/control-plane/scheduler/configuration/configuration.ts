@@ -52,6 +52,7 @@ export interface SchedulerConfiguration {
   readonly podInitialBackoffMs: number
   readonly podMaxBackoffMs: number
   readonly leaderElect: boolean
+  readonly lease: { readonly name: string; readonly namespace: string }
   readonly rateLimit: RateLimit
 }
 
@@ -108,6 +109,10 @@ export function readSchedulerConfiguration(text: string): SchedulerConfiguration
     podInitialBackoffMs: (numberOf(json, 'podInitialBackoffSeconds') ?? 1) * 1_000,
     podMaxBackoffMs: (numberOf(json, 'podMaxBackoffSeconds') ?? 10) * 1_000,
     leaderElect: election['leaderElect'] !== false,
+    lease: {
+      name: String(election['resourceName'] || 'kube-scheduler'),
+      namespace: String(election['resourceNamespace'] || 'kube-system'),
+    },
     rateLimit: clientConnectionRateLimit(json['clientConnection'], defaultRateLimits['kube-scheduler']),
   }
   const parallelism = numberOf(json, 'parallelism') ?? 16

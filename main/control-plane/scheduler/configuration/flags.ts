@@ -34,8 +34,12 @@ export function schedulerSettings(flags: readonly string[], readText: (path: str
       ? `apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n`
       : readText(path),
   )
+  const lease = {
+    name: line.text('leader-elect-resource-name') ?? configuration.lease.name,
+    namespace: line.text('leader-elect-resource-namespace') ?? configuration.lease.namespace,
+  }
   return {
-    configuration,
+    configuration: { ...configuration, lease },
     leaderElect: line.flag('leader-elect', configuration.leaderElect),
     port: portOf(line),
     // As upstream, --config makes the scheduler ignore --kube-api-qps and --kube-api-burst.

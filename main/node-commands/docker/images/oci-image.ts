@@ -134,13 +134,14 @@ export function onBuiltInBase(base: string, config: RunConfig, added: readonly (
 }
 
 export function runConfigOf({ config }: ImageManifest): RunConfig {
-  const { entrypoint, cmd, env, workingDir, user, stopSignal, ports } = config
+  const { entrypoint, cmd, env, workingDir, user, stopSignal, ports, volumes } = config
   return {
     ...(user ? { User: user } : {}),
     ...(ports.length > 0 ? { ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])) } : {}),
     Env: env,
     ...(entrypoint.length > 0 ? { Entrypoint: entrypoint } : {}),
     ...(cmd.length > 0 ? { Cmd: cmd } : {}),
+    ...(volumes ? { Volumes: Object.fromEntries(volumes.map((path) => [path, {}])) } : {}),
     WorkingDir: workingDir,
     StopSignal: stopSignal,
   }

@@ -23,7 +23,7 @@ export function placeholderConfig({ metadata, spec }: Pod, container: Container)
   const isIt = ({ name }: Container): boolean => name === container.name
   const sidecars = initContainers.filter((each) => each.restartPolicy === 'Always')
   const isTask = initContainers.some(isIt) || metadata.ownerReferences?.some(({ kind }) => kind === 'Job')
-  if (isTask && !sidecars.some(isIt)) return { runsToCompletion: true }
+  if (isTask && !sidecars.some(isIt)) return { runsToCompletion: true, isInit: initContainers.some(isIt) }
   const others = [...sidecars, ...containers].filter((each) => !isIt(each))
   const declared = others.flatMap(declaredPorts)
   const index = containers.findIndex(isIt)

@@ -105,6 +105,7 @@ export class FileSystem {
   /** The root's file system type. */
   readonly type: string
   readonly #medium: Medium | undefined
+  readonly #writable: readonly string[] | undefined
   /** Set for programs' writes. Cluster components have no quota. */
   quota: FileQuota | undefined
   /** Set for a container, whose writes to a tmpfs count as its memory. */
@@ -126,6 +127,8 @@ export class FileSystem {
     groups?: readonly number[]
     capabilities?: Capabilities
     readOnly?: boolean
+    /** The directories of a read-only root that stay writable. */
+    writable?: readonly string[]
     /** The root's file system type. Defaults to overlay. */
     type?: string
     medium?: Medium
@@ -142,6 +145,7 @@ export class FileSystem {
     this.readOnly = options.readOnly ?? false
     this.type = options.type ?? 'overlay'
     this.#medium = options.medium
+    this.#writable = options.writable
     this.quota = options.quota
     this.#charge = options.charge
   }
@@ -524,6 +528,7 @@ export class FileSystem {
       now: this.now,
       capabilities: this.capabilities,
       readOnly: this.readOnly,
+      writable: this.#writable,
       type: this.type,
       ...(this.#medium ? { medium: this.#medium } : {}),
     })
@@ -641,6 +646,7 @@ export class FileSystem {
         ;({ readOnly, type, device, medium } = mount)
       } else {
         next = inode.get(part)
+        if (readOnly && type === this.type && this.#writable?.includes(here)) readOnly = false
         if (!next && this.#isAncestor(here))
           next = new DynamicDirectory(
             () => [],

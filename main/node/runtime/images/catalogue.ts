@@ -160,6 +160,7 @@ export class ImageCatalogue {
         user: built.user ?? '',
         stopSignal: built.stopSignal ?? 'SIGTERM',
         ports: built.ports ?? [],
+        ...(built.volumes && { volumes: built.volumes }),
       },
       placeholder: built.placeholder ?? false,
       ...(built.genericFiles && { genericFiles: true }),

@@ -17,6 +17,7 @@ export interface ImageConfig {
   readonly user: string
   readonly stopSignal: string
   readonly ports: readonly number[]
+  readonly volumes?: readonly string[]
 }
 
 /** An image: a built-in base, layers and a config. */

@@ -142,6 +142,8 @@ export interface ContainerFacts extends Declared {
   /** It is a placeholder with a probe or hook on a port. */
   readonly isProbed: boolean
   readonly runsForever: boolean
+  /** See `CallOrigin`. */
+  readonly onAttempt?: (placeholder: string | undefined) => void
 }
 
 /** Namespaces that a process joined with setns(2). Its children inherit them. */

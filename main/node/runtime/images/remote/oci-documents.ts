@@ -99,10 +99,13 @@ export function readConfig(bytes: Uint8Array): OciConfig {
   const document = jsonFields(bytes)
   if (typeof document.os !== 'string') throw new PullFailure('invalid', 'invalid image config: no platform specified')
   if (document.os !== 'linux') throw noPlatform()
-  const { Entrypoint, Cmd, Env, WorkingDir, User, StopSignal, ExposedPorts, Labels } = fieldsOf(document.config)
+  const { Entrypoint, Cmd, Env, WorkingDir, User, StopSignal, ExposedPorts, Volumes, Labels } = fieldsOf(
+    document.config,
+  )
   const builtInBase = textOf(fieldsOf(Labels)[baseLabel])
   const env = textsOf(Env).filter((pair) => pair.includes('='))
   const ports = Object.keys(fieldsOf(ExposedPorts)).map((port) => Number(/^(\d+)(?:\/tcp)?$/.exec(port)?.[1]))
+  const volumes = Object.keys(fieldsOf(Volumes)).map((path) => path.replace(/\/$/, ''))
   return {
     ...(builtInBase ? { builtInBase } : {}),
     config: {
@@ -113,6 +116,7 @@ export function readConfig(bytes: Uint8Array): OciConfig {
       user: textOf(User),
       stopSignal: textOf(StopSignal) || 'SIGTERM',
       ports: [...new Set(ports.filter((port) => port > 0 && port < 65_536))].slice(0, 256),
+      ...(volumes.length > 0 && { volumes: volumes.slice(0, 256) }),
     },
     history: listOf(document.history).map((step) => ({
       createdBy: textOf(fieldsOf(step).created_by).slice(0, 8_192),

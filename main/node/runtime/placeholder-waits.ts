@@ -1,0 +1,35 @@
+/** A script that polls a placeholder would wait forever for the real application's answer. */
+import type { Container } from './container.ts'
+
+/** It polls if it has asked this often, for this long. */
+const attemptsMin = 3
+const patienceMs = 30_000
+
+export interface PlaceholderWait {
+  /** The placeholder's image. */
+  readonly image: string
+  readonly since: number
+  readonly attempts: number
+}
+
+/**
+ * Counts a call to a placeholder's port or program, and ends a step that polls. `image` is undefined for a connection
+ * that failed, which may be the real reason to wait.
+ */
+export function countAttempt(container: Container, image: string | undefined): void {
+  const { processes, config, placeholderWait, substitute } = container
+  container.placeholderWait = undefined
+  if (!processes || image === undefined || substitute) return
+  const now = processes.kernel.now()
+  const { since = now, attempts = 0 } = placeholderWait ?? {}
+  container.placeholderWait = { image, since, attempts: attempts + 1 }
+  const mayEnd = config.isInit || (config.runsToCompletion && container.image.placeholder)
+  if (!mayEnd || attempts + 1 < attemptsMin || now - since < patienceMs) return
+  const main = processes.get(processes.mainPid)
+  main?.clock.after(0, () => {
+    main.notSimulated(`the image ${image}`, 'it runs as a placeholder, so this step stops waiting for it', {
+      manual: 'images.md#placeholders',
+    })
+    main.end(0, 0)
+  })
+}
