@@ -4,9 +4,11 @@ import type { ApiObject } from '../../../main/objects/object.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 
-const props = defineProps<{ pod: ApiObject }>()
+const props = defineProps<{ pods: readonly ApiObject[] }>()
 const images = useImages()
-const containers = computed(() => images.placeholdersOf(props.pod))
+const containers = computed(() => [
+  ...new Map(props.pods.flatMap(images.placeholdersOf).map((each) => [each.container, each])).values(),
+])
 </script>
 
 <template>

@@ -29,6 +29,7 @@ import { columnSection } from './sections/generic.ts'
 import { metadataSections } from './sections/metadata.ts'
 import { relationSections } from '../../parts/sections/related.ts'
 import { useNodeDisk, useSelectedUsage, useUsage } from '../../parts/use-usage.ts'
+import { podOf } from '../../../../main/objects/relations/pod-template.ts'
 
 const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
 const lab = useLab()
@@ -77,6 +78,10 @@ const hasLinks = computed(() =>
     .flat()
     .some(({ count }) => count > 0),
 )
+const ownPods = computed(() => {
+  if (type === 'Pod') return [props.object]
+  return (podOf(props.object) && relations.value?.selects.flatMap(({ object }) => object ?? [])) ?? []
+})
 const conditions = computed(() => [conditionSection(props.object)])
 const metadata = computed(() => metadataSections(props.object, props.resource))
 
@@ -96,7 +101,7 @@ provide(absenceKey, (target) => {
     </div>
     <div class="column">
       <ObjectDiagnosis v-if="!gone" :object="object" />
-      <PodPlaceholders v-if="type === 'Pod'" :pod="object" />
+      <PodPlaceholders :pods="ownPods" />
       <PodSettingWarnings v-if="isOffered('observe.notes') && type === 'Pod'" :pod="object" />
       <SectionList :sections="own.slice(0, leadingCount)" />
       <PartialNotice :gaps="gaps" />
