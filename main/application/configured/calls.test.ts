@@ -240,6 +240,16 @@ describe('background', () => {
     })
   })
 
+  it("marks what a collector's receivers poll", () => {
+    const text =
+      'receivers:\n  nginx:\n    endpoint: http://api:8080\nexporters:\n  store:\n    endpoint: http://images\n'
+    const map = manifest('v1', 'ConfigMap', 'files', { data: { 'relay.yaml': text } })
+    expect(backgroundsOf(...servers, map, workload('relay', mounting({ configMap: { name: 'files' } })))).toEqual({
+      'relay>api': 'scrape',
+      'relay>images': undefined,
+    })
+  })
+
   it('marks telemetry once many send it', () => {
     const senders = [1, 2, 3, 4, 5].map((index) => workload(`w${index}`, { env: { OTLP_ENDPOINT: 'http://sink' } }))
     expect(backgroundsOf(...server('sink'), ...senders.slice(1))['w2>sink']).toBeUndefined()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronRight, FoldVertical, LayoutGrid, PencilLine, ShieldCheck, UnfoldVertical } from '@lucide/vue'
 import { computed, defineAsyncComponent, shallowRef, useTemplateRef, watch } from 'vue'
-import { callId, type Call } from '../../../main/application/application.ts'
+import { callId, nameIn, type Call } from '../../../main/application/application.ts'
 import type { ObjectReference } from '../../../main/objects/object.ts'
 import { counted } from '../../../main/wording/number.ts'
 import { placeholdersSuffix } from '../../../main/wording/placeholders.ts'
@@ -11,6 +11,7 @@ import CommandHint from '../../shared/components/CommandHint.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import SidePanel from '../canvas/SidePanel.vue'
 import ApplicationCanvas from './ApplicationCanvas.vue'
 import { placeholderCount } from './card-words.ts'
 import { applicationPlace, applicationRouteOf, type ApplicationRoute } from './route.ts'
@@ -180,6 +181,9 @@ const draft = (): void =>
     </EmptyState>
     <template v-if="application">
       <CallPanel v-if="call" :call="call" :application="application" :snapshot="snapshot" />
+      <SidePanel v-else-if="route.type === 'call'" :label="`${nameIn(route.from)} → ${nameIn(route.to)}`"
+        ><EmptyState title="This call is not in the picture now"
+      /></SidePanel>
       <CorrectionPanel v-else-if="route.type === 'corrections'" :application="application" />
       <PolicyPanel
         v-else-if="route.type === 'policies'"

@@ -9,8 +9,8 @@ export type TerminalPresence = 'shown' | 'hidden' | 'none' | 'unknown'
 
 const takesText = `textarea, [contenteditable=true], .xterm, .cm-editor,
   input:not([type=checkbox], [type=radio], [type=range], [type=file], [type=button])`
-/** Menus and dialogs keep the focus until they are closed. */
-const takesKeys = `${takesText}, [role=menu], [role=dialog], [role=alertdialog]`
+/** Menus and dialogs keep the focus until they are closed. In a form, typing chooses a select's option. */
+const takesKeys = `${takesText}, form select, [role=menu], [role=dialog], [role=alertdialog]`
 /** No command starts with these, so they keep their meaning while the command line is empty. */
 const neverFirst = [' ', '?']
 const editingKeys: Readonly<Record<string, string>> = { Enter: '\r', Backspace: '\x7f' }
