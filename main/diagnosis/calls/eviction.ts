@@ -8,6 +8,7 @@ import { podNamed, type Call } from './call.ts'
 import { present } from '../present.ts'
 import { twoBudgets } from '../rules/budgets.ts'
 import { titleOf } from '../wording.ts'
+import { roundingText } from '../../api/kinds/policy/disruption-status.ts'
 
 export function explainEviction({ failure, snapshot, context }: Call<EvictionFailure>): RuleResult {
   const pod = podNamed(snapshot, failure.pod)
@@ -31,6 +32,7 @@ export function explainEviction({ failure, snapshot, context }: Call<EvictionFai
       '',
     )
   const field = budget.spec?.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable'
+  const rounding = roundingText(budget)
   const workload = workloadOf(pod, snapshot)
   const replicas = fieldOf(workload, 'spec.replicas')
   return {
@@ -38,7 +40,7 @@ export function explainEviction({ failure, snapshot, context }: Call<EvictionFai
     code: 'disruption-budget',
     reason: 'Eviction refused',
     warning: true,
-    cause: `${titleOf(budget)} needs ${desiredHealthy} of its ${expectedPods} pods to stay, so pod ${code(name)} can never be evicted.`,
+    cause: `${titleOf(budget)} needs ${desiredHealthy} of its ${expectedPods} pods to stay${rounding ? ` (${rounding})` : ''}, so pod ${code(name)} can never be evicted.`,
     suspects: present(
       fieldOf(budget, ['spec', field]),
       field === 'minAvailable' && replicas.value !== undefined && replicas,

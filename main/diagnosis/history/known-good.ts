@@ -69,6 +69,13 @@ export class KnownGood {
     return hadAll ? undefined : { workload, wanted }
   }
 
+  /** Whether a Deployment's old pods run while it waits for a new one. */
+  isSurging(): boolean {
+    const { watched } = this.#observation
+    const sets = watched ? this.#snapshot.ownedBy('ReplicaSet', workloadOf(watched, this.#snapshot)) : []
+    return sets.filter(({ spec }) => spec?.replicas).length > 1
+  }
+
   /** Whether it worked after the write had taken effect. */
   workedWith(write: Write, edits: readonly Edit[] = []): boolean {
     const { watched, workedAt } = this.#observation

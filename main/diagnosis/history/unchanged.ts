@@ -1,4 +1,4 @@
-/** A rule is certain only if it may be: a field that worked, and has not changed since, is only where the fault shows. */
+/** A field that worked, and has not changed since, is only where the fault shows. */
 import type { Suspect } from '../../../preload/contract/finding.ts'
 import { fieldAt, overlaps, parsePath } from '../../objects/field-path.ts'
 import { keyOf, sameReference } from '../../objects/object.ts'
@@ -17,6 +17,8 @@ const roomFields = /podAntiAffinity|topologySpreadConstraints|resources\.request
 export function isUnchanged({ target, field = '' }: Suspect, known: KnownGood, snapshot: Snapshot): boolean {
   const object = 'kind' in target && !selfChanging.includes(target.kind) && snapshot.find(target)
   if (!object || !('kind' in target) || object.metadata.ownerReferences?.length) return false
+  // A Job's pod that is Ready has not yet worked.
+  if (object.kind === 'Job' && !fieldAt(object, ['status', 'succeeded'])) return false
   const path = parsePath(field)
   // The record of writes is bounded, so the present value itself must have worked.
   const present = { path, before: undefined, after: fieldAt(object, path) }
@@ -30,17 +32,22 @@ export function isUnchanged({ target, field = '' }: Suspect, known: KnownGood, s
 
 /** `changes` are those since it worked, the likeliest first. */
 export function asSymptom(
-  { cause, checked = [], evidence: facts, next, origin }: Diagnosis,
+  { cause, checked = [], evidence: facts, next, origin, code: type }: Diagnosis,
   { target, field, value }: Suspect,
   changes: readonly Revision[],
   known: KnownGood,
 ): Partial<Diagnosis> {
-  const limitsRoom = ('kind' in target && target.kind === 'ResourceQuota') || roomFields.test(field ?? '')
+  const limitsRoom =
+    ('kind' in target && target.kind === 'ResourceQuota') ||
+    roomFields.test(field ?? '') ||
+    (type === 'unschedulable' && !!field?.endsWith('.volumes'))
   const unmet = limitsRoom ? known.unmetReplicas() : undefined
   const setting = field ? 'setting' : 'object'
-  const past = unmet
-    ? `Fewer pods have run with this ${setting}, but ${unmet.workload.kind} ${code(unmet.workload.metadata.name)} wants ${unmet.wanted}.`
-    : `It has worked with this ${setting}, so the cause may lie elsewhere.`
+  const surge = limitsRoom && known.isSurging() && 'the rollout starts a new pod before it stops an old one'
+  const demand = unmet ? `${unmet.workload.kind} ${code(unmet.workload.metadata.name)} wants ${unmet.wanted}` : surge
+  const past = demand
+    ? `Fewer pods have run with this ${setting}, but ${demand}.`
+    : `It has worked with this ${setting}.`
   const title = 'kind' in target ? `${target.kind} ${code(target.name)}` : code(target.path)
   const place = field ? `${code(field)} of ${title}` : title
   const objects = new Map<string, string>()
@@ -52,8 +59,9 @@ export function asSymptom(
   return {
     cause: `${cause} ${past}${since}`,
     symptom: cause,
-    suspects: undefined,
-    checked: [`${place} has not changed since ${unmet ? 'fewer pods ran' : 'it worked'}`, ...checked],
+    // A limit that fewer pods fitted is still what stops this one.
+    suspects: demand ? [{ target, field, value }] : undefined,
+    checked: [`${place} has not changed since ${demand ? 'fewer pods ran' : 'it worked'}`, ...checked],
     evidence: [...facts, ...evidence(`Unchanged: ${place.replaceAll('`', '')}`, value)],
     // What still works may depend on the field.
     next: next.type ? kubectl('describe', origin, 'Read its state and events') : next,

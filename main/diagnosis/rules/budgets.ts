@@ -42,7 +42,7 @@ export function twoBudgets(budgets: readonly [ApiObject, ApiObject], pod: ApiObj
     reason: 'Eviction refused',
     warning: true,
     isConflict: true,
-    cause: `${titleOf(newer)} and ${code(older.metadata.name)} both select pod ${code(pod.metadata.name)}. A pod with two budgets cannot be evicted, so a drain of its node fails.`,
+    cause: `${titleOf(newer)} and ${code(older.metadata.name)} both select pod ${code(pod.metadata.name)}. A pod with two budgets cannot be evicted, so a drain of its node fails. A change to the pod updates only one of them, so the other's counts may be stale.`,
     suspects: [fieldOf(newer, 'spec.selector'), fieldOf(older, 'spec.selector')],
     evidence: evidence('Pod', pod.metadata.name),
     next: kubectl('edit', newer, 'Let only one of them select the pod'),

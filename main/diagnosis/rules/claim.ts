@@ -20,6 +20,11 @@ import { alternativesText, fixStep, namesOf, nearestText } from './advice.ts'
 import { failureOf } from './failures.ts'
 import { lastErrorText, lastWarning } from './last-error.ts'
 import { innermostError } from './failure-messages.ts'
+import {
+  betaDefaultClassAnnotation,
+  defaultClassAnnotation,
+  isDefaultClass,
+} from '../../api/kinds/storage/storage-class.ts'
 
 type Claim = Stored<'PersistentVolumeClaim'>
 type Volume = Stored<'PersistentVolume'>
@@ -149,6 +154,30 @@ function notProvisioned(claim: Claim, storageClass: Stored<'StorageClass'>, snap
   }
 }
 
+/** Of several default classes, admission gives a claim the newest. */
+export function withDefaultClass<A extends Advice | undefined>(
+  advice: A,
+  claim: Claim,
+  snapshot: Snapshot,
+): A | Advice {
+  const defaults = snapshot.list('StorageClass').filter(isDefaultClass)
+  const own = defaults.find(({ metadata }) => metadata.name === storageClassOf(claim))
+  const other = defaults.find((each) => each !== own)
+  const isNewest = defaults.every(
+    ({ metadata }) => (metadata.creationTimestamp ?? '') <= (own?.metadata.creationTimestamp ?? ''),
+  )
+  // The managed fields and the last applied configuration have only what a client sent.
+  if (!own || !other || !isNewest || JSON.stringify(claim.metadata).includes('storageClassName')) return advice
+  const key =
+    own.metadata.annotations?.[defaultClassAnnotation] === 'true' ? defaultClassAnnotation : betaDefaultClassAnnotation
+  const why = `StorageClass ${code(own.metadata.name)} is a default class as well as ${code(other.metadata.name)}, and a claim that names none gets the newer.`
+  return {
+    cause: advice ? `${why} ${advice.cause}` : why,
+    suspects: [fieldOf(own, ['metadata', 'annotations', key]), ...(advice?.suspects ?? [])],
+    next: kubectl('edit', own, 'Keep one default class, then delete and recreate the claim'),
+  }
+}
+
 export function diagnoseClaim(claim: Claim, context: Context): RuleResult {
   const { snapshot } = context
   const { phase = 'Pending' } = claim.status ?? {}
@@ -175,7 +204,7 @@ export function diagnoseClaim(claim: Claim, context: Context): RuleResult {
           ),
         ),
     ],
-    ...advice,
+    ...(volumeName ? advice : withDefaultClass(advice, claim, snapshot)),
   })
   if (volumeName && snapshot.lacks('PersistentVolume', volumeName)) {
     const near = nearestText(volumeName, namesOf(snapshot, 'PersistentVolume'))

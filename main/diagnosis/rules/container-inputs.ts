@@ -60,7 +60,7 @@ function sourceOf({ object, snapshot }: PodContainer, kind: 'ConfigMap' | 'Secre
   return snapshot.get(kind, name, object.metadata.namespace)
 }
 
-function volumeFiles(subject: PodContainer, { configMap, secret, projected }: Volume): [string, Input][] {
+export function volumeFiles(subject: PodContainer, { configMap, secret, projected }: Volume): [string, Input][] {
   const files = (source: Source | undefined, items: readonly KeyToPath[] = []): [string, Input][] => {
     if (!source) return []
     const listed = items.length > 0 ? items : Object.keys(source.data ?? {}).map((key) => ({ key, path: key }))

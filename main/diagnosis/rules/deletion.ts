@@ -1,4 +1,3 @@
-import type { Container } from '../../api/generated/types.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import {
@@ -16,6 +15,7 @@ import { dependenciesOf } from '../../objects/relations/references.ts'
 import { isKind, type Snapshot, type Stored } from '../snapshot.ts'
 import { failureOf } from './failures.ts'
 import { lastErrorText } from './last-error.ts'
+import { containerInHook } from './waiting.ts'
 
 /** A pod's deletionTimestamp is the end of its grace period. Its kubelet then needs a moment to unmount its volumes. */
 const teardownSeconds = 30
@@ -26,18 +26,6 @@ const emptyingSeconds = 900
 function unavailableApis(object: ApiObject, snapshot: Snapshot): readonly ApiObject[] {
   const isWaiting = condition(object, 'NamespaceDeletionDiscoveryFailure', 'True')
   return (isWaiting && snapshot.listOther('apiregistration.k8s.io', 'APIService')) || []
-}
-
-/** The container has started, but the kubelet reports it as waiting until the hook ends. */
-function containerInHook(pod: Stored<'Pod'>, snapshot: Snapshot): string | undefined {
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]
-  const events = snapshot.events(pod, /^(Started|Killing)$/)
-  const isInHook = ({ name, lifecycle }: Container): boolean => {
-    const own = events.filter(({ involvedObject }) => involvedObject.fieldPath?.endsWith(`{${name}}`))
-    const isWaiting = statuses.some((status) => status.name === name && status.state?.waiting)
-    return !!lifecycle?.postStart && isWaiting && own.length > 0 && own.every(({ reason }) => reason === 'Started')
-  }
-  return [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].find(isInHook)?.name
 }
 
 function stuckPod(

@@ -12,6 +12,7 @@ import {
   pathsIn,
   placeOf,
   variablesOf,
+  volumeFiles,
   type Occurrence,
 } from './container-inputs.ts'
 import { containerField, securityField, type ContainerSubject, type Lead } from './container-subject.ts'
@@ -108,6 +109,28 @@ function besideMount(error: string, subject: ContainerSubject): Lead | undefined
       suspects: ends[0] ? [ends[0], key] : [key],
       fix: 'Make the two file names agree',
     }
+  }
+  return undefined
+}
+
+/** The error names a path that does not exist, while a volume that the container does not mount has that file or name. */
+function inUnmountedVolume(error: string, subject: ContainerSubject): Lead | undefined {
+  if (!absence.test(error)) return undefined
+  const mounts = subject.spec.volumeMounts ?? []
+  const unmounted = (subject.object.spec?.volumes ?? []).filter(
+    ({ name }) => !mounts.some((each) => each.name === name),
+  )
+  for (const path of pathsIn(error)) {
+    if (mounts.some(({ mountPath }) => `${path}/`.startsWith(mountPath.replace(/\/?$/, '/')))) continue
+    const volume =
+      unmounted.find((each) => volumeFiles(subject, each).some(([file]) => path.endsWith(`/${file}`))) ??
+      unmounted.find(({ name }) => path.split('/').includes(name))
+    if (volume)
+      return {
+        why: `It cannot find ${code(path)}, and does not mount the pod's volume ${code(volume.name)}.`,
+        suspects: [withoutValue(containerField(subject, ['volumeMounts']))],
+        fix: `Mount volume ${volume.name}`,
+      }
   }
   return undefined
 }
@@ -223,6 +246,7 @@ export function leadInLog(lines: readonly string[], subject: ContainerSubject): 
   return (
     unsetVariable(lines, subject) ??
     firstLead(besideMount) ??
+    firstLead(inUnmountedVolume) ??
     firstLead(notWritable) ??
     firstLead(inMountedFile) ??
     firstLead(inInput)

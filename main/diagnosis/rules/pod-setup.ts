@@ -10,6 +10,7 @@ import { missingData } from './missing-data.ts'
 import { tinyMemoryLimit } from './pod-resources.ts'
 import { lastErrorText } from './last-error.ts'
 import { lacksNetwork } from './cluster.ts'
+import type { ResourceClaim } from '../../api/generated/types.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -58,6 +59,21 @@ export function setupFailure(pod: Pod, snapshot: Snapshot): Finding | undefined 
   }
 }
 
+/** The scheduler binds a pod only after reserving its claims, so a pod that lacks a reservation was bound otherwise. */
+function skipsAllocation({ metadata, spec, status }: Pod, snapshot: Snapshot): boolean {
+  return [...(spec?.resourceClaims ?? []), ...(status?.resourceClaimStatuses ?? [])].some(
+    ({ resourceClaimName: name = '' }) => {
+      const claim = snapshot.find({
+        group: 'resource.k8s.io',
+        kind: 'ResourceClaim',
+        namespace: metadata.namespace ?? '',
+        name,
+      })
+      return !!claim && !(claim as ResourceClaim).status?.reservedFor?.some(({ uid }) => uid === metadata.uid)
+    },
+  )
+}
+
 function adviceFor(pod: Pod, failure: SetupFailure, snapshot: Snapshot): Pick<Finding, 'cause' | 'suspects' | 'next'> {
   const advice = (why: string, suspects?: [Suspect, ...Suspect[]], fix?: string): ReturnType<typeof adviceFor> => ({
     cause: `${opening}: ${why}.`,
@@ -89,7 +105,13 @@ function adviceFor(pod: Pod, failure: SetupFailure, snapshot: Snapshot): Pick<Fi
     case 'multi-attach':
       return advice('one of its volumes is attached to another node, and its access mode allows only one')
     case 'devices':
-      return advice('the node cannot prepare its devices')
+      return skipsAllocation(pod, snapshot)
+        ? advice(
+            'its nodeName bypasses the scheduler, which alone allocates a ResourceClaim and reserves it for a pod',
+            [podField(pod, 'spec.nodeName', snapshot)],
+            'Replace nodeName with a nodeSelector',
+          )
+        : advice('the node cannot prepare its devices')
     case 'network':
       return advice('the CNI plugin cannot set up its network')
     case 'sandbox': {

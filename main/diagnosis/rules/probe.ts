@@ -11,6 +11,7 @@ import { containerField, type ContainerSubject, type Lead } from './container-su
 import { failureEvidence } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { isStarting, probeSeconds } from './waiting.ts'
+import { stalledSeconds } from './stalled.ts'
 
 type ProbeType = 'startup' | 'readiness' | 'liveness'
 
@@ -176,6 +177,18 @@ export function probeFinding(subject: ContainerSubject, type: ProbeType, effect:
   }
 }
 
+// This limit is stated in docs/objects.md.
+const slowStartSeconds = 300
+
+/** A startup probe may allow hours, so one that looks wrong or has failed for long is a warning before then. */
+function longStart(subject: ContainerSubject, probe: Probe, ranSeconds: number): Finding | undefined {
+  const failingSeconds = ranSeconds - (probe.initialDelaySeconds ?? 0)
+  if (failingSeconds < stalledSeconds || !failureOf(subject, 'startup')) return undefined
+  const effect = `${subject.title} still fails its startup probe, which allows ${probeSeconds(probe, probe.failureThreshold ?? 3)} seconds.`
+  const finding = probeFinding(subject, 'startup', effect)
+  return finding.suspects || failingSeconds >= slowStartSeconds ? { ...finding, warning: true } : undefined
+}
+
 /** A running container that a probe keeps from being ready. */
 export function unreadyContainer(subject: ContainerSubject): Finding | undefined {
   const { spec, status, title, snapshot } = subject
@@ -188,7 +201,8 @@ export function unreadyContainer(subject: ContainerSubject): Finding | undefined
   // A readiness probe first runs once the startup probe has passed, which can take all of its attempts.
   const startup = type === 'readiness' && !failureOf(subject, type) ? spec.startupProbe : undefined
   const held = startup ? probeSeconds(startup, startup.failureThreshold ?? 3) : 0
-  if (snapshot.secondsSince(status.state.running.startedAt) < allowed + held) return undefined
+  const ranSeconds = snapshot.secondsSince(status.state.running.startedAt)
+  if (ranSeconds < allowed + held) return type === 'startup' ? longStart(subject, probe, ranSeconds) : undefined
   const finding = probeFinding(
     subject,
     type,

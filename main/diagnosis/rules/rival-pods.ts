@@ -141,17 +141,19 @@ export function hostPortTaken(pod: Pod, node: string | undefined, snapshot: Snap
     const why = `${titleOf(workloadOf(rival, snapshot))} uses its host port ${code(port)} on node ${code(rival.spec?.nodeName)}`
     return between(pod, field(pod), rival, field(rival), why, 'Give one of them another host port', snapshot)
   }
-  return undefined
+  // In a rollout, the nearest node may have an old replica, while a rival holds the nodes that were free.
+  return node === undefined ? undefined : hostPortTaken(pod, undefined, snapshot)
 }
 
-function repels(
+/** Whether a term of `owner` selects `pod`. */
+export function termSelects(
   { labelSelector, namespaces, namespaceSelector }: PodAffinityTerm,
-  rival: Pod,
+  owner: Pod,
   pod: Pod,
   snapshot: Snapshot,
 ): boolean {
   const { namespace = '', labels } = pod.metadata
-  const listed = namespaces?.length || namespaceSelector ? (namespaces ?? []) : [rival.metadata.namespace]
+  const listed = namespaces?.length || namespaceSelector ? (namespaces ?? []) : [owner.metadata.namespace]
   const ofNamespace = snapshot.get('Namespace', namespace)?.metadata.labels ?? {
     'kubernetes.io/metadata.name': namespace,
   }
@@ -169,7 +171,7 @@ export function repelledBy(pod: Pod, node: string | undefined, snapshot: Snapsho
       Object.hasOwn(home, topologyKey)
         ? nodesWith(nodes, `${topologyKey}=${home[topologyKey]}`)[0]?.metadata.name
         : undefined
-    const term = antiAffinityOf(rival).find((each) => barredBy(each) && repels(each, rival, pod, snapshot))
+    const term = antiAffinityOf(rival).find((each) => barredBy(each) && termSelects(each, rival, pod, snapshot))
     if (!term || workloadOf(rival, snapshot) === own) continue
     const key = Object.keys(term.labelSelector?.matchLabels ?? {})[0] ?? term.labelSelector?.matchExpressions?.[0]?.key
     const label = podField(pod, ['metadata', 'labels', ...present(key)], snapshot)

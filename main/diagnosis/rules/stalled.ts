@@ -1,16 +1,18 @@
 /** What stays unhealthy is listed, even if no rule knows why. */
-import { condition, conditionEvidence, evidence, kubectl, type Finding } from '../diagnosis.ts'
+import { code, condition, conditionEvidence, evidence, kubectl, type Finding } from '../diagnosis.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
-import { workloadOf } from '../suspects.ts'
+import { podField, workloadOf } from '../suspects.ts'
 import { titleOf } from '../wording.ts'
 import { lastErrorText, lastWarning } from './last-error.ts'
 import { awaitsNewNode } from './conventions.ts'
-import { isUnreadyByDesign } from './waiting.ts'
+import { containerInHook, isUnreadyByDesign } from './waiting.ts'
+import { containersOf } from '../pod-settings.ts'
+import { fixStep } from './advice.ts'
 
 // This limit is stated in docs/objects.md.
-const stalledSeconds = 90
+export const stalledSeconds = 90
 
 /** It may only be slow, so it is an error only if it has reported one and has no sandbox. */
 export function stalledPod(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
@@ -19,14 +21,32 @@ export function stalledPod(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | un
   if (snapshot.secondsSince(ready?.lastTransitionTime ?? pod.metadata.creationTimestamp) < stalledSeconds)
     return undefined
   const error = lastWarning(pod, snapshot)
+  return (
+    hungHook(pod, snapshot) ?? {
+      code: 'stalled',
+      reason: 'Not ready',
+      warning: !error || !!condition(pod, 'PodReadyToStartContainers', 'True'),
+      cause: `The pod has not been ready for over ${stalledSeconds} seconds.${lastErrorText(error)}`,
+      checked: ['no container has crashed', 'no image, volume or sandbox is known to fail'],
+      evidence: [...evidence('Phase', pod.status?.phase ?? 'Pending'), ...conditionEvidence(ready)],
+      next: kubectl('describe', pod, 'Read its conditions and events'),
+    }
+  )
+}
+
+function hungHook(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
+  const name = containerInHook(pod, snapshot)
+  const placed = containersOf(pod).find(({ container }) => container.name === name)
+  if (!placed) return undefined
+  const suspect = podField(pod, [...placed.path, 'lifecycle', 'postStart'], snapshot)
   return {
     code: 'stalled',
     reason: 'Not ready',
-    warning: !error || !!condition(pod, 'PodReadyToStartContainers', 'True'),
-    cause: `The pod has not been ready for over ${stalledSeconds} seconds.${lastErrorText(error)}`,
-    checked: ['no container has crashed', 'no image, volume or sandbox is known to fail'],
-    evidence: [...evidence('Phase', pod.status?.phase ?? 'Pending'), ...conditionEvidence(ready)],
-    next: kubectl('describe', pod, 'Read its conditions and events'),
+    warning: true,
+    cause: `The postStart hook of container ${code(name)} has not ended, and the container counts as running only once it does.`,
+    suspects: [suspect],
+    evidence: conditionEvidence(condition(pod, 'Ready', 'False')),
+    next: fixStep(suspect, 'Make the hook end', pod, snapshot),
   }
 }
 

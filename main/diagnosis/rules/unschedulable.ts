@@ -8,13 +8,13 @@ import { nodeChoice, whyUnfit, type Unfit } from '../judges/pending.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
 import { fixStep, nearestText, withoutValue } from './advice.ts'
-import { nearestVolume } from './claim.ts'
 import { deviceObstacle } from './devices.ts'
+import { nearestVolume, withDefaultClass } from './claim.ts'
 import { failureEvidence } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { barrierOf, labelKeysOf, type Obstacle } from './node-choice.ts'
 import { amountOf, hostPortField, largestField } from './pod-resources.ts'
-import { hostPortTaken, preemptedBy, repelledBy, type Rivalry } from './rival-pods.ts'
+import { hostPortTaken, preemptedBy, repelledBy, termSelects, type Rivalry } from './rival-pods.ts'
 
 type Pod = Stored<'Pod'>
 type Rejection = Unfit['obstacles'][number]
@@ -128,7 +128,8 @@ function obstacleOf(
     return shortage(pod, rejection.detail, closest, usable, snapshot)
   }
   const unbound = claims.find(({ spec }) => !spec?.volumeName)
-  const volume = filter === 'VolumeBinding' && unbound && nearestVolume(unbound, snapshot)
+  const volume =
+    filter === 'VolumeBinding' && unbound && withDefaultClass(nearestVolume(unbound, snapshot), unbound, snapshot)
   if (volume)
     return { why: 'its claim is not bound', more: ` ${volume.cause}`, suspects: volume.suspects, next: volume.next }
   return filterObstacle(pod, rejection, name ? `${closest},` : closest, snapshot)
@@ -192,6 +193,13 @@ function filterObstacle(pod: Pod, rejection: Rejection, closest: string, snapsho
     return section(ruledOut('its pod anti-affinity'), ['spec', 'affinity', 'podAntiAffinity', required])
   const path = ['spec', 'affinity', 'podAffinity', required]
   const terms = pod.spec?.affinity?.podAffinity?.[required]
+  if (isMetApart(pod, snapshot))
+    return {
+      ...section('one pod must match all the terms of its pod affinity, and they match different pods', path),
+      next: listStep('pods', pod.metadata.namespace, 'Keep one term required, and make the others preferred', {
+        '--show-labels': true,
+      }),
+    }
   const labels = snapshot
     .list('Pod', pod.metadata.namespace)
     .flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')))
@@ -207,6 +215,18 @@ function filterObstacle(pod: Pod, rejection: Rejection, closest: string, snapsho
     suspects: [podField(pod, [...path, 0, 'labelSelector', 'matchLabels', absent[0]], snapshot)],
     next: listStep('pods', pod.metadata.namespace, 'Compare with the labels of the pods', { '--show-labels': true }),
   }
+}
+
+/** The scheduler counts only the pods that match every required term. */
+function isMetApart(pod: Pod, snapshot: Snapshot): boolean {
+  const terms = pod.spec?.affinity?.podAffinity?.[required] ?? []
+  if (terms.length < 2) return false
+  const isLocal = terms.every(({ namespaces, namespaceSelector }) => !namespaces && !namespaceSelector)
+  const placed = snapshot.list('Pod', isLocal ? pod.metadata.namespace : '').filter(({ spec }) => spec?.nodeName)
+  return (
+    terms.every((term) => placed.some((each) => termSelects(term, pod, each, snapshot))) &&
+    !placed.some((each) => terms.every((term) => termSelects(term, pod, each, snapshot)))
+  )
 }
 
 /** A rule whose topologyKey is no node's label. */

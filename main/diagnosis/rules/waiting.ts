@@ -59,3 +59,15 @@ export function isUnreadyByDesign(pod: Pod, snapshot: Snapshot): boolean {
 export function isInDeletedNamespace({ metadata: { namespace } }: ApiObject, snapshot: Snapshot): boolean {
   return !!namespace && snapshot.get('Namespace', namespace)?.metadata.deletionTimestamp !== undefined
 }
+
+/** The container has started, but the kubelet reports it as waiting until the hook ends. */
+export function containerInHook(pod: Stored<'Pod'>, snapshot: Snapshot): string | undefined {
+  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]
+  const events = snapshot.events(pod, /^(Started|Killing)$/)
+  const isInHook = ({ name, lifecycle }: Container): boolean => {
+    const own = events.filter(({ involvedObject }) => involvedObject.fieldPath?.endsWith(`{${name}}`))
+    const isWaiting = statuses.some((status) => status.name === name && status.state?.waiting)
+    return !!lifecycle?.postStart && isWaiting && own.length > 0 && own.every(({ reason }) => reason === 'Started')
+  }
+  return [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].find(isInHook)?.name
+}

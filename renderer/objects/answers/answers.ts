@@ -133,7 +133,7 @@ export const answers: readonly Answer[] = [
   { id: 'reachability', question: 'Who can reach this pod?', appliesTo: is('Pod'), component: reachability },
   {
     id: 'policy-reachability',
-    question: 'Who can reach its pods?',
+    question: 'What does it allow and block?',
     appliesTo: is('NetworkPolicy.networking.k8s.io'),
     component: reachability,
   },

@@ -1,5 +1,5 @@
 import type { Pod, PodDisruptionBudget } from '../../../main/api/generated/types.ts'
-import { countsOwners } from '../../../main/api/kinds/policy/disruption-status.ts'
+import { countsOwners, roundingText } from '../../../main/api/kinds/policy/disruption-status.ts'
 import {
   canIgnorePdb,
   checkAndDecrement,
@@ -44,9 +44,10 @@ export function evictionOf(pod: Pod, all: readonly Budget[]): Eviction {
 }
 
 /** Such as `minAvailable: 2`. */
-function limitText({ spec }: Budget): string {
-  if (spec?.maxUnavailable !== undefined) return `maxUnavailable: ${spec.maxUnavailable}`
-  return spec?.minAvailable === undefined ? 'no limit set' : `minAvailable: ${spec.minAvailable}`
+function limitText(budget: Budget): string {
+  const field = budget.spec?.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable'
+  const limit = roundingText(budget) ?? budget.spec?.[field]
+  return limit === undefined ? 'no limit set' : `${field}: ${limit}`
 }
 
 /** The budget's figures, as the rest of a sentence that starts with its name. */

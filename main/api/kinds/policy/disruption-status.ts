@@ -159,3 +159,11 @@ function sameNames(
   const names = Object.keys(a ?? {})
   return names.length === Object.keys(b).length && names.every((name) => a![name] === b[name])
 }
+
+/** Such as `80% of 3 rounds up to 3`. Undefined unless the budget's limit is a percentage that needs rounding. */
+export function roundingText({ spec, status }: PodDisruptionBudget): string | undefined {
+  const limit = spec?.maxUnavailable ?? spec?.minAvailable
+  const pods = status?.expectedPods ?? 0
+  if (typeof limit !== 'string' || !((Number.parseInt(limit) * pods) % 100)) return undefined
+  return `${limit} of ${pods} rounds up to ${scaledValue(limit, pods, 'up')}`
+}

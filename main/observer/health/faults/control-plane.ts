@@ -208,6 +208,7 @@ export function storageFault(context: Context, instance: PlacedInstance): Verdic
 /** Explains rejected certificates by a flag that names another CA than kubeadm's. */
 function authorityFault(context: Context, instance: PlacedInstance, flag: string, file: string): Fault | undefined {
   const blame = blameOtherFile(context, instance, flag, file)
+  const isSet = flagsOf(instance).some(({ name, value }) => name === flag && value)
   const since = runningProcess(instance)?.startedAt ?? context.now
   return (
     blame &&
@@ -215,7 +216,7 @@ function authorityFault(context: Context, instance: PlacedInstance, flag: string
       degraded(
         'unknown-authority',
         since,
-        `${subjectOf(instance)} trusts the wrong CA.`,
+        `${subjectOf(instance)} ${isSet ? 'trusts the wrong CA' : 'is given no CA to check certificates with'}.`,
         checkFlags(instance, flag.slice(2)),
       ),
       blame,

@@ -40,6 +40,12 @@ export interface Application {
   readonly scalable: string | undefined
   /** The client's annotation `passwords`: Secrets' values that no command may show unasked, separated by spaces. */
   readonly passwords: readonly string[]
+  /** The client's annotation `install`: a file of resources/manifests, which is applied once for all copies. */
+  readonly install: string | undefined
+  /** The client's annotation `mutable`: a pattern for `Kind/name .field.path`. Only those fields are mutated. */
+  readonly mutable: RegExp | undefined
+  /** The client's annotation `reread`: a command that makes the infrastructure read a change. */
+  readonly reread: string | undefined
 }
 
 export type Path = readonly (string | number)[]
@@ -59,6 +65,9 @@ export function namespaceOf(object: Manifest, application: Application, namespac
   return isInfrastructure(application) ? (object.metadata.namespace ?? '') : namespace
 }
 
+/** The copies of an application share a proxy, so each needs host names of its own. */
+export const inCopy = (text: string, namespace: string): string => text.replaceAll('own-namespace', namespace)
+
 /** Everything inside `parent`, at any depth. */
 export function fieldsOf(parent: unknown, at: Path = []): Field[] {
   if (typeof parent !== 'object' || parent === null) return []
@@ -73,7 +82,8 @@ export const pathText = (path: Path): string =>
 
 function readApplication(file: string): Application {
   const all = parseYamlDocuments(readFileSync(file, 'utf8')).filter(Boolean) as Manifest[]
-  const { namespace, annotations: { proof, scalable, setup, passwords } = {} } = all.find(isClient)?.metadata ?? {}
+  const { namespace, annotations: { proof, scalable, setup, passwords, install, mutable, reread } = {} } =
+    all.find(isClient)?.metadata ?? {}
   if (!proof) throw new Error(`${file} has no pod "client" with the annotation "proof"`)
   const objects = all.filter((each) => !isFile(each))
   return {
@@ -84,6 +94,9 @@ function readApplication(file: string): Application {
     setup,
     proof,
     scalable,
+    install,
+    mutable: mutable === undefined ? undefined : new RegExp(mutable),
+    reread,
     passwords: passwords?.split(' ') ?? [],
   }
 }

@@ -4,9 +4,9 @@ import { createDiagnoser } from '../../../../main/diagnosis/diagnose.ts'
 import { findProblems, type Problem } from '../../../../main/diagnosis/problems.ts'
 import { readLabSnapshot } from '../read-snapshot.ts'
 import { compareViews, type Comparison } from './agreement.ts'
-import { isClient, isInfrastructure, namespaceOf, type Application } from './application.ts'
+import { inCopy, isClient, isInfrastructure, namespaceOf, type Application } from './application.ts'
 import { breakage } from './ground-truth.ts'
-import { mutableObjects, mutateFile, mutateNearSecret, type Mutant } from './mutation.ts'
+import { mutableObjects, mutateFile, mutateMatching, mutateNearSecret, type Mutant } from './mutation.ts'
 import { otherEnds } from './other-ends.ts'
 import { printedUndo, type PrintedUndo } from './printed-undo.ts'
 import { TrialLab } from './trial-lab.ts'
@@ -16,6 +16,7 @@ import {
   faultCommand,
   harmlessCommands,
   harmlessFileCommand,
+  installCommand,
   onMachine,
 } from './user-changes.ts'
 import { concerns, judge, type Entry, type Judgement } from './verdict.ts'
@@ -94,8 +95,9 @@ export async function runBatch(options: BatchOptions): Promise<Batch> {
   const lab = new TrialLab(seed, mode === 'restarted', isAlone ? 1 : 2)
   try {
     await lab.boot()
+    if (application.install) await lab.each([application.install], (file) => lab.must(installCommand(file)))
     await lab.each(trials, ({ namespace }) =>
-      lab.must(`kubectl create namespace ${namespace}; sleep 2\n${application.setup ?? ''}`),
+      lab.must(`kubectl create namespace ${namespace}; sleep 2\n${inCopy(application.setup ?? '', namespace)}`),
     )
     const drawAll = () => lab.each(mutants, async (each) => (each.mutant = await draw(lab, each, tried)))
     await (mode === 'restarted' && !isAlone ? deployBroken : breakLive)(lab, trials, drawAll)
@@ -133,10 +135,14 @@ async function draw(lab: TrialLab, trial: Trial, tried: Set<string>): Promise<Mu
   const { application, mode, random } = trial
   const file = application.files.length > 0 ? random.pick(application.files) : undefined
   const content = file ? (await lab.shell(onMachine(file, `cat ${file.metadata.name}`))).output : ''
+  const objects = mutableObjects(application, mode === 'latent')
+  const mutateObject = (): Mutant | undefined =>
+    application.mutable
+      ? mutateMatching(objects, application.mutable, random)
+      : mutateNearSecret(objects, application.passwords, random)
   for (let draws = 0; draws < drawsMax; draws++) {
-    const mutant = file
-      ? mutateFile(file, content, random)
-      : mutateNearSecret(mutableObjects(application, mode === 'latent'), application.passwords, random)
+    const mutant = file ? mutateFile(file, content, random) : mutateObject()
+    if (!mutant) return undefined
     if (tried.has(mutant.label)) continue
     tried.add(mutant.label)
     if (file || (await lab.shell(applyCommand(trial, [mutant.mutated], '--dry-run=server'))).exitCode === 0)

@@ -45,6 +45,8 @@ export async function breakage(
     if (!workload || !check(workload)) return `${metadata.name} is not rolled out`
   }
   const tries = `for try in 1 2; do (${application.proof}) && exit; sleep 1; done; exit 1`
-  const { exitCode } = await lab.shell(`kubectl -n ${namespace} exec client -- sh -c ${quoteWord(tries, 'posix')}`)
-  return exitCode === 0 ? undefined : 'the proof fails'
+  const { exitCode, output } = await lab.shell(
+    `kubectl -n ${namespace} exec client -- sh -c ${quoteWord(tries, 'posix')}`,
+  )
+  return exitCode === 0 ? undefined : `the proof fails (${output.split('\n', 1)[0].slice(0, 80)})`
 }

@@ -31,7 +31,9 @@ function readOptions() {
     },
   })
   const folders = [
-    ...['applications', 'secrets', 'infrastructure'].map((name) => `test/simulation/diagnosis/mutants/${name}`),
+    ...['applications', 'secrets', 'paths', 'infrastructure'].map(
+      (name) => `test/simulation/diagnosis/mutants/${name}`,
+    ),
     process.env.MUTANT_APPS,
   ]
   const known = folders.flatMap((folder) => (folder ? readApplications(folder) : []))

@@ -30,8 +30,8 @@ interface Edit {
   readonly after: unknown
 }
 
-/** An object's own metadata is its identity, or is harmless to change, as is a container's name. */
-const identity = /\.(apiVersion|kind|caBundle)$|^\.metadata\.|ontainers\[\d+\]\.name$/
+/** An object's own metadata is its identity, or is harmless to change, as is a container's name. A proxy's annotations are not. */
+const identity = /\.(apiVersion|kind|caBundle)$|^\.metadata\.(?!annotations\.nginx)|ontainers\[\d+\]\.name$/
 
 /** The leaves that can change and the list items that can go. A script after `-c` is a program, so it stays. */
 function sitesOf(object: Manifest): (Field & { readonly drops: boolean })[] {
@@ -105,6 +105,18 @@ export function mutateNearSecret(objects: readonly Manifest[], passwords: readon
     passwords.some((password) => path[0] === 'stringData' || JSON.stringify(value).includes(password))
   const holders = objects.filter((object) => sitesOf(object).some(isNear))
   return holders.length > 0 && random.chance(0.8) ? mutate(holders, random, isNear) : mutate(objects, random)
+}
+
+/** Changes a field that matches an application's `mutable`. Undefined if the objects have none. */
+export function mutateMatching(objects: readonly Manifest[], pattern: RegExp, random: Random): Mutant | undefined {
+  const sites = objects.flatMap((object) =>
+    sitesOf(object)
+      .map(({ path }) => ({ object, field: pathText(path) }))
+      .filter(({ field }) => pattern.test(`${object.kind}/${object.metadata.name} ${field}`)),
+  )
+  if (sites.length === 0) return undefined
+  const { object, field } = random.pick(sites)
+  return mutate([object], random, ({ path }) => pathText(path) === field)
 }
 
 /** Changes one leaf, or drops one list item, of one of the objects. */

@@ -19,6 +19,7 @@ export function trialText(trial: Trial, isVerbose: boolean): string {
   const parts = [
     `${outcome.padEnd(7)} ${application.name} ${mode} ${mutant?.label ?? 'CONTROL'}`,
     breakage,
+    judgement && !judgement.isFirstSuspect && (judgement.isCertainOfOther ? 'other culprit' : 'not first'),
     findings.length > 0 && `findings: ${findings.length}`,
     judgement?.change === 'fault' && 'change found',
     judgement?.change === 'other' && 'FALSE BLAME',
@@ -61,6 +62,7 @@ export function summarize(batches: readonly Batch[]): { lines: string[]; missed:
     ...groups(({ mode }) => mode),
     ...groups(({ application }) => application.name),
     `The mutated object is the first suspect: ${count(({ judgement }) => judgement?.isFirstSuspect)}`,
+    `Another object is stated as the culprit: ${count(({ judgement }) => judgement?.isCertainOfOther)}`,
     `Findings per fault: ${findingCounts.map((n) => `${count(({ entries }) => entries.length === n)} with ${n}`).join(', ')}`,
     `What changed: the fault ${count(({ judgement }) => judgement?.change === 'fault')}, something else ${falseBlames}`,
     `Undos: ${count(({ undo }) => undo, mutants)} offered, ${failedUndos} do not repair`,

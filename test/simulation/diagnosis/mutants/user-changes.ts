@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs'
 import type { Random } from '../../../../main/kernel/random.ts'
 import { quoteWord } from '../../../../main/wording/quote.ts'
 import {
   fieldsOf,
+  inCopy,
   isClient,
   isFile,
   isInfrastructure,
@@ -30,11 +32,14 @@ function kubectl({ application, namespace }: Copy, verb: string, object: Manifes
 }
 
 export function applyCommand({ application, namespace }: Copy, items: readonly Manifest[], flags = ''): string {
-  const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items })
+  const list = inCopy(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }), namespace)
   const scope = isInfrastructure(application) ? '' : `-n ${namespace}`
   const source = list.includes('CA_BUNDLE') ? 'sed "s|CA_BUNDLE|$(base64 -w0 /tmp/tls.crt)|g"' : 'cat'
   return `${source} <<'MANIFEST' | kubectl ${scope} apply ${flags} -f -\n${list}\nMANIFEST`
 }
+
+export const installCommand = (file: string): string =>
+  `kubectl apply -f - <<'MANIFEST'\n${readFileSync(`resources/manifests/${file}`, 'utf8')}\nMANIFEST\nsleep 40`
 
 export function faultCommand(copy: Copy, { sound, mutated, text = '' }: Mutant): string {
   return isFile(sound)
@@ -64,7 +69,13 @@ export function exposeCommands(copy: Copy, changed: Manifest | undefined, isLate
   const reread = changed && isFile(changed) && changed.reread ? [`${onMachine(changed, changed.reread)} || true`] : []
   const dependents = workloads.filter(({ metadata }) => metadata.namespace === application.namespace)
   const providers = workloads.filter((each) => !dependents.includes(each))
-  return [...reread, ...providers.map(roll), 'sleep 15', ...dependents.map(roll)]
+  return [
+    ...reread,
+    ...(application.reread ? [application.reread] : []),
+    ...providers.map(roll),
+    'sleep 15',
+    ...dependents.map(roll),
+  ]
 }
 
 export const harmlessFileCommand = (file: FileManifest, word: 'early' | 'late'): string =>

@@ -21,6 +21,8 @@ export interface Fault {
 export interface Judgement {
   readonly verdict: Verdict
   readonly isFirstSuspect: boolean
+  /** It states a culprit, and that is another object, even if the other end of the broken reference. */
+  readonly isCertainOfOther: boolean
   /** What the findings blame. `other` if any of them blames a harmless change. */
   readonly change: 'fault' | 'other' | 'none'
 }
@@ -36,7 +38,7 @@ export function concerns({ diagnosis, affected }: Problem, namespace: string): b
 /** Judges the first of the findings about a broken application, and the changes that any of them blames. */
 export function judge(entries: readonly Entry[], fault: Fault): Judgement {
   const [first] = entries
-  if (!first) return { verdict: 'silent', isFirstSuspect: false, change: 'none' }
+  if (!first) return { verdict: 'silent', isFirstSuspect: false, isCertainOfOther: false, change: 'none' }
   const { origin, cause, suspects = [], checked } = first
   const is = (target: Omit<ObjectId, 'group'> | NodeFile, object: Manifest): boolean =>
     'kind' in target
@@ -56,6 +58,7 @@ export function judge(entries: readonly Entry[], fault: Fault): Judgement {
   const judgement = {
     verdict: isNamed ? 'named' : unnamed,
     isFirstSuspect: suspects[0] !== undefined && is(suspects[0].target, fault.object),
+    isCertainOfOther: suspects[0] !== undefined && !checked && !is(suspects[0].target, fault.object),
   } as const
   const changes = entries.flatMap(({ history }) => history?.change ?? [])
   if (changes.length === 0) return { ...judgement, change: 'none' }
