@@ -171,7 +171,9 @@ function leadOf(members: readonly Member[]): Diagnosis {
 
 /** Broken components, errors, warnings, then unused references. In each, known causes come before symptoms. */
 function rankOf({ origin, warning, isUnused, checked, suspects, instance }: Diagnosis): number {
-  const index = checkedKinds.findIndex((kind) => isKind(origin, kind))
+  const index = checkedKinds.findIndex(
+    (kind) => isKind(origin, kind) || (kind === 'Ingress' && origin.kind === 'Gateway'),
+  )
   const isSymptom = checked !== undefined && !suspects?.length
   if (instance && !warning) return -1
   const tier = (isUnused ? 4 : 0) + (warning ? 2 : 0) + Number(isSymptom)

@@ -147,7 +147,9 @@ function noServer(call: Connection, service: Service | undefined): RuleResult {
   const isFree = failure.obstacle.type !== 'no-listener'
   if (isFree && isPods) return undefined
   const setting = callerSetting(call, `${address}:${port}`, address)
-  const stale = isFree && !setting && port !== 53 ? ' If the program resolved a name when it started, restart it.' : ''
+  const isAlias = pod.spec?.hostAliases?.some(({ ip }) => ip === address)
+  const stale =
+    isFree && !setting && !isAlias && port !== 53 ? ' If the program resolved a name when it started, restart it.' : ''
   return {
     code: isFree ? 'wrong-address' : 'refused',
     reason: isFree ? 'No such address' : 'Connection refused',

@@ -142,6 +142,16 @@ function unpublishedPeers(call: Lookup, service: Service, peers: readonly Stored
   }
 }
 
+/** Whether the pod's own `dnsConfig` sends the Service's full name to the cluster's DNS. */
+function asksClusterDns({ failure, pod, snapshot }: Lookup, { metadata }: Service): boolean {
+  const { nameservers: [server = ''] = [], searches = [] } = pod.spec?.dnsConfig ?? {}
+  const names = [failure.name, ...searches.map((domain) => `${failure.name}.${domain}`)]
+  const isFull = names.some(
+    (name) => name.replace(/\.$/, '') === `${metadata.name}.${metadata.namespace}.svc.cluster.local`,
+  )
+  return failure.alias !== undefined || (isFull && snapshot.serviceAt(server)?.metadata.name === 'kube-dns')
+}
+
 /** The Service exists, and yet its name has no address. */
 function unresolvedService(call: Lookup, service: Service, domain: string): RuleResult {
   const { failure, pod, snapshot, context, who } = call
@@ -152,7 +162,11 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
     evidence: evidence('DNS answer', failure.status),
   }
   const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec ?? {}
-  if (dnsPolicy === 'Default' || dnsPolicy === 'None' || (hostNetwork && dnsPolicy === 'ClusterFirst')) {
+  if (
+    dnsPolicy === 'Default' ||
+    (dnsPolicy === 'None' && !asksClusterDns(call, service)) ||
+    (hostNetwork && dnsPolicy === 'ClusterFirst')
+  ) {
     const suspect = podField(pod, dnsPolicy === 'None' ? 'spec.dnsConfig' : 'spec.dnsPolicy', snapshot)
     return {
       ...common,

@@ -148,7 +148,8 @@ export function pastOf(
     if (stuck) return { ...stuck, history }
     const [blamed] = suspects
     const orSuspected = (past: Past): Past => withPathSuspect(diagnosis, past, allRevisions(), known, snapshot)
-    if (!blamed || !mayBeCleared(diagnosis) || !isUnchanged(blamed, known, snapshot)) return orSuspected({ history })
+    if (!blamed || !mayBeCleared(diagnosis) || !isUnchanged(blamed, diagnosis, known, snapshot))
+      return orSuspected({ history })
     const stoppedAt =
       call?.since ?? observation.failedAt ?? (workedAt === undefined ? Infinity : Math.max(workedAt, createdAt(origin)))
     const since = allRevisions()

@@ -135,7 +135,9 @@ export function withSuspectedSetting(diagnosis: Diagnosis, call: FailingCall, sn
   }
   const { failure, workedAt } = call
   const isKnown =
-    failure.type === 'login' ? failure.reason === 'no-password' : 'proxied' in failure && !!failure.proxied?.route
+    failure.type === 'login'
+      ? failure.reason === 'no-password'
+      : 'proxied' in failure && !!failure.proxied?.route && !!failure.proxied.reason
   const setting = (workedAt === undefined || isKnown) && failingSetting(call, snapshot)
   return setting ? { suspects: [setting], isSuspected: true, checked: checked ?? ['no such call has worked'] } : {}
 }

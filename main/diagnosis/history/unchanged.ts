@@ -14,8 +14,16 @@ const namedMax = 2
 /** These decide how many pods have room, so they have not worked just because fewer pods run. */
 const roomFields = /podAntiAffinity|topologySpreadConstraints|resources\.requests|hostPort/
 
-export function isUnchanged({ target, field = '' }: Suspect, known: KnownGood, snapshot: Snapshot): boolean {
-  const object = 'kind' in target && !selfChanging.includes(target.kind) && snapshot.find(target)
+export function isUnchanged(
+  { target, field = '' }: Suspect,
+  { call }: Diagnosis,
+  known: KnownGood,
+  snapshot: Snapshot,
+): boolean {
+  // What a bare pod calls is fixed in its spec.
+  const isRecorded = (kind: string): boolean =>
+    !selfChanging.includes(kind) || (kind === 'Pod' && !!call && field.startsWith('spec.'))
+  const object = 'kind' in target && isRecorded(target.kind) && snapshot.find(target)
   if (!object || !('kind' in target) || object.metadata.ownerReferences?.length) return false
   // A Job's pod that is Ready has not yet worked.
   if (object.kind === 'Job' && !fieldAt(object, ['status', 'succeeded'])) return false

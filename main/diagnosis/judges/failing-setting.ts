@@ -7,7 +7,7 @@ import { referenceTo } from '../../objects/object.ts'
 import { callingPod } from '../calls/call.ts'
 import { containersOf, passwordsOf } from '../pod-settings.ts'
 import { withoutValue } from '../rules/advice.ts'
-import { inputsOf, occurrences } from '../rules/container-inputs.ts'
+import { inputsOf } from '../rules/container-inputs.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
 import { dnsFields, routesOn } from './path.ts'
@@ -23,7 +23,7 @@ export function failingSetting({ caller, failure }: FailingCall, snapshot: Snaps
   if (failure.type === 'name') return resolverSetting(failure.name, pod, snapshot)
   if (failure.type !== 'connection' || snapshot.serviceAt(failure.dialed.address)) return undefined
   const { address } = failure.dialed
-  return dnsSetting(pod, (value) => value === address, snapshot) ?? corefileLine(address, snapshot)
+  return dnsSetting(pod, (value) => value === address, snapshot) ?? corefileLine((word) => word === address, snapshot)
 }
 
 function dnsSetting(pod: Pod, matches: (value: string) => boolean, snapshot: Snapshot): Suspect | undefined {
@@ -33,22 +33,22 @@ function dnsSetting(pod: Pod, matches: (value: string) => boolean, snapshot: Sna
   return found && podField(pod, found.path, snapshot)
 }
 
-function corefileLine(word: string, snapshot: Snapshot): Suspect | undefined {
+function corefileLine(matches: (word: string) => boolean, snapshot: Snapshot): Suspect | undefined {
   const corefile = snapshot.get('ConfigMap', 'coredns', 'kube-system')
-  if (!corefile) return undefined
-  const suspect = (line?: string): Suspect => fieldOf(corefile, 'data.Corefile', line)
-  const [found] = occurrences(word, [{ text: corefile.data?.Corefile ?? '', place: '', isSecret: false, suspect }])
-  return found && suspect(found.line)
+  const line = corefile?.data?.Corefile?.split('\n').find((each) => each.replace(/#.*/, '').split(/\s+/).some(matches))
+  return corefile && line ? fieldOf(corefile, 'data.Corefile', line.trim()) : undefined
 }
 
 /** What makes a name resolve otherwise than by the Services' names alone. */
 export function resolverSetting(name: string, pod: Pod, snapshot: Snapshot): Suspect | undefined {
   const { searches = [], options = [] } = pod.spec?.dnsConfig ?? {}
   const ndots = Number(options.find((each) => each.name === 'ndots')?.value)
+  // A short name may equal one of the Corefile's own words, such as `cache`.
+  const isMeant = (word: string): boolean => name.includes('.') && (word === name || isNear(word, name))
   const isOwnSearch = searches.length > 0 || name.split('.').length > ndots
   return (
     dnsSetting(pod, (value) => isNear(value, name), snapshot) ??
-    corefileLine(name, snapshot) ??
+    corefileLine(isMeant, snapshot) ??
     (isOwnSearch ? podField(pod, 'spec.dnsConfig', snapshot) : undefined)
   )
 }
@@ -65,12 +65,20 @@ function credential({ reason }: LoginFailure, pod: Pod, snapshot: Snapshot): Sus
   return secret && !other ? { target: referenceTo(secret), field: 'data' } : undefined
 }
 
-/** The route that made the proxy answer, or that comes nearest to matching. */
+/** The route that made the proxy answer or change the path, or that comes nearest to matching. */
 function routeSetting(failure: HttpFailure, home: string | undefined, snapshot: Snapshot): Suspect | undefined {
   const { proxied, host = '' } = failure
-  if (!proxied || proxied.outcome === 'forwarded') return undefined
   const [route] = routesOn(failure, snapshot)
-  if (route) return { target: referenceTo(route), field: proxied.outcome === 'no-route' ? 'spec' : undefined }
+  if (proxied?.outcome === 'forwarded') {
+    const rewrite = leavesOf(route).find(
+      ({ path, value }) => /rewrite/i.test(path.join()) && String(value).startsWith('/'),
+    )
+    return route && rewrite && failure.outcome === 404 ? fieldOf(route, rewrite.path) : undefined
+  }
+  if (route)
+    return proxied && { target: referenceTo(route), field: proxied.outcome === 'no-route' ? 'spec' : undefined }
+  // A proxy presents its default certificate for a host that it does not know.
+  if (!proxied && failure.outcome !== 'untrusted') return undefined
   const near = allRoutes(snapshot).filter((each) => hostsOf(each).some((name) => isNear(name, host)))
   const meant = near.find(({ metadata }) => metadata.namespace === home) ?? near[0]
   const leaf = meant && leavesOf(meant.spec, ['spec']).find(({ value }) => isNear(String(value), host))

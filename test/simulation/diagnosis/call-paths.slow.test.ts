@@ -54,3 +54,27 @@ test('a recreated claim is not blamed for its Released volume', async () => {
   await ok(`${volume}${claim}sleep 20; kubectl -n claim delete pvc data\n${claim}sleep 35`)
   expect(problemsIn('claim')).toMatchObject([{ culprit: { field: 'spec.claimRef' }, change: undefined }])
 })
+
+test('a name that has resolved is not blamed when the Corefile drops it', async () => {
+  const corefile = (
+    edit: string,
+  ): string => `kubectl -n kube-system get configmap coredns -o yaml | sed '${edit}' | kubectl replace -f -
+    kubectl -n kube-system delete pod -l k8s-app=kube-dns; sleep 20`
+  await ok(`${corefile('s/^\\( *\\)ready$/&\\n\\1rewrite name api.internal kubernetes.default.svc.cluster.local/')}
+    kubectl run caller --image=busybox -- sh -c 'while sleep 4; do nc -z api.internal 443; done'; sleep 20
+    ${corefile('/rewrite/d')}; sleep 15`)
+  expect(problemsIn('default')).toMatchObject([{ culprit: { target: { name: 'coredns' } } }])
+})
+
+test('without a change, the field that tells failing pods from working ones is the suspect', async () => {
+  const k = 'kubectl -n sides'
+  await ok(`kubectl create namespace sides; sleep 2
+    ${k} run cache --image=redis:8 --port=6379 --expose -- --requirepass apricot
+    ${k} create deployment app --image=redis:8 --replicas=0 -- sh -c 'while sleep 3; do redis-cli -h cache -a $KEY ping; done'
+    ${k} set env deployment/app KEY=plum; ${k} scale deployment app --replicas=1; sleep 10
+    ${k} patch deployment app -p '{"spec":{"template":{"spec":{"containers":[{"name":"redis","env":[{"name":"KEY","value":"apricot"}],"readinessProbe":{"exec":{"command":["true"]},"initialDelaySeconds":300}}]}}}}'
+    sleep 30`)
+  expect(problemsIn('sides')).toMatchObject([
+    { culprit: { field: 'spec.containers[0].env[0].value' }, checked: expect.any(Array) },
+  ])
+})

@@ -1,11 +1,11 @@
-# client -> a Gateway, with a header match and a rewrite -> pages.
+# client -> a Gateway, with a header match and a rewrite -> pages. The spare listener keeps the Gateway's address.
 apiVersion: v1
 kind: Pod
 metadata:
   name: client
   annotations:
     install: gateway-api.yaml
-    mutable: ^HTTPRoute/|^Gateway/.*listeners
+    mutable: ^HTTPRoute/|^Gateway/.*listeners\[0\]
     proof: sh -c "$CHECK"
     setup: |
       kubectl -n own-namespace apply -f - <<END
@@ -19,7 +19,7 @@ metadata:
       metadata: { name: entrance }
       spec:
         gatewayClassName: own-namespace
-        listeners: [{ name: plain, protocol: HTTP, port: 80, hostname: '*.own-namespace.test' }]
+        listeners: [{ name: plain, protocol: HTTP, port: 80, hostname: '*.own-namespace.test' }, { name: spare, protocol: HTTP, port: 8000 }]
       END
       kubectl -n own-namespace wait --for=condition=Programmed gateway/entrance --timeout=2m
       kubectl -n own-namespace create configmap address --from-literal=ADDRESS=$(kubectl -n own-namespace get gateway entrance -o 'jsonpath={.status.addresses[0].value}')
@@ -58,7 +58,11 @@ kind: Gateway
 metadata: { name: entrance }
 spec:
   gatewayClassName: own-namespace
-  listeners: [{ name: plain, protocol: HTTP, port: 80, hostname: '*.own-namespace.test' }]
+  listeners:
+    [
+      { name: plain, protocol: HTTP, port: 80, hostname: '*.own-namespace.test' },
+      { name: spare, protocol: HTTP, port: 8000 },
+    ]
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
