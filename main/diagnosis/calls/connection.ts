@@ -2,7 +2,7 @@ import { hasSelector } from '../../api/kinds/discovery/service-endpoints.ts'
 import type { ConnectionFailure } from '../../../preload/contract/evidence.ts'
 import { isInternetAddress } from '../../api/machinery/internet.ts'
 import { buildCommand } from '../../wording/build-command.ts'
-import { causedBy, code, evidence, kubectl, listStep, type RuleResult } from '../diagnosis.ts'
+import { causedBy, code, evidence, kubectl, listStep, type NextStep, type RuleResult } from '../diagnosis.ts'
 import { causedByComponent } from '../component-cause.ts'
 import { servicePortGap } from '../judges/connection.ts'
 import type { Stored } from '../snapshot.ts'
@@ -192,10 +192,18 @@ function blocked({ failure, pod, who }: Connection, target: Stored<'Pod'> | unde
     purpose,
     command: buildCommand(line, [], {}, { node }),
   })
-  const ping = { purpose: 'Test the path', command: buildCommand('ping -c 1 -W 2', [address], {}, { node }) }
+  const ping = (repair: string): NextStep => ({
+    purpose: `${repair}, then test the path`,
+    command: buildCommand('ping -c 1 -W 2', [address], {}, { node }),
+  })
   const findings = {
-    partition: ['partition', 'Partition', `The network between node ${code(node)} and ${to} is partitioned`, ping],
-    down: ['powered-off', 'Node down', `The machine of ${to} is off`, ping],
+    partition: [
+      'partition',
+      'Partition',
+      `The network between node ${code(node)} and ${to} is partitioned`,
+      ping('Heal the partition'),
+    ],
+    down: ['powered-off', 'Node down', `The machine of ${to} is off`, ping('Power it on')],
     'no-route': [
       'no-route',
       'No route',

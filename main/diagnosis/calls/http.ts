@@ -22,7 +22,7 @@ const handshakes = {
 /** An error answer is a symptom. Its cause is the server's own failing call, if there is one. */
 export function explainHttp(call: PodCall<HttpFailure>): RuleResult {
   const { failure, pod, snapshot, context, who } = call
-  const { outcome, path, dialed, proxied } = failure
+  const { outcome, dialed, proxied } = failure
   const target = podNamed(snapshot, failure.target)
   if (failure.target && (!target || target.metadata.deletionTimestamp)) return undefined
   const service = snapshot.serviceAt(dialed.address, dialed.port)

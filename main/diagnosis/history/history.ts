@@ -166,7 +166,7 @@ export function pastOf(
     const nearby = changes[0] && changeOf(changes[0], undefined)
     const worked = history?.worked ? history : {}
     return orSuspected({
-      ...asSymptom(diagnosis, blamed, changes, known),
+      ...asSymptom(diagnosis, blamed, changes, known, snapshot),
       history: { ...worked, nearby, unchanged: blamed },
     })
   }

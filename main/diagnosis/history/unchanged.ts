@@ -1,12 +1,13 @@
 /** A field that worked, and has not changed since, is only where the fault shows. */
 import type { Suspect } from '../../../preload/contract/finding.ts'
 import { fieldAt, overlaps, parsePath } from '../../objects/field-path.ts'
-import { keyOf, sameReference } from '../../objects/object.ts'
+import { keyOf, referenceTo, sameReference } from '../../objects/object.ts'
 import { code, evidence, kubectl, type Diagnosis } from '../diagnosis.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { KnownGood } from './known-good.ts'
 import { createdAt } from './observation.ts'
 import { editsOf, type Revision } from './revisions.ts'
+import { workloadOf } from '../suspects.ts'
 
 /** The cluster changes these by itself, which the record of writes leaves out. */
 const selfChanging = ['Node', 'Pod', 'Lease', 'PersistentVolume', 'PersistentVolumeClaim', 'Namespace']
@@ -44,6 +45,7 @@ export function asSymptom(
   { target, field, value }: Suspect,
   changes: readonly Revision[],
   known: KnownGood,
+  snapshot: Snapshot,
 ): Partial<Diagnosis> {
   const limitsRoom =
     ('kind' in target && target.kind === 'ResourceQuota') ||
@@ -51,7 +53,9 @@ export function asSymptom(
     (type === 'unschedulable' && !!field?.endsWith('.volumes'))
   const unmet = limitsRoom ? known.unmetReplicas() : undefined
   const setting = field ? 'setting' : 'object'
-  const surge = limitsRoom && known.isSurging() && 'the rollout starts a new pod before it stops an old one'
+  // Any other change may have taken the room.
+  const isAlone = changes.every(({ object }) => sameReference(object, referenceTo(workloadOf(origin, snapshot))))
+  const surge = limitsRoom && isAlone && known.isSurging() && 'the rollout starts a new pod before it stops an old one'
   const demand = unmet ? `${unmet.workload.kind} ${code(unmet.workload.metadata.name)} wants ${unmet.wanted}` : surge
   const past = demand
     ? `Fewer pods have run with this ${setting}, but ${demand}.`
@@ -68,7 +72,7 @@ export function asSymptom(
     cause: `${cause} ${past}${since}`,
     symptom: cause,
     // A limit that fewer pods fitted is still what stops this one.
-    suspects: demand ? [{ target, field, value }] : undefined,
+    suspects: demand && isAlone ? [{ target, field, value }] : undefined,
     checked: [`${place} has not changed since ${demand ? 'fewer pods ran' : 'it worked'}`, ...checked],
     evidence: [...facts, ...evidence(`Unchanged: ${place.replaceAll('`', '')}`, value)],
     // What still works may depend on the field.

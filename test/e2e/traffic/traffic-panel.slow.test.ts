@@ -44,6 +44,9 @@ test('send traffic from a close-up, read why requests fail, stop, and maximise t
     .first()
     .waitFor()
   await button('Problems').getByRole('img').waitFor()
+  const toProblem = panel.getByRole('link', { name: 'Open in Problems' })
+  await toProblem.waitFor()
+  expect(await panel.innerText()).toContain('matches no pod')
 
   await kubectl('create deployment web --image=nginx')
   await panel
@@ -51,6 +54,7 @@ test('send traffic from a close-up, read why requests fail, stop, and maximise t
     .first()
     .waitFor()
   await page.locator('main .pod').getByTitle('Successful requests').waitFor()
+  await toProblem.waitFor({ state: 'detached' })
 
   // One thing at a time: each covers the last, and Back uncovers it.
   const inspector = page.getByRole('complementary', { name: 'Inspector' })

@@ -213,7 +213,9 @@ test('a newcomer that serves is not deleted', () => {
 
 describe('a call that fails some of the time', () => {
   test('is a problem, with its share', () => {
-    expect(found.replica).toMatchObject([{ object: { kind: 'Pod' }, culprit: undefined }])
+    expect(found.replica).toMatchObject([
+      { object: { kind: 'Pod' }, culprit: { target: found.replica![0]!.object }, checked: expect.any(Array) },
+    ])
     const { share } = calls.find(({ caller }) => caller.type === 'pod' && caller.pod.namespace === 'replica')!
     expect(share!.failed / share!.total).toBeCloseTo(1 / 3, 0.5)
   })
@@ -221,10 +223,12 @@ describe('a call that fails some of the time', () => {
   test('is none during rollouts', () => expect(found.rollout).toEqual([]))
 })
 
-test('a field that has not changed since it worked is no culprit', () => {
+test('a field that has not changed since fewer pods ran is only a suspect', () => {
   expect(found.crowded).toMatchObject([
     {
-      culprit: undefined,
+      culprit: { value: '150Gi' },
+      checked: expect.any(Array),
+      change: undefined,
       nearbyChange: { fields: [{ path: 'spec.template.spec.containers[0].env' }] },
       fix: { type: 'check' },
     },
@@ -232,7 +236,8 @@ test('a field that has not changed since it worked is no culprit', () => {
 })
 
 test('a limit has not worked if it never had room for all the pods', () => {
-  expect(found.crowded![0]!.cause).toContain('has worked')
+  expect(found.quota![0]!.cause).toContain('has worked')
+  expect(found.crowded![0]!.cause).toContain('starts a new pod before it stops an old one')
   expect(found.outgrown![0]!.cause).not.toContain('has worked')
   expect(found.outgrown![0]!.cause).toContain('wants 3')
 })
