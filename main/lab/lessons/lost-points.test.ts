@@ -55,6 +55,18 @@ test('every point leads to a lesson, and every lesson of the table is reached by
   expect(pool.map(({ id }) => id.slice(5))).toEqual(expect.arrayContaining(Object.keys(examLessons())))
 })
 
+test('each alternative of a pattern matches a point, so rewording one cannot silently change its lesson', () => {
+  const unmatched = pool.flatMap((task) => {
+    const [choice = {}] = combinationsOf(task.parameters)
+    const points = examLevels.flatMap((level) => listedPoints(withChoice(task, choice, level).steps[0]!.verify!)!)
+    return Object.values(examLessons()[task.id.slice(5)] ?? {})
+      .flatMap((pattern) => pattern?.split(/\|(?![^(]*\))/) ?? [])
+      .filter((pattern) => !points.some(({ text }) => new RegExp(pattern).test(text)))
+      .map((pattern) => `${task.id}: ${pattern}`)
+  })
+  expect(unmatched).toEqual([])
+})
+
 test('only a lost point has a lesson, and a task that this release lacks gets one by its topics', () => {
   const task = graded('packaged-components', /^The overlay/)
   const guard = { text: 'The base is unchanged', passed: false, guard: true }

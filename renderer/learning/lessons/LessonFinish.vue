@@ -6,7 +6,6 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
-import CurriculumChoice from './CurriculumChoice.vue'
 import ExportResults from './ExportResults.vue'
 
 const props = defineProps<{ state: LessonState }>()
@@ -51,10 +50,13 @@ call('lesson.next', null).then(
   >
     <span class="clip">Next: {{ next.lesson.title }}</span>
   </button>
-  <template v-else-if="next?.path.id === foundationsPath">
-    <p>Two paths lead on. Both are useful without taking their exam.</p>
-    <CurriculumChoice @choose="navigation.go('lessons', $event)" />
-  </template>
+  <button
+    v-else-if="next?.path.id === foundationsPath"
+    class="button primary"
+    @click="navigation.go('lessons', foundationsPath)"
+  >
+    Choose your next path
+  </button>
   <button v-else-if="isPlanned || next?.path.exam" class="button primary" @click="navigation.go('lessons', planPath)">
     Go to your plan
   </button>

@@ -58,10 +58,10 @@ async function remove(): Promise<void> {
         Remove from the list
       </button>
     </header>
-    <CurriculumChoice
-      v-if="path.id === foundationsPath && left.length === 0"
-      @choose="navigation.go('lessons', $event)"
-    />
+    <template v-if="path.id === foundationsPath && left.length === 0">
+      <p><strong>Choose your next path.</strong> Each prepares for an exam, and is useful without taking it.</p>
+      <CurriculumChoice @choose="navigation.go('lessons', $event)" />
+    </template>
     <OpenFolder v-if="locating && path.error" :moved-from="path.id" />
     <PathCoverage v-if="path.coverage" :coverage="path.coverage" :path="path.id" />
     <section v-for="(section, index) in path.sections" :key="index" class="section">

@@ -87,7 +87,11 @@ afterAll(async () => {
 test('the paths show the progress of an earlier release', async () => {
   await button('Explore freely').click()
   await button('Learn').click()
-  await button('Start: How Kubernetes works').waitFor()
+  for (const tab of ['Practise', 'Exam', 'Understand']) {
+    await button(tab).click()
+    await page.locator('nav [aria-current=true]', { hasText: tab }).waitFor()
+    await button('Start: How Kubernetes works').waitFor()
+  }
   await review('understand', 'main')
   await button(/^Foundations .* 1\//).click()
   await page.locator('h1:focus', { hasText: 'Foundations' }).waitFor()

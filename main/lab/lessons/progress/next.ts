@@ -20,7 +20,7 @@ export interface Situation {
 
 const choosePath: Recommendation = {
   title: 'Choose your next path',
-  reason: 'You have completed Foundations. Both paths are useful without taking their exam.',
+  reason: 'You have completed Foundations. Go on to building applications, or to operating clusters.',
   activity: { kind: 'choose-path' },
 }
 
