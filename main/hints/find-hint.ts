@@ -127,13 +127,16 @@ async function unmaskedHint(
     const correction = typed && correctionOf(line, typed, run, advice)
     return { machine, commandId: run.commandId, topic, text: `${text}.`, correction, place }
   }
+  /** It may have been meant, so any mistake on the line goes before it. */
+  let effect: Omit<Hint, 'id'> | undefined
   // What succeeded comes first, because it is often why the rest of the line failed.
   for (const run of line.runs.filter((each) => mayMissAim(each, line)).slice(-succeededMax)) {
     const typed = typedOf(run)
     if (!typed || mayFail(typed)) continue
     const scene = sceneOf(run, typed)
     const advice = shellSlip(scene, { line, commands, typed }) ?? (await missedAim(scene))
-    if (advice) return hintOf(run, typed, advice)
+    if (advice?.topic === 'effect') effect ??= hintOf(run, typed, advice)
+    else if (advice) return hintOf(run, typed, advice)
   }
   for (const run of [...suspects, ...failedBuiltin(line, commands)].slice(0, examinedMax)) {
     const typed = typedOf(run)
@@ -144,7 +147,7 @@ async function unmaskedHint(
     const advice = (run.client && run.exitCode ? emptyVariable(scene) : undefined) ?? (await rule?.(scene))
     if (advice) return hintOf(run, typed, advice)
   }
-  return remedyIn(line.runs.filter(({ exitCode }) => exitCode === 0))
+  return remedyIn(line.runs.filter(({ exitCode }) => exitCode === 0)) ?? effect
 }
 
 function writesOf({ writes }: FinishedLine, { client }: CommandRun, state: ClusterState): Write[] {

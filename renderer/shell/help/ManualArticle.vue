@@ -188,4 +188,10 @@ article :deep(.line) {
   padding-left: 2ch;
   text-indent: -2ch;
 }
+/* A flag or a file name does not break at its hyphens. */
+article :deep(.line span) {
+  display: inline-block;
+  max-width: 100%;
+  text-indent: 0;
+}
 </style>

@@ -40,7 +40,8 @@ function codeBlock({ text, lang }: Tokens.Code, whyNoRun: string | undefined): s
     '<button class="button">Copy</button>',
     isForLab && !whyNoRun ? '<button class="button" data-run title="Run in the lab’s terminal">Run</button>' : '',
   ]
-  const lines = text.split(/(?<=\n)/).map((line) => `<span class="line">${escapeHtml(line)}</span>`)
+  const withWords = (line: string): string => escapeHtml(line).replace(/\S+/g, '<span>$&</span>')
+  const lines = text.split(/(?<=\n)/).map((line) => `<span class="line">${withWords(line)}</span>`)
   return `<div class="code"><pre><code>${lines.join('')}</code></pre><div class="actions">${actions.join('')}</div></div>`
 }
 

@@ -173,6 +173,7 @@ const mistakes: readonly (readonly [line: string, named: RegExp, aim?: string])[
     /Service `pair` now selects `box`.*Deployment `pair`.*label `app`/,
   ],
   ['kubectl label pod box app-; kubectl run stray --image=nginx -l app=pair', /now selects `stray`/],
+  ['kubectl delete pod stray; kubectl run stray --image=nginx -l app=pair; kubectl get deployment piar', /`piar`/],
   ['kubectl delete pods -l app=pair', /Deployment `pair` still wants 2 pods/],
   [
     'kubectl rollout status deployment/pair; kubectl taint node worker-1 a=b:NoSchedule',
