@@ -16,7 +16,7 @@ test.runIf(hasDesktop)('the tutorial runs beside the map, and keeps its place', 
 
   // A first launch is in the guide, whose cluster is not the user's.
   await button(app.page, 'Explore freely').waitFor()
-  await terminalOf(app).shows('root@controlplane')
+  await app.page.locator('.xterm-rows', { hasText: 'root@controlplane' }).waitFor()
   await app.press('F1')
   await app.page.getByRole('link', { name: 'Run your first application' }).first().click()
   await block('curl').getByText('Run is off').waitFor()
