@@ -42,9 +42,10 @@ export function scoreSegments(scored: readonly ScoredNode[]): ScoreSegment[] {
 export function differenceText({ ranking, node: chosen, scored }: Decision, { node, total }: ScoredNode): string {
   if (!ranking) return ''
   const { leads, tiedCount } = ranking
-  if (node === chosen && leads.length > 0)
-    return capitalized([...new Set(leads.map(({ better }) => better))].slice(0, 2).join('; '))
-  if (tiedCount > 0 && total === scored[0]?.total) return 'Tied, so chance decides'
+  const strengths = node === chosen ? [...new Set(leads.map(({ better }) => better))] : []
+  const isTied = tiedCount > 0 && total === scored[0]?.total
+  if (isTied) return strengths[0] ? `Tied, with ${strengths[0]}` : 'Tied, so chance decides'
+  if (node === chosen) return capitalized(strengths.slice(0, 2).join('; '))
   return capitalized(leads.find((lead) => lead.node === node)?.worse ?? '')
 }
 

@@ -109,11 +109,16 @@ test.each([
   ['run one pod on every machine', /workload-kinds/],
   ['which machine runs the pod', /^answer placement/],
   ['wait for database before starting', /init-container/],
+  ['gpu', /claim-gpu/],
   ['make a quiz', /lab.exercise/],
   ['quiz', /quiz.open/],
   ['floor', /^object .*PodDisruptionBudget/],
 ])('%j first finds %s', (wish, id) => {
   expect(ask(wish)[0]?.id, firstThree(wish)).toMatch(id)
+})
+
+test('the cards on devices are found', () => {
+  expect(ask('gpu resourceclaim').map(({ id }) => id)).toContain('card manifests/device-claim')
 })
 
 test('no wish is a phrasing', () => {

@@ -208,12 +208,7 @@ const cases: [name: string, script: string, expected: Expected[]][] = [
           ...fault,
         },
       ],
-      [
-        'waits',
-        'Pod/n/picky',
-        ['disk=ssd', 'node-role.kubernetes.io/control-plane'],
-        { awaits: 'Node//\\*', ...fault },
-      ],
+      ['waits', 'Pod/n/picky', ['disk=ssd', 'control-plane taint'], { awaits: 'Node//\\*', ...fault }],
       ['waits', 'Pod/n/second', [], { words: /reserved for a pod that preempted/, awaits: '.*', ...fault }],
       ['waits', 'Pod/n/gated', ['example.com/ok'], { awaits: 'Pod/n/gated' }],
       ['waits', 'Pod/n/stored', ['"none" not found'], { awaits: 'PersistentVolumeClaim/n/none' }],
@@ -290,7 +285,12 @@ const cases: [name: string, script: string, expected: Expected[]][] = [
     kubectl create pdb web --selector=app=web --min-available=1; kubectl create quota size --hard=pods=0; sleep 2
     kubectl delete networkpolicy deny; sleep 1`,
     [
-      ['waits', 'Service/n/web', ['Ready'], { words: /not Ready.*out of its traffic/, awaits: 'Pod/n/web-.*' }],
+      [
+        'waits',
+        'Service/n/web',
+        ['Ready'],
+        { words: /not Ready.*out of the Service’s traffic/, awaits: 'Pod/n/web-.*' },
+      ],
       ['waits', 'Service/n/lost', ['app=lost'], { words: /\(app=lost\) matches no pod/, awaits: 'Pod/n/\\*' }],
       ['acts', 'Service/n/lost', [], { words: /rejects connections/ }],
       ['keeps', 'Service/n/manual', ['selector'], { words: /no selector/ }],
@@ -395,7 +395,7 @@ describe('one control plane', () => {
       ${apply(`{${gatewayApi}, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: none, port: 80}]}]}}`)}
       sleep 10`)
     check([
-      ['acts', 'Service/n/web', [], { words: /assigns it [\d.]+/, others: 'IPAddressPool/metallb-system/.+' }],
+      ['acts', 'Service/n/web', [], { words: /assigns the Service [\d.]+/, others: 'IPAddressPool/metallb-system/.+' }],
       ['acts', 'Ingress/n/own', ['shop.test/', 'Service web']],
       ['waits', 'Ingress/n/other', ['x'], { awaits: 'Ingress/n/other IngressClass//x' }],
       ['acts', 'Gateway/n/edge', [], { words: /listen/ }],
