@@ -5,6 +5,7 @@ import { controllerOf, type KubeObject } from '../../api/machinery/object.ts'
 import { isMirrorPod, isPodReady } from '../../api/machinery/pod.ts'
 import { toleratesTaint } from '../../api/machinery/taints.ts'
 import { valueAt } from '../../objects/field-path.ts'
+import { isSystemNamespace } from '../../objects/workloads.ts'
 import { code, plain, type Advice } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { workloadOf } from '../base/owners.ts'
@@ -45,7 +46,7 @@ const strayPod: EffectRule = ({ resource, before, after }, { cluster }) => {
 /** All pods of a workload were deleted. For failing pods and the system's own, that is the usual way to restart them. */
 const deletedReplicas: EffectRule = ({ resource, after }, { cluster, verb, writes }) => {
   const { namespace = '' } = after.metadata
-  if (verb !== 'delete' || resource.kind !== 'Pod' || namespace === 'kube-system') return undefined
+  if (verb !== 'delete' || resource.kind !== 'Pod' || isSystemNamespace(namespace)) return undefined
   const owner = workloadOf(cluster, after)
   const workload = owner?.resource.builtIn && cluster.get(owner.resource, namespace, owner.name)
   if (!owner || !workload || workload.metadata.deletionTimestamp) return undefined
@@ -69,7 +70,10 @@ const stayingPods: EffectRule = ({ resource, before, after }, { cluster, verb })
     .list<Pod>('Pod')
     .filter((pod) => pod.spec?.nodeName === after.metadata.name && isLive(pod))
     .filter(
-      (pod) => pod.metadata.namespace !== 'kube-system' && !isMirrorPod(pod) && controllerOf(pod)?.kind !== 'DaemonSet',
+      (pod) =>
+        !isSystemNamespace(pod.metadata.namespace ?? '') &&
+        !isMirrorPod(pod) &&
+        controllerOf(pod)?.kind !== 'DaemonSet',
     )
     .filter(({ spec }) => !spec?.tolerations?.some((each) => toleratesTaint({ ...each, effect: undefined }, added)))
   if (!first) return undefined

@@ -97,7 +97,7 @@ export class SearchIndex {
   search(wish: Wish): Search {
     const { terms, keyTerms } = wish
     const names = wish.names.map(nameTerm)
-    const isOrder = moodOf(wish.text) === 'order'
+    const mood = moodOf(wish.text)
     const results = this.#index.search({ combineWith: 'OR', queries: [...terms] })
     const hits = new Map(results.map((hit) => [hit.id as string, hit]))
     const fieldsOf = (id: string, term: string): readonly string[] =>
@@ -140,7 +140,7 @@ export class SearchIndex {
       const isSame = phrasings.some(
         (each) =>
           // "Run a pod on every node" has the key terms of "which node runs the pod".
-          !(isOrder && each.mood === 'question') &&
+          (!mood || !each.mood || mood === each.mood) &&
           asked.every((term) => each.terms.includes(term)) &&
           each.keyTerms.every((term) => terms.includes(term) || isSubject(term)),
       )

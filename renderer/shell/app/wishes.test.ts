@@ -105,6 +105,8 @@ test('the first result fits nearly every wish', () => {
 test.each([
   ['is anything wrong', /^object /],
   ['did I do anything wrong', /^object /],
+  ['did something break', /^object /],
+  ['break something', /Faults/],
   ['I did the wrong thing', /^Branch before/],
   ['run one pod on every machine', /workload-kinds/],
   ['which machine runs the pod', /^answer placement/],
