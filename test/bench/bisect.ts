@@ -18,10 +18,13 @@ const application = `kubectl create deployment web --image=nginx --replicas=2; k
   kubectl create deployment client --image=busybox -- sh -c 'while true; do wget -qO- -T 2 web; sleep 5; done'; sleep 60`
 const fault = 'kubectl run stray --image=busybox --labels=app=web -- sleep 99999'
 
-async function timed<T>(work: () => Promise<T>): Promise<[ms: number, result: T]> {
+/** The CPU time is that of all threads, and depends less on the machine's load. */
+async function timed<T>(work: () => Promise<T>): Promise<[ms: number, result: T, cpuMs: number]> {
   const start = performance.now()
+  const usage = process.cpuUsage()
   const result = await work()
-  return [performance.now() - start, result]
+  const { user, system } = process.cpuUsage(usage)
+  return [performance.now() - start, result, Math.round((user + system) / 1_000)]
 }
 
 /** Counts the labs that have started as a branch and are not yet disposed of. */
@@ -55,17 +58,20 @@ async function measure(at: number): Promise<void> {
       fast: true,
     })
     const { id } = (await labProblems(lab)).problems[0]!
-    const [trialMs, trial] = await timed(() =>
+    const [trialMs, trial, trialCpuMs] = await timed(() =>
       tryFix(lab, id, ['kubectl delete pod stray --now'], { signal, onProgress: () => {} }),
     )
     const reads: number[] = []
     const read = (): Promise<unknown> => lab.bridge!.call('api.request', { method: 'GET', path: '/api/v1/pods' })
     const reader = setInterval(() => void timed(read).then(([ms]) => reads.push(ms)), 200)
-    const [searchMs, search] = await timed(() => findChange(lab, id, { signal })).finally(() => clearInterval(reader))
+    const [searchMs, search, searchCpuMs] = await timed(() => findChange(lab, id, { signal })).finally(() =>
+      clearInterval(reader),
+    )
     if (trial.state !== 'ended' || search.state !== 'found') throw new Error(JSON.stringify({ trial, search }))
     console.log(
       `change ${at + 1} of ${changes}: search ${Math.round(searchMs)} ms in ${search.experiments} experiments; ` +
         `trial ${Math.round(trialMs)} ms; ${(searchMs / trialMs).toFixed(2)}×; ` +
+        `CPU: search ${searchCpuMs} ms, trial ${trialCpuMs} ms; ` +
         `a read of the lab meanwhile: ${roundedMedian(reads)} ms, at most ${Math.round(Math.max(...reads))} ms`,
     )
   } finally {

@@ -221,7 +221,8 @@ map/application/policies: generate network policies, suggest firewall rules, loc
   propose a network policy, secure my app's network, restrict who can call my app, block unneeded connections,
   isolate my namespace, block traffic between pods
 map/application/corrections: add a call, add a missing line, hide a call, hide a wrong line, show hidden calls,
-  draw a missing arrow, my corrections, leave a call out of the draft, a call is missing from the picture
+  draw a missing arrow, my corrections, leave a call out of the draft, a call is missing from the picture,
+  correct the picture, take back a correction, unhide a call
 lessons/exam: take a mock exam, practice exam, cka simulator, ckad practice test, timed exam, exam under time pressure,
   killer.sh, start an exam, my past exam results, certification test, simulate the real exam, try the cka, exam score,
   sit a full test, mock test, exam simulation, practise the certification exam, full practice exam, timed test,
