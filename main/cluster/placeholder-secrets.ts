@@ -115,6 +115,8 @@ function standIn({ kernel }: Cluster, maker: StartedPlaceholder, name: string, k
   const valueOf = (key: string): string =>
     /\.key$|key\.pem$/.test(key) ? pair().key : /\.(?:crt|pem)$/.test(key) ? pair().certificate : 'placeholder'
   return {
+    apiVersion: 'v1',
+    kind: 'Secret',
     metadata: { name, namespace: maker.namespace, annotations: { 'orrery.example/placeholder-for': maker.image } },
     stringData: Object.fromEntries(keys.map((key) => [key, valueOf(key)])),
   }

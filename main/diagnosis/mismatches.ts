@@ -118,7 +118,10 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
         ]
       }
       const shared = others.find(({ mountPath }) => folder(mountPath) === mountPath && mountPath !== '/tmp')
-      if (!shared) return []
+      const hasSucceeded = pod.status?.initContainerStatuses?.some(
+        ({ name, state }) => name === container.name && state?.terminated?.exitCode === 0,
+      )
+      if (!shared || hasSucceeded) return []
       return [
         {
           reason,

@@ -1,4 +1,4 @@
-import { evidence, type Context, type Diagnosis } from './diagnosis.ts'
+import { code, evidence, type Context, type Diagnosis } from './diagnosis.ts'
 import { mismatchesOf } from './mismatches.ts'
 import { missingUses } from './rules/references.ts'
 import { collidingLinks } from './service-links.ts'
@@ -6,6 +6,7 @@ import type { Stored } from './snapshot.ts'
 import { workloadOf } from './suspects.ts'
 import { editStep, nameOf } from './wording.ts'
 import { errorsOf, lastErrorText, lastLimitOf } from './rules/last-error.ts'
+import { buildCommand } from '../wording/build-command.ts'
 
 /**
  * Looks for a cause in the pods that take part in a symptom. A near miss is the cause. Any other broken reference is
@@ -39,9 +40,14 @@ export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[
     }
   }
   const limit = lastLimitOf(symptom, snapshot)
-  if (limit) {
-    const cause = `${symptom.cause} That may be Orrery's limit: ${limit}.`
-    return { ...symptom, code: 'not-simulated', warning: true, cause, suspects: undefined, checked: undefined }
+  if (limit && symptom.log) {
+    const { namespace, pod, container } = symptom.log
+    const cause = `Container ${code(container)} exited at a limit of Orrery: ${limit}.`
+    const next = {
+      purpose: 'Read its last output',
+      command: buildCommand('kubectl logs', [pod], { '-n': namespace, '-c': container }),
+    }
+    return { ...symptom, code: 'not-simulated', warning: true, cause, next, suspects: undefined, checked: undefined }
   }
   if (symptom.suspects?.length) return symptom
   const calls = snapshot.sources.evidence()

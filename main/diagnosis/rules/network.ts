@@ -22,7 +22,7 @@ import {
 import { endpointGap, isSelected, lacksPort } from '../judges/connection.ts'
 import { backendsOf, servesBackend } from '../../objects/relations/references.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
-import { isPlaceholderPort } from '../placeholders.ts'
+import { isPlaceholderPort, runsPlaceholder } from '../placeholders.ts'
 import { containersOf } from '../pod-settings.ts'
 import { present } from '../present.ts'
 import { fieldOf, podField, workloadOf } from '../suspects.ts'
@@ -184,8 +184,10 @@ function hasFurtherPorts(service: Service, pod: Stored<'Pod'>, snapshot: Snapsho
     (spec?.ports ?? []).some(
       ({ port, targetPort = port, protocol = 'TCP' }) => targetPortOf(pod, targetPort, protocol) === wanted,
     )
-  if (!likely.some((port) => reaches(service, port))) return false
   const services = snapshot.list('Service', pod.metadata.namespace).filter((each) => isSelected(each, pod))
+  // Nothing will ever show where a placeholder's application listens, so its main port is enough.
+  if (runsPlaceholder(pod, snapshot)) return services.some((each) => reaches(each, likely[0]!))
+  if (!likely.some((port) => reaches(service, port))) return false
   return likely.every((port) => services.some((each) => reaches(each, port)))
 }
 
@@ -220,7 +222,8 @@ export function targetPortMismatch(
     ),
     path: [workloadOf(pod, snapshot)],
     // Only a warning, because a process may listen on a port that its container does not declare.
-    warning: typeof target === 'number',
+    // A chart's Service may also list a port that is switched off, beside those that work.
+    warning: typeof target === 'number' || (!near && wrong !== service.spec?.ports?.[0]),
     cause:
       typeof target === 'string'
         ? `The Service sends traffic to targetPort ${code(target)}, but its pods have no port of that name.${near ? ` The nearest is ${code(near.name)}.` : ''}`

@@ -4,6 +4,7 @@ import { evidence, type Context, type Diagnosis, type RuleResult } from '../diag
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { explainSymptom } from '../symptoms.ts'
 import { isApiServerCall } from './backend.ts'
+import { lastLimitOf } from './last-error.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -48,7 +49,7 @@ export function withCalls(pod: Pod, own: RuleResult, context: Context): RuleResu
   const symptom: Diagnosis = { ...own, origin: pod }
   const causes = context.failingCalls(pod, (call) => mayExplain(call, pod, snapshot))
   const cause = causes.find(({ checked }) => !checked) ?? (own.suspects?.length ? undefined : causes[0])
-  if (!cause) return explainSymptom(symptom, [pod], context)
+  if (!cause || (cause.checked && lastLimitOf(own, snapshot))) return explainSymptom(symptom, [pod], context)
   return {
     ...cause,
     warning: false,

@@ -17,10 +17,11 @@ import {
   initialReason,
   isPlaceholder,
   placeholderFor,
+  recordFailure,
   startBeside,
   withNativePrograms,
 } from './placeholder-fallback.ts'
-import { isExcusedStep, reasonToContinue } from './placeholder-exit.ts'
+import { endIfStuck, isExcusedStep, reasonToContinue } from './placeholder-exit.ts'
 import type { Sandbox } from './sandbox.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
@@ -37,7 +38,7 @@ import { withFields } from '../../kernel/with-fields.ts'
 /** The size that container runtimes give /dev/shm. */
 const shmBytes = 64 * 1_048_576
 
-/** A placeholder's script that has not opened its probed port by then waits for something of the real image's. */
+/** A script that has not opened its port by then waits for something of the real image's. */
 const scriptMs = 15_000
 
 const terminationMessageBytesMax = 4096
@@ -69,7 +70,7 @@ export class ContainerLauncher {
   } {
     const { config, image } = container
     const placeholder =
-      image.placeholder || image.foreign ? placeholderFor(container, this.#options.placeholder) : undefined
+      isPlaceholder(container) || image.foreign ? placeholderFor(container, this.#options.placeholder) : undefined
     const processes = new PidNamespace({
       kernel: this.#process.kernel,
       stack,
@@ -80,6 +81,7 @@ export class ContainerLauncher {
       image: config.image,
       limits: this.limits(container.resources ?? config.resources),
       fitsLimit: isPlaceholder(container) && !container.substitute,
+      onFailure: image.placeholder ? (process) => recordFailure(container, process) : undefined,
       rights: config,
       pids: this.#sharedPids(container, sandbox),
       memory: this.#state.memory(this.#machineMemoryBytes - systemMemoryBytes),
@@ -170,6 +172,7 @@ export class ContainerLauncher {
 
   launch(container: Container, sandbox: Sandbox, stack: NetworkStack): void {
     container.placeholderReason = initialReason(container)
+    container.mayFallBack = this.#options.registries.runsEvery === true && !container.config.stdin
     if (container.image.foreign && container.image.placeholder)
       this.#note(container, sandbox, `it is incomplete, because ${container.placeholderReason}`)
     try {
@@ -245,6 +248,8 @@ export class ContainerLauncher {
       container.startedAt = 0
       throw error
     }
+    if (container.mayFallBack && config.runsForever && !isPlaceholder(container))
+      processes.get(processes.mainPid)?.clock.after(scriptMs, () => endIfStuck(container))
     if (!isPlaceholder(container) || container.substitute) return
     const { placeholder, onPlaceholder } = this.#options
     onPlaceholder?.({ namespace: sandbox.config.namespace, pod: sandbox.config.name, image: config.image })

@@ -70,7 +70,7 @@ export class ContainerSessions {
       void done.then(settle)
     })
     return {
-      exitCode: probeExitCode(this.#process.kernel, container, command, exitCode),
+      exitCode: probeExitCode(this.#process.kernel, container, command, exitCode, joinBytes(output.stderr)),
       stdout: joinBytes(output.stdout),
       stderr: joinBytes(output.stderr),
     }

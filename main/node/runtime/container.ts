@@ -53,6 +53,10 @@ export class Container {
   ranPlaceholder = false
   /** The last program that its command called, and that the placeholder lacks. */
   skippedProgram: string | undefined
+  /** The last program that its command ran in a placeholder, and that failed. */
+  failedProgram: string | undefined
+  /** Whether a placeholder takes over if a built-in program meets a limit of the simulation. */
+  mayFallBack = false
   /** Its latest calls, if they reached a placeholder. */
   placeholderWait: PlaceholderWait | undefined
   substitute: Substitute | undefined

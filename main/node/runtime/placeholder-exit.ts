@@ -13,12 +13,45 @@ const missingFeature =
 const missingFileOrUser =
   /no such (?:file|user)|not found|nonexistent|can(?:'t|not) (?:cd|open)|permission denied|not permitted|read-only file|(?:invalid|unknown) (?:user|group)|unbound variable|parameter not set/i
 
+/** A program goes on after the other notes. */
+const fatalNote = /^orrery: (.+? is not simulated): (?!.*(?:ignored|no effect|in its place|placeholder))/m
+/** The real image may have another shell. */
+const shellError = /^\S+: (?:line )?\d+: /m
+
 /** Why a container that just exited should continue as a placeholder, if it hit a limit of the simulation. */
 export function reasonToContinue(container: Container, exitCode: number, now: number): string | undefined {
   const { image, config, stopping, ranPlaceholder } = container
   if (stopping || ranPlaceholder || config.stdin) return undefined
   const reason = image.foreign ? downloadedReason(container, exitCode, now) : undefined
-  return reason ?? (image.placeholder ? scriptReason(container, exitCode) : undefined)
+  if (image.placeholder) return reason ?? scriptReason(container, exitCode)
+  return reason ?? (container.mayFallBack && exitCode !== 0 ? limitOf(container) : undefined)
+}
+
+/** Ends a built-in server's script that has met a limit and opens no port, so that a placeholder takes over. */
+export function endIfStuck(container: Container): void {
+  const { processes, config } = container
+  const ports = config.probedPorts?.length ? config.probedPorts : (processes?.expectedPorts ?? [])
+  if (!processes || ports.length === 0 || !limitOf(container)) return
+  if (!processes.stack.listening().some(({ port }) => ports.includes(port))) processes.get(processes.mainPid)?.end(1, 0)
+}
+
+/** An ignored flag counts if it names a port that the kubelet probes. */
+function limitOf(container: Container): string | undefined {
+  const output = lastOutput(container)
+  const ports = [...container.command.join(' ').matchAll(/(--?[\w.-]+)[= ]\S*?(\d+)(?= |$)/g)]
+  const [, flag] =
+    ports.find(
+      ([, name, port]) =>
+        container.config.probedPorts?.includes(Number(port)) && output.includes(`${name} is not simulated`),
+    ) ?? []
+  return flag ? `${flag} is not simulated` : limitIn(output)
+}
+
+/** The limit of the simulation that a program's last lines report, as a clause. */
+export function limitIn(output: string): string | undefined {
+  const tail = output.trimEnd().split('\n').slice(-3).join('\n')
+  const lacking = /(\/opt\/bitnami\/[\w./-]+): (?:No such file|not found)/.exec(output)?.[1]
+  return fatalNote.exec(tail)?.[1] ?? (lacking && `the built-in image lacks ${lacking}`)
 }
 
 /** Whether a container that failed after a placeholder's answer counts as done, so that its pod can start. */
@@ -40,9 +73,10 @@ function scriptReason(container: Container, exitCode: number): string | undefine
   const output = lastOutput(container)
   // The runtime refused these before the command ran.
   if (exitCode === 0 || (exitCode === 255 && output.startsWith('exec '))) return undefined
+  if (container.failedProgram) return `${container.failedProgram} failed without the real image's files and users`
   const tested = command.join(' ').match(/(?<=(?:test|\[) (?:! )?-[defrswx] ['"]?)[\w./-]+/g) ?? []
   const isOfImage = (path: string): boolean => !config.mounts.some((mount) => path.startsWith(mount.containerPath))
-  return missingFileOrUser.test(output) || tested.some(isOfImage)
+  return missingFileOrUser.test(output) || shellError.test(output) || tested.some(isOfImage)
     ? `its command exited with code ${exitCode} without the real image's files and users`
     : undefined
 }

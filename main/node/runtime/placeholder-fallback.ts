@@ -21,7 +21,7 @@ export function initialReason({ image }: Container): string | undefined {
 
 export function factsOf(container: Container, { namespace, name }: PodSandboxConfig, node: string): ContainerFacts {
   const { config, image } = container
-  const standsIn = image.placeholder || image.foreign === true
+  const standsIn = isPlaceholder(container) || image.foreign === true
   // A known sidecar, such as a log shipper, must not answer for the application beside it.
   const mayBeServer = config.isFirst || image.genericFiles || image.foreign
   return {
@@ -127,6 +127,13 @@ async function runTool(
   )
   context.notSimulated(note.feature, note.instead, note)
   return 0
+}
+
+/** A shell, `false` and `test` fail as the script tells them to. Other programs depend on the image. */
+export function recordFailure(container: Container, context: ProcessContext): void {
+  const name = context.argv[0]?.split('/').at(-1) ?? ''
+  if (container.processes && belongsToMain(container.processes, context) && !/^(?:.*sh|false|test|\[)$/.test(name))
+    container.failedProgram = name
 }
 
 /** False for what `kubectl exec` or a probe started. */

@@ -3,6 +3,7 @@ import { noteText } from '../../kernel/not-simulated.ts'
 import type { Container } from './container.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
 import { isPlaceholder } from './placeholder-fallback.ts'
+import { limitIn } from './placeholder-exit.ts'
 
 /** The commands that have succeeded without the application, so that their later failure means something. */
 const succeeded = new WeakMap<Container, Set<string>>()
@@ -10,9 +11,20 @@ const succeeded = new WeakMap<Container, Set<string>>()
 const failsInAnyImage = /^(?:\S*sh -c )?(?:(?:\S*\/)?false|exit \d+)$/
 
 /** A probe or hook asks about an application that a placeholder does not run, so its failure becomes a note. */
-export function probeExitCode(kernel: Kernel, container: Container, command: readonly string[], code: number): number {
+export function probeExitCode(
+  kernel: Kernel,
+  container: Container,
+  command: readonly string[],
+  code: number,
+  errors?: Uint8Array,
+): number {
   const { config, processes, substitute } = container
-  if (!isPlaceholder(container) || substitute || !processes) return code
+  if (substitute || !processes) return code
+  if (!isPlaceholder(container)) {
+    const limit = code !== 0 && container.mayFallBack && limitIn(new TextDecoder().decode(errors))
+    if (limit) container.noteOutput.show(`orrery: a failed probe or hook is ignored, because ${limit}`)
+    return limit ? 0 : code
+  }
   const line = command.join(' ')
   if (code === 0) succeeded.set(container, (succeeded.get(container) ?? new Set<string>()).add(line))
   if (succeeded.get(container)?.has(line) || failsInAnyImage.test(line)) return code

@@ -27,6 +27,14 @@ const sound = {
   'read-only': app(`${script('mkdir /data && serve')}, securityContext: {readOnlyRootFilesystem: true}, ${http}`),
   user: app(script('chown app /tmp && serve')),
   tested: app(script('test -x /app/serve && /app/serve')),
+  mount: app(script('mount -t bpf bpf /tmp && serve')),
+  syntax: app(script('a=(1 2); serve')),
+  'built-in': app('env: [{name: MONGODB_REPLICA_SET_MODE, value: primary}]', 'bitnami/mongodb'),
+  replica: app('env: [{name: MYSQL_REPLICATION_MODE, value: slave}]', 'bitnami/mysql'),
+  flag: app(
+    'args: ["--http-endpoint=:9809"], readinessProbe: {httpGet: {port: 9809}}',
+    '"registry.k8s.io/sig-storage/livenessprobe:v2.16.0"',
+  ),
   step: app('args: [--create-topics]', 'quay.io/strimzi/operator'),
   init: `initContainers: [{name: i, image: other, command: [cp, /app/a, /tmp]}, {name: j, image: grafana/grafana}], ${app(http)}`,
   pair: `containers: [{name: a, image: myapp, ${http}}, {name: b, image: other, ${probe('tcpSocket: {port: 9}')}}]`,
@@ -36,6 +44,7 @@ const faulty = {
   root: app('securityContext: {runAsNonRoot: true, runAsUser: 0}'),
   secret: app('envFrom: [{secretRef: {name: absent}}]'),
   'port-name': app('readinessProbe: {httpGet: {port: absent}}'),
+  'no-password': app('', 'postgres'),
   tag: app(http, '"nginx:1.161"'),
 }
 const statusOf = (name: string) => labSnapshot(lab.cluster).get('Pod', name, 'default')?.status?.containerStatuses

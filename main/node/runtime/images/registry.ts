@@ -56,6 +56,8 @@ export interface Registries {
     requested: string,
     caller?: RegistryCaller,
   ): Promise<ImageManifest>
+  /** The user wants a placeholder wherever Orrery cannot run an image. */
+  readonly runsEvery?: boolean | undefined
   /** Images that nodes have without pulling them. */
   readonly preloaded: readonly string[]
   /** The time to resolve a reference to a manifest. */

@@ -60,6 +60,8 @@ export interface PidNamespaceOptions {
   readonly podMemory?: PodMemory
   /** For a placeholder: its processes are not throttled, and count as half of the memory limit at most. */
   readonly fitsLimit?: boolean
+  /** Called before a process that exits with an error is removed. */
+  readonly onFailure?: (process: ContainerProcess) => void
   /** Whether the pod has reached its PID limit. Unlimited if unset. */
   readonly isFull?: () => boolean
   readonly programs: ProgramLookup
@@ -529,6 +531,7 @@ export class PidNamespace {
   /** @internal Called when a process exits. */
   ended(process: ContainerProcess): void {
     this.#options.watcher?.exited(process)
+    if (process.exitCode !== 0 && process.endSignal === 0) this.#options.onFailure?.(process)
     if (this.#processes.size > reservedProcesses) this.budget.extraProcesses--
     this.#processes.delete(process.pid)
     this.#endedCpuMs += process.cpuMs

@@ -51,6 +51,8 @@ export const mysqld: Program = async (context) => {
     await context.stderr.write(`${rootRefusal}\n`)
     return 1
   }
+  // Before the password, which a replica does not have.
+  const unknown = checkServerOptions(context, options)
   const isNew = !context.files.exists(`${folder}/mysql/tables.ibd`)
   const initial = isNew ? initialFrom(context) : undefined
   if (isNew && !initial) {
@@ -62,7 +64,6 @@ export const mysqld: Program = async (context) => {
     await log(context, '[ERROR] [MY-010119] [Server] Aborting')
     return 1
   }
-  const unknown = checkServerOptions(context, options)
   if (unknown) return abort(isMaria ? `mariadbd: ${unknown}` : `[MY-000067] [Server] ${unknown}.`)
   const portText = options.get('port') ?? context.env.get('MYSQL_TCP_PORT') ?? '0'
   const port = portText === '0' ? defaultPort : portNumber(portText)
