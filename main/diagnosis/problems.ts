@@ -172,7 +172,7 @@ function leadOf(members: readonly Member[]): Diagnosis {
 /** Broken components, errors, warnings, then unused references. In each, known causes come before symptoms. */
 function rankOf({ origin, warning, isUnused, checked, suspects, instance }: Diagnosis): number {
   const index = checkedKinds.findIndex(
-    (kind) => isKind(origin, kind) || (kind === 'Ingress' && origin.kind === 'Gateway'),
+    (kind) => (kind === 'Ingress' && origin.kind === 'Gateway') || isKind(origin, kind),
   )
   const isSymptom = checked !== undefined && !suspects?.length
   if (instance && !warning) return -1

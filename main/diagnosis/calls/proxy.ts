@@ -58,7 +58,7 @@ export function routeCause(call: PodCall<HttpFailure>): Diagnosis | undefined {
     return found && !found.warning && (found.origin === route || found.origin.kind.startsWith('Gateway'))
   })
   const found = context.diagnose(own[0])
-  if (!found || found.suspects?.length || found.code !== 'reported' || workedAt === undefined)
+  if (!found || found.suspects?.length || !['reported', 'rule-refused'].includes(found.code) || workedAt === undefined)
     return causedBy(context, own, '')
   // A status names no culprit, and the call's path may.
   const { effect: _, ...status } = found
@@ -106,7 +106,7 @@ export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied,
     }
   const why =
     outcome === 'no-route'
-      ? `it has no rule for host ${code(failure.host)} and path ${code(failure.path)}`
+      ? `no rule matches the request for host ${code(failure.host)} and path ${code(failure.path)}`
       : code(reason)
   const kinds = new Set(snapshot.sources.routes().map(({ source }) => source.kind.toLowerCase()))
   return {

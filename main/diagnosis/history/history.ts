@@ -12,7 +12,7 @@ import { KnownGood, roundingMs, takesEffectMs } from './known-good.ts'
 import { createdAt, observationOf, type Observation } from './observation.ts'
 import { changesOnPath, withSuspectedChange, withSuspectedSetting } from './path-suspects.ts'
 import { failureText, isAbout, isInert, isNamedIn } from './proof.ts'
-import { spanning, without, withoutInPods, type Revision } from './revisions.ts'
+import { sourceOf, spanning, without, withoutInPods, type Revision } from './revisions.ts'
 import { asStuckPod, isTooLate } from './too-late.ts'
 import { asSymptom, isUnchanged } from './unchanged.ts'
 import { readersOf, undoOf } from './undo.ts'
@@ -171,7 +171,7 @@ export function pastOf(
     })
   }
 
-  const proven = backToWorking(last, allRevisions(), known)
+  const proven = backToWorking(sourceOf(last, allRevisions()), allRevisions(), known)
   const isInUse = diagnosis.isConflict && proven.verb === 'created' && isServing(proven.current, snapshot)
   const change = changeOf(proven, isInUse ? undefined : undoOf(proven, snapshot))
   const until = Math.min(workedAt ?? proven.time, call?.since ?? Infinity)

@@ -136,3 +136,20 @@ function undo(revision: Revision, snapshot: Snapshot): Snapshot {
   }
   return snapshot.with(object, restored)
 }
+
+const reconcilesMs = 10_000
+
+/** An operator would take back the undo of its own write, so the change to the object's owner stands for that write. */
+export function sourceOf(revision: Revision, revisions: readonly Revision[]): Revision {
+  const { ownerReferences = [], labels = {} } = (revision.current ?? revision.before)?.metadata ?? {}
+  // An owner in another namespace can be named only in a label.
+  const owners = [...ownerReferences.map(({ uid }) => uid), ...Object.values(labels)]
+  const isSource = ({ verb, time, user, current, edits }: Revision): boolean =>
+    user !== revision.user &&
+    verb === 'changed' &&
+    time <= revision.time &&
+    revision.time - time < reconcilesMs &&
+    edits.some(({ path }) => path[0] === 'spec') &&
+    owners.includes(current?.metadata.uid ?? '-')
+  return revisions.find(isSource) ?? revision
+}

@@ -34,6 +34,12 @@ test.each([
   ['Ingress/shop', 'Service', targetPort(81), targetPort(80)],
   ['Ingress/shop', 'Ingress', annotate('backend-protocol=HTTPS'), annotate('backend-protocol-')],
   ['Ingress/shop', 'Ingress', 'kubectl delete ingress shop', ingress],
+  [
+    'Ingress/shop',
+    'Ingress',
+    `${annotate('auth-secret=none')}; ${annotate('auth-type=basic')}`,
+    annotate('auth-type-'),
+  ],
   ['HTTPRoute/www', 'HTTPRoute', prefix('/api'), prefix('/')],
   ['HTTPRoute/www', 'Gateway', listener('*.example.org'), listener('*.example.com')],
   ['Ingress/shop', 'Ingress', annotate('rewrite-target=/none'), annotate('rewrite-target-')],
