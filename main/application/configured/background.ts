@@ -40,21 +40,26 @@ function isOnlyListed({ workload, setting, servers }: Use, { readers, listed, se
 
 export function backgrounds(uses: readonly Use[]): (use: Use) => CallBackground | undefined {
   const senders = new Map<string, Set<Workload>>()
-  const sources = new Map<object | undefined, Shared>()
+  const sources = new Map<unknown, Shared>()
+  // A chart may give each workload its own copy of one file.
+  const holders = new Map<string, Set<unknown>>()
+  for (const { form, text, source } of uses.map(({ setting }) => setting))
+    if (form === 'file') holders.set(text, (holders.get(text) ?? new Set()).add(source))
+  const keyOf = ({ text, source }: Setting): unknown => ((holders.get(text)?.size ?? 0) >= listedMin ? text : source)
   for (const { workload, setting, target, servers } of uses) {
     const name = nameOf(target)
     if (setting.purpose === 'telemetry') senders.set(name, (senders.get(name) ?? new Set()).add(workload))
     if (!setting.isImported) continue
-    const shared: Shared = sources.get(setting.source) ?? { readers: new Set(), listed: new Map(), services: new Set() }
-    sources.set(setting.source, shared)
+    const shared: Shared = sources.get(keyOf(setting)) ?? { readers: new Set(), listed: new Map(), services: new Set() }
+    sources.set(keyOf(setting), shared)
     shared.readers.add(workload)
     if (servers.includes(workload)) shared.listed.set(workload, name)
     if (servers.length > 0 && !servers.some(keepsData)) shared.services.add(name)
   }
   return (use) => {
-    const { purpose, isImported, source } = use.setting
+    const { purpose, isImported } = use.setting
     if (purpose === 'scrape') return 'scrape'
     if (purpose === 'telemetry' && senders.get(nameOf(use.target))!.size >= sendersMin) return 'telemetry'
-    return isImported && isOnlyListed(use, sources.get(source)!) ? 'shared' : undefined
+    return isImported && isOnlyListed(use, sources.get(keyOf(use.setting))!) ? 'shared' : undefined
   }
 }

@@ -250,6 +250,16 @@ describe('background', () => {
     })
   })
 
+  it('takes copies of one list for a shared list', () => {
+    const names = ['cart', 'orders', 'users']
+    const data = { 'all.yaml': names.map((name) => `${name}_url: http://${name}\n`).join('') }
+    const all = names.flatMap((name) => [
+      manifest('v1', 'ConfigMap', name, { data }),
+      ...server(name, 80, mounting({ configMap: { name } })),
+    ])
+    expect(Object.values(backgroundsOf(...all))).toEqual(Array(6).fill('shared'))
+  })
+
   it('marks telemetry once many send it', () => {
     const senders = [1, 2, 3, 4, 5].map((index) => workload(`w${index}`, { env: { OTLP_ENDPOINT: 'http://sink' } }))
     expect(backgroundsOf(...server('sink'), ...senders.slice(1))['w2>sink']).toBeUndefined()

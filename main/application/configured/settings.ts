@@ -14,6 +14,8 @@ import type { TextForm } from './words.ts'
 
 export interface Setting extends Address {
   readonly form: TextForm
+  /** The whole variable, command line or file. It may be a Secret's. */
+  readonly text: string
   /** Such as `variable CART_ADDR`. */
   readonly place: string
   /** The ConfigMap or Secret that has it. */
@@ -88,18 +90,14 @@ function containerSettings(subject: PodContainer): Setting[] {
     return undefined
   }
 
-  type Origin = Pick<Setting, 'form' | 'source' | 'isImported'> & { readonly text: string }
-  const add = (
-    { text, ...origin }: Origin,
-    place: (address: Address) => string,
-    read: (values: Values) => Address[],
-  ): void => {
+  type Origin = Pick<Setting, 'form' | 'source' | 'isImported' | 'text'>
+  const add = (origin: Origin, place: (address: Address) => string, read: (values: Values) => Address[]): void => {
     const shown = origin.source?.kind === 'Secret' ? [] : read(open)
     const hasSecrets = origin.source?.kind === 'Secret' || variables.some(({ value }) => value?.isSecret)
     const hidden = hasSecrets ? read(all).filter(({ host }) => !shown.some((each) => each.host === host)) : []
     for (const address of [...shown, ...hidden]) {
       const isSecret = hidden.includes(address)
-      const variable = variableWith(address.host, text)
+      const variable = variableWith(address.host, origin.text)
       settings.push({
         ...address,
         ...origin,

@@ -17,12 +17,17 @@ const navigation = useNavigation()
 
 <template>
   <div class="legend second">
-    <p v-for="{ card, letter } in hubs" :key="letter" class="hub" :title="`A card marked ${letter} calls ${card.name}`">
+    <p
+      v-for="{ card, name, letter } in hubs"
+      :key="letter"
+      class="hub"
+      :title="`A card marked ${letter} calls ${card.name}`"
+    >
       <span
         ><b class="hub-mark" :style="{ '--hub': cardColour(card) }">{{ letter }}</b
         >calls</span
       >
-      <b class="clip">{{ card.name }}</b>
+      <b class="clip">{{ name }}</b>
     </p>
     <template v-for="[type, text] in corrections" :key="type">
       <span v-if="calls.some(({ correction }) => correction === type)"

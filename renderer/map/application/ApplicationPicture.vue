@@ -63,7 +63,8 @@ const counts = computed(() => {
 })
 /** Without it, a picture of few lines would say that nothing calls anything. */
 const unlinked = computed(() => {
-  const linked = new Set(application.value?.calls.flatMap(({ from, to }) => [from, to]))
+  const own = application.value?.calls.filter(({ background }) => background !== 'shared') ?? []
+  const linked = new Set(own.flatMap(({ from, to, background }) => (background ? to : [from, to])))
   return application.value?.cards.filter(({ id, services }) => services.length > 0 && !linked.has(id)).length ?? 0
 })
 const hasNamespaces = computed(() => new Set(application.value?.cards.flatMap((card) => card.namespace || [])).size > 1)
@@ -98,7 +99,7 @@ const draft = (): void =>
         <span
           v-if="unlinked > 1"
           class="second clip"
-          title="No setting names their Services, and no call has been seen. A program may have the address in its code."
+          title="At most a list of all addresses names their Services, and no call has been seen. A program may have the address in its code."
           >· callers of {{ unlinked }} unknown</span
         >
         <button

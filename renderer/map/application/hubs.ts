@@ -4,6 +4,8 @@ import { groupBy } from '../../../main/objects/group-by.ts'
 
 export interface Hub {
   readonly card: Card
+  /** The card's name, or its Service's if that is the same without a prefix. */
+  readonly name: string
   readonly letter: string
   /** By their caller's id. */
   readonly calls: ReadonlyMap<string, Call>
@@ -42,12 +44,14 @@ export function hubsOf({ cards, calls }: Application, namespace?: string): Hub[]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, own]) => {
       const card = byId.get(id)!
-      const name = card.name.toUpperCase()
-      const letter = [...(name.match(/\b[A-Z]/g) ?? []), ...`${name}XYZ`.match(/[A-Z]/g)!].find(
+      const name =
+        card.services.map(({ reference }) => reference.name).find((each) => card.name.endsWith(each)) ?? card.name
+      const capitals = name.toUpperCase()
+      const letter = [...(capitals.match(/\b[A-Z]/g) ?? []), ...`${capitals}XYZ`.match(/[A-Z]/g)!].find(
         (each) => !taken.has(each),
       )!
       taken.add(letter)
-      return { card, letter, calls: new Map(own.map((call) => [call.from, call])) }
+      return { card, name, letter, calls: new Map(own.map((call) => [call.from, call])) }
     })
 }
 

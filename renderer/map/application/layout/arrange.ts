@@ -4,7 +4,7 @@ import { basisOf } from './basis.ts'
 import { flowsOf, type Flow } from './flow.ts'
 import { fold, foldingOrder } from './fold.ts'
 import { pack, type Packing } from './pack.ts'
-import { cellsOf, margin, outsideRoom, outsideSize, padding } from './shape.ts'
+import { cellsOf, legendOf, margin, outsideRoom, outsideSize, padding } from './shape.ts'
 import type { Arrangement, Block, Grid, Point, Shape, Size } from './shape.ts'
 import { untangle } from './untangle.ts'
 
@@ -26,10 +26,6 @@ const fitsMax = 8
 const tangleWeight = 0.25
 /** Spare room widens the cards up to this, before it widens the gaps. */
 const roomyWidth = 188
-/** The legend stands under the outside. */
-const legendHeight = 100
-/** With the key to the hubs' marks. */
-const longLegendHeight = 220
 
 interface Fit {
   readonly grid: Grid
@@ -129,8 +125,7 @@ function placed(
   const { places, cost: tangle } = untangle(shape, grid, namespaces)
   const entered = shape.lines.flatMap(({ from, to }) => (from === outsideId ? places.get(to)! : []))
   const [nearest = { y: top + padding.top }] = entered.sort((a, b) => a.x - b.x || a.y - b.y)
-  const legend = shape.cards.some(({ marksWidth }) => marksWidth) ? longLegendHeight : legendHeight
-  const lowest = heightOf(grid, room) - outsideSize.height - legend / grid.scale
+  const lowest = heightOf(grid, room) - outsideSize.height - legendOf(shape).height / grid.scale
   const outside = { x: left - outsideRoom + 6, y: Math.max(0, Math.min(nearest.y + grid.height / 2 - 24, lowest)) }
   return {
     parts: {

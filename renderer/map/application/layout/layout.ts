@@ -8,7 +8,7 @@ import { fold, type FoldedLine } from './fold.ts'
 import { placeLabel, spotsOf, type Label } from './labels.ts'
 import { marks, Raster } from './raster.ts'
 import { cornersOf, Router, type Way } from './route.ts'
-import { boxOf, linesMax, margin, outsideSize, overlaps, serviceIndent, serviceRise } from './shape.ts'
+import { boxOf, legendOf, linesMax, margin, outsideSize, overlaps, serviceIndent, serviceRise } from './shape.ts'
 import type { Arrangement, Point, Shape, Size } from './shape.ts'
 
 export interface LayoutRequest {
@@ -103,6 +103,9 @@ export function layOut(request: LayoutRequest): Layout {
     }
   })
   if (outside) raster.mark(outside, 4, marks.wall)
+  const legend = legendOf(shape)
+  const legendTop = Math.max((room.height - legend.height) / grid.scale, arrangement.outside.y + outsideSize.height)
+  raster.mark({ x: 0, y: legendTop, width: legend.width / grid.scale, height: legend.height }, 0, marks.wall)
 
   const rects = new Map<string, Rect>(cards.map(({ id, rect }) => [id, rect]))
   // Lines leave the circle at its widest.

@@ -55,6 +55,12 @@ export const outsideSize = { width: 56, height: 70 }
 /** Kept free from the start, so that the first Ingress moves nothing. */
 export const outsideRoom = 100
 
+/** The legend stands under the outside, and is taller with the key to the hubs' marks. In the window's px. */
+export const legendOf = ({ cards }: Shape): Size => ({
+  width: 92,
+  height: cards.some(({ marksWidth }) => marksWidth) ? 220 : 100,
+})
+
 export function boxOf({ x, y, columns, rows }: Block, grid: Grid): Rect {
   return {
     x: x - padding.side,
