@@ -1,6 +1,6 @@
 import type { LoginFailure } from '../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../preload/contract/finding.ts'
-import { code, kubectl, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { code, condition, kubectl, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
 import { passwordsOf, settingWith } from '../pod-settings.ts'
 import { explainSymptom } from '../symptoms.ts'
@@ -11,6 +11,10 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   const { failure, pod, snapshot, context, who } = call
   const target = podNamed(snapshot, failure.target)
   if (!target || target.metadata.deletionTimestamp) return undefined
+  // A probe may ask without a password, and be content with any answer.
+  const isProbed =
+    target === pod && pod.spec?.containers.some((each) => each.livenessProbe?.exec ?? each.readinessProbe?.exec)
+  if (isProbed && failure.reason === 'no-password' && condition(pod, 'Ready', 'True')) return undefined
   const server = nameOf(target, snapshot)
   if (failure.reason === 'not-http') {
     const wrong: Diagnosis = {

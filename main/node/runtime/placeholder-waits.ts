@@ -24,12 +24,19 @@ export function countAttempt(container: Container, image: string | undefined): v
   const { since = now, attempts = 0 } = placeholderWait ?? {}
   container.placeholderWait = { image, since, attempts: attempts + 1 }
   const mayEnd = config.isInit || (config.runsToCompletion && container.image.placeholder)
-  if (!mayEnd || attempts + 1 < attemptsMin || now - since < patienceMs) return
   const main = processes.get(processes.mainPid)
-  main?.clock.after(0, () => {
+  if (!mayEnd || !main) return
+  const end = (): void => {
     main.notSimulated(`the image ${image}`, 'it runs as a placeholder, so this step stops waiting for it', {
       manual: 'images.md#placeholders',
     })
     main.end(0, 0)
-  })
+  }
+  if (attempts + 1 >= attemptsMin && now - since >= patienceMs) main.clock.after(0, end)
+  // A database client gets no answer at all, and keeps its connection open.
+  else if (attempts === 0)
+    main.clock.after(patienceMs, () => {
+      if (container.placeholderWait?.since === since && processes.stack.parent && processes.stack.connectionCount > 0)
+        end()
+    })
 }

@@ -92,6 +92,7 @@ test("Redis takes the settings of Bitnami's chart, and tells missing commands fr
   expect(await sh('redis-cli flushall; redis-cli dbsize')).toMatch(
     /unknown command 'flushall'[^]*unknown command 'dbsize'/,
   )
+  expect(await sh('redis-cli bogus >/dev/null; echo $?; redis-cli -e bogus 2>/dev/null; echo $?')).toBe('0\n1\n')
   expect(await sh('redis-cli size')).toBe('0\n')
   expect(await sh('redis-cli config get hz "maxcl*"')).toBe('hz\n20\nmaxclients\n10000\n')
   expect(await sh('redis-cli config set invented 1')).toContain('Unknown option')

@@ -18,6 +18,7 @@ const sound = {
   password:
     'containers: [{name: a, image: myapp, env: [{name: A, valueFrom: {secretKeyRef: {name: login, key: pw}}}]}]',
   polls: after('until echo ruok | nc -w 1 server 443 | grep imok; do sleep 2; done'),
+  hangs: after('until pg_isready -h server -p 443; do sleep 2; done', 'postgres'),
   asks: after('wget -qO- http://server:443 | grep green'),
   loops: after('until cli status | grep up; do sleep 2; done', 'myapp'),
   script: `containers: [{name: a, image: myapp, command: [sh, -c, 'until test -f /up; do sleep 1; done; serve'], readinessProbe: {tcpSocket: {port: 81}}}]`,

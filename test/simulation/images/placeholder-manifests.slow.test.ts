@@ -35,6 +35,8 @@ const sound = {
     'args: ["--http-endpoint=:9809"], readinessProbe: {httpGet: {port: 9809}}',
     '"registry.k8s.io/sig-storage/livenessprobe:v2.16.0"',
   ),
+  local: `hostNetwork: true, ${app(probe('httpGet: {host: localhost, port: 7002}'))}`,
+  'no-login': app(`args: [--requirepass, a], ${probe('exec: {command: [redis-cli, ping]}')}`, 'redis'),
   step: app('args: [--create-topics]', 'quay.io/strimzi/operator'),
   init: `initContainers: [{name: i, image: other, command: [cp, /app/a, /tmp]}, {name: j, image: grafana/grafana}], ${app(http)}`,
   pair: `containers: [{name: a, image: myapp, ${http}}, {name: b, image: other, ${probe('tcpSocket: {port: 9}')}}]`,

@@ -40,7 +40,7 @@ export async function httpGet(
   try {
     const client = new HttpClient(
       { name: process.name, stack, clock: process.clock, scope, kernel: process.kernel },
-      { address, port },
+      { address: probeAddress(address), port },
       undefined,
       scheme === 'https' ? insecureClient(address) : 'plain',
     )
@@ -62,6 +62,9 @@ export async function httpGet(
     scope.close()
   }
 }
+
+/** The kubelet resolves a probe's `host` on the node. */
+export const probeAddress = (host: string): string => (host === 'localhost' ? '127.0.0.1' : host)
 
 const redirectsMax = 10
 

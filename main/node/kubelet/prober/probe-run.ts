@@ -8,7 +8,7 @@ import { HttpClient, HttpTimeout } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { CriError, type ContainerRuntime } from '../../cri.ts'
 import { expand } from '../../../api/machinery/expansion.ts'
-import { bodyText, dialReason, httpGetFollowing, HttpGetError } from './http-get.ts'
+import { bodyText, dialReason, httpGetFollowing, HttpGetError, probeAddress } from './http-get.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 import type { ProbeFailure } from '../../../../preload/contract/object-failure.ts'
 import { failureIn } from '../../../api/machinery/typed-failure.ts'
@@ -138,7 +138,12 @@ async function tcpProbe(
   dependencies: ProbeDependencies,
 ): Promise<ProbeResult> {
   const { clock } = dependencies.process
-  const dialing = dependencies.stack.dial({ address: host, port }, 'tcp', undefined, dependencies.process.name)
+  const dialing = dependencies.stack.dial(
+    { address: probeAddress(host), port },
+    'tcp',
+    undefined,
+    dependencies.process.name,
+  )
   return new Promise((resolve) => {
     const timer = clock.after(timeoutMs, () => {
       resolve({ outcome: 'failure', output: `dial tcp ${host}:${port}: i/o timeout`, failure: { reason: 'timeout' } })

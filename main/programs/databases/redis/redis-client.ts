@@ -64,12 +64,17 @@ export const redisCli: Program = async (context) => {
         await context.stderr.write('Error: Server closed the connection\n')
         return 1
       }
+      // Without -e, an error is an answer like any other.
+      if (isError(reply) && options.flags.has('e')) {
+        await context.stderr.write(`${reply.text}\n`)
+        return 1
+      }
       await show(reply, pretty)
       if (!isError(reply) && /^subscribe$/i.test(options.operands[0]!))
         for (let next = await answer(stream, parser); next !== undefined; next = await answer(stream, parser))
           await context.stdout.write(render(next, pretty))
       if (times > 1) await context.sleep(Number(options.values.get('i') ?? 0) * 1000)
-      if (isError(reply)) return 1
+      if (isError(reply) && reply.text.startsWith('ERR orrery: ')) return 1
     }
     return 0
   }
