@@ -24,7 +24,7 @@ export const countdownSentence = ({ sentence, condition }: Countdown, remaining:
   `In ${remaining}, ${sentence}${condition ? `, ${condition}` : ''}.`
 
 /**
- * The countdown comes last, where a narrow window cuts the line. `remainingText` is called only if there is a next
+ * The countdown comes last, and a narrow window drops it first. `remainingText` is called only if there is a next
  * event, so that a caption without one does not read the clock.
  */
 export function captionText(

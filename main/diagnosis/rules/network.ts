@@ -237,6 +237,11 @@ export function targetPortMismatch(
       ...evidence(`Default port of ${containers[0]?.image}`, declared.length ? '' : likelyPorts(pod)[0]),
     ],
     next: kubectl('edit', service, 'Set targetPort to the port that the container listens on'),
+    ...(typeof target === 'number' &&
+      isPlaceholderPort(pod, target, snapshot) && {
+        checked: ['only the declared ports were compared'],
+        next: kubectl('describe', service, 'Compare targetPort with the port that your application listens on'),
+      }),
   }
 }
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight, Pause, Play, X } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import { captionText } from '../../../main/story-text/caption.ts'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
@@ -11,6 +11,8 @@ import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import ChapterTrack from './ChapterTrack.vue'
 import SubjectMenu from './SubjectMenu.vue'
+import { useWholeSentences } from './whole-sentences.ts'
+import { sentencesOf } from '../../../main/wording/sentences.ts'
 
 /** A story's outcome, in up to two lines. While the story is open outside the panel, it has the chapter and the controls. */
 const countdowns = useCountdowns()
@@ -28,6 +30,11 @@ const text = computed(() => {
   if (subject.isOnMap) return player.step.sentence
   return `${player.isAside ? 'Also' : `${player.index + 1} of ${player.chapters.length}`}: ${player.step.title}`
 })
+const paragraph = useTemplateRef('paragraph')
+useWholeSentences(
+  () => paragraph.value,
+  () => text.value,
+)
 const isOutcome = computed(() => !player.step && player.stage === undefined)
 const hasSkip = computed(() => isOutcome.value && next.value !== undefined && countdowns.isInReach(next.value))
 const playText = computed(() => {
@@ -70,13 +77,17 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
       :size="11"
     />
     <p
+      ref="paragraph"
       class="selectable"
       :class="{ brief: !subject.isOnMap, long: text.length > 170 }"
       :role="hasBegun && !(isOutcome && next) ? 'status' : undefined"
       :aria-label="hasBegun && !(isOutcome && next) ? 'Current chapter' : undefined"
       :title="text"
     >
-      {{ text }}
+      <template v-if="subject.isOnMap">{{ text }}</template>
+      <span v-for="(sentence, index) in sentencesOf(text)" v-else :key="index">{{
+        index > 0 ? ` ${sentence}` : sentence
+      }}</span>
     </p>
     <ChapterTrack v-if="story && !isEmpty && (subject.isOpen || player.stage === undefined)" />
     <!-- After the track, which grows, so that it stays under the pointer. -->

@@ -87,9 +87,6 @@ export const withForms = (
   forms: [reasoned(subject, saw, does), `${subject} ${does}.`],
 })
 
-/** Whole sentences, of a text that is written elsewhere. */
-export const sentencesOf = (text: string): string[] => text.split(/(?<=[.”]) (?=[A-Z]|kube)/).filter(Boolean)
-
 /** Without its final period, and cut between words. */
 export const clipped = (text: string, lengthMax: number): string =>
   text.length > lengthMax ? `${text.slice(0, lengthMax).replace(/[\s,;:]+\S*$/, '')} […]` : text.replace(/\.$/, '')

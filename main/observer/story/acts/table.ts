@@ -12,7 +12,7 @@ import {
   rulesWords,
 } from './network.ts'
 import { callWords, editedWords, laneWords, shutdownWords } from './node.ts'
-import { clipped, named, sentencesOf, who, whom, type Group, type Words } from './phrases.ts'
+import { clipped, named, who, whom, type Group, type Words } from './phrases.ts'
 import { podStatusWords } from './pod-status.ts'
 import * as requests from './requests.ts'
 import {
@@ -27,6 +27,7 @@ import {
   type Traits,
 } from './traits.ts'
 import * as writes from './writes.ts'
+import { sentencesOf } from '../../../wording/sentences.ts'
 
 interface Entry<A extends Act = Act> {
   /** By default, a main event with a stage of its own. */

@@ -1,7 +1,7 @@
 /** The words for components' writes. */
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { updateText } from '../../../objects/change-words.ts'
-import { isFinalized, isUsers, type ActOf } from './event.ts'
+import { isFinalized, isUsers, type ActOf, type StoryEvent } from './event.ts'
 import { listed, named, objectsText, oneOr, who, withForms, type Group, type Words } from './phrases.ts'
 
 /** For several objects, and for several writes to one. */
@@ -17,7 +17,10 @@ export function writeWords(group: Group, title: string, does: (objects: string) 
   const { actor, saw, write } = shown
   const noun = write!.kind
   const action = does(named(group, noun))
-  if (!saw || events.every((event) => event.saw === saw)) return { noun, title, ...withForms(who(actor), saw, action) }
+  // Two reconciles may each see one pod missing.
+  const isAlike = ({ saw: own, act, record }: StoryEvent): boolean =>
+    own === saw && (act.type !== 'created' || record.request?.work === shown.record.request?.work)
+  if (!saw || events.every(isAlike)) return { noun, title, ...withForms(who(actor), saw, action) }
   const [object, time] = places[shown === events[0] ? 'first' : shown === events.at(-1) ? 'last' : 'other']
   const plain = `${who(actor)} ${action}.`
   const sentence = `${plain} ${count > 1 ? object : time}, it sees that ${saw}.`

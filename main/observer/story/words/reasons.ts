@@ -10,7 +10,7 @@ import { lengthText } from '../../../wording/time.ts'
 import { nodeKey } from '../../history/causes.ts'
 import { gone } from '../../history/standing.ts'
 import { isOf, objectOf, type ActOf, type StoryEvent } from '../acts/event.ts'
-import { clipped, listed, objectsText, sentencesOf, who } from '../acts/phrases.ts'
+import { clipped, listed, objectsText, who } from '../acts/phrases.ts'
 import { consequenceText, refusalText } from '../acts/requests.ts'
 import { merits } from '../acts/deciding.ts'
 import { isDiagnosis, wordsOf, wordsOfOne } from '../acts/table.ts'
@@ -23,6 +23,7 @@ import { downtimeText, floorText, movedText, requestsText, serviceText } from '.
 import { freedOf, nameOf } from './heading.ts'
 import { kubeadmText } from './kubeadm.ts'
 import { budgetText, scopeText, stayedTexts } from './stayed.ts'
+import { sentencesOf } from '../../../wording/sentences.ts'
 
 export interface Reason {
   /** One sentence. */
