@@ -75,7 +75,7 @@ let lastCommand = ''
 
 /** The next command would scroll a long answer away. */
 async function run(command: string, send?: () => Promise<void>): Promise<void> {
-  if (/^cat |kubectl (get pods$|get service|describe|logs)/.test(lastCommand)) await shoot()
+  if (/^cat |kubectl (get pods$|get service|describe|logs|set image)/.test(lastCommand)) await shoot()
   lastCommand = command
   await enter(command, send)
 }

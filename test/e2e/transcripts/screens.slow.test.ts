@@ -113,6 +113,8 @@ test.each(nextLessons)('the lesson $id', (source) => {
     if (!step) return
     for (const button of await commands()) await reader.run(button)
     for (const command of typedCommands(step)) await reader.type(await filled(command))
+    // Events' ages and order differ between runs.
+    if (step.text.includes('kubectl describe')) await reader.type('clear')
     if (check !== 'none') await reader.check()
     await reader.read(`${label}, after its commands`)
     if (check !== 'none') expect(lesson!.page.result?.passed).toBe(true)

@@ -10,7 +10,7 @@ const terms = `cluster, node, control plane, worker, pod, container, image, tag,
   IP address, cluster IP, node port, rollout, rollback, revision, pod template, desired state, event, log, flag, verb,
   terminal, prompt, directory, environment variable, static pod, taint, toleration, sandbox, heartbeat, evicted, Secret,
   volume, Job, Ingress, Gateway, DNS, probe, quota, limit, claim, kernel, socket, CRI, TLS, gRPC, HTTPS, RBAC, kubeadm,
-  iptables, metrics, exit code, story`.split(/,\s+/)
+  iptables, metrics, exit code, story, API`.split(/,\s+/)
 
 /** Programs whose first word is a command of its own. */
 const withVerbs = ['kubectl', 'crictl']
