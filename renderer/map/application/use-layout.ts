@@ -1,5 +1,5 @@
 import { computed, nextTick, onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
-import { isPast } from '../../shared/bridge/past.ts'
+import { whyUnavailable } from '../../shared/bridge/availability.ts'
 import { useArrangements } from './arrangements.ts'
 import { lastingCards } from './layout/basis.ts'
 import type { Layout, LayoutRequest } from './layout/layout.ts'
@@ -40,7 +40,7 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
     action = undefined
     // What was applied while the picture was closed is arranged before it is first drawn.
     const hasNews = !layout.value && lastingCards(request.shape).some((id) => !previous?.basis.cards.includes(id))
-    const isFinal = (isSettled || hasNews) && !isPast.value
+    const isFinal = (isSettled || hasNews) && whyUnavailable('picture.keepLook') !== 'past'
     const next = await thread.layOut({ ...request, previous, isSettled: isFinal })
     arrangements.put(scope, next.arrangement)
     if (scope === input()?.scope) layout.value = next

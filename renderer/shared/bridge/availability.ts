@@ -31,6 +31,7 @@ const presentOnly: ReadonlySet<Service> = new Set<Service>([
   'observe.summary',
   'observe.topic',
   'observe.writes',
+  'picture.keepLook',
   'routing.state',
   'routing.test',
 ])
