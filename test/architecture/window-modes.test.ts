@@ -46,6 +46,7 @@ const modes = [
       'shell/file-review/LabImport.vue',
       'shell/file-review/ManifestReview.vue',
       'shell/file-review/use-target.ts',
+      'shell/help/store.ts',
       'shell/remote/ConnectDialog.vue',
       'shell/remote/ControlPlaneStrip.vue',
       'shell/remote/dashboards/ServerDashboard.vue',

@@ -71,7 +71,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       class="heading stage"
       :data-part="name"
       :style="{ gridColumn: index + 2 }"
-      >{{ titles[width > 960 ? 1 : 0] }}</span
+      >{{ titles[width > 1120 ? 1 : 0] }}</span
     >
     <span class="heading status">Status</span>
     <div v-if="unseen.length > 0" class="unseen">

@@ -20,7 +20,7 @@ export const paths = {
   },
   proxy: {
     title: 'API server → node, Pod or Service',
-    brief: 'Passes your requests on, for debugging',
+    brief: 'Passes your own requests on',
     purpose: 'The API server proxies requests into the cluster, and calls webhooks and aggregated APIs.',
     protocol: 'HTTP or HTTPS, on the target’s port',
     identity: 'None for a proxied Pod or Service; front-proxy-client for aggregated APIs.',

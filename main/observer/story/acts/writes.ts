@@ -19,7 +19,7 @@ export function writeWords(group: Group, title: string, does: (objects: string) 
   const action = does(named(group, noun))
   // Two reconciles may each see one pod missing.
   const isAlike = ({ saw: own, act, record }: StoryEvent): boolean =>
-    own === saw && (act.type !== 'created' || record.request?.work === shown.record.request?.work)
+    own === saw && (act.type !== 'created' || noun !== 'Pod' || record.request?.work === shown.record.request?.work)
   if (!saw || events.every(isAlike)) return { noun, title, ...withForms(who(actor), saw, action) }
   const [object, time] = places[shown === events[0] ? 'first' : shown === events.at(-1) ? 'last' : 'other']
   const plain = `${who(actor)} ${action}.`
