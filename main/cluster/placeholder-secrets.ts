@@ -69,7 +69,7 @@ async function supply(cluster: Cluster, maker: StartedPlaceholder, installedAt: 
       const keys = pods.flatMap(({ spec }) => keysOf(name, spec))
       // The next check tries again.
       const created = await client.create(secretKind, standIn(cluster, maker, name, keys)).catch(() => undefined)
-      const instead = `it runs as a placeholder, so Orrery made up Secret ${name}, which it may be meant to create`
+      const instead = `it runs as a placeholder, so Orrery made up Secret ${name}, which it may be meant to create; delete it to use your own`
       if (created) kernel.notes.record(placeholderNote(image, instead), `pod ${namespace}/${pod}`)
     }
     await clock.sleep(checkMs)

@@ -42,7 +42,7 @@ export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[
   const limit = lastLimitOf(symptom, snapshot)
   if (limit && symptom.log) {
     const { namespace, pod, container } = symptom.log
-    const cause = `Container ${code(container)} exited at a limit of Orrery: ${limit}.`
+    const cause = `Container ${code(container)} exited right after this note: ${limit}.`
     const next = {
       purpose: 'Read its last output',
       command: buildCommand('kubectl logs', [pod], { '-n': namespace, '-c': container }),

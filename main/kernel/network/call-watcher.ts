@@ -10,8 +10,8 @@ export interface CallOrigin {
     | {
         readonly container: string
         readonly pod?: { namespace: string; name: string }
-        /** Learns of a connection that reached a placeholder, with its name, or that failed. */
-        readonly onAttempt?: (placeholder: string | undefined) => void
+        /** Learns of each TCP connection, with the name of the placeholder that it reached. */
+        readonly onAttempt?: (placeholder: string | undefined, isConnected: boolean) => void
       }
     | undefined
   readonly fromExecSession: boolean

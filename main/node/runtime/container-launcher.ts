@@ -34,6 +34,7 @@ import { PodMemory } from './processes/pod-memory.ts'
 import { Tmpfs } from './files/tmpfs.ts'
 import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 import { withFields } from '../../kernel/with-fields.ts'
+import { lastAwaited } from './placeholder-waits.ts'
 
 /** The size that container runtimes give /dev/shm. */
 const shmBytes = 64 * 1_048_576
@@ -289,7 +290,7 @@ export class ContainerLauncher {
         if (!(error instanceof InitError)) throw error
       }
     }
-    const awaited = exitCode !== 0 && signal === 0 && !container.stopping && container.placeholderWait
+    const awaited = exitCode !== 0 && signal === 0 && !container.stopping && lastAwaited(container, this.#process.kernel.now())
     if (awaited) {
       const isExcused = isExcusedStep(container)
       const effect = isExcused ? `so exit code ${exitCode} is ignored` : 'whose answer may have caused this exit'

@@ -32,7 +32,10 @@ export function factsOf(container: Container, { namespace, name }: PodSandboxCon
     anyPortExcept: standsIn && mayBeServer ? config.reservedPorts : undefined,
     isProbed: standsIn && Boolean(config.probedPorts?.length),
     runsForever: config.runsForever === true,
-    onAttempt: (placeholder) => countAttempt(container, placeholder),
+    onAttempt(placeholder, isConnected) {
+      // A placeholder's script may lack the program that would read a real server's answer.
+      if (placeholder !== undefined || !isConnected || !image.placeholder) countAttempt(container, placeholder)
+    },
     env: config.declared?.env ?? [],
     mounts: config.declared?.mounts ?? [],
   }
@@ -119,7 +122,6 @@ async function runTool(
   if (substitute || !processes || !belongsToMain(processes, context)) return placeholder(context)
   if (config.stdin) return tool(context)
   const code = await context.fork(tool).wait()
-  countAttempt(container, config.image)
   if (code === 0) return 0
   const note = placeholderNote(
     config.image,
@@ -129,10 +131,10 @@ async function runTool(
   return 0
 }
 
-/** A shell, `false` and `test` fail as the script tells them to. Other programs depend on the image. */
+/** A shell and its tests fail as the script tells them to. Other programs depend on the image. */
 export function recordFailure(container: Container, context: ProcessContext): void {
   const name = context.argv[0]?.split('/').at(-1) ?? ''
-  if (container.processes && belongsToMain(container.processes, context) && !/^(?:.*sh|false|test|\[)$/.test(name))
+  if (container.processes && belongsToMain(container.processes, context) && !/^(?:.*sh|false|test|[ef]?grep|cmp|diff|\[)$/.test(name))
     container.failedProgram = name
 }
 

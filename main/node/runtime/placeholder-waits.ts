@@ -9,12 +9,13 @@ export interface PlaceholderWait {
   /** The placeholder's image. */
   readonly image: string
   readonly since: number
+  readonly lastAt: number
   readonly attempts: number
 }
 
 /**
- * Counts a call to a placeholder's port or program, and ends a step that polls. `image` is undefined for a connection
- * that failed, which may be the real reason to wait.
+ * Counts a call to a placeholder's port or program, and ends a step that polls. `image` is undefined for any other
+ * connection, which may be the real reason to wait.
  */
 export function countAttempt(container: Container, image: string | undefined): void {
   const { processes, config, placeholderWait, substitute } = container
@@ -22,7 +23,7 @@ export function countAttempt(container: Container, image: string | undefined): v
   if (!processes || image === undefined || substitute) return
   const now = processes.kernel.now()
   const { since = now, attempts = 0 } = placeholderWait ?? {}
-  container.placeholderWait = { image, since, attempts: attempts + 1 }
+  container.placeholderWait = { image, since, lastAt: now, attempts: attempts + 1 }
   const mayEnd = config.isInit || (config.runsToCompletion && container.image.placeholder)
   const main = processes.get(processes.mainPid)
   if (!mayEnd || !main) return
@@ -40,3 +41,7 @@ export function countAttempt(container: Container, image: string | undefined): v
         end()
     })
 }
+
+/** The placeholder whose answer a container may have given up on just now. */
+export const lastAwaited = ({ placeholderWait: wait }: Container, now: number): PlaceholderWait | undefined =>
+  wait && now - wait.lastAt < patienceMs ? wait : undefined

@@ -28,6 +28,7 @@ const sound = {
 const faulty = {
   typo: mounts('presnet'),
   'wrong-port': after('until nc -z -w 1 server 443 && nc -z -w 1 server 444; do sleep 2; done'),
+  'real-answer': after('nc -z server 443 && wget -qO- http://web | grep green'),
   'own-exit': after('exit 3'),
 }
 const isReady = async (name: string) =>
@@ -41,6 +42,7 @@ beforeAll(async () => {
     kubectl create role maker --verb=create --resource=secrets,pods
     kubectl create rolebinding maker --role=maker --serviceaccount=default:maker
     kubectl create service clusterip managed --tcp=80
+    kubectl run web --image=nginx --port=80 --expose
     kubectl run server --image=myserver --port=443 --expose; sleep 20
     kubectl run client --image=busybox -- sh -c 'wget -qO- http://server:443 | grep green'
     kubectl run slip --image=myapp --env=HOST=servre.default:443`)

@@ -45,7 +45,7 @@ export class ServiceClients {
     const verify: TlsClient['verify'] = (hello) => {
       const { placeholder } = hello.certificate
       // The real server would have found its certificate, or filled in the empty caBundle.
-      if (!placeholder || (!placeholder.isGenerated && authorities.includes('CERTIFICATE'))) return client.verify(hello)
+      if (!placeholder || (!placeholder.isGenerated && authorities.trim() !== '')) return client.verify(hello)
       const instead = 'it runs as a placeholder, whose certificate the API server accepts unchecked'
       const note = { feature: `the image ${placeholder.name}`, instead, manual: 'images.md#placeholders' }
       this.#process.kernel.notes.record(note, `Service ${serverName}`)

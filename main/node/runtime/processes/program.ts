@@ -143,7 +143,7 @@ export interface ContainerFacts extends Declared {
   readonly isProbed: boolean
   readonly runsForever: boolean
   /** See `CallOrigin`. */
-  readonly onAttempt?: (placeholder: string | undefined) => void
+  readonly onAttempt?: (placeholder: string | undefined, isConnected: boolean) => void
 }
 
 /** Namespaces that a process joined with setns(2). Its children inherit them. */
