@@ -16,7 +16,9 @@ export const errorsOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): s
 
 /** Orrery's own note, as a clause, if it is the last thing that the container printed. */
 export const lastLimitOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string | undefined =>
-  /^orrery: (?!.*(?:placeholder, which|ignored|no effect|in its place))(.+?)\.?$/.exec(lastLinesOf(finding, snapshot).at(-1)?.trim() ?? '')?.[1]
+  /^orrery: (?!.*(?:placeholder, which|ignored|no effect|in its place))(.+?)\.?$/.exec(
+    lastLinesOf(finding, snapshot).at(-1)?.trim() ?? '',
+  )?.[1]
 
 export function lastWarning(object: ApiObject, snapshot: Snapshot): string | undefined {
   // A node without a network has a finding of its own while that lasts.

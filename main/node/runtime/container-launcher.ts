@@ -290,7 +290,8 @@ export class ContainerLauncher {
         if (!(error instanceof InitError)) throw error
       }
     }
-    const awaited = exitCode !== 0 && signal === 0 && !container.stopping && lastAwaited(container, this.#process.kernel.now())
+    const awaited =
+      exitCode !== 0 && signal === 0 && !container.stopping && lastAwaited(container, this.#process.kernel.now())
     if (awaited) {
       const isExcused = isExcusedStep(container)
       const effect = isExcused ? `so exit code ${exitCode} is ignored` : 'whose answer may have caused this exit'

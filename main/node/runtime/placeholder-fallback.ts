@@ -134,7 +134,11 @@ async function runTool(
 /** A shell and its tests fail as the script tells them to. Other programs depend on the image. */
 export function recordFailure(container: Container, context: ProcessContext): void {
   const name = context.argv[0]?.split('/').at(-1) ?? ''
-  if (container.processes && belongsToMain(container.processes, context) && !/^(?:.*sh|false|test|[ef]?grep|cmp|diff|\[)$/.test(name))
+  if (
+    container.processes &&
+    belongsToMain(container.processes, context) &&
+    !/^(?:.*sh|false|test|[ef]?grep|cmp|diff|\[)$/.test(name)
+  )
     container.failedProgram = name
 }
 

@@ -4,7 +4,7 @@ command: kubectl apply
 keywords: GPU, DRA, dynamic resource allocation
 level: 3
 minutes: 2
-topics: [cka/scheduling]
+topics: []
 view: objects
 check: conforms resourceclaim/<name> '.spec | claims_devices("gpu.example.com"; <count>)'
 manifest: |-

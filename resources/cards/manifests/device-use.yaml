@@ -4,7 +4,7 @@ command: kubectl patch
 keywords: GPU, DRA, dynamic resource allocation
 level: 3
 minutes: 2
-topics: [cka/scheduling]
+topics: []
 view: objects
 setup: |-
   gpu_template <other>

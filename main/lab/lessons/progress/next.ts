@@ -1,9 +1,16 @@
 import { timedRoundSeconds } from '../../../../preload/contract/cards.ts'
 import type { LessonSummary } from '../../../../preload/contract/lesson-summary.ts'
-import { lessonsOn, planPath, questionsPath, requiredLessonsOn } from '../../../../preload/contract/study.ts'
+import {
+  foundationsPath,
+  lessonsOn,
+  planPath,
+  questionsPath,
+  requiredLessonsOn,
+} from '../../../../preload/contract/study.ts'
 import type { LearnPart, Recommendation, SavedLesson, StudyPath } from '../../../../preload/contract/study.ts'
 import type { Standing } from './competencies.ts'
 import { readyLesson } from './prerequisites.ts'
+import { guideId } from '../../../../preload/contract/lessons.ts'
 
 export interface Situation {
   /** Foundations comes first. */
@@ -42,17 +49,24 @@ export function nextStep(situation: Situation): Recommendation {
     (part === planPath ? planned : undefined) ??
     dueQuiz(dueQuestions) ??
     dueRound(dueCards) ??
-    firstLeft(situation, current) ??
+    firstLeft(
+      situation,
+      current.filter(({ exam }) => !(exam && candidate)),
+    ) ??
     planned ??
     (current.includes(foundations) ? choosePath : firstLeft(situation, ordered)) ??
     drill
   )
 }
 
-function continued({ saved, part, candidate }: Situation, paths: readonly StudyPath[]): Recommendation | undefined {
+function continued(
+  { saved, part, candidate, currentPath }: Situation,
+  paths: readonly StudyPath[],
+): Recommendation | undefined {
   const ids = new Set(paths.flatMap(requiredLessonsOn).map(({ id }) => id))
-  // A first launch leaves the guide unfinished, which must not hold up an exam plan.
+  // A first launch leaves the guide unfinished, which must not hold up an exam plan or another path.
   if (part === planPath) for (const id of candidate?.standing.basics ?? []) ids.delete(id)
+  if (currentPath && currentPath !== foundationsPath) ids.delete(guideId)
   const latest = saved.find(({ id }) => ids.has(id) || id.startsWith('drills/'))
   if (!latest) return undefined
   const { id, title, label } = latest

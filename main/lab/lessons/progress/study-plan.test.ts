@@ -106,6 +106,13 @@ describe('the next step', () => {
     }
   })
 
+  test('is not the unfinished guide, once the learner works on another path', () => {
+    const saved = [{ id: idsOn('foundations')[0]!, title: 'The guide', label: 'Step 1', savedAt: 1 }]
+    const reasonOn = (path: string) => studyPlan(all, { progress: { ...emptyProgress(), path }, saved }, 0).next.reason
+    expect(reasonOn('foundations')).toBe('You stopped at Step 1.')
+    expect(reasonOn('cka')).not.toContain('You stopped')
+  })
+
   test('does not send a learner back to what a completed lesson builds on', () => {
     expect(nextAfter(['tasks/labels-selectors'], 'ckad')).toMatchObject({ id: 'tasks/inspect-workloads' })
   })
