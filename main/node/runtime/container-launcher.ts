@@ -82,7 +82,8 @@ export class ContainerLauncher {
       image: config.image,
       limits: this.limits(container.resources ?? config.resources),
       fitsLimit: isPlaceholder(container) && !container.substitute,
-      onFailure: image.placeholder ? (process) => recordFailure(container, process) : undefined,
+      // A stub server of the catalogue fails only as the real one would.
+      onFailure: image.placeholder && !image.listsPorts ? (process) => recordFailure(container, process) : undefined,
       rights: config,
       pids: this.#sharedPids(container, sandbox),
       memory: this.#state.memory(this.#machineMemoryBytes - systemMemoryBytes),

@@ -16,6 +16,7 @@ describe('KubeSchedulerConfiguration', () => {
       podInitialBackoffMs: 1_000,
       podMaxBackoffMs: 10_000,
       leaderElect: true,
+      lease: { name: 'kube-scheduler', namespace: 'kube-system' },
       rateLimit: { qps: 50, burst: 100 },
     })
   })
