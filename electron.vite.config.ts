@@ -79,6 +79,7 @@ export default defineConfig({
               { name: 'schemas', test: /generated[\\/](schema|column)-text/ },
               { name: 're2js', test: /node_modules[\\/]re2js/ },
               { name: 'cel', test: /api[\\/]cel[\\/]/ },
+              { name: 'device-kinds', test: /kinds[\\/]resource[\\/]/ },
               { name: 'xterm', test: /@xterm[\\/]xterm[\\/]lib/ },
             ],
           },
