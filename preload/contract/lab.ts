@@ -1,3 +1,4 @@
+import type { HostName } from './hosts.ts'
 import type { RemoteState } from './remote.ts'
 
 /** The lab: one cluster and its files. */
@@ -26,8 +27,7 @@ export interface LabState {
   readonly version: string
   /** The version that the lab was created with, such as `v1.36.2`. */
   readonly kubernetesVersion: string
-  /** Whether the desktop app or the server hosts the lab. */
-  readonly host: 'desktop' | 'server'
+  readonly host: HostName
   /** `process.platform` of the host, for keyboard hints. */
   readonly platform: string
   /** `https://127.0.0.1:PORT`; '' while it starts. */

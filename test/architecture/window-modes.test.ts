@@ -11,6 +11,11 @@ const sources = listSources(root, ['renderer'])
 /** The files that may read a mode: those that implement it, and those whose job is to tell the user about it. */
 const modes = [
   {
+    mode: 'the name of the host',
+    read: /\b(lab|state)(\.value)?[?!]?\.host\b|\bHostName\b|[!=]== '(desktop|site)'/,
+    readers: ['shared/bridge/host.ts', 'shared/stores/lab.ts'],
+  },
+  {
     mode: 'the past, a real cluster or a capability',
     read: /\bisPast\b|(lab|state|useLab\(\))\??\.(remote|can)\b|(viewed|sought)At(\.value)? [!=]== undefined/,
     readers: [

@@ -1,6 +1,7 @@
 import { availableParallelism, homedir, release, totalmem } from 'node:os'
 import { stripVTControlCharacters } from 'node:util'
 import type { LabState } from '../../../preload/contract/lab.ts'
+import { hostTitles } from '../../../preload/contract/hosts.ts'
 import { redactText } from '../../wording/redact-text.ts'
 
 const logLines = 100
@@ -25,7 +26,7 @@ export function diagnosticsText({ lab, remote, log, userAgent, environment, secr
     return hideRandomStrings(redactText(hideHome(stripVTControlCharacters(text)), environment))
   }
   const facts = {
-    Orrery: `${lab.version} (${lab.host === 'desktop' ? 'desktop app' : 'orrery serve'})`,
+    Orrery: `${lab.version} (${hostTitles[lab.host]})`,
     Kubernetes: `${lab.kubernetesVersion} (simulated)`,
     Electron: electron && `${electron}, Chromium ${chrome}`,
     Node: node,

@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { chooseAndOpen } from '../../shell/files/open.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 import { useStudyPlan } from './plan.ts'
 
 /** `movedFrom` is the course that this folder replaces. */
 const props = defineProps<{ movedFrom?: string }>()
-const lab = useLab()
 const study = useStudyPlan()
 const navigation = useNavigation()
 const folder = ref('')
@@ -48,7 +47,7 @@ async function open(path: Promise<string | null> | string): Promise<void> {
       required
     />
     <button
-      v-if="!movedFrom || lab.state?.host === 'desktop'"
+      v-if="!movedFrom || hostHas('nativeWindow')"
       type="button"
       class="button"
       @click="movedFrom ? open(call('lesson.chooseFolder', null)) : chooseAndOpen('folder')"

@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia'
-import { computed, onScopeDispose, shallowRef } from 'vue'
+import { onScopeDispose, shallowRef } from 'vue'
 import { appCommands, commandIds, keysOf, type CommandId } from '../../../preload/contract/app-commands.ts'
 import { isMac } from '../design/keys.ts'
-import { useLab } from './lab.ts'
+import { hostHas } from '../bridge/host.ts'
 
 export interface CommandHandler {
   readonly run: () => unknown
@@ -20,9 +20,7 @@ const bindings = commandIds.flatMap((id) =>
 
 /** What the table's commands do. A command is disabled unless something on screen provides it. */
 export const useAppCommands = defineStore('app-commands', () => {
-  const lab = useLab()
   const providers = shallowRef<readonly CommandHandlers[]>([])
-  const isDesktop = computed(() => lab.state?.host === 'desktop')
 
   /** The latest provider that can run it wins. */
   const handlerOf = (id: CommandId): CommandHandler | undefined =>
@@ -30,10 +28,9 @@ export const useAppCommands = defineStore('app-commands', () => {
   const isEnabled = (id: CommandId): boolean => handlerOf(id) !== undefined
 
   return {
-    isDesktop,
     isEnabled,
     /** Whether this host has the command at all. */
-    exists: (id: CommandId): boolean => isDesktop.value || !appCommands[id].inMain,
+    exists: (id: CommandId): boolean => hostHas('nativeWindow') || !appCommands[id].inMain,
     run: (id: CommandId): void => void handlerOf(id)?.run(),
     /** The enabled command with the first of these keys that has one. */
     boundTo: (candidates: readonly string[]): CommandId | undefined =>

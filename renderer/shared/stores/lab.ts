@@ -8,6 +8,7 @@ import { bridge, call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { isPast } from '../bridge/past.ts'
 import { readPast } from '../bridge/read-past.ts'
+import { setHost } from '../bridge/host.ts'
 
 /** The current lab's state, machines and connection status. */
 export const useLab = defineStore('lab', () => {
@@ -25,6 +26,7 @@ export const useLab = defineStore('lab', () => {
   )
   const machinery = computed(() => (isPast.value && pastMachinery.value) || liveMachinery.value)
 
+  watch(() => state.value?.host, setHost, { immediate: true, flush: 'sync' })
   const remote = computed(() => state.value?.remote)
   watch(remote, setRealCluster, { immediate: true, flush: 'sync' })
   onScopeDispose(() => setRealCluster(undefined))

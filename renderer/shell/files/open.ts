@@ -1,6 +1,6 @@
 import { call } from '../../shared/bridge/bridge.ts'
-import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 
 const notOpened = 'Nothing was opened'
 const loadUpload = () => import('./upload.ts')
@@ -8,7 +8,7 @@ const loadUpload = () => import('./upload.ts')
 /** Asks for files or a folder, and opens them. Call while handling a click or a key, or a browser shows no picker. */
 export function chooseAndOpen(what: 'file' | 'folder' | 'results'): void {
   const report = reportFailure(notOpened)
-  if (useLab().state?.host === 'desktop') return void call('files.choose', { what }).catch(report)
+  if (hostHas('nativeWindow')) return void call('files.choose', { what }).catch(report)
   const picker = document.createElement('input')
   Object.assign(picker, { type: 'file', multiple: true, webkitdirectory: what !== 'file' })
   picker.addEventListener('change', () => {

@@ -2,7 +2,7 @@ import { decodeBase64, encodeBase64 } from '../../../main/api/machinery/codec/ba
 import type { CopyReport } from '../../../preload/contract/checkpoints.ts'
 import { chunkBytes, type SaveRequest } from '../../../preload/contract/files.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { useLab } from '../../shared/stores/lab.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 
 /** Long enough for the browser to start the download. */
 const revokeAfterMs = 60_000
@@ -16,7 +16,7 @@ function download(parts: BlobPart[], fileName: string): string {
 
 /** Resolves with the path that the desktop app wrote, the name that a browser downloads, or null after Cancel. */
 export async function saveFile(content: Blob | string, request: SaveRequest): Promise<string | null> {
-  if (useLab().state?.host !== 'desktop') return download([content], request.fileName)
+  if (!hostHas('nativeWindow')) return download([content], request.fileName)
   const bytes = new Uint8Array(await new Blob([content]).arrayBuffer())
   return call('files.save', { ...request, data: encodeBase64(bytes) })
 }

@@ -6,6 +6,7 @@ import { useToasts } from '../../../shared/stores/toasts.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
+import { hostHas } from '../../../shared/bridge/host.ts'
 
 /** The port forwards of one object, or all of them. */
 const props = defineProps<{ only?: { readonly namespace: string; readonly object: string } }>()
@@ -18,7 +19,7 @@ const forwards = computed(() =>
 )
 
 function open(event: Event, url: string): void {
-  if (lab.state?.host !== 'desktop') return
+  if (!hostHas('nativeWindow')) return
   event.preventDefault()
   call('lab.openExternal', { url }).catch((error: unknown) => toasts.failure('The browser did not open', error))
 }
