@@ -1,4 +1,4 @@
-/** What the kernel needs from its JavaScript runtime. `host.node.ts` is the only real implementation. */
+/** What the kernel needs from its JavaScript runtime. See `host.node.ts` and `site/engines/host.ts`. */
 export interface Host {
   /**
    * Calls `turn` repeatedly until it returns false. Each call is a separate macrotask, so the microtasks of one call

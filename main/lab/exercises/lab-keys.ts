@@ -37,7 +37,7 @@ export class LabKeys {
   areIn(text: string): boolean {
     return decodings(text).some((each) => {
       const joined = withoutBreaks(each)
-      const claims = [...each.matchAll(token)].map(([, payload = '']) => Buffer.from(payload, 'base64url').toString())
+      const claims = [...each.matchAll(token)].map(([, payload = '']) => Buffer.from(payload, 'base64').toString())
       return (
         this.#samples.some((sample) => joined.includes(sample)) || claims.some((it) => it.includes('kubernetes.io'))
       )

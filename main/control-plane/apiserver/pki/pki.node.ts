@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, sign } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { certificatesOf, keyUsageBit } from '../../../api/machinery/x509/certificate.ts'
 import {
   extendedUse,
@@ -12,7 +12,7 @@ import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
 import { generateKey, parsePrivateKey, privateKeyPem } from '../../../api/machinery/x509/keys.ts'
 import type { DistinguishedName } from '../../../api/machinery/x509/name.ts'
 import type { Random } from '../../../kernel/random.ts'
-import { generateTokenKey } from './tokens.node.ts'
+import { generateHostKey, hostSigner, infoOf } from './host-keys.node.ts'
 
 /** A certificate and its private key, in PEM. */
 export interface KeyPair {
@@ -94,7 +94,7 @@ export function createPki(options: PkiOptions): Pki {
       now,
       random,
     }),
-    tokenKey: random ? newKey(random) : generateTokenKey(),
+    tokenKey: newKey(random),
   }
 }
 
@@ -142,21 +142,12 @@ function issue(
 
 /** Generates a private key in PEM. Keys for real clients use the host's randomness, not the simulation's. */
 function newKey(random: Random | undefined): string {
-  if (random) return privateKeyPem(generateKey(random, { curve: p256 }))
-  return generateKeyPairSync('ec', {
-    namedCurve: 'P-256',
-    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
-    publicKeyEncoding: { type: 'spki', format: 'pem' },
-  }).privateKey
+  return random ? privateKeyPem(generateKey(random, { curve: p256 })) : generateHostKey()
 }
-
-const infoOf = (key: string): Uint8Array => new Uint8Array(createPublicKey(key).export({ type: 'spki', format: 'der' }))
 
 function signerOf(pem: string, random: Random | undefined): Signer {
   // Node's signatures are random.
-  if (random) return repeatableSigner(parsePrivateKey(pem)!)
-  const key = createPrivateKey(pem)
-  return { type: 'ec', sign: (bytes) => new Uint8Array(sign('sha256', bytes, key)) }
+  return random ? repeatableSigner(parsePrivateKey(pem)!) : hostSigner(pem)
 }
 
 function serial(random: Random | undefined): Uint8Array {

@@ -1,5 +1,5 @@
-import { createPublicKey, verify } from 'node:crypto'
 import type { CertificateRequest } from '../../../api/kinds/certificates/certificate-request.ts'
+import { isSelfSigned } from './host-keys.node.ts'
 
 /** Signature algorithms by OID, each with its hash and Go's message for a bad signature. */
 const algorithms: Readonly<Record<string, readonly [hash: string | null, failure: string]>> = {
@@ -14,19 +14,10 @@ const algorithms: Readonly<Record<string, readonly [hash: string | null, failure
 }
 
 /** Verifies a certificate request's self-signature. Returns Go's error message, or undefined if it is valid. */
-export function requestSignatureProblem({
-  algorithm,
-  signed,
-  publicKey,
-  signature,
-}: CertificateRequest): string | undefined {
+export function requestSignatureProblem(request: CertificateRequest): string | undefined {
+  const { algorithm } = request
   const known = Object.hasOwn(algorithms, algorithm) ? algorithms[algorithm] : undefined
   if (!known) return 'x509: cannot verify signature: algorithm unimplemented'
   const [hash, failure] = known
-  try {
-    const key = createPublicKey({ key: Buffer.from(publicKey), format: 'der', type: 'spki' })
-    return verify(hash, signed, key, signature) ? undefined : failure
-  } catch {
-    return failure
-  }
+  return isSelfSigned(request, hash) ? undefined : failure
 }
