@@ -75,8 +75,9 @@ const ordered: readonly string[] = [
 export const rendererLayers: readonly string[] = [
   ...ordered,
   ...viewDeclarations.map(({ folder }) => folder).filter((folder) => !ordered.includes(folder)),
-  // The shell. Only the entry points, `main.ts` and `testing/main.ts`, are above it.
+  // The shell. Only the entry points are above it.
   'shell/app',
+  'site',
   'testing',
 ]
 
