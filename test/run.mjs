@@ -80,6 +80,7 @@ const suites = [
   // Parity waits the most, so it comes last, when the other lane has reached its shorter time limits.
   { name: 'window', lane: 'realTime', ...vitest('window') },
   { name: 'e2e', lane: 'realTime', need: needChromium, ...vitest('e2e') },
+  { name: 'site', lane: 'realTime', notIn: ['quick'], need: needChromium, ...vitest('site') },
   { name: 'parity', lane: 'realTime', notIn: ['quick'], need: needRealTools, ...vitest('parity') },
 ]
 
@@ -127,14 +128,24 @@ function unhandledErrors(output) {
 }
 
 const fileResults = []
+let siteBuild
+
+/** The start of a command that runs with only loopback. Empty where the system does not allow that. */
+function loopbackOnly() {
+  const script = join(root, 'test/e2e/site/loopback-only')
+  return spawnSync(script, ['true']).status === 0 ? [script] : []
+}
 
 /** Runs a suite, or one file. Returns undefined if `limitMs` stopped it before anything failed. */
 async function runVitest(suite, file, limitMs) {
+  const isSite = suite.vitest === 'site' || file?.startsWith('test/e2e/site/')
+  const built = isSite && (await (siteBuild ??= execute([node, 'test/e2e/site/support/build-site.mjs'], suite)))
+  if (built && built.code !== 0) return { passed: 0, failed: 1, skipped: 0, failures: [`npm run site\n${built.output}`] }
   const report = join(reports, `${file?.replaceAll('/', '-') ?? suite.vitest}.json`)
   // A real-time test keeps a lab and a browser busy too.
   const workers = suite.lane === 'cpu' ? cores : Math.max(2, cores >> 1)
   const options = [`--maxWorkers=${workers}`, '--reporter=./test/runner/reporter.ts', ...shard, ...(tier === 'slow' || remembered.size > 0 ? ['--passWithNoTests'] : [])]
-  const { code, output, stopped } = await execute([node, bin('vitest', 'vitest.mjs'), 'run', ...(file ? [file] : ['--project', suite.vitest]), '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...options], suite, limitMs)
+  const { code, output, stopped } = await execute([...(isSite ? loopbackOnly() : []), node, bin('vitest', 'vitest.mjs'), 'run', ...(file ? [file] : ['--project', suite.vitest]), '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...options], suite, limitMs)
   if (stopped && !/^FAILED /m.test(output)) return undefined
   if (!existsSync(report)) return { passed: 0, failed: 1, skipped: 0, failures: [output.slice(-keptOutput)] }
   const result = JSON.parse(readFileSync(report, 'utf8'))

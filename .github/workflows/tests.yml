@@ -28,6 +28,7 @@ jobs:
           - lessons --shard=3/4
           - lessons --shard=4/4
           - parity
+          - site
           - e2e --shard=1/3
           - e2e --shard=2/3
           - e2e --shard=3/3
@@ -57,6 +58,11 @@ jobs:
             node main/loader/install.mjs
             .ci/electron
             .ci/platforms
+          fi
+          if ${{ matrix.suites == 'site' }}; then
+            node main/loader/install.mjs
+            .ci/electron
+            .ci/browsers
           fi
           npm run test:all -- generate build ${{ matrix.suites }}
 

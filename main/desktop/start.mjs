@@ -2,11 +2,12 @@
 // `npm start`: builds what is out of date, then opens the Electron app; where Electron cannot run, says so in one line and
 // starts the Node shell, which serves the same window to a browser.
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { findElectron } from './find-electron.mjs'
+import { isCurrent } from './is-current.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const node = process.execPath
@@ -14,18 +15,9 @@ const parent = process.ppid
 const isWindows = process.platform === 'win32'
 const isNpmStart = process.env.npm_lifecycle_event === 'start'
 
-function newest(path) {
-  const stat = statSync(path, { throwIfNoEntry: false })
-  if (!stat) return 0
-  if (!stat.isDirectory()) return stat.mtimeMs
-  return Math.max(0, ...readdirSync(path).filter((name) => name !== 'generated').map((name) => newest(join(path, name))))
-}
-
 function build() {
-  const bundle = join(root, 'out', 'main', 'orrery.js')
-  const sources = ['main', 'preload', 'renderer', 'resources', 'docs', 'package.json', 'electron.vite.config.ts'].map((name) => newest(join(root, name)))
   // The page is written last, so it is old or missing after a failed build.
-  if (Math.min(newest(bundle), newest(join(root, 'out', 'renderer', 'index.html'))) > Math.max(...sources)) return
+  if (isCurrent(root, ['out/main/orrery.js', 'out/renderer/index.html'])) return
   console.error('Building…')
   runStep(['main/api/generate/generate.mjs'])
   runStep(['node_modules/electron-vite/bin/electron-vite.js', 'build', '--logLevel', 'warn'])

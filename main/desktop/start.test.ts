@@ -20,6 +20,7 @@ function project(electron: string, mode = 0o755): string {
   onTestFinished(() => rmSync(root, { recursive: true }))
   const files = {
     'main/desktop/start.mjs': readFileSync(new URL('./start.mjs', import.meta.url)),
+    'main/desktop/is-current.mjs': readFileSync(new URL('./is-current.mjs', import.meta.url)),
     'main/desktop/find-electron.mjs': readFileSync(new URL('./find-electron.mjs', import.meta.url)),
     'main/loader/install.mjs': '',
     'package.json': readFileSync(new URL('../../package.json', import.meta.url)),
