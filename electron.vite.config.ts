@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
 import { cachedChunks } from './main/loader/plugin.ts'
+import { windowBuild } from './main/loader/window-build.ts'
 
 const at = (path: string): string => resolve(import.meta.dirname, path)
 
@@ -63,28 +64,7 @@ export default defineConfig({
     build: {
       outDir: at('out/renderer'),
       target: 'chrome130',
-      license: { fileName: 'LICENSES.md' },
-      minify: true,
-      // The page's policy allows no fonts in data URLs.
-      assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
-      rollupOptions: {
-        checks,
-        input: at('renderer/index.html'),
-        output: {
-          // Large self-contained parts load in parallel with the code that uses them.
-          codeSplitting: {
-            groups: [
-              // One request for the first paint, instead of one for each module shared with a later view.
-              { name: 'app', tags: ['$initial'] },
-              { name: 'schemas', test: /generated[\\/](schema|column)-text/ },
-              { name: 're2js', test: /node_modules[\\/]re2js/ },
-              { name: 'cel', test: /api[\\/]cel[\\/]/ },
-              { name: 'device-kinds', test: /kinds[\\/]resource[\\/]/ },
-              { name: 'xterm', test: /@xterm[\\/]xterm[\\/]lib/ },
-            ],
-          },
-        },
-      },
+      ...windowBuild(at('renderer/index.html')),
     },
   },
 })

@@ -7,6 +7,7 @@ import type { SlotAccess } from '../kernel/memory-slots.node.ts'
 import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
 import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
+import type { HostAccess } from './listeners/host-sockets.node.ts'
 
 export interface RehearsalStart {
   readonly run: RehearsalRun
@@ -84,15 +85,14 @@ export type ToReplay = { readonly type: 'replay-to' } & ReplayTarget
 
 export type FromThread =
   | { readonly type: 'frame'; readonly frame: LabFrame }
-  /** The API server is listening on this port. */
+  /** The cluster takes requests. */
   | {
       readonly type: 'listening'
-      readonly port: number
-      readonly kubeconfig: string
+      /** Undefined in a host without sockets. */
+      readonly access: HostAccess | undefined
       readonly pki: Pki
       /** The lab has run before. */
       readonly isRestart: boolean
-      readonly console: { readonly url: string; readonly token: string }
     }
   /** etcd's endpoint for etcdctl is open. */
   | {

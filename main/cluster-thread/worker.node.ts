@@ -6,22 +6,17 @@ import { entropyOf, newEntropyKey } from '../kernel/entropy.node.ts'
 import { countingHost, nodeHost } from '../kernel/host.node.ts'
 import { openGate } from '../kernel/output-gate.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
-import { httpsTransport } from '../control-plane/apiserver/outbound/https.node.ts'
 import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import { shutdownGraceMs } from '../cluster/shutdown.ts'
-import { openConsole } from '../console/console.node.ts'
 import { withConsoleServices } from '../console/console-services.ts'
-import { publishPort } from './listeners/port-forwarder.node.ts'
+import { httpsTransport, openHostSockets, publishPort, type HostSockets } from './listeners/host-sockets.node.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
-import { openPortForwarders } from './listeners/port-forwarders.node.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import { hasExplicitSeed } from '../cluster/spec/seed.ts'
-import { openApiListener, type ApiListener } from './listeners/api-listener.node.ts'
 import { StoredPortPolicy } from './port-policy.node.ts'
 import { isStoredSinceVersion3 } from '../cluster/nodes/migrate-files.ts'
-import type { EtcdEndpoints } from './listeners/etcd-listener.node.ts'
 import type { FromThread, ThreadOptions, ToReplay, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../cluster/startup/renew-certificates.ts'
 import type { RunStart } from '../replay/recording.ts'
@@ -167,10 +162,9 @@ async function run(): Promise<void> {
   }
   // Anyone can compute a replay's keys from its seed, so its sockets get keys of their own.
   const socketPki = options.isReplay ? createPki({ now: Date.now() }) : pki
-  let apiListener: ApiListener
-  let etcdEndpoints: EtcdEndpoints | undefined
+  let sockets: HostSockets | undefined
   try {
-    apiListener = await openApiListener(cluster, socketPki, options.port, options.isReplay)
+    sockets = await openHostSockets(cluster, socketPki, options.port, options.isReplay)
   } catch (error) {
     const inUse =
       (error as NodeJS.ErrnoException).code === 'EADDRINUSE' || (error as NodeJS.ErrnoException).code === 'EACCES'
@@ -182,8 +176,6 @@ async function run(): Promise<void> {
       usage: inUse,
     })
   }
-  const console = await openConsole(cluster)
-  const forwarders = openPortForwarders(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
   const services = withConsoleServices(
     cluster,
     recording.withCalls(withStorageCalls(cluster, stored, withProblemsCall(cluster, threadServices(cluster)))),
@@ -198,10 +190,9 @@ async function run(): Promise<void> {
     } else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
     else if (message.type !== 'stop') downloads.receive(message)
     else {
-      etcdEndpoints?.close()
       downloads.close()
       recording.close()
-      void Promise.all([apiListener.close(), console.close(), forwarders.close()])
+      void Promise.resolve(sockets?.close())
         .then(() => stop(cluster, message.containersLimitMs, options.stoppedFlag))
         .finally(() => outside.close())
     }
@@ -215,23 +206,13 @@ async function run(): Promise<void> {
     startClock(cluster, options)
   }
   reportStartup(cluster, (message) => post(options.safe ? message : (damageFailure(message, options.disks) ?? message)))
-  post({
-    type: 'listening',
-    port: apiListener.port,
-    kubeconfig: apiListener.kubeconfig,
-    pki,
-    isRestart: entropy?.isRestart ?? false,
-    console: { url: console.url, token: console.token },
-  })
+  post({ type: 'listening', access: sockets?.access, pki, isRestart: entropy?.isRestart ?? false })
   port.on('message', receive).off('message', keep)
   for (const message of early.splice(0)) receive(message as ToThread)
   // gRPC is slow to load, so etcd's endpoint opens after the cluster is ready, or after a timeout.
   let opening: Promise<void> | undefined
-  const openEtcd = (): Promise<void> =>
-    (opening ??= import('./listeners/etcd-listener.node.ts').then(async ({ openEtcdEndpoints }) => {
-      etcdEndpoints = await openEtcdEndpoints(cluster, socketPki)
-      post({ type: 'etcd', access: etcdEndpoints.access })
-    }))
+  const openEtcd = async (): Promise<void> =>
+    (opening ??= sockets?.openEtcd().then((access) => post({ type: 'etcd', access })))
   const late = setTimeout(() => void openEtcd(), etcdOpenTimeoutMs)
   // Deferred, so that it follows the `ready` message of a branch that is ready.
   if (reached) setImmediate(() => post({ type: 'branched', moment: reached }))

@@ -20,6 +20,9 @@ import { labServices, type ShellFacts } from './services.ts'
 import { SettingsFile, settingsPathIn } from './store/settings-file.ts'
 import { Terminals, type TerminalOptions } from './terminals/terminals.ts'
 
+/** After this long, an expected lesson was refused or waits for the user. */
+const expectedLessonMs = 3_000
+
 /** A lab with all that a shell needs to show it. */
 export interface OpenLab {
   /** The user's lab; another one after a switch. */
@@ -34,6 +37,11 @@ export interface OpenLab {
   welcome(): void
   /** Like `welcome`, in place of `lab.start()`. The guide starts first, unless something asks for the user's lab sooner. */
   startBehindGuide(): Promise<LabState>
+  /**
+   * Like `startBehindGuide`, but the user's lab starts only once no lesson covers it. With `expectsLesson`, the window
+   * is about to open one, which takes the guide's place.
+   */
+  startWhenShown(options: { readonly expectsLesson: boolean }): void
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void
   close(): Promise<void>
@@ -129,6 +137,13 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
         current.deferOwn(() => startLab(own).then(resolve, reject))
         void welcome().then(() => afterGuide(listenToLesson(simulation), () => void current.startOwn()))
       })
+    },
+    startWhenShown({ expectsLesson }) {
+      const { own } = current
+      current.deferOwn(() => startLab(own))
+      const startIfShown = (): void => void (current.lab === own && current.startOwn())
+      if (expectsLesson) setTimeout(startIfShown, expectedLessonMs)
+      else void welcome().then(startIfShown)
     },
     onChange: (listener) => current.onOwnChange(listener),
     async close() {

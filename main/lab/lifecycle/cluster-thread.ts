@@ -63,7 +63,7 @@ export function startThread(
   worker.ref()
   worker.postMessage({ ...options, memories } satisfies ThreadOptions)
   // A process's first TLS context parses all of Node's root certificates. Do that here while the thread is loading.
-  setImmediate(() => process.getBuiltinModule('node:tls').createSecureContext())
+  if (host !== 'site') setImmediate(() => process.getBuiltinModule('node:tls').createSecureContext())
   return worker
 }
 

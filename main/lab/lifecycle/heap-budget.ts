@@ -30,12 +30,17 @@ const sizeMiB = (claims: readonly HeapClaim[]): number =>
 /** Divides one heap, and the WebAssembly memories, among the clusters of a process. */
 export class HeapBudget {
   readonly totalMiB: number
-  readonly memories = new MemorySlots(desktopMemoriesMax, () => this.#evictSpares(0))
+  #memories: MemorySlots | undefined
   /** Oldest first. */
   readonly #claims = new Set<HeapClaim>()
 
   constructor(totalMiB: number) {
     this.totalMiB = totalMiB
+  }
+
+  /** Created at first use, since it needs shared memory, which a browser lacks. */
+  get memories(): MemorySlots {
+    return (this.#memories ??= new MemorySlots(desktopMemoriesMax, () => this.#evictSpares(0)))
   }
 
   /** Includes what spare clusters use. */

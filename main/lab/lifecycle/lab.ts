@@ -287,7 +287,7 @@ export class Lab {
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),
       speed: this.options.speed,
       launchedAt,
-      stoppedFlag: new Int32Array(new SharedArrayBuffer(4)),
+      stoppedFlag: new Int32Array(new (globalThis.SharedArrayBuffer ?? ArrayBuffer)(4)),
       folder: this.folder,
       workspace: this.workspace,
       recording: { folder: join(this.folder, recordingFolder), bytesMax: this.options.recordingBytesMax },
@@ -354,10 +354,14 @@ export class Lab {
         } else if (message.type === 'listening') {
           watchdog.heartbeat()
           const picture = readLabFile(this.folder)?.picture
-          writeLabFile(this.folder, { spec, pki: message.pki, port: message.port, picture })
-          this.#writeKubeconfig(message.kubeconfig)
-          writePrivate(this.consolePath, JSON.stringify(message.console))
-          this.#update({ server: `https://127.0.0.1:${message.port}`, restarted: message.isRestart })
+          const { access, pki } = message
+          writeLabFile(this.folder, { spec, pki, port: access?.port, picture })
+          if (access) {
+            this.#writeKubeconfig(access.kubeconfig)
+            writePrivate(this.consolePath, JSON.stringify(access.console))
+          }
+          const server = access ? `https://127.0.0.1:${access.port}` : 'https://kubernetes.default.svc'
+          this.#update({ server, restarted: message.isRestart })
         } else if (message.type === 'etcd') writePrivate(this.etcdPath, JSON.stringify(message.access))
         else if (message.type === 'ready' && isActive()) {
           this.#update({ phase: 'ready', startupMs: message.startupMs, progress: undefined, cause: undefined })

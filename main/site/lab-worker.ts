@@ -1,0 +1,39 @@
+import type { FromLabWorker, ToLabWorker } from '../../preload/contract/site.ts'
+import { preloadThread } from '../lab/lifecycle/cluster-thread.ts'
+import { files } from './files/memory-files.ts'
+import { fetchResources } from './files/resources.ts'
+import { StoredFolder } from './files/stored-folder.ts'
+import { homeFolder, productFolder, temporaryFolder } from './folders.ts'
+import { setThreadEntry } from './node/worker_threads.ts'
+import { scope } from './scope.ts'
+import type { SiteLab } from './site-lab.ts'
+
+/** The archive's name beside the workers' entry, from the build. */
+declare const RESOURCES_FILE: string
+
+const post = (message: FromLabWorker): void => scope.postMessage(message)
+
+/** Loads the lab's code and files. Returns the handler of the page's messages. */
+export async function start(entryUrl: string): Promise<(message: ToLabWorker) => void> {
+  setThreadEntry(entryUrl)
+  preloadThread(productFolder, 'site')
+  files.fs.mkdirSync(temporaryFolder)
+  const home = new StoredFolder(files, homeFolder, (problem) => post({ type: 'storage', problem }))
+  const [{ openSiteLab }] = await Promise.all([
+    import('./site-lab.ts'),
+    fetchResources(new URL(RESOURCES_FILE, entryUrl)),
+    home.load(),
+  ])
+  let lab: SiteLab
+  const stop = async (): Promise<void> => {
+    await lab.close().catch(console.error)
+    await home.close()
+    post({ type: 'stopped' })
+  }
+  return (message) => {
+    if (message.type === 'start') lab = openSiteLab(message, (text) => post({ type: 'frame', text }))
+    else if (message.type === 'frame') lab.receive(message.frame)
+    else if (message.type === 'save') void home.save()
+    else void stop()
+  }
+}

@@ -1,0 +1,77 @@
+import { Buffer } from 'buffer'
+import { EventEmitter } from 'events'
+import { homeFolder } from '../folders.ts'
+import { scope } from '../scope.ts'
+
+/** Node's timer object. The browser's `clearTimeout` converts it to its number. */
+class Timer {
+  readonly #id: number
+
+  constructor(id: number) {
+    this.#id = id
+  }
+
+  ref(): this {
+    return this
+  }
+
+  unref(): this {
+    return this
+  }
+
+  valueOf(): number {
+    return this.#id
+  }
+}
+
+function withTimerObject(start: (...values: never[]) => unknown): (...values: never[]) => Timer {
+  return (...values) => new Timer(start(...values) as number)
+}
+
+/** A message, since browsers delay nested timeouts by 4 ms. */
+function immediates(): (run: (...values: unknown[]) => void, ...values: unknown[]) => void {
+  const { port1, port2 } = new scope.MessageChannel()
+  const queue: (() => void)[] = []
+  port1.onmessage = () => queue.shift()?.()
+  return (run, ...values) => {
+    queue.push(() => run(...values))
+    port2.postMessage(null)
+  }
+}
+
+function newProcess(): EventEmitter {
+  // The locks of an earlier page load then belong to a process that has ended.
+  const pid = Date.now()
+  const process = Object.assign(new EventEmitter(), {
+    pid,
+    platform: 'browser',
+    arch: '',
+    versions: {},
+    execArgv: [],
+    env: { ORRERY_HOME: homeFolder },
+    stderr: { write: (text: string): void => console.error(text.trimEnd()) },
+    cwd: (): string => '/',
+    constrainedMemory: (): number => 0,
+    nextTick: (run: (...values: unknown[]) => void, ...values: unknown[]): void => queueMicrotask(() => run(...values)),
+    kill(target: number): void {
+      if (target !== pid) throw Object.assign(new Error('kill ESRCH'), { code: 'ESRCH' })
+    },
+  })
+  for (const type of ['error', 'unhandledrejection'] as const) {
+    scope.addEventListener(type, (event) => {
+      if (process.emit('uncaughtException', event.error ?? event.reason ?? event.message)) event.preventDefault()
+    })
+  }
+  return process
+}
+
+/** Gives a worker the globals of Node that the lab and its threads use. */
+export function installGlobals(): void {
+  Object.assign(globalThis, {
+    Buffer,
+    process: newProcess(),
+    setImmediate: immediates(),
+    setTimeout: withTimerObject(setTimeout),
+    setInterval: withTimerObject(setInterval),
+  })
+}
