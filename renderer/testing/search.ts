@@ -1,5 +1,5 @@
-import { bestFirst, SearchIndex, type Match, type SearchDocument } from '../shared/search/search.ts'
-import { parseWish } from '../shared/search/wish.ts'
+import { bestFirst, SearchIndex, type Match, type SearchDocument } from '../../main/search/search.ts'
+import { parseWish } from '../../main/search/wish.ts'
 
 /** Searches an index that has only these items. */
 export function searchOver<T>(

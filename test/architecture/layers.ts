@@ -334,6 +334,12 @@ export const layers: readonly Layer[] = [
     instead: 'the window draws storyboards too: pass in the objects’ versions',
   },
   {
+    path: 'main/search',
+    may: [...apiDeclarations, 'main/search'],
+    packages: ['minisearch', 'stemmer', 'yaml'],
+    instead: 'the window and the lab share this index: pass in the documents',
+  },
+  {
     path: 'main/story-text',
     may: ['main/wording', 'main/objects', 'main/storyboard', 'main/story-text', 'preload/contract'],
     packages: [],
@@ -487,6 +493,7 @@ export const layers: readonly Layer[] = [
       'main/rehearsal/input',
       'main/rehearsal/report',
       'main/replay/recording.ts',
+      'main/search',
       'main/node-commands/kubeadm/certificates.ts',
       'main/lab',
       'preload/contract',
@@ -541,7 +548,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'renderer',
-    may: ['renderer', 'preload/contract', ...apiDeclarations, ...diagnosis],
+    may: ['renderer', 'preload/contract', 'main/search', ...apiDeclarations, ...diagnosis],
     packages: ['*'],
     instead: 'the window is a client: ask the lab over preload/contract',
   },

@@ -1,7 +1,7 @@
 import { stemmer } from 'stemmer'
 import { parse } from 'yaml'
-import { builtInKinds } from '../../../main/api/kinds/registry.ts'
-import source from './phrasings/words.yaml?raw'
+import { builtInKinds } from '../api/kinds/registry.ts'
+import source from './words.yaml?raw'
 
 type WordList = 'dropped' | 'weak' | 'ambiguous' | 'compounds' | 'unstemmed'
 const lists = parse(source) as Record<WordList, string> & { synonyms: string[]; kinds: Record<string, string> }
