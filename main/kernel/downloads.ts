@@ -65,6 +65,8 @@ export interface DownloadResponse {
 export type RefusalReason =
   | 'no-consent'
   | 'denied'
+  /** The host cannot download at all. */
+  | 'unavailable'
   | 'offline'
   | 'unknown-host'
   | 'timeout'

@@ -1,5 +1,6 @@
-import type { LabCalls, LabState } from '../../preload/contract/lab.ts'
+import type { LabCalls, LabState, NewLab } from '../../preload/contract/lab.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
+import { missingOn, onlyLabWorkersMax } from '../../preload/contract/hosts.ts'
 import type { CurrentLab } from './lifecycle/current-lab.ts'
 import { defaultSpec } from './specs/default-spec.ts'
 import { Lab } from './lifecycle/lab.ts'
@@ -31,6 +32,19 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     const spec = store.specOf(name) ?? defaultSpec(name)
     return current.switchTo(new Lab({ ...options, spec, safe: false, launchedAt: Date.now() }))
   }
+  const replace = async (request: NewLab): Promise<void> => {
+    const { own } = current
+    if ((request.workers ?? 0) > onlyLabWorkersMax)
+      throw new LabUsageError(`more than ${onlyLabWorkersMax} workers need the desktop app`)
+    const spec = specFromTemplate({ ...request, name: own.options.name })
+    await current.leave()
+    if (!own.options.ephemeral) {
+      own.erase()
+      own.setSpec(spec)
+      own.release()
+    }
+    await current.switchTo(new Lab({ ...own.options, spec, safe: false, launchedAt: Date.now() }))
+  }
   const whileStopped = async (work?: () => Promise<void> | void): Promise<void> => {
     await current.lab.stop()
     try {
@@ -55,6 +69,7 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     'lab.reset': () => restart(false, (lab) => lab.erase()),
     'lab.create': (request) =>
       change(async () => {
+        if (missingOn(launch.host, 'savedLabs')) return replace(request)
         await store.create(request.name, specFromTemplate(request))
         await open(request.name)
       }),

@@ -19,6 +19,7 @@ import { withRemoteClusters, type RemoteOptions, type SimulationServices } from 
 import { labServices, type ShellFacts } from './services.ts'
 import { SettingsFile, settingsPathIn } from './store/settings-file.ts'
 import { Terminals, type TerminalOptions } from './terminals/terminals.ts'
+import { limitedTo, requireFeature } from './host-limits.ts'
 
 /** After this long, an expected lesson was refused or waits for the user. */
 const expectedLessonMs = 3_000
@@ -88,7 +89,10 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const help = helpCalls(current, remotes.connection, log)
   const files = fileServices(current, shell, {
     showsRealCluster: () => remotes.connection() !== undefined,
-    openReplay: (file) => void rehearsals.openFile(file),
+    openReplay(file) {
+      requireFeature(options.host, 'rehearsals')
+      void rehearsals.openFile(file)
+    },
     lessons: simulation.calls,
   })
   let isWelcomed = false
@@ -110,7 +114,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       return current.own
     },
     services: {
-      calls: { ...remotes.services.calls, ...help, ...files.calls },
+      calls: limitedTo(options.host, { ...remotes.services.calls, ...help, ...files.calls }),
       streams: { ...remotes.services.streams, ...files.streams },
       onFailure: (name, error) => log.write(`${name} failed: ${error instanceof Error ? error.stack : String(error)}`),
     },

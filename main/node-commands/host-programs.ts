@@ -1,6 +1,7 @@
 import type { Program } from '../node/runtime/processes/program.ts'
 import type { Host } from './host/host.ts'
 import { lazyProgram } from '../node/runtime/processes/lazy-program.ts'
+import { ifInstalled } from '../kernel/host-advice.ts'
 import { sharedPrograms } from './shared-programs.ts'
 
 /** The commands that nodes have beyond the standard programs of container images. */
@@ -63,7 +64,7 @@ export function hostPrograms(host: Host): readonly (readonly [string, Program])[
 function hostOnly(name: string): Program {
   return (context) => {
     const instead = `open a "This computer" tab, where the ${name} installed on your computer uses this lab`
-    context.notSimulated(`the command ${name}`, instead, { manual: 'differences.md#node-tools' })
+    context.notSimulated(`the command ${name}`, ifInstalled(instead), { manual: 'differences.md#node-tools' })
     return 127
   }
 }

@@ -1,4 +1,5 @@
 import { viewDeclarations, type ViewName } from './views.ts'
+import type { HostFeature } from './hosts.ts'
 
 /** A command of the app. The palette, the menus, the list of keys and the keyboard all read this table. */
 export interface CommandDeclaration {
@@ -13,6 +14,8 @@ export interface CommandDeclaration {
   readonly repeats?: boolean
   /** The desktop app's main process carries it out. A browser does not have it. */
   readonly inMain?: boolean
+  /** A host without this feature disables the command, and says why. */
+  readonly needs?: HostFeature
   /** False for what only makes sense with the focus in a certain place. */
   readonly inPalette?: boolean
 }
@@ -59,14 +62,14 @@ const declared = {
 
   'lab.manage': { title: 'Switch or manage labs' },
   'lab.new': { title: 'New lab' },
-  'lab.checkpoints': { title: 'Save, restore, export or import a checkpoint' },
+  'lab.checkpoints': { title: 'Save, restore, export or import a checkpoint', needs: 'savedLabs' },
   'lab.addons': { title: 'Enable or disable add-ons' },
   'lab.traffic': { title: 'Send traffic' },
   'lab.notes': { title: 'Show what was not simulated' },
-  'lab.exercise': { title: 'Make an exercise from this lab' },
+  'lab.exercise': { title: 'Make an exercise from this lab', needs: 'exercises' },
   'lab.restart': { title: 'Restart the lab' },
-  'lab.connect': { title: 'Connect to a cluster' },
-  'lab.copyNamespace': { title: 'Copy a namespace into a lab' },
+  'lab.connect': { title: 'Connect to a cluster', needs: 'realClusters' },
+  'lab.copyNamespace': { title: 'Copy a namespace into a lab', needs: 'realClusters' },
   'lab.disconnect': { title: 'Disconnect' },
 
   'time.toggle': { title: 'Pause or resume', keys: [' '] },
@@ -81,7 +84,7 @@ const declared = {
   'time.breakpoints': { title: 'Breakpoints…' },
 
   'terminal.new': { title: 'New terminal' },
-  'terminal.newShell': { title: 'New shell on this computer' },
+  'terminal.newShell': { title: 'New shell on this computer', needs: 'hostShell' },
   'terminal.split': { title: 'Split the terminal', keys: ['mod+shift+5'], macKeys: ['ctrl+shift+5'] },
   'terminal.find': { title: 'Find in the terminal', keys: ['mod+shift+f'], macKeys: ['mod+f'] },
   'terminal.clear': { title: 'Clear the terminal' },
@@ -114,7 +117,7 @@ const declared = {
   'branch.showBranch': { title: 'Switch to the branch' },
   'branch.keep': { title: 'Keep the branch' },
   'branch.discard': { title: 'Discard the branch' },
-  'branch.kubeconfig': { title: "Show the branch's kubeconfig" },
+  'branch.kubeconfig': { title: "Show the branch's kubeconfig", needs: 'kubeconfig' },
 
   'quiz.open': { title: 'Check yourself' },
   'cards.show': { title: 'Command cards' },

@@ -19,6 +19,9 @@ const installed = (missing: string): FeatureDeclaration => ({ hosts: ['desktop',
 const features = {
   /** Native dialogs and menus, and the keys that a browser keeps for itself. */
   nativeWindow: { hosts: ['desktop'], missing: 'This needs the desktop app.' },
+  /** The lab opens links. Without it, the page opens a tab. */
+  systemBrowser: installed('Opening another browser needs the desktop app.'),
+  commandLine: installed('The orrery command needs the desktop app.'),
   /** More than one lab, checkpoints, and exported labs. */
   savedLabs: installed('Saved labs and checkpoints need the desktop app.'),
   /** The API server's port, and a kubeconfig for it. */
@@ -33,6 +36,9 @@ const features = {
   rehearsals: installed('Rehearsals need the desktop app.'),
   assistant: installed('Connecting an assistant needs the desktop app.'),
 } as const satisfies Record<string, FeatureDeclaration>
+
+/** Where there is only one lab, a cluster that exhausts the tab's memory would do so at every visit. */
+export const onlyLabWorkersMax = 20
 
 export type HostFeature = keyof typeof features
 

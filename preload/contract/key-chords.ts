@@ -63,3 +63,6 @@ export const passesFields = (chord: string): boolean => /^(mod\+|ctrl\+|F\d)/.te
 /** Whether a terminal leaves the chord to the window. Ctrl with a letter belongs to the shell. */
 export const passesTerminal = (chord: string, isMac: boolean): boolean =>
   passesFields(chord) && (isMac || !/^mod\+[a-z]$/.test(chord))
+
+/** Whether a browser acts on the chord without telling the page. Ctrl+Shift+P is Firefox's private window. */
+export const isKeptByBrowsers = (chord: string): boolean => /^mod\+((shift\+)?[wtnq]|shift\+p)$/.test(chord)

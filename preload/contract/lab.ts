@@ -86,7 +86,7 @@ interface LabChange<Argument> {
 
 export interface LabCalls {
   'lab.list': { readonly argument: null; readonly result: readonly LabSummary[] }
-  /** Creates a lab and switches to it. */
+  /** Creates a lab and switches to it. On a host without saved labs, it replaces the cluster of the only one. */
   'lab.create': LabChange<NewLab>
   'lab.switch': LabChange<{ readonly name: string }>
   'lab.rename': LabChange<{ readonly name: string; readonly to: string }>

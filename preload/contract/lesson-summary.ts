@@ -5,6 +5,10 @@ export const lessonPresentations = ['steps', 'guide'] as const
 export type LessonPresentation = (typeof lessonPresentations)[number] | 'demonstration'
 export const lessonLevels = ['beginner', 'intermediate', 'advanced'] as const
 
+/** The features of `hosts.ts` that a lesson can depend on. */
+export const lessonNeeds = ['downloads', 'hostPorts', 'hostShell', 'rehearsals'] as const
+export type LessonNeed = (typeof lessonNeeds)[number]
+
 /** An incident's result. Fewer lost requests are better. */
 export interface IncidentScore {
   readonly lost: number
@@ -35,4 +39,6 @@ export interface LessonSummary {
   readonly bestScore?: IncidentScore
   /** Why a course's lesson cannot be opened. */
   readonly error?: string
+  /** Why this host cannot run it. */
+  readonly unavailable?: string
 }

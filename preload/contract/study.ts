@@ -71,7 +71,9 @@ export function lessonsOn({ sections }: StudyPath): LessonSummary[] {
 }
 
 export function requiredLessonsOn({ sections }: StudyPath): LessonSummary[] {
-  return sections.flatMap(({ optional, lessons }) => (optional ? [] : lessons))
+  return sections.flatMap(({ optional, lessons }) =>
+    optional ? [] : lessons.filter(({ unavailable }) => !unavailable),
+  )
 }
 
 export function partOf({ isCourse, exam, coverage }: StudyPath): LearnPart {

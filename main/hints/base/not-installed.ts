@@ -1,4 +1,5 @@
 /** Well-known resource types and plugins that a cluster lacks until they are installed. They are no typos. */
+import { ifInstalled } from '../../kernel/host-advice.ts'
 import { code, plain } from './advice.ts'
 import type { ClusterState } from './cluster-state.ts'
 
@@ -148,6 +149,8 @@ const plugins: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 export function missingPlugin(tool: string, word: string): string | undefined {
   const instead = Object.entries(plugins[tool] ?? {}).find(([names]) => names.split(' ').includes(word))?.[1]
   if (instead === undefined) return undefined
-  const remedy = instead ? `use ${code(instead)}` : 'install it on your computer, and use a "This computer" tab'
+  const remedy = instead
+    ? `use ${code(instead)}`
+    : ifInstalled('install it on your computer, and use a "This computer" tab')
   return `${code(word)} is a plugin for ${plain(tool)}, which this node does not have: ${remedy}`
 }

@@ -1,3 +1,4 @@
+import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { Downloader, DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
 import { DownloadCache } from './cache.ts'
 import { SettingsFile } from '../store/settings-file.ts'
@@ -14,6 +15,8 @@ export interface DownloadFlags {
 }
 
 export interface GateOptions extends DownloadFlags, Pick<FetcherOptions, 'transport' | 'limits'> {
+  /** Refuses every download with this sentence, and asks for no consent. */
+  readonly unavailable?: string
   readonly cacheFolder?: string
   readonly settingsPath?: string
   /** Told when saving a rule replaces a damaged settings file. */
@@ -26,6 +29,7 @@ export class DownloadGate {
   readonly consent: Consent
   readonly cache: DownloadCache | undefined
   readonly #fetcherOptions: FetcherOptions
+  readonly #unavailable: string | undefined
   #fetcher: Promise<Fetcher> | undefined
 
   /** Throws LabUsageError for a malformed origin or mirror. */
@@ -37,6 +41,7 @@ export class DownloadGate {
     const settings = settingsPath === undefined ? undefined : new SettingsFile(settingsPath, options.warn)
     this.consent = new Consent({ allow: (options.allow ?? []).map(parseOrigin), mirrors, settings, isUntrusted })
     this.cache = cacheFolder === undefined ? undefined : new DownloadCache(cacheFolder)
+    this.#unavailable = options.unavailable && lowerFirst(options.unavailable).replace(/\.$/, '')
     this.#fetcherOptions = { consent: this.consent, cache: this.cache, mirrors, transport, limits }
   }
 
@@ -47,6 +52,7 @@ export class DownloadGate {
 
   async #fetch(request: DownloadRequest, signal: AbortSignal, onPrompt: () => void): Promise<DownloadResult> {
     try {
+      if (this.#unavailable) throw new Refusal('unavailable', new URL(request.url).origin, this.#unavailable)
       // Loaded at the first download, so that it costs a lab's start nothing.
       this.#fetcher ??= import('./fetcher.ts').then(({ Fetcher }) => new Fetcher(this.#fetcherOptions))
       return await (await this.#fetcher).fetch(request, { signal, onPrompt })

@@ -8,6 +8,7 @@ import {
   type SavedLesson,
   type StudyPlan,
 } from '../../../preload/contract/study.ts'
+import type { HostName } from '../../../preload/contract/hosts.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab, LabOptions } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -28,7 +29,8 @@ import { SavedAttempts, type SavedAttempt } from './attempts/saved-attempts.ts'
 import type { LessonSession } from './attempts/session.ts'
 import { nextLesson } from './progress/study-paths.ts'
 import { allPaths, studyPlan } from './progress/study-plan.ts'
-import { listLessons } from './progress/summaries.ts'
+import { listLessons, markedFor } from './progress/summaries.ts'
+import { needsOf, whyUnavailable } from './format/needs.ts'
 
 interface OpenOptions {
   /** Whether the lesson can be loaded again by its id, and so be continued. */
@@ -39,13 +41,15 @@ interface OpenOptions {
 /** Runs each lesson in a lab of its own, shown in front of the user's. */
 export class LessonController {
   readonly #current: CurrentLab<Lab>
+  readonly #host: HostName
   readonly #onChange: () => void
   readonly #progress: ProgressFile
   readonly #store: SavedAttempts
   #labs: AttemptLabs | undefined
 
   constructor(current: CurrentLab<Lab>, onChange: () => void) {
-    const { home } = current.lab.options
+    const { home, host } = current.lab.options
+    this.#host = host
     this.#current = current
     this.#onChange = () => {
       onChange()
@@ -78,7 +82,15 @@ export class LessonController {
     const saved = await this.#listSaved()
     const { progress, lessons, warnings } = this.#read()
     const unfinished = saved.attempts.map(savedLesson)
-    const history = { progress, exams, cards, dueQuestions, saved: unfinished, openId: this.state?.id }
+    const history = {
+      progress,
+      exams,
+      cards,
+      dueQuestions,
+      saved: unfinished,
+      openId: this.state?.id,
+      host: this.#host,
+    }
     return { ...studyPlan(lessons, history, Date.now()), saved: unfinished, warnings: [...warnings, ...saved.warnings] }
   }
 
@@ -94,8 +106,10 @@ export class LessonController {
     const { lesson, path } = this.#attempt().options
     if (path === planPath) return { path: { id: planPath, title: 'your plan', isCourse: false } }
     const { progress, lessons } = this.#read()
-    const next = nextLesson(allPaths(lessons, progress), lesson.id, path ?? progress.path)
-    const related = (lesson.related ?? []).flatMap((id) => lessons.find((other) => other.id === id) ?? [])
+    const next = nextLesson(allPaths(lessons, progress, this.#host), lesson.id, path ?? progress.path)
+    const related = (lesson.related ?? []).flatMap(
+      (id) => lessons.find((other) => other.id === id && !other.unavailable) ?? [],
+    )
     return next && related.length > 0 ? { ...next, related } : next
   }
 
@@ -146,6 +160,8 @@ export class LessonController {
     return this.#current.exclusive(async ({ options }) => {
       if (path !== undefined && typeof path !== 'string') throw new LabUsageError('the path must be a string')
       const lesson = load()
+      const unavailable = whyUnavailable(this.#host, () => needsOf(lesson))
+      if (unavailable) throw new LabUsageError(unavailable)
       const prepared = resumable && !this.#savedAttempt(lesson.id) ? this.labs?.next.take(lesson.id) : undefined
       const create = (): Attempt => {
         const kept = resumable ? this.#keptLab(lesson, options) : { lab: lessonLab(lesson, options) }
@@ -279,7 +295,7 @@ export class LessonController {
     const warnings: string[] = []
     const warn = (message: string): void => void warnings.push(message)
     const progress = this.#readProgress(warn)
-    return { progress, lessons: listLessons(progress, warn), warnings }
+    return { progress, lessons: listLessons(progress, warn).map((each) => markedFor(this.#host, each)), warnings }
   }
 
   /** Lessons work without the file. The list warns of it, and so does a lesson that cannot save. */

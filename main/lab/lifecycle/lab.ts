@@ -10,6 +10,7 @@ import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../preload/contract/frames.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
+import { missingOn } from '../../../preload/contract/hosts.ts'
 import { BranchError } from '../errors/branch-error.ts'
 import { explainDiskFull } from '../errors/disk-full.ts'
 import { promoteThread, sendReplayTarget, startThread } from './cluster-thread.ts'
@@ -119,6 +120,7 @@ export class Lab {
     const isCacheTemporary = options.ephemeral && options.downloads?.temporaryCache
     this.gate = new DownloadGate({
       ...options.downloads,
+      unavailable: missingOn(options.host, 'downloads'),
       cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
       settingsPath: settingsPathIn(options.home),
       warn: (message) => this.warn(message),

@@ -1,9 +1,10 @@
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { debianCommands, serverCommands } from '../../node/runtime/files/real-commands.ts'
 import { unsimulatedProgram } from '../../node/runtime/images/missing-commands.ts'
+import { ifInstalled } from '../../kernel/host-advice.ts'
 
 const otherPackageManagers = 'brew yum dnf apk snap zypper pacman rpm choco winget scoop'
-const onComputer = 'run it in a "This computer" tab, where it uses this lab'
+const onComputer = ifInstalled('run it in a "This computer" tab, where it uses this lab')
 
 /** Suggested alternatives for tools that tutorials use but nodes do not have. */
 const advice: Readonly<Record<string, string>> = {
@@ -28,7 +29,7 @@ const advice: Readonly<Record<string, string>> = {
   python: 'use python3',
   htpasswd: 'run apt-get install apache2-utils, or use openssl passwd -apr1',
   'pip pip3': 'nodes have only the standard library; run a python image with kubectl run',
-  'go java node npm make gcc': 'nodes have no build tools; use a "This computer" tab',
+  'go java node npm make gcc': `nodes have no build tools; ${ifInstalled('use a "This computer" tab')}`,
   'socat ncat nmap': 'use nc',
   'http httpie': 'use curl',
   'cfssl cfssljson': 'use openssl',
@@ -36,7 +37,7 @@ const advice: Readonly<Record<string, string>> = {
   lsb_release: 'read /etc/os-release',
   'ufw firewall-cmd': 'nodes have no firewall; skip the step',
   'setenforce getenforce': 'this node runs Debian with AppArmor; skip the step',
-  'open xdg-open': 'use kubectl port-forward and your own browser, or curl',
+  'open xdg-open': ifInstalled('use kubectl port-forward and your own browser, or curl', 'use curl'),
 }
 
 export function adviceFor(tool: string): string | undefined {

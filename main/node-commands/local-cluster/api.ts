@@ -6,6 +6,7 @@ import { configStore, type ConfigStore } from '../../cli/common/config/store.ts'
 import { readBody, statusErrorOf } from '../../cli/common/connection/responses.ts'
 import { globalFlags } from '../../cli/common/global-flags.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
+import { ifInstalled } from '../../kernel/host-advice.ts'
 import { localFiles } from '../clients/local-files.ts'
 import { serverTransport } from '../clients/server-connection.ts'
 import { environmentOf } from '../clients/streams.ts'
@@ -35,7 +36,7 @@ export function requireAdmin({ context, lab, path }: Call): void {
     throw new CliError(`${adminKubeconfig} is missing; run this on ${primary}`)
   throw notSimulated(
     `${path} before a cluster is installed`,
-    'run kubeadm init, or create a lab that has a cluster: orrery lab create NAME --spec single',
+    `run kubeadm init, or create a lab that has a cluster: ${ifInstalled('orrery lab create NAME --spec single', 'Lab > New lab')}`,
   )
 }
 

@@ -1,6 +1,7 @@
 import { counted } from '../../api/client/loop/wording.ts'
 import { nearestRelease, parseVersion, releaseOf } from '../../api/machinery/releases.ts'
 import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
+import { ifInstalled } from '../../kernel/host-advice.ts'
 import { manual, type Call } from './command.ts'
 import type { LabNode } from './environment.ts'
 
@@ -52,8 +53,9 @@ export function compareWithLab(call: Call, wanted: WantedCluster): void {
     wanted.dualStack && !lab.spec.podCidr.includes(',') && 'only IPv4',
     wanted.withoutCni && !lab.spec.bare && 'a pod network already',
   ].filter(Boolean)
-  if (differences.length > 0)
-    say(`this lab has ${differences.join('; ')}. If that matters, on your computer ${matchingLab(wanted, release)}`)
+  if (differences.length === 0) return
+  const advice = ifInstalled(`on your computer ${matchingLab(wanted, release)}`, 'see Lab > New lab')
+  say(`this lab has ${differences.join('; ')}. If that matters, ${advice}`)
 }
 
 /** Whether the default machines are too small. A control-plane node is half the size of a worker. */

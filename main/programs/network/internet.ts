@@ -5,6 +5,7 @@
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
 import { refusalLine, type DownloadRefusal, type DownloadResult } from '../../kernel/downloads.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
+import { ifInstalled } from '../../kernel/host-advice.ts'
 import { releaseDownload } from './release-downloads.ts'
 import type { WebAddress, WebFailure, WebOptions, WebRequest, WebResult } from './http-client.ts'
 
@@ -25,6 +26,8 @@ const harmlessHeaders = new Set([
   'user-agent',
 ])
 
+const downloadAdvice = ifInstalled('curl and wget can download from it', 'downloads need the desktop app')
+
 const commands = new WeakMap<ProcessContext, number>()
 
 export function authorityOf({ scheme, host, port }: WebAddress): string {
@@ -38,7 +41,7 @@ export function urlOf(address: WebAddress): string {
 /** Explains a failed lookup of a public name, which a lab cannot resolve. `name` may be the target of a CNAME. */
 export function notePublicName(context: ProcessContext, name: string): void {
   if (nameKind(name) === 'public')
-    context.notSimulated(`the address of ${name}`, 'the lookup fails; curl and wget can download from it', {
+    context.notSimulated(`the address of ${name}`, `the lookup fails; ${downloadAdvice}`, {
       manual: 'downloads.md',
     })
 }
@@ -46,7 +49,7 @@ export function notePublicName(context: ProcessContext, name: string): void {
 /** Explains why a public address does not answer anything but a download. */
 export function notePublicAddress(context: ProcessContext, address: string): void {
   if (isInternetAddress(address) && !context.stack.network.stackAt(address))
-    context.notSimulated(`the internet host ${address}`, 'it is unreachable; curl and wget can download from it', {
+    context.notSimulated(`the internet host ${address}`, `it is unreachable; ${downloadAdvice}`, {
       manual: 'downloads.md',
     })
 }
@@ -78,12 +81,14 @@ export async function fetchInternet(
     builtInRelease(context, address, request) ??
     (await download(context, address, request, options, isPublic))
   if (!result.ok) {
-    const isUnknown = !isPublic && ['no-consent', 'unsupported', 'private-address'].includes(result.reason)
+    const isUnknown =
+      !isPublic && ['no-consent', 'unavailable', 'unsupported', 'private-address'].includes(result.reason)
     const failure = failureOf(result, host, endpoint)
     if (!isUnknown) return { ok: false, failure, refusal: result }
     // Lessons use reserved names for Ingress hosts, over HTTP, where a failed lookup needs no explanation.
     if (kind !== 'private' || scheme !== 'https') return undefined
-    const message = `${host} is a reserved name, which exists only in private networks; to reach a server of yours by it, start Orrery with --mirror`
+    const mirror = ifInstalled('; to reach a server of yours by it, start Orrery with --mirror', '')
+    const message = `${host} is a reserved name, which exists only in private networks${mirror}`
     return { ok: false, failure, refusal: { ...result, message } }
   }
   const { status, headers, body } = result

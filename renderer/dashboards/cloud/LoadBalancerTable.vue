@@ -6,6 +6,7 @@ import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../../main/wording/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import { whyMissing } from '../../shared/bridge/host.ts'
 import { hostAddresses } from './cloud-view.ts'
 
 defineProps<{ view: CloudView }>()
@@ -21,7 +22,7 @@ const balancerColumns: readonly DataColumn<LoadBalancerRow>[] = [
   { title: 'Ports', text: (row) => row.ports.map(({ port, protocol }) => `${port}/${protocol}`).join(', ') },
   {
     title: 'On this computer',
-    hint: 'The address for your browser or curl',
+    hint: whyMissing('hostPorts') ?? 'The address for your browser or curl',
     text: (row) => hostAddresses(row) || '–',
   },
   {

@@ -6,6 +6,7 @@ import ActionMenu from '../../shared/design/ActionMenu.vue'
 import { clockText } from '../../../main/wording/time.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { commandAction } from '../../shell/menu/command-action.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 
 /** Stands beside the lab's name, and says which side of a branch the window shows. */
 const branches = useBranches()
@@ -15,7 +16,7 @@ const description = computed(() => {
   if (!branch) return ''
   const fate = inLesson
     ? 'The checks follow the side that you see, and only that side is kept when you leave.'
-    : `It is discarded when Orrery quits${branch.ofReplay ? '' : ', unless you keep it'}.`
+    : `It is discarded when Orrery quits${branch.ofReplay || !hostHas('savedLabs') ? '' : ', unless you keep it'}.`
   const origin = branch.ofReplay ? ' from the replay' : ''
   return `The branch split${origin} at ${clockText(branch.splitAt)}${branch.label && `, ${branch.label}`}. ${fate}`
 })

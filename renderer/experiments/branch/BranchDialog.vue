@@ -13,6 +13,7 @@ import { useAction } from '../../shared/components/use-action.ts'
 import KubeconfigCommand from '../../shell/settings/KubeconfigCommand.vue'
 import GoBackDialog from './GoBackDialog.vue'
 import { keptAs, useBranches, type BranchDialog } from '../../shared/stores/branches.ts'
+import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 
 const props = defineProps<{ dialog: BranchDialog }>()
 const branches = useBranches()
@@ -84,6 +85,7 @@ function restore(checkpoint: string): void {
       <template v-else-if="dialog.type === 'notGoneBack'">
         {{ asSentence(dialog.refusal.message) }} The lesson is as it was.
       </template>
+      <template v-else-if="dialog.type === 'keep' && !hostHas('savedLabs')">{{ whyMissing('savedLabs') }}</template>
       <template v-else-if="dialog.type === 'keep'">
         Saves the branch's cluster and workspace as a lab, and closes the branch. As in any saved lab, containers
         restart when you open it; the timeline and traffic results are not saved.
@@ -108,6 +110,9 @@ function restore(checkpoint: string): void {
     <div v-else-if="dialog.type === 'unscored'" class="row">
       <button class="button" @click="close">Cancel</button>
       <button class="button primary" @click="branches.branchAt(dialog.target, true)">Branch</button>
+    </div>
+    <div v-else-if="dialog.type === 'keep' && !hostHas('savedLabs')" class="row">
+      <button class="button" @click="close">OK</button>
     </div>
     <form
       v-else-if="dialog.type === 'keep'"

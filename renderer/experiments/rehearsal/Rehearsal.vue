@@ -13,6 +13,7 @@ import CellDetail from './CellDetail.vue'
 import { chosenCell, lastRequest } from './memory.ts'
 import RehearsalGrid from './RehearsalGrid.vue'
 import { chooseAndOpen } from '../../shell/files/open.ts'
+import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import ReportAssumptions from './ReportAssumptions.vue'
 
 const branches = useBranches()
@@ -59,7 +60,7 @@ const cancel = (): void => void call('rehearsal.cancel', null).catch(reportFailu
 
 <template>
   <Dashboard title="Rehearse" :sentence="sentence">
-    <template #tools>
+    <template v-if="hostHas('rehearsals')" #tools>
       <button
         v-if="result"
         class="button"
@@ -82,7 +83,8 @@ const cancel = (): void => void call('rehearsal.cancel', null).catch(reportFailu
       </button>
     </template>
     <p v-if="state?.failure" class="problem selectable" role="alert">The rehearsal failed: {{ state.failure }}</p>
-    <EmptyState v-if="running" :title="`Rehearsing ${targetText(running.request.target)}`">
+    <EmptyState v-if="!hostHas('rehearsals')" title="Not in a browser">{{ whyMissing('rehearsals') }}</EmptyState>
+    <EmptyState v-else-if="running" :title="`Rehearsing ${targetText(running.request.target)}`">
       <progress
         aria-label="Rehearsal progress"
         :value="running.progress?.done ?? 0"

@@ -4,9 +4,9 @@ import { computed } from 'vue'
 import type { ExamSession } from '../../../preload/contract/exam.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
-import { call } from '../../shared/bridge/bridge.ts'
 import MenuButton from '../../shell/menu/MenuButton.vue'
 import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { openLink } from '../../shared/bridge/open-link.ts'
 import ExamClock from './ExamClock.vue'
 import { useExam } from './store.ts'
 import { taskNumbers } from './text.ts'
@@ -17,7 +17,7 @@ const lab = useLab()
 const flagged = computed(() => props.session.tasks.filter((task) => task.flagged))
 const unopened = computed(() => props.session.tasks.filter((task) => !task.opened))
 const notOpened = reportFailure('The browser did not open')
-const openDocumentation = () => call('lab.openExternal', { url: 'https://kubernetes.io/docs/' }).catch(notOpened)
+const openDocumentation = () => openLink('https://kubernetes.io/docs/').catch(notOpened)
 </script>
 
 <template>

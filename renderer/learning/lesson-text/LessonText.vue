@@ -3,6 +3,7 @@ import { ref, useTemplateRef, watchPostEffect } from 'vue'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
+import { openLink } from '../../shared/bridge/open-link.ts'
 import { renderMarkdown, trafficTarget } from './markdown.ts'
 import TrafficSelector from './TrafficSelector.vue'
 import { markUnbrokenWords } from './unbroken-words.ts'
@@ -36,7 +37,7 @@ async function showPicture(picture: HTMLImageElement): Promise<void> {
 
 async function openPort(host: number, port: number, path: string = '/'): Promise<void> {
   try {
-    await call('lab.openExternal', { url: (await call('lesson.trafficUrl', { host, port })) + path })
+    await openLink((await call('lesson.trafficUrl', { host, port })) + path)
   } catch (error) {
     toasts.failure('The port did not open', error)
   }
@@ -54,7 +55,7 @@ async function onClick(event: MouseEvent): Promise<void> {
   if (traffic) return void (choosingPort.value = !choosingPort.value)
   const { action } = target.dataset
   try {
-    if (target instanceof HTMLAnchorElement) await call('lab.openExternal', { url: target.href })
+    if (target instanceof HTMLAnchorElement) await openLink(target.href)
     else if (action === 'copy' || target.tagName === 'CODE') toasts.copy(target.textContent, '')
     else await terminals.run(target.textContent, action === 'interrupt')
   } catch (error) {

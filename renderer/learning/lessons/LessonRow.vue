@@ -19,6 +19,7 @@ const prerequisites = computed(() => props.summary.prerequisites.flatMap((id) =>
 const status = computed(() => {
   const { completed, passedSteps, checkedSteps, bestScore } = props.summary
   if (isOpen.value) return 'Open now'
+  if (props.summary.unavailable) return props.summary.unavailable
   if (saved.value) return `Continue at ${saved.value.label}`
   if (bestScore) return `Best: ${bestScore.lost} ${bestScore.lost === 1 ? 'request' : 'requests'} lost`
   return passedSteps > 0 && !completed ? `Best attempt: ${passedSteps} of ${checkedSteps} steps` : ''
@@ -26,7 +27,7 @@ const status = computed(() => {
 </script>
 
 <template>
-  <button class="row" :disabled="isOpen" @click="lesson.openListed(summary, path)">
+  <button class="row" :disabled="isOpen || !!summary.unavailable" @click="lesson.openListed(summary, path)">
     <span class="words">
       <span>
         <strong>{{ number ? `${number}. ` : '' }}{{ summary.title }}</strong>

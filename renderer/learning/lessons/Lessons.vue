@@ -9,6 +9,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 import CardsHome from '../cards/CardsHome.vue'
 import { useCardOverview } from '../cards/overview.ts'
 import ExamHome from '../exam/ExamHome.vue'
@@ -66,6 +67,11 @@ watch(route, async () => {
   if (hadFocus && !body.value?.contains(document.activeElement)) body.value?.querySelector('h1')?.focus()
 })
 
+function chooseFolder(): void {
+  if (hostHas('hostFiles')) choosingFolder.value = !choosingFolder.value
+  else commands.run('file.openFolder')
+}
+
 const show = (id: LearnPart): void => navigation.go('lessons', id)
 </script>
 
@@ -106,14 +112,15 @@ const show = (id: LearnPart): void => navigation.go('lessons', id)
         </template>
         <PageList :pages="pages.filter((each) => each.part === part?.id && !each.isEmpty)" />
         <template v-if="part.id === 'practise'">
-          <button class="text-button" :aria-expanded="choosingFolder" @click="choosingFolder = !choosingFolder">
+          <button class="text-button" :aria-expanded="choosingFolder" @click="chooseFolder">
             Open a lesson folder
           </button>
           <OpenFolder v-if="choosingFolder" />
           <div class="for-classes">
-            <button v-for="(title, id) in classCommands" :key="id" class="text-button" @click="commands.run(id)">
-              {{ title }}
-            </button>
+            <template v-for="(title, id) in classCommands" :key="id">
+              <span v-if="commands.whyMissing(id)" class="second">{{ commands.whyMissing(id) }}</span>
+              <button v-else class="text-button" @click="commands.run(id)">{{ title }}</button>
+            </template>
           </div>
         </template>
       </template>

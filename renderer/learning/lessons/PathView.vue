@@ -9,6 +9,7 @@ import OpenFolder from './OpenFolder.vue'
 import PathCoverage from './PathCoverage.vue'
 import { useStudyPlan } from './plan.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 
 const props = defineProps<{ path: StudyPath }>()
 const lesson = useLesson()
@@ -43,7 +44,7 @@ async function remove(): Promise<void> {
             minutesLeft > 0 ? ` · about ${duration(minutesLeft)} to go` : ''
           }}
         </p>
-        <p v-if="path.isCourse && !path.error" class="fact third selectable">{{ path.id }}</p>
+        <p v-if="path.isCourse && !path.error && hostHas('hostFiles')" class="fact third selectable">{{ path.id }}</p>
       </div>
       <button v-if="upNext" class="button primary" @click="lesson.openListed(upNext, path.id)">
         <span class="clip">{{ verb }}: {{ upNext.title }}</span>
@@ -51,7 +52,12 @@ async function remove(): Promise<void> {
       <button v-else-if="path.exam" class="button primary" @click="navigation.go('lessons', 'exam')">
         Take a mock exam
       </button>
-      <button v-if="path.error" class="button" :aria-expanded="locating" @click="locating = !locating">
+      <button
+        v-if="path.error && hostHas('hostFiles')"
+        class="button"
+        :aria-expanded="locating"
+        @click="locating = !locating"
+      >
         Locate the folder
       </button>
       <button v-if="path.isCourse" class="button" title="Its files and your progress stay" @click="remove">

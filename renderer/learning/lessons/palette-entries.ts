@@ -41,6 +41,7 @@ export function useLessonEntries(): ComputedRef<readonly PaletteEntry[]> {
       minor: true,
       reading: isQuestion(summary) ? 'question' : 'lesson',
       document: lessonDocument(summary),
+      ...(summary.unavailable && { detail: summary.unavailable, disabled: true }),
       warning: leavesLab('the lesson’s cluster'),
       ...(isQuestion(summary) ? { hint: 'question', icon: CircleQuestionMark } : { hint, icon: GraduationCap }),
       run: () => void lesson.openListed(summary),

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import type { QuizOutcome } from '../../../preload/contract/quiz.ts'
-import { call } from '../../shared/bridge/bridge.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { openLink } from '../../shared/bridge/open-link.ts'
 
 const props = defineProps<{ outcome: QuizOutcome }>()
 const lesson = useLesson()
-const openSource = () =>
-  call('lab.openExternal', { url: props.outcome.source }).catch(reportFailure('The page did not open'))
+const openSource = () => openLink(props.outcome.source).catch(reportFailure('The page did not open'))
 </script>
 
 <template>

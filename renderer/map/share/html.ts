@@ -74,7 +74,7 @@ function styleOf(count: number): string {
 
 export function htmlOf(story: SharedStory): string {
   const { heading, subject, summary, captions, also } = story
-  const nonce = crypto.randomUUID()
+  const nonce = crypto.getRandomValues(new Uint32Array(4)).join('-')
   const outcome = summary && `<p class="outcome">${escaped(summary)}</p>`
   const items = captions.map(({ sentence, failed }, index) => {
     const number = index + 1

@@ -2,6 +2,8 @@
 import { computed } from 'vue'
 import type { MissingImage } from '../../../preload/contract/images.ts'
 import { useImages } from '../../shared/stores/images.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
+import HostFeature from '../../shared/design/HostFeature.vue'
 
 /** `brief` moves the explanations into tooltips. With several images in `all`, one action covers them. */
 const props = defineProps<{ missing: MissingImage; brief?: boolean; all?: readonly string[] }>()
@@ -29,11 +31,16 @@ const remedies = computed(() => {
 <template>
   <div class="remedies" :class="{ brief }">
     <div v-for="{ label, effect, flag, run } in remedies" :key="label">
-      <button class="button" :title="`${effect}\nFor a whole lab: orrery serve ${flag}`" @click="run">
+      <button
+        class="button"
+        :title="hostHas('commandLine') ? `${effect}\nFor a whole lab: orrery serve ${flag}` : effect"
+        @click="run"
+      >
         {{ label }}
       </button>
       <p v-if="!brief" class="second">{{ effect }}</p>
     </div>
+    <HostFeature v-if="!brief" needs="downloads" />
   </div>
 </template>
 

@@ -1,7 +1,8 @@
 import { keysOf, type CommandId } from '../../../preload/contract/app-commands.ts'
-import { chordParts, chordsOf, passesTerminal } from '../../../preload/contract/key-chords.ts'
+import { chordParts, chordsOf, isKeptByBrowsers, passesTerminal } from '../../../preload/contract/key-chords.ts'
+import { hostHas } from '../bridge/host.ts'
 
-export const isMac = /mac/i.test(navigator.platform)
+export const isMac = /mac|iphone|ipad/i.test(navigator.platform)
 const isWindows = /^win/i.test(navigator.platform)
 
 /** The time for the second key of `g then m`. */
@@ -52,8 +53,12 @@ export const keyText = (keys: string): string =>
     )
     .join(' then ')
 
+/** Those of a command's keys that reach this window. */
+export const shownKeysOf = (id: CommandId): readonly string[] =>
+  keysOf(id, isMac).filter((keys) => hostHas('nativeWindow') || !isKeptByBrowsers(keys))
+
 /** A command's first key, or the first that works in a terminal. Empty if it has none. */
 export function commandKeyText(id: CommandId, place?: 'terminal'): string {
-  const keys = keysOf(id, isMac).find((chord) => !place || passesTerminal(chord, isMac))
+  const keys = shownKeysOf(id).find((chord) => !place || passesTerminal(chord, isMac))
   return keys ? keyText(keys) : ''
 }

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { onScopeDispose, shallowRef } from 'vue'
 import { appCommands, commandIds, keysOf, type CommandId } from '../../../preload/contract/app-commands.ts'
 import { isMac } from '../design/keys.ts'
-import { hostHas } from '../bridge/host.ts'
+import { hostHas, whyMissing } from '../bridge/host.ts'
 
 export interface CommandHandler {
   readonly run: () => unknown
@@ -18,17 +18,25 @@ const bindings = commandIds.flatMap((id) =>
     .map((keys) => ({ id, keys })),
 )
 
+function whyCommandMissing(id: CommandId): string | undefined {
+  const { needs } = appCommands[id]
+  return needs && whyMissing(needs)
+}
+
 /** What the table's commands do. A command is disabled unless something on screen provides it. */
 export const useAppCommands = defineStore('app-commands', () => {
   const providers = shallowRef<readonly CommandHandlers[]>([])
 
   /** The latest provider that can run it wins. */
   const handlerOf = (id: CommandId): CommandHandler | undefined =>
-    providers.value.map((handlers) => handlers[id]).findLast((handler) => handler && (handler.when?.() ?? true))
+    whyCommandMissing(id)
+      ? undefined
+      : providers.value.map((handlers) => handlers[id]).findLast((handler) => handler && (handler.when?.() ?? true))
   const isEnabled = (id: CommandId): boolean => handlerOf(id) !== undefined
 
   return {
     isEnabled,
+    whyMissing: whyCommandMissing,
     /** Whether this host has the command at all. */
     exists: (id: CommandId): boolean => hostHas('nativeWindow') || !appCommands[id].inMain,
     run: (id: CommandId): void => void handlerOf(id)?.run(),

@@ -5,6 +5,7 @@ import type { ObjectReference } from '../../../main/objects/object.ts'
 import { isSystem } from '../../../main/objects/workloads.ts'
 import { isOffered } from '../bridge/availability.ts'
 import { isPast } from '../bridge/past.ts'
+import { hostHas } from '../bridge/host.ts'
 import { overlay } from './overlay.ts'
 
 /** The target that the Rehearse dialog opens with. */
@@ -12,10 +13,10 @@ export const draftTarget = shallowRef<RehearsalTarget>()
 /** The open context menu. */
 export const rehearseMenu = shallowRef<{ x: number; y: number; target: RehearsalTarget }>()
 
-/** False on a real cluster, in the past, and for the cluster's own namespaces. */
+/** False on a host without rehearsals, on a real cluster, in the past, and for the cluster's own namespaces. */
 export function canRehearse({ namespace }: RehearsalTarget): boolean {
   const isOwn = isSystem({ apiVersion: '', kind: '', metadata: { name: '', namespace } })
-  return isOffered('rehearsal.start') && !isPast.value && !isOwn
+  return hostHas('rehearsals') && isOffered('rehearsal.start') && !isPast.value && !isOwn
 }
 
 /** Undefined for an object that is neither a workload nor a namespace. */

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { ref } from 'vue'
+import { copyText } from '../design/clipboard.ts'
 
 export interface Toast {
   readonly id: number
@@ -37,7 +38,7 @@ export const useToasts = defineStore('toasts', () => {
     failure,
     /** Copies `text`, and confirms it with `shown`. */
     copy: (text: string, shown = text): void =>
-      void navigator.clipboard.writeText(text).then(
+      void copyText(text).then(
         () => show('note', 'Copied', shown),
         (error: unknown) => failure('Copy failed', error),
       ),

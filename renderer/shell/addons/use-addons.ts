@@ -5,6 +5,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { buildCommand } from '../../../main/wording/build-command.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 
 type Verb = 'enable' | 'disable'
 
@@ -56,6 +57,8 @@ export function useAddons(): AddonControls {
     busy.value = undefined
   }
   const command = (verb: Verb, name: string): string | undefined =>
-    lab.state && !lab.state.ephemeral ? buildCommand(`orrery addon ${verb}`, [lab.state.name, name], {}) : undefined
+    lab.state && !lab.state.ephemeral && hostHas('commandLine')
+      ? buildCommand(`orrery addon ${verb}`, [lab.state.name, name], {})
+      : undefined
   return { addons, error, busy, change, command }
 }

@@ -1,9 +1,11 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { showLabs } from '../labs/labs.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 import { restartLab } from './restart-lab.ts'
 
 /** Covers the main view while the lab is unreachable or not running. */
@@ -11,6 +13,7 @@ const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
 const restart = (): void => restartLab('lab.restart')
+const otherLab = computed(() => (hostHas('savedLabs') ? 'Open another lab' : 'Reset or replace the lab'))
 </script>
 
 <template>
@@ -20,6 +23,9 @@ const restart = (): void => restartLab('lab.restart')
     :class="{ beside: navigation.place.view === 'editor' }"
   >
     <EmptyState v-if="lab.port === 'connecting'" title="Connecting to the lab" busy>One moment.</EmptyState>
+    <EmptyState v-else-if="!lab.connected && !hostHas('commandLine')" title="The lab has stopped"
+      >Reload the page to start it again.</EmptyState
+    >
     <EmptyState v-else-if="!lab.connected" title="The lab cannot be reached" busy>
       Its process has stopped or the connection was lost. This window reconnects automatically. If you started
       <code class="fact">orrery serve</code> in a terminal, check that it is still running.
@@ -31,14 +37,14 @@ const restart = (): void => restartLab('lab.restart')
           Restart with workloads stopped
         </button>
         <button class="button" @click="restart">Restart normally</button>
-        <button class="button" @click="showLabs()">Open another lab</button>
+        <button class="button" @click="showLabs()">{{ otherLab }}</button>
       </template>
     </EmptyState>
     <EmptyState v-else-if="lab.state?.phase === 'failed'" title="The lab could not start">
       <span class="fact selectable">{{ lab.state.failure }}</span>
       <template #actions>
         <button class="button primary" @click="restart">Try again</button>
-        <button class="button" @click="showLabs()">Open another lab</button>
+        <button class="button" @click="showLabs()">{{ otherLab }}</button>
       </template>
     </EmptyState>
     <EmptyState v-else-if="lab.state?.phase === 'stopped'" title="The lab is stopped">

@@ -9,15 +9,16 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui'
-import { appCommands, commandGroups, commandIds, groupOf, keysOf } from '../../../preload/contract/app-commands.ts'
-import { commandKeyText, isMac, keyText } from '../../shared/design/keys.ts'
+import { appCommands, commandGroups, commandIds, groupOf } from '../../../preload/contract/app-commands.ts'
+import { commandKeyText, isMac, keyText, shownKeysOf } from '../../shared/design/keys.ts'
 import { useAppCommands } from '../../shared/stores/app-commands.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 import './sheet.css'
 
 const emit = defineEmits<{ close: [] }>()
 const commands = useAppCommands()
-const ids = commandIds.filter((id) => commands.exists(id) && keysOf(id, isMac).length > 0)
+const ids = commandIds.filter((id) => commands.exists(id) && shownKeysOf(id).length > 0)
 // The longest group comes last, which balances the columns.
 const { go, ...others } = commandGroups
 const groups = [...Object.values(others), go]
@@ -39,6 +40,9 @@ const groups = [...Object.values(others), go]
           What you type goes to the terminal. Single keys are shortcuts after
           <kbd>{{ commandKeyText('terminal.leave') }}</kbd> or <kbd>Tab</kbd>, until your next click.
           <template v-if="!isMac">In the terminal, Ctrl with a letter goes to the shell.</template>
+          <template v-if="!isMac && !hostHas('nativeWindow')">
+            The browser keeps Ctrl+W, Ctrl+T and Ctrl+N, so cut a word with Alt+Backspace.
+          </template>
         </p>
         <div class="groups">
           <section v-for="group in groups" :key="group.name">
@@ -47,7 +51,7 @@ const groups = [...Object.values(others), go]
               <div v-for="id in group.ids" :key="id">
                 <dt>{{ appCommands[id].title }}</dt>
                 <dd>
-                  <template v-for="(keys, index) in keysOf(id, isMac)" :key="keys"
+                  <template v-for="(keys, index) in shownKeysOf(id)" :key="keys"
                     ><span v-if="index > 0" class="third"> or </span><kbd>{{ keyText(keys) }}</kbd></template
                   >
                 </dd>

@@ -85,15 +85,21 @@ watchEffect((onCleanup) => {
     :class="{ real: lab.remote, writable: lab.remote?.writable, presenting: isPresenting }"
   >
     <a class="skip" href="#main" @click.prevent="($refs['main'] as HTMLElement).focus()">Skip to the main view</a>
-    <TopBar v-show="!isPresenting" />
+    <TopBar v-show="!isPresenting" translate="no" />
     <div class="below" :class="[`terminal-${terminalPlace}`, { guided: isGuided, filled: isFilled }]">
-      <Sidebar v-show="!isPresenting" :current="view" :counts-problems="isSettled || view.name === 'problems'" />
+      <Sidebar
+        v-show="!isPresenting"
+        translate="no"
+        :current="view"
+        :counts-problems="isSettled || view.name === 'problems'"
+      />
       <main
         v-show="terminalPlace !== 'maximised' && !isFilled"
         id="main"
         ref="main"
         tabindex="-1"
         :aria-label="view.title"
+        :translate="['lessons', 'manual', 'settings'].includes(view.name) ? undefined : 'no'"
       >
         <EmptyState
           v-if="lab.remote && !lab.remote.version && view.name !== 'manual'"
@@ -109,12 +115,13 @@ watchEffect((onCleanup) => {
         <ConnectionNotice v-if="view.name !== 'manual'" />
       </main>
       <PictureCaptions
+        translate="no"
         :style="{ zoom: isPresenting ? presentationScale : 1 }"
         :is-view-shown="terminalPlace !== 'maximised'"
       />
-      <WindowPanel :is-view-shown="terminalPlace !== 'maximised'" />
-      <TerminalDock v-if="hasTerminal" :place="terminalPlace" :width="terminalWidth" />
-      <div ref="room" class="floating">
+      <WindowPanel translate="no" :is-view-shown="terminalPlace !== 'maximised'" />
+      <TerminalDock v-if="hasTerminal" translate="no" :place="terminalPlace" :width="terminalWidth" />
+      <div ref="room" class="floating" translate="no">
         <DownloadPrompt />
         <Toasts />
         <button v-if="isPresenting" class="button stop" @click="commands.run('view.present')">Stop presenting</button>

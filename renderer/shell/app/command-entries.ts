@@ -56,6 +56,7 @@ export function commandEntries(): PaletteEntry[] {
       title,
       hint: view ? viewHint(view) : groupOf(id).toLowerCase(),
       document: phrased(id, title),
+      detail: commands.whyMissing(id),
       warning: warnings[id],
       isConfirmedByName: true,
       icon: view?.icon ?? icons[groupOf(id)],

@@ -4,6 +4,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { isPresenting } from '../../shared/stores/presenting.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
+import { copyPicture } from '../../shared/design/clipboard.ts'
 import { saveFile } from '../files/save.ts'
 
 /** Presenting, saving and copying what the window shows. */
@@ -25,7 +26,7 @@ export function pictureCommands(): CommandHandlers {
     if (file) toasts.note('Picture saved', file)
   }
   async function copy(): Promise<void> {
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': drawPicture() })])
+    await copyPicture(drawPicture)
     toasts.note('Picture copied')
   }
   return {

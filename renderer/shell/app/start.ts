@@ -14,10 +14,13 @@ import { isOffered } from '../../shared/bridge/availability.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
+import { supportTranslation } from './translation.ts'
 
 /** Mounts the app, connected to a lab through `port`. */
 export function startWindow(port: FramePort, selector: string): void {
   leaveComposingKeys()
+  // Electron has no translator.
+  if (!window.orrery) supportTranslation(document.body)
   const bridge = bridgeOver(port)
   // The terminal comes first, and can load while the port opens. The view that shows it reports a failure.
   import('../terminal/TerminalPanel.vue').catch(() => {})

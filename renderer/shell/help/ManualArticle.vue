@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTemplateRef, watch } from 'vue'
 import { useToasts } from '../../shared/stores/toasts.ts'
-import { call } from '../../shared/bridge/bridge.ts'
+import { openLink } from '../../shared/bridge/open-link.ts'
 import type { ManualPage } from './pages.ts'
 import { positionIn, scrollToPosition } from './position.ts'
 import { renderPage } from './render.ts'
@@ -52,7 +52,7 @@ function onClick(event: MouseEvent): void {
   if (!target) return
   event.preventDefault()
   if (target instanceof HTMLAnchorElement) {
-    call('lab.openExternal', { url: target.href }).catch((error) => toasts.failure('The browser did not open', error))
+    openLink(target.href).catch((error) => toasts.failure('The browser did not open', error))
     return
   }
   const block = target.closest('.code')!

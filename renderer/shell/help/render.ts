@@ -1,5 +1,6 @@
 import { Marked, type Token, type Tokens } from 'marked'
 import { hashOf } from '../../shared/stores/navigation.ts'
+import { whyMissing } from '../../shared/bridge/host.ts'
 import { pageNameOf, pages, pictureUrl, type ManualPage } from './pages.ts'
 
 const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
@@ -34,7 +35,7 @@ export function plainText(token: Token): string {
 /** Only a block fenced as `sh lab` has Run, so that an unmarked command for the user's computer never reaches the lab. */
 function codeBlock({ text, lang }: Tokens.Code, whyNoRun: string | undefined): string {
   const isForLab = lang === 'sh lab'
-  const note = lang === 'sh host' ? 'On your computer' : isForLab && whyNoRun
+  const note = lang === 'sh host' ? (whyMissing('hostShell') ?? 'On your computer') : isForLab && whyNoRun
   const actions = [
     note ? `<span>${escapeHtml(note)}</span>` : '',
     '<button class="button">Copy</button>',

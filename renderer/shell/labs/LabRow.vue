@@ -4,6 +4,7 @@ import type { LabSummary } from '../../../preload/contract/lab.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import CheckpointList from './CheckpointList.vue'
 import { vFocus } from '../../shared/design/v-focus.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 import { describeLab, freeName, nameInput } from './labs.ts'
 
 const props = defineProps<{
@@ -29,9 +30,11 @@ const restriction = computed(() => {
     return { text: 'Its port refuses tokens and certificates that you set up in the cluster.', action: 'Accept them' }
   return undefined
 })
-const offered = computed<Action[]>(() =>
-  props.current ? ['Rename', 'Duplicate', 'Add worker', 'Remove worker', 'Reset'] : ['Rename', 'Duplicate', 'Delete'],
-)
+const offered = computed<Action[]>(() => {
+  const changes: Action[] = props.current ? ['Add worker', 'Remove worker', 'Reset'] : []
+  if (!hostHas('savedLabs')) return changes
+  return props.current ? ['Rename', 'Duplicate', ...changes] : ['Rename', 'Duplicate', 'Delete']
+})
 
 const actions: Record<Action, { note: string; destructive?: true; send: (name: string) => Promise<unknown> }> = {
   Rename: {
@@ -49,7 +52,7 @@ const actions: Record<Action, { note: string; destructive?: true; send: (name: s
     send: () => call('lab.removeWorker', { node: value.value }),
   },
   Reset: {
-    note: 'Erases all objects, node files and certificates. Workspace files and checkpoints stay.',
+    note: `Erases all objects, node files and certificates. Workspace files ${hostHas('savedLabs') ? 'and checkpoints ' : ''}stay.`,
     destructive: true,
     send: () => call('lab.reset', null),
   },
@@ -127,7 +130,7 @@ async function confirm(action: Action): Promise<void> {
         {{ restriction.action }}
       </button>
     </p>
-    <CheckpointList v-if="current" :lab="lab" :run="run" />
+    <CheckpointList v-if="current && hostHas('savedLabs')" :lab="lab" :run="run" />
   </li>
 </template>
 

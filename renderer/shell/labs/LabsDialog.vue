@@ -19,6 +19,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { call } from '../../shared/bridge/bridge.ts'
+import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { chooseAndOpen } from '../files/open.ts'
 import LabRow from './LabRow.vue'
 import { creating } from './labs.ts'
@@ -76,13 +77,31 @@ useIntervalFn(() => void refresh(), refreshMs)
           <DialogTitle as="h1">{{ creating ? 'New lab' : 'Labs' }}</DialogTitle>
           <span class="second" role="status">{{ busy ? 'Working…' : '' }}</span>
           <template v-if="!creating">
-            <button class="button" title="orrery connect" @click="overlay = 'connect'">Connect to a cluster…</button>
-            <button class="button" title="orrery lab import NAME FILE" @click="chooseAndOpen('file')">Import…</button>
+            <button
+              class="button"
+              :title="whyMissing('realClusters') ?? 'orrery connect'"
+              :disabled="!hostHas('realClusters')"
+              @click="overlay = 'connect'"
+            >
+              Connect to a cluster…
+            </button>
+            <button
+              v-if="hostHas('savedLabs')"
+              class="button"
+              title="orrery lab import NAME FILE"
+              @click="chooseAndOpen('file')"
+            >
+              Import…
+            </button>
             <button class="button primary" @click="showForm(true)">New lab</button>
           </template>
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </div>
-        <DialogDescription v-if="branches.branch && !branches.inLesson" class="second">
+        <DialogDescription v-if="!hostHas('savedLabs')" :class="creating ? 'problem' : 'second'">
+          {{ creating ? 'This erases your lab’s cluster.' : 'This browser keeps one lab.' }}
+          {{ whyMissing('savedLabs') }}
+        </DialogDescription>
+        <DialogDescription v-else-if="branches.branch && !branches.inLesson" class="second">
           The lab “{{ branches.branch.original }}” has a branch. Keep or discard it before you open another lab.
         </DialogDescription>
         <DialogDescription v-else-if="lab.state?.ephemeral" class="problem">

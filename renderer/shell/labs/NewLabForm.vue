@@ -2,7 +2,9 @@
 import { computed, ref } from 'vue'
 import { defaultRelease, releases } from '../../../main/api/machinery/releases.ts'
 import type { LabSummary, NewLab } from '../../../preload/contract/lab.ts'
+import { onlyLabWorkersMax } from '../../../preload/contract/hosts.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
 import { freeName, nameInput } from './labs.ts'
 
 const props = defineProps<{ initial: NewLab['template']; labs: readonly LabSummary[] }>()
@@ -16,6 +18,7 @@ const templates = [
   ['bare', 'Bare machines', 'No cluster yet: install one with kubeadm init and join.'],
   ['empty', 'Empty machines', 'A jump box, a server and nodes: install each component by hand.'],
 ] as const
+const replaces = !hostHas('savedLabs')
 const template = ref(props.initial)
 const typedName = ref<string>()
 const name = computed({
@@ -48,7 +51,7 @@ const dualStack = ref(false)
       </label>
     </div>
     <div class="fields">
-      <label>Name <input v-model="name" v-focus class="field fact" v-bind="nameInput" /></label>
+      <label v-if="!replaces">Name <input v-model="name" v-focus class="field fact" v-bind="nameInput" /></label>
       <label>
         Workers
         <input
@@ -56,7 +59,7 @@ const dualStack = ref(false)
           class="field"
           type="number"
           min="0"
-          max="5000"
+          :max="replaces ? onlyLabWorkersMax : 5000"
           required
           :disabled="template === 'single'"
         />
@@ -77,7 +80,8 @@ const dualStack = ref(false)
     <label><input v-model="dualStack" type="checkbox" /> IPv4/IPv6 dual-stack</label>
     <div class="buttons">
       <button type="button" class="button" @click="emit('cancel')">Cancel</button>
-      <button class="button primary">Create and open</button>
+      <button v-if="replaces" class="button danger">Replace the lab</button>
+      <button v-else class="button primary">Create and open</button>
     </div>
   </form>
 </template>

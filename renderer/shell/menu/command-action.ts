@@ -6,5 +6,10 @@ import { useAppCommands } from '../../shared/stores/app-commands.ts'
 /** A command as an item of a button's menu. */
 export function commandAction(id: CommandId, title: string = appCommands[id].title): MenuAction {
   const commands = useAppCommands()
-  return { title, note: commandKeyText(id), disabled: !commands.isEnabled(id), run: () => commands.run(id) }
+  return {
+    title,
+    note: commands.whyMissing(id) ?? commandKeyText(id),
+    disabled: !commands.isEnabled(id),
+    run: () => commands.run(id),
+  }
 }

@@ -1,6 +1,7 @@
 import { onScopeDispose, ref } from 'vue'
 import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { readClipboard } from '../../shared/design/clipboard.ts'
 import { workFocus } from './work-focus.ts'
 
 const editable = `[contenteditable=true], :is(textarea:not(.xterm *),
@@ -26,7 +27,7 @@ export function provideEditCommands(): void {
     'edit.redo': { when, run: () => stepHistory('historyRedo', 'redo') },
     'edit.cut': { when, run: () => document.execCommand('cut') },
     'edit.copy': { when: () => when() || hasSelection.value, run: () => document.execCommand('copy') },
-    'edit.paste': { when, run: () => navigator.clipboard.readText().then(paste, failed) },
+    'edit.paste': { when, run: () => readClipboard().then(paste, failed) },
     'edit.selectAll': { when, run: () => document.execCommand('selectAll') },
   })
 }

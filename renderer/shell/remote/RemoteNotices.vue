@@ -5,6 +5,7 @@ import { listProgress, retryListsNow } from '../../shared/api/reflector.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
+import { openLink } from '../../shared/bridge/open-link.ts'
 
 /** The state of the connection to a real cluster. */
 const props = defineProps<{ remote: RemoteState }>()
@@ -18,7 +19,7 @@ const failure = computed(() => failures[props.remote.status])
 /** Odd-indexed parts are URLs. */
 const promptParts = computed(() => props.remote.prompt?.split(/(https?:\/\/[^\s"<>]*[^\s"<>.,)])/) ?? [])
 const openPage = (url: string): void =>
-  void call('lab.openExternal', { url }).catch((error: unknown) => toasts.failure('The browser did not open', error))
+  void openLink(url).catch((error: unknown) => toasts.failure('The browser did not open', error))
 const progress = computed(() => [...listProgress.values()][0])
 const retry = (): void =>
   void call('remote.retry', null).catch((error: unknown) => toasts.failure('Not connected', error))

@@ -10,6 +10,8 @@ import { useToasts } from '../../shared/stores/toasts.ts'
 import Dashboard from '../../shared/design/Dashboard.vue'
 import { isMac } from '../../shared/design/keys.ts'
 import Panel from '../../shared/design/Panel.vue'
+import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
+import HostFeature from '../../shared/design/HostFeature.vue'
 import DownloadSettings from '../downloads/DownloadSettings.vue'
 import { showLabs } from '../labs/labs.ts'
 import KubeconfigCommand from './KubeconfigCommand.vue'
@@ -143,10 +145,12 @@ const motions = [
           <dd class="fact">{{ lab.state.name }}{{ lab.state.ephemeral ? ' (ephemeral)' : '' }}</dd>
           <dt>created with</dt>
           <dd class="fact">Kubernetes {{ lab.state.kubernetesVersion }}</dd>
-          <dt>server</dt>
-          <dd class="fact">{{ lab.state.server }}</dd>
-          <dt>kubeconfig</dt>
-          <dd class="fact">{{ lab.state.kubeconfigPath }}</dd>
+          <template v-if="hostHas('kubeconfig')">
+            <dt>server</dt>
+            <dd class="fact">{{ lab.state.server }}</dd>
+            <dt>kubeconfig</dt>
+            <dd class="fact">{{ lab.state.kubeconfigPath }}</dd>
+          </template>
           <dt>machines</dt>
           <dd class="fact">
             {{ lab.state.nodes.length > 12 ? `${lab.state.nodes.length}` : lab.state.nodes.join(', ') }}
@@ -159,7 +163,9 @@ const motions = [
           <dd class="fact">{{ lab.state.version }}</dd>
         </dl>
         <div class="do">
-          <KubeconfigCommand :path="lab.state.kubeconfigPath" :platform="lab.state.platform" />
+          <HostFeature needs="kubeconfig">
+            <KubeconfigCommand :path="lab.state.kubeconfigPath" :platform="lab.state.platform" />
+          </HostFeature>
           <span class="buttons">
             <button class="button" @click="showLabs()">Manage labs</button>
             <button
@@ -183,8 +189,11 @@ const motions = [
         </div>
       </Panel>
       <AddonSettings v-if="isOffered('addons.list')" class="wide" />
-      <DownloadSettings v-if="isOffered('downloads.state')" class="wide" />
-      <PortSettings v-if="isOffered('forward.state')" class="wide" />
+      <Panel v-if="!hostHas('downloads')" title="Downloads" class="wide"
+        ><p class="second missing">{{ whyMissing('downloads') }}</p></Panel
+      >
+      <DownloadSettings v-else-if="isOffered('downloads.state')" class="wide" />
+      <PortSettings v-if="isOffered('forward.state') && hostHas('kubeconfig')" class="wide" />
     </div>
   </Dashboard>
 </template>
@@ -196,6 +205,9 @@ const motions = [
   gap: var(--space-3);
   align-items: start;
   max-width: 980px;
+}
+.missing {
+  padding: 0 var(--space-3) var(--space-3);
 }
 .wide {
   grid-column: 1 / -1;

@@ -8,6 +8,7 @@ import { useSettings } from '../../shared/stores/settings.ts'
 import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '../../shared/stores/terminals.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import { useTime } from '../../shared/stores/time.ts'
+import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { commandAction } from '../menu/command-action.ts'
 import TerminalHint from './TerminalHint.vue'
 import TerminalPanes from './TerminalPanes.vue'
@@ -106,7 +107,8 @@ function move(by: number): void {
         v-if="!exam"
         class="icon-button"
         aria-label="New shell on this computer"
-        title="New shell on this computer, for Helm, k9s and editors"
+        :title="whyMissing('hostShell') ?? 'New shell on this computer, for Helm, k9s and editors'"
+        :disabled="!hostHas('hostShell')"
         @click="terminals.openAndFocus({ kind: 'shell' })"
       >
         <Laptop :size="15" />

@@ -14,6 +14,7 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { labelOf, useTerminals } from '../../shared/stores/terminals.ts'
 import { call } from '../../shared/bridge/bridge.ts'
+import { copyText, readClipboard } from '../../shared/design/clipboard.ts'
 import { reviewPasted, takePaste } from '../files/paste.ts'
 import { workFocus } from '../menu/work-focus.ts'
 import { useCommandLinks } from './command-links.ts'
@@ -88,9 +89,9 @@ provideCommands({
   ...onlyWhen(() => host.value?.contains(workFocus.value ?? null) ?? false, {
     'edit.copy': {
       when: () => hasSelection.value,
-      run: () => navigator.clipboard.writeText(terminal.getSelection()).catch(clipboardFailed),
+      run: () => copyText(terminal.getSelection()).catch(clipboardFailed),
     },
-    'edit.paste': { run: () => navigator.clipboard.readText().then(paste, clipboardFailed) },
+    'edit.paste': { run: () => readClipboard('terminal').then(paste, clipboardFailed) },
     'edit.selectAll': { run: () => terminal.selectAll() },
   }),
   ...onlyWhen(() => props.active, {

@@ -1,5 +1,10 @@
 import * as v from 'valibot'
-import { lessonKinds, lessonLevels, lessonPresentations } from '../../../../preload/contract/lesson-summary.ts'
+import {
+  lessonKinds,
+  lessonLevels,
+  lessonNeeds,
+  lessonPresentations,
+} from '../../../../preload/contract/lesson-summary.ts'
 import { lessonViews, viewOfRoute } from '../../../../preload/contract/views.ts'
 import { concepts } from '../curriculum/concepts.ts'
 import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
@@ -132,6 +137,8 @@ const index = v.object({
   teaches: list(oneOf(concepts)),
   uses: list(oneOf(concepts)),
   notSimulated: list(string),
+  // Earlier releases ignored this key too.
+  needs: v.fallback(v.optional(v.array(oneOf(lessonNeeds))), undefined),
   mayChange: v.optional(list(string).wrapped),
   weight: wholeNumber(100),
   host: optionalString,

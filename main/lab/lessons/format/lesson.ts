@@ -1,4 +1,9 @@
-import type { lessonKinds, lessonLevels, LessonPresentation } from '../../../../preload/contract/lesson-summary.ts'
+import type {
+  lessonKinds,
+  lessonLevels,
+  LessonNeed,
+  LessonPresentation,
+} from '../../../../preload/contract/lesson-summary.ts'
 import type { PagePicture } from '../../../../preload/contract/lessons.ts'
 import type { TrafficRequest } from '../../../../preload/contract/traffic.ts'
 import { parseSpec, type ClusterSpec } from '../../../cluster/spec/spec.ts'
@@ -95,6 +100,8 @@ export interface Lesson extends Partial<LessonConcepts> {
   readonly keywords?: readonly string[]
   /** The features whose "not simulated" notes its solutions are expected to cause. A final `*` matches any text. */
   readonly notSimulated?: readonly string[]
+  /** What it needs of the host. Without it, that is derived from the pages. */
+  readonly needs?: readonly LessonNeed[]
   /** What an answer may change. Without it, only the checks decide. */
   readonly mayChange?: readonly string[]
   /** An exam task's share of the score, relative to the other tasks. */

@@ -75,7 +75,12 @@ function continued(
 
 /** The first lesson left on these paths, or else the prerequisite that it waits for. */
 function firstLeft({ paths, candidate }: Situation, among: readonly StudyPath[]): Recommendation | undefined {
-  const byId = new Map(paths.flatMap(lessonsOn).map((lesson) => [lesson.id, lesson]))
+  const byId = new Map(
+    paths
+      .flatMap(lessonsOn)
+      .filter(({ unavailable }) => !unavailable)
+      .map((lesson) => [lesson.id, lesson]),
+  )
   const known = knownLessons(byId)
   const isKnown = (lesson: LessonSummary): boolean => known.has(lesson.id) || !!candidate?.standing.isKnown(lesson)
   for (const path of among) {

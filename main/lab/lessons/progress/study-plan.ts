@@ -2,6 +2,7 @@ import type { LessonSummary } from '../../../../preload/contract/lesson-summary.
 import { lessonsOn, partOf, planPath, requiredLessonsOn } from '../../../../preload/contract/study.ts'
 import type { CandidatePlan, Curriculum, LearnPart } from '../../../../preload/contract/study.ts'
 import type { SavedLesson, StudyPath, StudyPlan } from '../../../../preload/contract/study.ts'
+import type { HostName } from '../../../../preload/contract/hosts.ts'
 import { dayOf, dayOfDate, daysBetween } from './calendar.ts'
 import { standingIn, type Standing, type Syllabus } from './competencies.ts'
 import { listCourses } from './course.ts'
@@ -12,6 +13,7 @@ import { nextMock, paceOf } from './pace.ts'
 import type { Progress } from './progress-file.ts'
 import { builtInPaths } from './study-paths.ts'
 import { todayOf } from './today.ts'
+import { markedFor } from './summaries.ts'
 
 /** All that the learner has done. */
 export interface History {
@@ -23,10 +25,22 @@ export interface History {
   readonly saved?: readonly SavedLesson[]
   /** The lesson that is open. */
   readonly openId?: string
+  readonly host?: HostName
 }
 
-export function allPaths(lessons: readonly LessonSummary[], progress: Progress): StudyPath[] {
-  return [...builtInPaths(lessons), ...listCourses(progress)]
+export function allPaths(
+  lessons: readonly LessonSummary[],
+  progress: Progress,
+  host: HostName = 'desktop',
+): StudyPath[] {
+  const courses = listCourses(progress).map((course) => ({
+    ...course,
+    sections: course.sections.map((section) => ({
+      ...section,
+      lessons: section.lessons.map((each) => markedFor(host, each)),
+    })),
+  }))
+  return [...builtInPaths(lessons), ...courses]
 }
 
 /** The paths, how far the learner is in each curriculum, and what to do next. */
@@ -36,7 +50,7 @@ export function studyPlan(
   now: number,
 ): Omit<StudyPlan, 'saved' | 'warnings'> {
   const { progress, exams = [], cards = [], dueQuestions = 0, saved = [], openId = '' } = history
-  const paths = allPaths(lessons, progress)
+  const paths = allPaths(lessons, progress, history.host)
   const inProgress = new Set([...saved.map(({ id }) => id), openId])
   const evidence = [...lessonEvidence(progress, lessons, inProgress), ...examEvidence(exams)]
   const results = { evidence, cards, hasTakenExam: exams.length > 0 }

@@ -1,9 +1,12 @@
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import type { LessonLink, LessonSummary } from '../../../../preload/contract/lesson-summary.ts'
+import type { HostName } from '../../../../preload/contract/hosts.ts'
 import { builtInFolder, builtInIds } from '../format/catalogue.ts'
 import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
 import { readIndex, type IndexFile } from '../format/index-file.ts'
 import { LessonFolder } from '../format/lesson-folder.ts'
+import { loadLesson } from '../format/load.ts'
+import { needsOf, whyUnavailable } from '../format/needs.ts'
 import type { Progress } from './progress-file.ts'
 
 /** Such as `CKA: RBAC`. */
@@ -32,6 +35,19 @@ const indexes = new Map<string, IndexFile>()
 export function builtInIndex(id: string): IndexFile {
   if (!indexes.has(id)) indexes.set(id, readIndex(new LessonFolder(join(builtInFolder(), id))))
   return indexes.get(id)!
+}
+
+/** Marks a lesson that the host cannot run. Built-in lessons declare their needs, so that a list reads no pages. */
+export function markedFor(host: HostName, lesson: LessonSummary): LessonSummary {
+  const { id } = lesson
+  try {
+    const unavailable = whyUnavailable(host, () =>
+      isAbsolute(id) ? needsOf(loadLesson(id)) : (builtInIndex(id).needs ?? []),
+    )
+    return unavailable ? { ...lesson, unavailable } : lesson
+  } catch (error) {
+    return { error: (error as Error).message, ...lesson }
+  }
 }
 
 export function lessonLink(id: string): LessonLink {

@@ -7,6 +7,7 @@ import { call } from '../../../shared/bridge/bridge.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
 import { hostHas } from '../../../shared/bridge/host.ts'
+import { openLink } from '../../../shared/bridge/open-link.ts'
 
 /** The port forwards of one object, or all of them. */
 const props = defineProps<{ only?: { readonly namespace: string; readonly object: string } }>()
@@ -21,7 +22,7 @@ const forwards = computed(() =>
 function open(event: Event, url: string): void {
   if (!hostHas('nativeWindow')) return
   event.preventDefault()
-  call('lab.openExternal', { url }).catch((error: unknown) => toasts.failure('The browser did not open', error))
+  openLink(url).catch((error: unknown) => toasts.failure('The browser did not open', error))
 }
 
 function stop(id: number): void {

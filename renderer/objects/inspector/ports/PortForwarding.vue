@@ -5,6 +5,7 @@ import { useToasts } from '../../../shared/stores/toasts.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
 import { buildCommand } from '../../../../main/wording/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
+import HostFeature from '../../../shared/design/HostFeature.vue'
 import ForwardList from './ForwardList.vue'
 import { forwardablePorts } from './ports.ts'
 
@@ -26,16 +27,18 @@ function start(next: number): void {
 <template>
   <section v-if="ports" aria-label="Port forwarding">
     <h2>Port forwarding</h2>
-    <form @submit.prevent="start(port)">
-      <button v-for="each in ports" :key="each" class="button" type="button" @click="start(each)">
-        Forward {{ each }}
-      </button>
-      <template v-if="ports.length === 0">
-        <input v-model.number="port" class="field" type="number" min="1" max="65535" required aria-label="Port" />
-        <button class="button">Forward</button>
-      </template>
-    </form>
-    <ForwardList :only="target" />
+    <HostFeature needs="hostPorts">
+      <form @submit.prevent="start(port)">
+        <button v-for="each in ports" :key="each" class="button" type="button" @click="start(each)">
+          Forward {{ each }}
+        </button>
+        <template v-if="ports.length === 0">
+          <input v-model.number="port" class="field" type="number" min="1" max="65535" required aria-label="Port" />
+          <button class="button">Forward</button>
+        </template>
+      </form>
+      <ForwardList :only="target" />
+    </HostFeature>
     <CommandHint
       wrap
       :command="buildCommand('kubectl port-forward', [target.object, `:${port}`], { '-n': namespace })"

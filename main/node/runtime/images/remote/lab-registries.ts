@@ -16,6 +16,7 @@ import { PullFailure } from './pull-failure.ts'
 import { registryOrigin } from './registry-client.ts'
 import { StoredImages } from './stored-images.ts'
 import { failureIn, withFailure } from '../../../../api/machinery/typed-failure.ts'
+import { ifInstalled } from '../../../../kernel/host-advice.ts'
 
 /** What a lab does with an image that its catalogue lacks.
  *  - `ask`: downloads it if the user has agreed, and otherwise fails and offers the remedies.
@@ -239,6 +240,6 @@ function remedy(reason: string, origin: string | undefined, known: boolean): str
   return (
     (origin ? '. Choose "Allow download" or ' : `, and cannot be downloaded: ${reason}. Choose `) +
     '"Run as a placeholder" in Problems' +
-    (flags.length > 0 ? `, or start the lab with ${flags.join(' or ')}` : '')
+    (flags.length > 0 ? ifInstalled(`, or start the lab with ${flags.join(' or ')}`, '') : '')
   )
 }

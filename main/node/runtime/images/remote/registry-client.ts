@@ -256,6 +256,7 @@ function transportFailure({ url, digest = '' }: DownloadRequest, refusal: Downlo
       return new PullFailure('unavailable', `failed to copy: ${url}: unexpected EOF`, { resolved: true })
     case 'no-consent':
     case 'denied':
+    case 'unavailable':
     case 'private-address':
       return unreachable('download not allowed')
     case 'unsupported':
