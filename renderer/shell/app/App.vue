@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { examRefusal, type OpenedFile } from '../../../preload/contract/files.ts'
 import { useExam } from '../../learning/exam/store.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import { whyMissing } from '../../shared/bridge/host.ts'
 import { useFileDrop } from '../files/drop.ts'
 import Window from './Window.vue'
 
@@ -13,9 +14,10 @@ const exam = useExam()
 const isDragging = useFileDrop()
 const { value: opened } = useLatest('files.state', () => null)
 // Also covers a file that was open when the exam began.
-const file = computed((): OpenedFile | null | undefined =>
-  opened.value && exam.session ? { ...opened.value, type: 'refused', problems: [examRefusal] } : opened.value,
-)
+const file = computed((): OpenedFile | null | undefined => {
+  const refusal = exam.session ? examRefusal : opened.value?.type === 'lab' && whyMissing('savedLabs')
+  return opened.value && refusal ? { ...opened.value, type: 'refused', problems: [refusal] } : opened.value
+})
 </script>
 
 <template>

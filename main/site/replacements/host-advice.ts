@@ -1,3 +1,3 @@
-import type * as installed from '../kernel/host-advice.ts'
+import type * as installed from '../../kernel/host-advice.ts'
 
 export const ifInstalled: typeof installed.ifInstalled = (_, otherwise = 'it needs the desktop app') => otherwise
