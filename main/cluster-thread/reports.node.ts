@@ -1,4 +1,5 @@
 import { getHeapStatistics } from 'node:v8'
+import { stackText } from '../kernel/engine-errors.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { startupStatus } from '../cluster/startup/status.ts'
 import { onlyChanges } from '../observer/polling/only-changes.ts'
@@ -14,8 +15,7 @@ export function reportStartup(cluster: Cluster, post: (message: FromThread) => v
 /** Logs an error of one event or connection, and keeps the cluster running. Only the pacer's failure is fatal. */
 export function reportFaults({ kernel, pacer }: Cluster, post: (message: FromThread) => void): void {
   const log = (error: unknown): void => {
-    const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
-    process.stderr.write(`orrery: an event of the simulation failed: ${text}\n`)
+    process.stderr.write(`orrery: an event of the simulation failed: ${stackText(error)}\n`)
   }
   kernel.onFault(log)
   process.on('uncaughtException', log)

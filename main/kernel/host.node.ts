@@ -31,7 +31,7 @@ export const nodeHost: Host = {
     const timer = setTimeout(wake, Math.max(0, Math.ceil(delayMs)))
     return () => clearTimeout(timer)
   },
-  thread: startThread,
+  thread: (source) => startThread(source),
   watchdog,
 }
 

@@ -12,9 +12,9 @@ export interface Host {
   /**
    * Starts a thread for an engine that could hang or crash. `source` is a CommonJS program. It resolves packages from
    * `workerData.from`, and replies to each message with `{ value }` or `{ error }`. It counts as one WebAssembly memory,
-   * and its requests reject if there is none left.
+   * and its requests reject if there is none left. `name` tells a browser which packages to download.
    */
-  thread(source: string): HostThread
+  thread(source: string, name?: string): HostThread
   /**
    * Reserves a WebAssembly memory for this thread, and resolves to a function that gives it back. Rejects as a failed
    * allocation does. Absent if the host does not count them.

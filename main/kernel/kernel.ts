@@ -203,8 +203,8 @@ export class Kernel {
   }
 
   /** Starts a host thread for work that would block this one. Callers `hold` the kernel until it replies. */
-  thread(source: string): HostThread {
-    return this.#host.thread(source)
+  thread(source: string, name?: string): HostThread {
+    return this.#host.thread(source, name)
   }
 
   /** See `Host.reserveMemory`. Callers `hold` the kernel until it settles, and record the outcome as a reading. */

@@ -1,3 +1,4 @@
+import { stackText } from '../kernel/engine-errors.ts'
 import type { LabState } from '../../preload/contract/lab.ts'
 import { guideId, hidesDiagnosis, type LessonState } from '../../preload/contract/lessons.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
@@ -116,7 +117,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     services: {
       calls: limitedTo(options.host, { ...remotes.services.calls, ...help, ...files.calls }),
       streams: { ...remotes.services.streams, ...files.streams },
-      onFailure: (name, error) => log.write(`${name} failed: ${error instanceof Error ? error.stack : String(error)}`),
+      onFailure: (name, error) => log.write(`${name} failed: ${stackText(error)}`),
     },
     async hostPrograms() {
       const programs = await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.hostPrograms()))

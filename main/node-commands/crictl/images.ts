@@ -8,7 +8,7 @@ export async function images(crictl: Crictl): Promise<number> {
   const { client, words, print } = crictl
   const { flags, operands } = words
   const all = [...(await must('listing images', client.listImages()))].sort((a, b) =>
-    (a.repoTags[0] ?? a.id).localeCompare(b.repoTags[0] ?? b.id),
+    (a.repoTags[0] ?? a.id).localeCompare(b.repoTags[0] ?? b.id, 'en'),
   )
   const shown =
     operands[0] === undefined

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
+import { builtinModules } from 'node:module'
 import { join } from 'node:path'
 import { build, type Rolldown } from 'vite'
 import type { SiteFiles } from '../../../preload/contract/site.ts'
@@ -19,11 +20,13 @@ const startupModules = [
   'lab/lessons/controller.ts',
 ]
 
-/** Builds the lab and the simulation for a browser's workers. */
-export async function buildWorkers(root: string, site: string): Promise<SiteFiles> {
-  const resources = packResources(root)
-  // Some hosts would mark a `.gz` file as encoded, and the browser would unpack it.
-  const resourcesFile = `resources-${createHash('sha256').update(resources).digest('hex').slice(0, 8)}.bin`
+/** Bundles a module, given relative to `root`, for a browser's worker. */
+export async function bundleWorker(
+  root: string,
+  entry: string,
+  outDir: string,
+  define: Record<string, string> = {},
+): Promise<Rolldown.OutputChunk[]> {
   const { output } = (await build({
     configFile: false,
     root,
@@ -31,10 +34,20 @@ export async function buildWorkers(root: string, site: string): Promise<SiteFile
     logLevel: 'warn',
     publicDir: false,
     plugins: [nodeModules(join(root, 'main'))],
-    define: { RESOURCES_FILE: JSON.stringify(resourcesFile) },
+    define,
+    // The engines' threads. jq's system calls are found by their function names.
+    worker: {
+      format: 'es',
+      rolldownOptions: {
+        external: builtinModules.filter((name) => name !== 'buffer'),
+        checks: { eval: false, bundlerTimings: false },
+        output: { keepNames: true, codeSplitting: false },
+      },
+    },
     environments: { client: { keepProcessEnv: true } },
     build: {
-      outDir: join(site, folder),
+      outDir,
+      emptyOutDir: false,
       assetsDir: '',
       target: browsers,
       modulePreload: false,
@@ -42,13 +55,23 @@ export async function buildWorkers(root: string, site: string): Promise<SiteFile
       chunkSizeWarningLimit: Infinity,
       license: { fileName: 'LICENSES.md' },
       rolldownOptions: {
-        input: join(root, 'main/site/worker.ts'),
+        input: join(root, entry),
         checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
       },
     },
   })) as Rolldown.RolldownOutput
+  return output.filter((file) => file.type === 'chunk')
+}
+
+/** Builds the lab and the simulation for a browser's workers. */
+export async function buildWorkers(root: string, site: string): Promise<SiteFiles> {
+  const resources = packResources(root)
+  // Some hosts would mark a `.gz` file as encoded, and the browser would unpack it.
+  const resourcesFile = `resources-${createHash('sha256').update(resources).digest('hex').slice(0, 8)}.bin`
+  const chunks = await bundleWorker(root, 'main/site/worker.ts', join(site, folder), {
+    RESOURCES_FILE: JSON.stringify(resourcesFile),
+  })
   writeFileSync(join(site, folder, resourcesFile), resources)
-  const chunks = output.filter((file) => file.type === 'chunk')
   const startup = new Set(
     startupModules.map((path) => chunks.find(({ moduleIds }) => moduleIds.some((id) => id.endsWith(`/main/${path}`)))!),
   )

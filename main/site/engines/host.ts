@@ -1,5 +1,6 @@
 /** The browser's twin of `kernel/host.node.ts`. */
 import type { Host } from '../../kernel/host.ts'
+import { startThread } from './thread.ts'
 
 /** How many turns are queued at once. A message takes far longer to arrive than to handle, but most runs are short. */
 const batchLengthMin = 4
@@ -39,7 +40,7 @@ export const nodeHost: Host = {
     const timer = setTimeout(wake, Math.max(0, Math.ceil(delayMs)))
     return () => clearTimeout(timer)
   },
-  thread: () => ({ request: () => Promise.reject(new Error('it needs the desktop app')), end() {} }),
+  thread: startThread,
   // A browser cannot interrupt code that ignores `expired`. It can only end the whole worker.
   watchdog(limitMs, run) {
     const deadline = performance.now() + limitMs

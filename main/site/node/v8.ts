@@ -53,7 +53,8 @@ export class DefaultDeserializer {
       Bytes: ([start, end, isBuffer]: [number, number, boolean]) =>
         isBuffer ? Buffer.from(arrays.subarray(start, end)) : new Uint8Array(arrays.subarray(start, end)),
       Entries: (entries: [string, unknown][]) => Object.fromEntries(entries),
-      Failure: ([name, message]: [string, string]) => Object.assign(new Error(message), { name }),
+      Failure: ([name, message]: [string, string]) =>
+        Object.defineProperty(new Error(message), 'name', { value: name }),
     })
   }
 }

@@ -185,6 +185,18 @@ function syntaxError(text: string): string {
   return machine.run() ?? 'unexpected end of JSON input'
 }
 
+/** The number of characters read when the syntax error was found. */
+export function syntaxOffset(text: string): number {
+  // The scanner is recursive, so it must not see a text that is too deep.
+  try {
+    checkDepth(text)
+  } catch {
+    return 0
+  }
+  const scan = new SyntaxScan(text)
+  return scan.run() === undefined ? 0 : scan.at + 1
+}
+
 /** A recursive scanner that stops at the first invalid character. */
 class SyntaxScan {
   readonly #text: string
@@ -192,6 +204,10 @@ class SyntaxScan {
 
   constructor(text: string) {
     this.#text = text
+  }
+
+  get at(): number {
+    return this.#at
   }
 
   run(): string | undefined {

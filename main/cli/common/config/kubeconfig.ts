@@ -97,7 +97,7 @@ const alwaysWritten = { clusters: { server: '' }, users: {}, contexts: { cluster
  */
 export function canonicalConfig(config: KubeConfig): object {
   const list = (section: Section): object[] | null => {
-    const entries = entriesOf(config, section).toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    const entries = entriesOf(config, section).toSorted((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
     if (entries.length === 0) return null
     return entries.map((entry) => {
       const fields: Record<string, unknown> = { ...alwaysWritten[section], ...(entry[sections[section]] as object) }

@@ -96,7 +96,7 @@ const getContexts: Command = {
         `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
       )
     const config = factory.connector.config(flags)
-    const contexts = [...(config.contexts ?? [])].sort((a, b) => (a.name < b.name ? -1 : 1))
+    const contexts = [...(config.contexts ?? [])].sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
     const missing = args.find((name) => !contexts.some((entry) => entry.name === name))
     const shown = args.length > 0 ? contexts.filter((entry) => args.includes(entry.name)) : contexts
     if (output === 'name') {

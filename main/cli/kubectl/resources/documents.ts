@@ -1,4 +1,4 @@
-import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
+import { DecodeError, parseJson, syntaxOffset } from '../../../api/machinery/codec/json.ts'
 import { checkYamlSize } from '../../../api/machinery/codec/yaml-size.ts'
 import { parseYaml, yamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import type { Pace } from '../../streams.ts'
@@ -75,15 +75,5 @@ function parseJsonAt(text: string, offset: number): unknown {
     // Upstream uses a stream decoder, which reports "unexpected EOF" instead of json.Unmarshal's message.
     if (error.message === 'unexpected end of JSON input') throw new DecodeError('unexpected EOF')
     throw new DecodeError(`json: offset ${offset + syntaxOffset(text)}: ${error.message}`)
-  }
-}
-
-/** Returns the number of characters read when the JSON syntax error was found. */
-function syntaxOffset(text: string): number {
-  try {
-    JSON.parse(text)
-    return 0
-  } catch (error) {
-    return Number(/position (\d+)/.exec((error as Error).message)?.[1] ?? 0) + 1
   }
 }

@@ -1,3 +1,4 @@
+import { stackText } from '../../../kernel/engine-errors.ts'
 import { labTimeHeader } from '../../../api/machinery/lab-time.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
@@ -178,7 +179,7 @@ export function openRequest(
     } else if (!(error instanceof StatusError)) {
       process.journal.error("apiserver panic'd", {
         path: shownPath,
-        err: error instanceof Error ? (error.stack ?? error.message) : error,
+        err: error instanceof Error ? stackText(error) : error,
       })
       state.audit?.panicked(error instanceof Error ? error.message : String(error))
     }

@@ -188,7 +188,7 @@ export class Autoscaler {
       .sort(
         (a, b) =>
           (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? '') ||
-          a.metadata.name.localeCompare(b.metadata.name),
+          a.metadata.name.localeCompare(b.metadata.name, 'en'),
       )
     for (const uid of this.#noScaleUpReasons.keys())
       if (!pending.some((pod) => pod.metadata.uid === uid)) this.#noScaleUpReasons.delete(uid)

@@ -1,3 +1,4 @@
+import { isFailedAllocation, isRangeError, isStackOverflow } from '../../../kernel/engine-errors.ts'
 import { FileError } from '../../file-error.ts'
 import { noPath } from '../files/path.ts'
 import { LimitExceeded, OutOfMemory } from './budget/limits.ts'
@@ -22,7 +23,7 @@ export function failureOf(error: unknown): Failure | undefined {
       : { message: `exec: ${error.command}: ${message}`, exit: 126 }
   if (error instanceof OutOfMemory) return { message, exit: 'out-of-memory' }
   if (error instanceof LimitExceeded || error instanceof SyntaxError) return { message, exit: 2 }
-  if (!(error instanceof RangeError)) return undefined
-  if (/call stack/.test(message)) return { message: 'stack overflow', exit: 139 }
-  return { message, exit: /length|allocation|size/.test(message) ? 'out-of-memory' : 1 }
+  if (!isRangeError(error)) return undefined
+  if (isStackOverflow(error)) return { message: 'stack overflow', exit: 139 }
+  return { message, exit: isFailedAllocation(error) ? 'out-of-memory' : 1 }
 }

@@ -1,3 +1,4 @@
+import { isRangeError } from '../../../kernel/engine-errors.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
@@ -285,7 +286,7 @@ class MongoServer {
       }
     } catch (error) {
       // A RangeError means a malformed message, which only closes the connection.
-      if (!(error instanceof RangeError)) throw error
+      if (!isRangeError(error)) throw error
     }
     stream.close()
   }

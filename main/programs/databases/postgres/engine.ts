@@ -130,7 +130,7 @@ export class Engine {
   async #open(database: string): Promise<void> {
     const { files, stack, scope, random } = this.#context
     const read = (path: string): Uint8Array | undefined => (files.exists(path) ? files.read(path) : undefined)
-    const thread = stack.network.kernel.thread(pageCodec + source)
+    const thread = stack.network.kernel.thread(pageCodec + source, 'PostgreSQL')
     this.#thread = thread
     scope.onClose(() => thread.end())
     this.#database = database

@@ -43,7 +43,7 @@ export function queueRow({ configuration, connections, version }: RabbitServer, 
 
 export function exchangeRows(host: VirtualHost): Row[] {
   return [...host.exchanges.values()]
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
     .map(({ options }) => ({
       name: options.name,
       vhost: host.name,

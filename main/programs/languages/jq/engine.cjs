@@ -8,9 +8,12 @@ const flushBytes = 16384
 const reusableBytes = 32 * 1024 ** 2
 const fileTypes = { terminal: 2, regular: 4 }
 const errorNumbers = { EACCES: 2, EIO: 29, EISDIR: 31, ELOOP: 32, ENOENT: 44, ENOTDIR: 54 }
-let compiled
+// A browser brings the compiled module, and its own way to wait (site/engines/jq.ts).
+let { compiled } = workerData
+const { receive = blockUntilReply } = workerData
 let memory
 let wake
+let replies = 0
 let now = 0
 let output = []
 let outputBytes = 0
@@ -28,12 +31,15 @@ function post(request) {
   parentPort.postMessage({ value: { ...request, output: written } })
 }
 
-/** Blocks until the reply. */
-function call(request) {
-  const replies = Atomics.load(wake, 0)
-  post(request)
+function blockUntilReply() {
   while (Atomics.load(wake, 0) === replies) Atomics.wait(wake, 0, replies)
-  const reply = receiveMessageOnPort(parentPort).message
+  replies++
+  return receiveMessageOnPort(parentPort).message
+}
+
+function call(request) {
+  post(request)
+  const reply = receive()
   now = reply.now
   return reply
 }
@@ -121,6 +127,7 @@ function instantiate(imports, start) {
 
 parentPort.on('message', async (start) => {
   wake = start.wake
+  replies = 0
   const jq = await load('jq-wasm').loadJq({ instantiateWasm: (imports, done) => done(instantiate(imports, start)) })
   // Loading does not count towards the filter's time limit.
   call({ type: 'flush' })

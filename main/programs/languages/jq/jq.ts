@@ -1,5 +1,6 @@
 import source from './engine.cjs?raw'
 import type { HostThread } from '../../../kernel/host.ts'
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { ByteReader, ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { memoryRefusal } from '../../lib/engine-memory.ts'
@@ -45,14 +46,15 @@ export function jq(): Program {
 
 async function serveSystemCalls(context: ProcessContext): Promise<number> {
   const { kernel } = context.stack.network
-  const thread = idleThread ?? kernel.thread(source)
+  const thread = idleThread ?? kernel.thread(source, 'jq')
   idleThread = undefined
   let reusable = false
   context.scope.onClose(() => {
     if (reusable && !idleThread) idleThread = thread
     else thread.end()
   })
-  const wake = new Int32Array(new SharedArrayBuffer(4))
+  // A browser has no shared memory, and its thread does not block.
+  const wake = typeof SharedArrayBuffer === 'undefined' ? undefined : new Int32Array(new SharedArrayBuffer(4))
   const send = (message: object, limitMs: number): Promise<Request | Error> => {
     const next = thread.request({ ...message, now: context.clock.now() }, limitMs)
     return next.then(
@@ -79,6 +81,7 @@ async function serveSystemCalls(context: ProcessContext): Promise<number> {
     await context.work(0, stepHostMs)
     const refusal = memoryRefusal(context, request)
     if (refusal) throw refusal
+    if (request instanceof NotSimulatedError) throw request
     if (request instanceof Error) return stopped(context, request.message)
     reusable = request.type === 'exit' && request.reusable
     for (const { fd, bytes } of request.output) await context.write(fd, bytes)
@@ -88,6 +91,7 @@ async function serveSystemCalls(context: ProcessContext): Promise<number> {
     }
     if (request.type === 'abort') return stopped(context, request.reason.replace(/^Aborted.*/s, 'aborted'))
     next = send(await replyTo(request, context, readers), computeLimitMs)
+    if (!wake) continue
     Atomics.add(wake, 0, 1)
     Atomics.notify(wake, 0)
   }

@@ -71,7 +71,7 @@ function* jsonOf(machine: Machine, value: Value, style: JsonStyle, depth: number
         value: entry.value,
       })
     }
-    if (style.sorts) pairs.sort((a, b) => (a.name < b.name ? -1 : 1))
+    if (style.sorts) pairs.sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
     for (const pair of pairs)
       parts.push(
         `${jsonString(pair.name, style.ascii)}${style.colon}${yield* jsonOf(machine, pair.value, style, depth + 1)}`,

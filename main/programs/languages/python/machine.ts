@@ -1,3 +1,4 @@
+import { isRangeError, isStackOverflow } from '../../../kernel/engine-errors.ts'
 import { ExecError, type ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { evaluate } from './evaluate.ts'
@@ -277,9 +278,9 @@ export class Machine {
       this.context.charge(0)
       return new Raised(exceptionOf('OverflowError', error.message))
     }
-    if (error instanceof RangeError)
+    if (isRangeError(error))
       return new Raised(
-        error.message.includes('stack')
+        isStackOverflow(error)
           ? exceptionOf('RecursionError', 'maximum recursion depth exceeded')
           : exceptionOf('OverflowError', error.message),
       )
