@@ -3,6 +3,7 @@ copyright: Apache License 2.0
 artifactName: ${name}-${version}-${os}-${arch}.${ext}
 files:
   - out/**
+  - '!out/site'
   - resources/**
   - '!resources/installers'
   - docs/**

@@ -77,6 +77,31 @@ jobs:
             dist/*.dmg
             dist/*.exe
 
+  release:
+    if: github.ref_type == 'tag'
+    needs: [installer, git-install]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: orrery-*
+          merge-multiple: true
+          path: dist
+      - name: Attach the installers to the tag's release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          if gh release view "$GITHUB_REF_NAME" > /dev/null; then
+            gh release upload "$GITHUB_REF_NAME" dist/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --title "Orrery ${GITHUB_REF_NAME#v}" \
+              --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
+          fi
+
   git-install:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

@@ -1,4 +1,5 @@
 import type { Rectangle, Size } from 'electron'
+import { minimumSize } from '../../preload/contract/desktop.ts'
 import { readTextFile } from '../lab/host/read-text-file.ts'
 import { writePrivate } from '../lab/store/lab-file.ts'
 import { zoomFactors } from './zoom.ts'
@@ -14,8 +15,6 @@ export interface WindowState extends Size {
   readonly route: string
 }
 
-/** Fits a 1080p screen at 200 %, with a task bar and a title bar. */
-export const minimumSize: Size = { width: 840, height: 460 }
 const defaultSize: Size = { width: 1440, height: 900 }
 
 function overlap(a: Rectangle, b: Rectangle): number {

@@ -12,6 +12,7 @@ import {
 } from 'electron'
 import { join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { minimumSize } from '../../preload/contract/desktop.ts'
 import { frameText } from '../../preload/contract/json-frames.ts'
 import { serveWindow, type ServedWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
@@ -22,7 +23,7 @@ import { mainCommands } from './main-commands.ts'
 import { contextMenu } from './menus.ts'
 import { showFailure } from './messages.ts'
 import { rememberWindow } from './remember-window.ts'
-import { minimumSize, readWindowState } from './window-state.ts'
+import { readWindowState } from './window-state.ts'
 
 export interface WindowOptions {
   readonly product: string

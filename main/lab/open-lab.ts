@@ -22,9 +22,6 @@ import { SettingsFile, settingsPathIn } from './store/settings-file.ts'
 import { Terminals, type TerminalOptions } from './terminals/terminals.ts'
 import { limitedTo, requireFeature } from './host-limits.ts'
 
-/** After this long, an expected lesson was refused or waits for the user. */
-const expectedLessonMs = 3_000
-
 /** A lab with all that a shell needs to show it. */
 export interface OpenLab {
   /** The user's lab; another one after a switch. */
@@ -40,10 +37,10 @@ export interface OpenLab {
   /** Like `welcome`, in place of `lab.start()`. The guide starts first, unless something asks for the user's lab sooner. */
   startBehindGuide(): Promise<LabState>
   /**
-   * Like `startBehindGuide`, but the user's lab starts only once no lesson covers it. With `expectsLesson`, the window
-   * is about to open one, which takes the guide's place.
+   * Like `startBehindGuide`, but the user's lab starts only once no lesson covers it. A link's lesson takes the
+   * guide's place, and `linkTried` resolves once it has opened or failed.
    */
-  startWhenShown(options: { readonly expectsLesson: boolean }): void
+  startWhenShown(linkTried?: Promise<void>): void
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void
   close(): Promise<void>
@@ -143,12 +140,11 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
         void welcome().then(() => afterGuide(listenToLesson(simulation), () => void current.startOwn()))
       })
     },
-    startWhenShown({ expectsLesson }) {
+    startWhenShown(linkTried) {
       const { own } = current
       current.deferOwn(() => startLab(own))
       const startIfShown = (): void => void (current.lab === own && current.startOwn())
-      if (expectsLesson) setTimeout(startIfShown, expectedLessonMs)
-      else void welcome().then(startIfShown)
+      void (linkTried ?? welcome()).then(startIfShown)
     },
     onChange: (listener) => current.onOwnChange(listener),
     async close() {

@@ -17,6 +17,8 @@ export function windowBuild(page: string): BuildEnvironmentOptions {
           groups: [
             // One request for the first paint, instead of one for each module shared with a later view.
             { name: 'app', tags: ['$initial'] },
+            // The site's page loads the window after it has started the lab.
+            { name: 'window', test: /renderer[\\/]site[\\/]window\.ts/ },
             { name: 'schemas', test: /generated[\\/](schema|column)-text/ },
             { name: 're2js', test: /node_modules[\\/]re2js/ },
             { name: 'cel', test: /api[\\/]cel[\\/]/ },

@@ -33,6 +33,7 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
   return (message) => {
     if (message.type === 'start') lab = openSiteLab(message, (text) => post({ type: 'frame', text }))
     else if (message.type === 'frame') lab.receive(message.frame)
+    else if (message.type === 'link-tried') lab.onLinkTried()
     else if (message.type === 'save') void home.save()
     else void stop()
   }

@@ -10,6 +10,7 @@ import { homeFolder, productFolder } from './folders.ts'
 
 export interface SiteLab {
   receive(frame: WindowFrame): void
+  onLinkTried(): void
   close(): Promise<void>
 }
 
@@ -33,7 +34,8 @@ export function openSiteLab(
     },
     { openExternal: () => Promise.reject(new Error('only the page can open a tab')) },
   )
-  open.startWhenShown({ expectsLesson: hasLink })
+  let onLinkTried = (): void => {}
+  open.startWhenShown(hasLink ? new Promise((resolve) => (onLinkTried = resolve)) : undefined)
   const window = serveWindow(open.services, (frame) => send(frameText(frame)))
-  return { receive: (frame) => window.receive(frame), close: () => open.close() }
+  return { receive: (frame) => window.receive(frame), onLinkTried, close: () => open.close() }
 }

@@ -1,8 +1,10 @@
 /** The entry of every worker. Node's globals must exist before any other module runs, so the rest loads afterwards. */
+import { reportFiles } from './file-reports.ts'
 import { installGlobals } from './node/globals.ts'
 import { scope } from './scope.ts'
 
 installGlobals()
+reportFiles()
 const early: unknown[] = []
 scope.onmessage = ({ data }) => void early.push(data)
 

@@ -1,5 +1,8 @@
 import type { CommandId } from './app-commands.ts'
 
+/** The smallest window. It fits a 1080p screen at 200 %, with a task bar and a title bar. */
+export const minimumSize = { width: 840, height: 460 } as const
+
 /** What only the desktop app's window can ask of its host. */
 export interface DesktopCalls {
   /** Runs a command that the main process carries out, such as Full screen. */

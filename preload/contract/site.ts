@@ -12,12 +12,22 @@ export type ToLabWorker =
   /** The first message. With `hasLink`, the page opens a lesson next, so a first visit skips the guide. */
   | { readonly type: 'start'; readonly launchedAt: number; readonly hasLink: boolean }
   | { readonly type: 'frame'; readonly frame: WindowFrame }
+  /** The link's lesson has opened, or else the free lab is needed. */
+  | { readonly type: 'link-tried' }
   /** Stores what has changed now, because the page may close. */
   | { readonly type: 'save' }
   /** Stops every lab and stores it. */
   | { readonly type: 'stop' }
 
+/** Any worker's news of the site's own files. Each parent passes it on to the page. */
+export type FileReport = { readonly type: 'loaded'; readonly url: string } | { readonly type: 'missing' }
+
+/** Whether an import failed because its file did not arrive, and not in its code. Browsers tell that only in words. */
+export const isMissingFile = (error: unknown): boolean =>
+  /dynamically imported module|module script failed|valid JavaScript MIME type|preload CSS/.test(String(error))
+
 export type FromLabWorker =
+  | FileReport
   | { readonly type: 'frame'; readonly text: string }
   /** Why the browser does not store progress. Undefined once it does again. */
   | { readonly type: 'storage'; readonly problem: string | undefined }

@@ -1,21 +1,63 @@
-import type { FramePort, LabFrame } from '../../preload/contract/frames.ts'
+import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
+import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
 import { jsonPort, parseFrame } from '../../preload/contract/json-frames.ts'
 import type { FromLabWorker, ToLabWorker } from '../../preload/contract/site.ts'
 
-export function startLabWorker(): FramePort {
-  // Only a worker from a blob inherits the page's content security policy.
-  const source = `import ${JSON.stringify(new URL(SITE_FILES.labWorker, location.href))}`
-  const worker = new Worker(URL.createObjectURL(new Blob([source], { type: 'text/javascript' })), { type: 'module' })
-  const post = (message: ToLabWorker): void => worker.postMessage(message)
-  let onFrame: (frame: LabFrame) => void = () => {}
-  worker.addEventListener('message', ({ data }: MessageEvent<FromLabWorker>) => {
-    if (data.type === 'frame') onFrame(parseFrame(data.text))
-    else if (data.type === 'failed') console.error(data.message)
-  })
-  post({ type: 'start', launchedAt: performance.timeOrigin, hasLink: false })
-  return jsonPort({
-    send: (frame) => post({ type: 'frame', frame }),
-    onFrame: (handler) => (onFrame = handler),
-    onState: (handler) => handler('open'),
-  })
+export type LabReport = Exclude<FromLabWorker, { type: 'frame' | 'stopped' }>
+
+const stopMsMax = 30_000
+
+/** The page's end of the lab's worker. */
+export class LabWorker {
+  readonly bridge: Bridge
+  onSend: (frame: WindowFrame) => void = () => {}
+  readonly #worker = new Worker(SITE_FILES.labWorker, { type: 'module' })
+  #onFrame: (frame: LabFrame) => void = () => {}
+  #onStopped: () => void = () => {}
+  #stopping: Promise<void> | undefined
+
+  constructor(hasLink: boolean, report: (report: LabReport) => void) {
+    this.#worker.addEventListener('message', ({ data }: MessageEvent<FromLabWorker>) => {
+      if (data.type === 'stopped') this.#onStopped()
+      else if (data.type !== 'frame') report(data)
+      else if (this.isRunning) this.#onFrame(parseFrame(data.text))
+    })
+    // The event has no message if the worker's script did not load.
+    this.#worker.addEventListener('error', ({ message }) =>
+      report(message ? { type: 'failed', message } : { type: 'missing' }),
+    )
+    this.post({ type: 'start', launchedAt: Date.now(), hasLink })
+    this.bridge = bridgeOver(
+      jsonPort({
+        send: (frame) => {
+          this.onSend(frame)
+          this.post({ type: 'frame', frame })
+        },
+        onFrame: (handler) => (this.#onFrame = handler),
+        onState: (handler) => handler('open'),
+      }),
+    )
+  }
+
+  get isRunning(): boolean {
+    return !this.#stopping
+  }
+
+  /** Resolves when the worker answers. A refusal is an answer too. */
+  async ping(): Promise<void> {
+    await this.bridge.call('terminal.list', null).catch(() => {})
+  }
+
+  /** Gives the lab `waitMs` to store everything, and ends the worker. */
+  stop(waitMs: number = stopMsMax): Promise<void> {
+    this.post({ type: 'stop' })
+    return (this.#stopping ??= new Promise<void>((resolve) => {
+      this.#onStopped = resolve
+      setTimeout(resolve, waitMs)
+    }).then(() => this.#worker.terminate()))
+  }
+
+  post(message: ToLabWorker): void {
+    if (this.isRunning) this.#worker.postMessage(message)
+  }
 }

@@ -1,4 +1,25 @@
-import { startLabWorker } from './lab-worker.ts'
+import '@fontsource-variable/inter/wght.css'
+import '../shared/design/tokens.css'
+import '../shared/design/base.css'
+import './page.css'
+import { askToStart, fitSmallScreen } from './ask-to-start.ts'
+import { confineWorkers } from './confine-workers.ts'
+import { failure } from './failures.ts'
+import { becomeOnlyTab } from './one-tab.ts'
+import { runLab } from './run-lab.ts'
+import { showFinalScreen, showLoading } from './screens.ts'
+import { hasFlag, setFlag } from './tab-flags.ts'
 
-const port = startLabWorker()
-void import('../shell/app/start.ts').then(({ startWindow }) => startWindow(port, '#app'))
+async function start(): Promise<void> {
+  const takesOver = hasFlag('takesOver')
+  if (takesOver) setFlag('takesOver', false)
+  else await askToStart()
+  showLoading()
+  confineWorkers()
+  await runLab(await becomeOnlyTab(takesOver))
+  fitSmallScreen()
+}
+
+// `public/check-browser.js` has run first.
+if (!document.documentElement.dataset['obstacle'])
+  start().catch((error: unknown) => showFinalScreen(failure(String(error))))

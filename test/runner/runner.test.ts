@@ -41,6 +41,6 @@ test("the workflow's jobs run every suite, and every shard of it", () => {
 })
 
 test.skipIf(spawnSync('actionlint', ['-version']).error)('actionlint accepts the workflows', () => {
-  const workflows = ['installers', 'tests'].map((name) => `.github/workflows/${name}.yml`)
+  const workflows = ['installers', 'site', 'tests'].map((name) => `.github/workflows/${name}.yml`)
   expect(spawnSync('actionlint', workflows, { cwd: root, encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })

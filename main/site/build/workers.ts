@@ -34,7 +34,8 @@ export async function bundleWorker(
     logLevel: 'warn',
     publicDir: false,
     plugins: [nodeModules(join(root, 'main'))],
-    define,
+    // Vite reports a failed import to `window`, which a worker lacks.
+    define: { ...define, 'window.dispatchEvent': 'globalThis.dispatchEvent' },
     // The engines' threads. jq's system calls are found by their function names.
     worker: {
       format: 'es',

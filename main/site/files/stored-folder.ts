@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { openDB, type IDBPDatabase } from 'idb'
 import { recordingFolder } from '../../cluster-thread/storage-layout.ts'
 import { ChangeLog } from './change-log.ts'
@@ -6,10 +7,14 @@ import type { FileChange, MemoryFiles } from './memory-files.ts'
 const databaseName = 'orrery-files'
 const version = 1
 const store = 'blocks'
+/** Names the tab that loaded the files last. No other may write, such as one that was frozen and wakes. */
+const writer = 'writer'
 /** An append rewrites only a file's last block. */
 const blockBytes = 64 * 1024
 const saveDelayMs = 200
 const retryDelayMs = 5_000
+
+class SupersededError extends Error {}
 
 type Block = Exclude<FileChange, { type: 'removed' }>
 
@@ -29,6 +34,7 @@ export class StoredFolder {
   #saving: Promise<void> = Promise.resolve()
   #timer: NodeJS.Timeout | undefined
   #problem: string | undefined
+  #writerId: unknown
 
   constructor(files: MemoryFiles, folder: string, report: (problem: string | undefined) => void) {
     this.#report = report
@@ -41,7 +47,12 @@ export class StoredFolder {
   /** If the stored files cannot be read, none are written, so that they stay as they are. */
   async load(): Promise<void> {
     try {
-      const database = await openDB(databaseName, version, { upgrade: (empty) => void empty.createObjectStore(store) })
+      const database = await openDB(databaseName, version, {
+        upgrade: (empty) => [store, writer].forEach((name) => empty.createObjectStore(name)),
+      })
+      // Full storage can still be read.
+      await database.put(writer, randomUUID(), writer).catch(() => {})
+      this.#writerId = await database.get(writer, writer)
       const blocks = (await database.getAll(store)) as Block[]
       this.#log.applyUnlogged(blocks)
       for (const { path } of blocks) this.#counts.set(path, (this.#counts.get(path) ?? 0) + 1)
@@ -75,14 +86,16 @@ export class StoredFolder {
   }
 
   async #write(database: IDBPDatabase, changes: readonly FileChange[]): Promise<void> {
-    const transaction = database.transaction(store, 'readwrite')
+    const transaction = database.transaction([store, writer], 'readwrite')
+    if ((await transaction.objectStore(writer).get(writer)) !== this.#writerId) throw new SupersededError()
+    const blocks = transaction.objectStore(store)
     const requests: Promise<unknown>[] = []
     const counts = changes.map((change) => {
       const { path } = change
       let count = change.type === 'file' ? change.offset / blockBytes : 0
-      for (const block of blocksOf(change)) requests.push(transaction.store.put(block, [path, count++]))
+      for (const block of blocksOf(change)) requests.push(blocks.put(block, [path, count++]))
       for (let index = count; index < (this.#counts.get(path) ?? 0); index++)
-        requests.push(transaction.store.delete([path, index]))
+        requests.push(blocks.delete([path, index]))
       return [path, count] as const
     })
     await Promise.all([transaction.done, ...requests])
@@ -109,6 +122,7 @@ function blocksOf(change: FileChange): Block[] {
 }
 
 function problemOf(error: unknown): string {
+  if (error instanceof SupersededError) return 'Orrery has moved to another tab.'
   const name = (error as Error | null)?.name
   if (name === 'QuotaExceededError') return 'Its storage is full.'
   if (name === 'VersionError') return 'A newer Orrery at this address has stored its own.'

@@ -1,5 +1,6 @@
 /** Node's threads as Web Workers. Each message carries the changes to the files that both ends use. */
 import { EventEmitter } from 'events'
+import type { FileReport } from '../../../preload/contract/site.ts'
 import { ChangeLog } from '../files/change-log.ts'
 import { files, type FileChange } from '../files/memory-files.ts'
 import { scope, type WebWorker } from '../scope.ts'
@@ -26,9 +27,10 @@ export class Worker extends EventEmitter {
     super()
     this.#name = basename(file, '.cjs')
     this.#worker = new scope.Worker(script, { type: 'module', name: this.#name })
-    this.#worker.onmessage = ({ data }) => this.#receive(data as ThreadPacket)
+    this.#worker.onmessage = ({ data }) => this.#receive(data as ThreadPacket | FileReport)
     this.#worker.onerror = (event) => {
       event.preventDefault()
+      if (!event.message) this.#receive({ type: 'missing' })
       this.#receive({ type: 'failed', message: event.message ?? 'a part of the site did not load; reload the page' })
     }
     this.#send('start', workerData)
@@ -51,8 +53,9 @@ export class Worker extends EventEmitter {
     this.#worker?.postMessage({ type, value, changes: this.#log.take() } satisfies ThreadPacket)
   }
 
-  #receive(packet: ThreadPacket): void {
+  #receive(packet: ThreadPacket | FileReport): void {
     if (!this.#worker) return
+    if (packet.type === 'loaded' || packet.type === 'missing') return scope.postMessage(packet)
     if (packet.type === 'failed') {
       void this.#end(1)
       return void this.emit('error', new Error(packet.message))

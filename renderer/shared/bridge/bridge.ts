@@ -16,14 +16,17 @@ export function bridge(): Bridge {
   return current
 }
 
+export const changesCluster = (name: string, argument: unknown): boolean =>
+  name === 'api.request' ? (argument as ApiRequest).method !== 'GET' : changingCalls.test(name)
+
 /** Calls the lab over the bridge. Rejects with a BridgeError. */
 export function call<N extends CallName>(name: N, argument: ArgumentOf<Calls[N]>): Promise<ResultOf<Calls[N]>> {
-  const changesCluster = name === 'api.request' ? (argument as ApiRequest).method !== 'GET' : changingCalls.test(name)
-  if (changesCluster && soughtAt.value !== undefined) {
+  const isChange = changesCluster(name, argument)
+  if (isChange && soughtAt.value !== undefined) {
     const message = 'The past is read-only. Choose "Back to now" first.'
     return Promise.reject(new BridgeError({ code: 'invalid', message }))
   }
   // A chapter gives way to the present, where the change happens.
-  if (changesCluster) viewAt(undefined)
+  if (isChange) viewAt(undefined)
   return bridge().call(name, argument)
 }

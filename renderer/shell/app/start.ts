@@ -18,10 +18,14 @@ import { supportTranslation } from './translation.ts'
 
 /** Mounts the app, connected to a lab through `port`. */
 export function startWindow(port: FramePort, selector: string): void {
+  startWindowOn(bridgeOver(port), selector)
+}
+
+/** For a page that also calls the lab itself. */
+export function startWindowOn(bridge: Bridge, selector: string): void {
   leaveComposingKeys()
   // Electron has no translator.
   if (!window.orrery) supportTranslation(document.body)
-  const bridge = bridgeOver(port)
   // The terminal comes first, and can load while the port opens. The view that shows it reports a failure.
   import('../terminal/TerminalPanel.vue').catch(() => {})
   kindsLoading.value = true

@@ -24,6 +24,7 @@ export interface StaticServer {
   readonly url: string
   /** Every request so far. A path below the page is relative to it. */
   readonly requests: readonly { readonly path: string; readonly status: number }[]
+  readonly connections: number
   stop(): Promise<void>
 }
 
@@ -42,10 +43,15 @@ export async function serveSite(beside: Readonly<Record<string, string | Uint8Ar
       response.setHeader('content-type', contentTypes[extname(path)] ?? 'application/octet-stream').end(body)
     })
   })
+  let connections = 0
+  server.on('connection', () => connections++)
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${subPath}`,
     requests,
+    get connections() {
+      return connections
+    },
     async stop() {
       server.close().closeAllConnections()
       await once(server, 'close')

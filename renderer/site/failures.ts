@@ -1,0 +1,39 @@
+import type { LabWorker } from './lab-worker.ts'
+import { setNotice, type Message } from './screens.ts'
+
+const pingMs = 10_000
+/** Pings are counted, not timed, so that a computer's sleep is not taken for a crash. */
+const missedPingsMax = 2
+const actions = { Reload: (): void => location.reload() }
+const afterReload = 'A reload continues from what this browser has stored.'
+
+export const missingFile: Message = {
+  title: 'A part of Orrery did not load',
+  lines: ['The connection failed, or the site has changed since this page opened.', afterReload],
+  actions,
+}
+
+export const failure = (message: string): Message => ({
+  title: 'Orrery ran into an error',
+  lines: [message, afterReload],
+  actions,
+})
+
+export const storageProblem = (problem: string): Message => ({
+  title: 'This browser is not storing your progress',
+  lines: [`${problem} You can go on, but export your results before you close or reload this page.`],
+})
+
+/** A browser sends no event when a worker dies or hangs. */
+export function reportSilence(lab: LabWorker): void {
+  let missed = 0
+  setInterval(() => {
+    if (missed === missedPingsMax)
+      setNotice('silence', { title: 'Orrery is not responding', lines: [afterReload], actions })
+    if (missed++ > 0) return
+    void lab.ping().then(() => {
+      missed = 0
+      setNotice('silence')
+    })
+  }, pingMs)
+}
