@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { writeFileSync } from 'node:fs'
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join } from 'node:path'
 import { build, type Rolldown } from 'vite'
@@ -9,6 +9,8 @@ import { packResources } from './resources.ts'
 
 export const browsers = ['chrome120', 'firefox128', 'safari17.4']
 const folder = 'lab'
+/** Vite's list of licences leaves out what only the engines' threads contain. */
+const enginePackages = ['@electric-sql/pglite', '@electric-sql/pglite-prepopulatedfs', 'jq-wasm']
 
 /** The modules that the guide's start loads, each with what it imports. */
 const startupModules = [
@@ -34,8 +36,14 @@ export async function bundleWorker(
     logLevel: 'warn',
     publicDir: false,
     plugins: [nodeModules(join(root, 'main'))],
-    // Vite reports a failed import to `window`, which a worker lacks.
-    define: { ...define, 'window.dispatchEvent': 'globalThis.dispatchEvent' },
+    define: {
+      ...define,
+      global: 'globalThis',
+      // Helm's schema validator builds an address from the worker's own, and throws as it loads if that is a blob's.
+      'self.location.origin': '"null"',
+      // Vite announces a failed import there, which would replace the error with a ReferenceError.
+      'window.dispatchEvent': 'globalThis.dispatchEvent',
+    },
     // The engines' threads. jq's system calls are found by their function names.
     worker: {
       format: 'es',
@@ -61,6 +69,10 @@ export async function bundleWorker(
       },
     },
   })) as Rolldown.RolldownOutput
+  for (const name of enginePackages) {
+    const licence = readFileSync(join(root, 'node_modules', name, 'LICENSE'), 'utf8')
+    appendFileSync(join(outDir, 'LICENSES.md'), `\n## ${name}\n\n${licence}`)
+  }
   return output.filter((file) => file.type === 'chunk')
 }
 

@@ -53,7 +53,8 @@ for (const name of browserNames) {
       timeout: limitMs,
       interval: 500,
     })
-    const { wallMs, ...result } = JSON.parse(text) as Report
+    const { wallMs, failure, ...result } = JSON.parse(text) as Report & { failure?: string }
+    expect(failure).toBeUndefined()
     console.log(name, JSON.stringify([result.trace, wallMs]))
     expect(result).toEqual({ trace: inNode.trace, outputs: inNode.outputs })
   })

@@ -135,13 +135,13 @@ export function holds(found: readonly Value[], wanted: Value): boolean {
 }
 
 function sameKind(a: Value, b: Value): boolean {
-  const kind = (value: Value): string =>
+  const kind = (value: Value): unknown =>
     typeof value === 'bigint'
       ? 'number'
       : value === null
         ? 'null'
         : typeof value === 'object'
-          ? value.constructor.name
+          ? Object.getPrototypeOf(value)
           : typeof value
   return kind(a) === kind(b)
 }

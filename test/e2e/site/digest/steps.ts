@@ -52,6 +52,7 @@ export const seededSteps: readonly Step[] = [
       kubectl exec python -- python -c 'import json; print(json.dumps({"n": 2 ** 70, "x": 1 / 3}))'`,
     shows: '1180591620717411303424',
   },
+  { name: 'plugins', script: 'kubectl plugin list 2>&1 | tail -1', shows: 'plugins' },
   { name: 'invalid JSON', script: `echo '{"kind": ]}' | kubectl apply -f -`, shows: 'json: offset 10' },
 ]
 
