@@ -44,6 +44,13 @@ test('a rolling update starts one pod before the first is Ready, also when it mu
   expect(chapters[0].sentence).toMatch(naming('nginx', 'nginx:1.27'))
 })
 
+test('the outcome of deleting several pods counts every replacement', async () => {
+  await run('kubectl create deployment many --image=nginx --replicas=7')
+  const { outcome } = await run('kubectl delete pods -l app=many')
+  expect(outcome.sentence).toMatch(naming('ReplicaSet controller', '7 Pods'))
+  await run('kubectl delete deployment many')
+})
+
 test.each([
   [
     'a ConfigMap',

@@ -15,6 +15,8 @@ export const isPodDeletion = (event: StoryEvent): boolean =>
   /^(terminating|deleted)$/.test(event.act.type) &&
   !isEviction(event.record)
 
+export const isReplacement = ({ act, stage }: StoryEvent): boolean => act.type === 'created' && stage === 'pods'
+
 export function mostTelling(events: readonly StoryEvent[], meritMin: number): StoryEvent | undefined {
   const best = events.reduce((most, event) => Math.max(most, meritOf(event)), meritMin)
   return events.find((event) => meritOf(event) === best)
@@ -27,7 +29,6 @@ export function decidingOf(events: readonly StoryEvent[], ending: Ending): Story
   const hasOutage =
     services.some(({ emptyMs }) => emptyMs > 0) ||
     [...turnover.values()].some(({ ready, started }) => started.size > 0 && ready[0] && ready.includes(0))
-  const isReplacement = (event: StoryEvent): boolean => event.act.type === 'created' && event.stage === 'pods'
   const isKill = ({ act }: StoryEvent): boolean => act.type === 'called' && act.call.stop?.killed === true
   const call = events.findLast(({ act }) => act.type === 'blocked' || act.type === 'arrived')
   const all = [

@@ -17,7 +17,7 @@ import { isDiagnosis, wordsOf, wordsOfOne } from '../acts/table.ts'
 import { placementText } from '../acts/writes.ts'
 import { isWorkload, type Ending, type Verdict } from '../outcome/ending.ts'
 import type { Entry } from '../outcome/entries.ts'
-import { decidingOf, isPodDeletion, longestWait, mostTelling } from '../outcome/explanation.ts'
+import { decidingOf, isPodDeletion, isReplacement, longestWait, mostTelling } from '../outcome/explanation.ts'
 import type { RequestCourse } from '../outcome/requests.ts'
 import { downtimeText, floorText, movedText, requestsText, serviceText } from './availability.ts'
 import { freedOf, nameOf } from './heading.ts'
@@ -53,8 +53,10 @@ function refusalSentence({ act }: StoryEvent<ActOf<'rejected'>>): string {
 function ofEvent(event: StoryEvent | undefined, among: readonly StoryEvent[] = []): Reason[] {
   if (!event) return []
   if (event.act.type === 'bound') return [{ text: placementText({ events: [event] }), event }]
+  // Pods are deleted one by one, so each reconcile that replaces some sees other figures.
+  const hasOneCause = isReplacement(event) && among.some(isPodDeletion)
   const alike = among.filter(
-    ({ stepKey, saw, write }) => write && saw && stepKey === event.stepKey && saw === event.saw,
+    ({ stepKey, saw, write }) => write && saw && stepKey === event.stepKey && (hasOneCause || saw === event.saw),
   )
   const count = new Set(alike.map(objectOf)).size
   const { forms, sentence } = count > 1 ? wordsOf({ events: alike, shown: event, count }) : wordsOfOne(event)
