@@ -73,6 +73,27 @@ test('builds again after a build that wrote no new page', () => {
   expect(stderr).toContain('Building…')
 })
 
+test.each([[[]], [['--prepare']]])('builds the desktop app and no site, with the flags %j', (flags) => {
+  const root = project('exit 0')
+  for (const step of ['main/api/generate/generate.mjs', 'node_modules/electron-vite/bin/electron-vite.js']) {
+    mkdirSync(dirname(join(root, step)), { recursive: true })
+    writeFileSync(join(root, step), '')
+  }
+  rmSync(join(root, 'out/renderer/index.html'))
+  const spy = join(root, 'spy.cjs')
+  writeFileSync(spy, "require('fs').appendFileSync(`${__dirname}/ran`, `${process.argv[1]}\\n`)")
+  expect(startIn(root, flags, { NODE_OPTIONS: `--require ${JSON.stringify(spy)}` }).status).toBe(0)
+  const ran = readFileSync(join(root, 'ran'), 'utf8').match(/[^/\n]+$/gm)!
+  expect(ran.filter((name) => name !== 'install.mjs')).toEqual(['start.mjs', 'generate.mjs', 'electron-vite.js'])
+})
+
+test('neither npm’s hooks nor the desktop’s build configuration name the site', () => {
+  const read = (file: string): string => readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8')
+  const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
+  expect(Object.keys(scripts).filter((name) => /\bsite\b/.test(scripts[name]!))).toEqual(['site'])
+  expect(read('electron.vite.config.ts')).not.toMatch(/\/site\b/)
+})
+
 test('passes flags to Electron, but not ELECTRON_RUN_AS_NODE', () => {
   expect(start('echo "[$ELECTRON_RUN_AS_NODE] $*"').stdout).toMatch(/^\[\] .* --cloud\n$/)
 })

@@ -123,6 +123,12 @@ export const benchmarks = [
     measures: "A first launch until the guide's application serves, against a window's start",
     args: '[ROUNDS]',
   },
+  {
+    name: 'site',
+    file: 'site.ts',
+    measures: "A first visit's time, bytes and idle CPU in Chromium, against the desktop's first launch",
+    args: '[ROUNDS [IDLE_SECONDS]]',
+  },
   { name: 'follow', file: 'follow.ts', measures: 'Redraws after a change of subject or time, against a change of tab' },
   {
     name: 'application-window',

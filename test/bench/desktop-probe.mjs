@@ -7,7 +7,10 @@ const isUsable = `document.body.textContent.includes(${JSON.stringify(text)}) &&
 app.once('web-contents-created', (_event, contents) =>
   contents.once('dom-ready', async () => {
     await contents.executeJavaScript(
-      `new Promise((resolve) => setInterval(() => ${isUsable} && requestAnimationFrame(resolve), 20))`,
+      `new Promise((resolve) => {
+        const look = () => (${isUsable} ? requestAnimationFrame(resolve) : setTimeout(look, 20))
+        look()
+      })`,
     )
     console.log('usable')
   }),

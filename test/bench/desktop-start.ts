@@ -14,6 +14,8 @@ export interface DesktopStart {
   readonly text: string
   readonly home: string
   readonly cache: string
+  /** Runs before the app is ended. */
+  readonly afterwards?: (pid: number) => Promise<void>
 }
 
 /** In ms. */
@@ -28,12 +30,20 @@ export async function timeDesktopStart(display: XDisplay, start: DesktopStart): 
     PROBE_TEXT: start.text,
   }
   const launchedAt = performance.now()
-  const app = spawn(program!, [...args, ...start.flags], { env, stdio: ['ignore', 'pipe', 'ignore'], timeout: 90_000 })
+  const app = spawn(program!, [...args, ...start.flags], { env, stdio: ['ignore', 'pipe', 'ignore'] })
+  const limit = setTimeout(() => app.kill(), 90_000)
   const exited = once(app, 'exit')
   try {
-    for await (const line of createInterface(app.stdout)) if (line === 'usable') return performance.now() - launchedAt
+    for await (const line of createInterface(app.stdout)) {
+      if (line !== 'usable') continue
+      const usableMs = performance.now() - launchedAt
+      clearTimeout(limit)
+      await start.afterwards?.(app.pid!)
+      return usableMs
+    }
     throw new Error(`the window of ${start.checkout} did not show "${start.text}"`)
   } finally {
+    clearTimeout(limit)
     app.kill()
     await exited
   }

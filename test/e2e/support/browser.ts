@@ -1,4 +1,4 @@
-import { chromium, type Browser } from 'playwright-core'
+import { chromium, type Browser, type LaunchOptions } from 'playwright-core'
 import { findBrowser } from '../../support/find-browser.mjs'
 
 export const chromiumPath: string | undefined = findBrowser()
@@ -13,10 +13,11 @@ export const chromiumFlags: string[] = [
 ]
 
 /** Chromium, or Electron if ORRERY_TEST_WINDOW=electron. */
-export async function launchBrowser(): Promise<Browser> {
+export async function launchBrowser(options: LaunchOptions = {}): Promise<Browser> {
   if (process.env.ORRERY_TEST_WINDOW === 'electron')
     return (await import('./electron-browser.ts')).launchElectronBrowser()
   return chromium.launch({
+    ...options,
     executablePath: chromiumPath!,
     args: chromiumFlags,
   })
