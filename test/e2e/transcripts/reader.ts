@@ -13,8 +13,11 @@ import { screenText } from './screen-text.ts'
 
 /** The lab time from one action to the next. */
 const beatMs = 30_000
-/** How long a screen must stay the same. One that differs from its transcript may only be late, and gets longer. */
-const steadyMs = { known: 400, new: 4_000 }
+/**
+ * How long a screen must stay the same. One that differs from its transcript may only be late, and gets longer. The
+ * first such screen decides the test, so it gets as long as a busy machine can take.
+ */
+const steadyMs = { known: 400, new: 4_000, firstNew: 30_000 }
 const crawlSpeed = 0.01
 const limitMs = 120_000
 
@@ -28,6 +31,12 @@ function screensOf(text: string): string[] {
   })
 }
 
+export interface ReaderOptions {
+  readonly sheet?: ContactSheet | undefined
+  /** `--update` leaves the transcripts alone. */
+  readonly isReadOnly?: boolean
+}
+
 /**
  * Reads screens into one transcript. The lab's clock stands still between actions, so a slow machine sees the same lab
  * times as a fast one.
@@ -36,16 +45,18 @@ export class Reader {
   readonly #page: Page
   readonly #bridge: Bridge
   readonly #sheet: ContactSheet | undefined
+  readonly #isReadOnly: boolean
   readonly #name: string
   readonly #file: string
   readonly #stored: string
   #text = ''
   #time = 0
 
-  constructor(name: string, page: Page, bridge: Bridge, sheet: ContactSheet | undefined) {
+  constructor(name: string, page: Page, bridge: Bridge, { sheet, isReadOnly = false }: ReaderOptions) {
     this.#page = page
     this.#bridge = bridge
     this.#sheet = sheet
+    this.#isReadOnly = isReadOnly
     this.#name = name
     this.#file = join(root, 'test/transcripts/screens', `${name}.txt`)
     this.#stored = existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : ''
@@ -105,6 +116,7 @@ export class Reader {
   /** Adds the screen, once it has settled. `prepare` runs before each look at it. */
   async read(title: string, prepare?: () => Promise<void>): Promise<void> {
     await this.#page.mouse.move(0, 0)
+    const newMs = this.#stored.startsWith(screensOf(this.#text).join('')) ? steadyMs.firstNew : steadyMs.new
     let [section, since] = ['', 0]
     const hasSettled = async (): Promise<boolean> => {
       // A look is costly, and would slow the page that it waits for.
@@ -113,7 +125,7 @@ export class Reader {
       const next = `== ${title}\n${await screenText(this.#page)}\n`
       if (next !== section) [section, since] = [next, performance.now()]
       const isKnown = this.#stored.includes(screensOf(this.#text + section).at(-1)!)
-      return performance.now() - since >= steadyMs[isKnown ? 'known' : 'new']
+      return performance.now() - since >= (isKnown ? steadyMs.known : newMs)
     }
     await until(() => `the screen settles:\n${section}`, limitMs, hasSettled, 1)
     this.#text += section
@@ -121,6 +133,8 @@ export class Reader {
   }
 
   async compare(): Promise<void> {
-    await expect(screensOf(this.#text).join('')).toMatchFileSnapshot(this.#file)
+    const text = screensOf(this.#text).join('')
+    if (this.#isReadOnly) expect(text).toBe(this.#stored)
+    else await expect(text).toMatchFileSnapshot(this.#file)
   }
 }

@@ -21,6 +21,8 @@ const standIns: StandIns = [
   [/(?:No|\d+) requests?( to Service \S+ failed)/g, 'N requests$1'],
   [/\b\d+ (keys|system)\b/g, 'N $1'],
   [/\b(on|to|runner-up|tied with) (?:node0|worker-)\d\b/g, '$1 NODE'],
+  // Whether pods that started together count as equally old depends on the second of the command.
+  [/equal pods go at random|newer pods go first/g, 'BY AGE OR AT RANDOM'],
   [/(?<![\d:])\d:\d\d\b/g, 'M:SS'],
   [/(?<![\w.])\d+(?:\.\d+)? (?:µs|ms|s)\b/g, 'N s'],
 ]

@@ -3,120 +3,21 @@
  * ORRERY_CONTACT_SHEET=1 also saves the screens as `test-results/screens/index.html`.
  */
 import { join } from 'node:path'
-import type { Browser, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { builtInQuestions } from '../../../main/lab/lessons/quiz/question.ts'
-import { foundations, pagesOf } from '../../../main/lab/lessons/testing/foundations.ts'
-import type { Bridge } from '../../../preload/contract/bridge.ts'
-import { guideId, type LessonState } from '../../../preload/contract/lessons.ts'
-import { until } from '../../support/until.ts'
-import { placeholderFiller, typedCommands } from '../lessons/typed-commands.ts'
 import { connectBridge } from '../support/bridge-client.ts'
-import { launchBrowser } from '../support/browser.ts'
 import { root, startLab, type LabProcess } from '../support/lab-process.ts'
 import { ContactSheet } from './contact-sheet.ts'
-import { Reader } from './reader.ts'
+import { testFirstHalfHour } from './first-half-hour.ts'
 
-vi.setConfig({ testTimeout: 1_800_000 })
+let lab: LabProcess | undefined
 
-const nextLessons = foundations.slice(1, 4)
-/** The guide's five questions. */
-const questions = builtInQuestions().filter(({ inGuide }) => inGuide)
-const sheet = process.env.ORRERY_CONTACT_SHEET ? new ContactSheet(join(root, 'test-results/screens')) : undefined
-
-let lab: LabProcess
-let browser: Browser
-let bridge: Bridge
-let page: Page
-let lesson: LessonState | null = null
-
-const panel = () => page.getByRole('complementary', { name: 'Lesson' })
-const commands = () => panel().locator('button[data-action=exec]:visible').all()
-const nameOf = (id: string): string => id.slice(id.indexOf('/') + 1)
-
-beforeAll(async () => {
-  browser = await launchBrowser()
-  lab = await startLab(['--no-open', '--spec', 'single'])
-  bridge = await connectBridge(lab.facts.window!)
-  bridge.listen('lesson.state', null, (state) => (lesson = state))
-  await bridge.call('time.pause', null)
-  page = await browser.newPage({ viewport: { width: 1366, height: 716 }, reducedMotion: 'reduce', timezoneId: 'UTC' })
-  page.setDefaultTimeout(120_000)
-  await page.goto(lab.facts.window!)
-  // Painting without a GPU is slow.
-  if (!sheet) await page.evaluate(() => (document.documentElement.style.opacity = '0'))
-})
-afterEach(async () => {
-  await bridge.call('lesson.close', null)
-  await page.locator('.guide').waitFor({ state: 'detached' })
-})
-afterAll(async () => {
-  await browser?.close()
-  await lab?.stop()
-})
-
-async function pageIsReady(id: string, pageIndex?: number): Promise<LessonState> {
-  const isReady = (): boolean =>
-    lesson?.id === id && lesson.phase === 'ready' && (pageIndex ?? lesson.pageIndex) === lesson.pageIndex
-  await until(`${id} is ready`, 120_000, isReady)
-  return lesson!
-}
-
-/** Opens a lesson, and calls `visit` on each of its pages. */
-async function readLesson(id: string, visit: (reader: Reader, state: LessonState) => Promise<void>): Promise<void> {
-  const reader = new Reader(id === guideId ? 'guide' : `lesson-${nameOf(id)}`, page, bridge, sheet)
-  await bridge.call('lesson.open', { id })
-  const { pageIndex: first, pageCount } = await pageIsReady(id)
-  await reader.takeClock()
-  await panel().waitFor()
-  await page.locator('.xterm-rows').getByText('root@controlplane').waitFor()
-  for (let index = first; index < pageCount; index++) {
-    if (index > first) await panel().locator('footer button').last().click()
-    const state = await pageIsReady(id, index)
-    await reader.advance()
-    await visit(reader, state)
-  }
-  await reader.compare()
-}
-
-test('the guide', () =>
-  readLesson(guideId, async (reader, { pageIndex }) => {
-    // A story plays in real time, and returns to the map at its end.
-    const endStory = (): Promise<void> =>
-      page.evaluate(() => document.querySelector<HTMLElement>('.caption.open [role=option].outcome')?.click())
-    await reader.read(`Page ${pageIndex + 1}`)
-    for (const button of await commands())
-      await reader.read(`Page ${pageIndex + 1}, after ${await reader.run(button)}`, endStory)
-  }))
-
-test.each(questions)('Show me for $id', async ({ id, answer }) => {
-  const reader = new Reader(`show-me-${nameOf(id)}`, page, bridge, sheet)
-  let seed = 0
-  const firstAsked = async () => (await bridge.call('quiz.start', { only: 'guide', seed: ++seed })).round!.asked[0]!
-  let asked = await firstAsked()
-  while (asked.id !== id) asked = await firstAsked()
-  await bridge.call('quiz.answer', { choice: answer })
-  await bridge.call('quiz.show', { id })
-  await page.getByText('The terminal shows the result').waitFor()
-  await reader.takeClock()
-  await reader.advance()
-  await reader.read('At its end')
-  await reader.compare()
-})
-
-test.each(nextLessons)('the lesson $id', (source) => {
-  const filled = placeholderFiller(page)
-  return readLesson(source.id, async (reader, { page: { label, check, title } }) => {
-    if (check !== 'none') await reader.check()
-    await reader.read(label)
-    const step = pagesOf(source).find((each) => title && each.title === title)
-    if (!step) return
-    for (const button of await commands()) await reader.run(button)
-    for (const command of typedCommands(step)) await reader.type(await filled(command))
-    // Events' ages and order differ between runs.
-    if (step.text.includes('kubectl describe')) await reader.type('clear')
-    if (check !== 'none') await reader.check()
-    await reader.read(`${label}, after its commands`)
-    if (check !== 'none') expect(lesson!.page.result?.passed).toBe(true)
-  })
+testFirstHalfHour({
+  sheet: process.env.ORRERY_CONTACT_SHEET ? new ContactSheet(join(root, 'test-results/screens')) : undefined,
+  async open(page) {
+    lab = await startLab(['--no-open', '--spec', 'single'])
+    const bridge = await connectBridge(lab.facts.window!)
+    await bridge.call('time.pause', null)
+    await page.goto(lab.facts.window!)
+    return bridge
+  },
+  stop: () => lab?.stop(),
 })

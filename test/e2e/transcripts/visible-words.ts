@@ -32,7 +32,10 @@ export function visibleWords(page: Page, standIns: StandIns, ignored: string): P
         const parent = walker.currentNode.parentElement!
         const element = parent.closest('.short-name') ?? parent
         const isShown = element.checkVisibility({ visibilityProperty: true, opacityProperty: true })
-        if (isShown && !element.closest(`.visually-hidden, ${ignored}`)) nodes.push(walker.currentNode as Text)
+        // Which of a bar's wordings fits depends on the order of events that are milliseconds apart. Its title has the longest.
+        if (parent.matches('.storyboard .state > *')) {
+          if (parent.matches('title')) nodes.push(walker.currentNode as Text)
+        } else if (isShown && !element.closest(`.visually-hidden, ${ignored}`)) nodes.push(walker.currentNode as Text)
       }
       const originals = nodes.map(({ data }) => data)
       for (const node of nodes.filter(({ parentElement }) => !parentElement!.closest(parts.Terminal))) {
@@ -67,6 +70,15 @@ export function visibleWords(page: Page, standIns: StandIns, ignored: string): P
       const lines = new Map<Element, { text: string; isSeen: boolean; end?: DOMRect }>()
       for (const node of nodes) {
         const element = node.parentElement!
+        if (element.matches('.state > title')) {
+          const bar = element.nextElementSibling!
+          const { left, right, top } = bar.getBoundingClientRect()
+          lines.set(element, {
+            text: node.data,
+            isSeen: document.elementsFromPoint((left + right) / 2, top + 4).includes(bar),
+          })
+          continue
+        }
         const owner = lineOf(element)
         const line = lines.get(owner) ?? { text: '', isSeen: false }
         lines.set(owner, line)

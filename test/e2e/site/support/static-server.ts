@@ -7,6 +7,7 @@ import { extname, join } from 'node:path'
 import { root } from '../../support/lab-process.ts'
 
 export const siteFolder: string = process.env.ORRERY_SITE ?? join(root, 'out', 'site')
+const publishedAt = new Date(Date.now() - 86_400_000).toUTCString()
 const subPath = '/courses/orrery/'
 
 /** Only the types that every host knows. */
@@ -38,6 +39,8 @@ export async function serveSite(beside: Readonly<Record<string, string | Uint8Ar
     const { pathname } = new URL(request.url!, 'http://localhost')
     const path = pathname.startsWith(subPath) ? decodeURI(pathname.slice(subPath.length)) || 'index.html' : pathname
     void read(path).then((body) => {
+      // Like any static host's date, this lets the browser cache a file.
+      if (body !== undefined && !(path in beside)) response.setHeader('last-modified', publishedAt)
       response.statusCode = body === undefined ? 404 : 200
       requests.push({ path, status: response.statusCode })
       response.setHeader('content-type', contentTypes[extname(path)] ?? 'application/octet-stream').end(body)
