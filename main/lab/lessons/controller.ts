@@ -36,6 +36,8 @@ interface OpenOptions {
   /** Whether the lesson can be loaded again by its id, and so be continued. */
   readonly resumable?: boolean
   readonly path?: string
+  /** The open attempt has stopped, and is continued instead of restarted. */
+  readonly keepsAttempt?: boolean
 }
 
 /** Runs each lesson in a lab of its own, shown in front of the user's. */
@@ -156,7 +158,7 @@ export class LessonController {
   }
 
   /** Continues the lesson if it was saved, and restarts it if it is open. If `load` throws, nothing changes. */
-  open(load: () => Lesson, { resumable = false, path }: OpenOptions = {}): Promise<void> {
+  open(load: () => Lesson, { resumable = false, path, keepsAttempt }: OpenOptions = {}): Promise<void> {
     return this.#current.exclusive(async ({ options }) => {
       if (path !== undefined && typeof path !== 'string') throw new LabUsageError('the path must be a string')
       const lesson = load()
@@ -175,7 +177,7 @@ export class LessonController {
       }
       const attempt = prepared ?? create()
       const { lab } = attempt.options
-      this.labs?.leave(this.state?.id === lesson.id)
+      if (!keepsAttempt) this.labs?.leave(this.state?.id === lesson.id)
       const { release } = (this.#labs = new AttemptLabs(this.#current, attempt))
       prepared?.open(path)
       const replaced = prepared ? this.#current.showHeld(lab, release) : this.#current.showTemporary(lab, release)
@@ -188,6 +190,13 @@ export class LessonController {
   restart(): Promise<void> {
     const { load, resumable, path } = this.#attempt().options
     return this.open(load, { resumable, path })
+  }
+
+  /** Stops the lesson's lab, and continues from what it has stored. */
+  async reopen(): Promise<void> {
+    const { load, resumable, path } = this.#attempt().options
+    await this.#current.exclusive(async () => this.labs?.release())
+    await this.open(load, { resumable, path, keepsAttempt: true })
   }
 
   close(): Promise<void> {

@@ -51,6 +51,7 @@ export function lessonServices(
     ask(action).then(() => null)
   // A lesson's lab starts over with the lesson, which sets it up again.
   const restart = (): Promise<LabState> => act((lessons) => lessons.restart()).then(() => current.ready())
+  const recover = (): Promise<LabState> => act((lessons) => lessons.reopen()).then(() => current.ready())
   return {
     controller: load,
     shownLabs: () => controller?.labs,
@@ -94,7 +95,10 @@ export function lessonServices(
         (await labs['lab.list'](argument)).map((lab) =>
           controller?.session && lab.usedBy === process.pid ? { ...lab, usedBy: undefined } : lab,
         ),
-      'lab.restart': (argument) => (controller?.session ? restart() : labs['lab.restart'](argument)),
+      'lab.restart': (argument) => {
+        if (!controller?.session) return labs['lab.restart'](argument)
+        return current.lab.needsRecovery ? recover() : restart()
+      },
       'lab.reset': (argument) => (controller?.session ? restart() : labs['lab.reset'](argument)),
       'lab.switch': async (argument) => {
         if (controller?.session && argument.name === current.own.state.name) await controller.close()

@@ -146,6 +146,11 @@ export class Lab {
     return this.#state
   }
 
+  /** Whether its thread hangs or has crashed, so that a restart should keep what it has stored. */
+  get needsRecovery(): boolean {
+    return this.#isStored && Boolean(this.#state.unresponsive || this.#state.crashed)
+  }
+
   /** Why the phase is `failed`. */
   get error(): Error | undefined {
     return this.#error

@@ -21,6 +21,13 @@ const warnings = computed(() => state.value?.warnings?.filter((warning) => !dism
 <template>
   <div v-if="state?.unresponsive" class="caption-card warning" role="alert">
     <p><strong>The cluster is not responding.</strong> It is stopped if it does not recover within a minute.</p>
+    <button
+      v-if="!state.ephemeral || lesson.state || lesson.isPractising"
+      class="button"
+      @click="restartLab('lab.restart')"
+    >
+      Stop the command and restart
+    </button>
     <button v-if="!state.ephemeral" class="button" @click="restartLab('lab.safeStart')">
       Restart with workloads stopped
     </button>

@@ -132,6 +132,17 @@ export class ExamAttempt {
     await this.#visit(this.#task)
   }
 
+  /** Starts the task's cluster again from what it has stored. */
+  async recoverTask(): Promise<void> {
+    this.#checkNotEnded()
+    const task = this.#task
+    task.interrupt()
+    // First, since the task's queue may be waiting for its thread.
+    await task.lab.stop()
+    await task.unload()
+    await this.#visit(task)
+  }
+
   flag(number: number, flagged: boolean): void {
     this.#checkNotEnded()
     if (typeof flagged !== 'boolean') throw new LabUsageError('flagged must be true or false')

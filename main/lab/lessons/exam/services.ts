@@ -46,6 +46,7 @@ export function withExams(
     act((exams) => action(exams.running()))
   const resetTask = (): Promise<null> => inExam((exam) => exam.resetTask())
   const resetLab = (): Promise<LabState> => resetTask().then(() => current.state)
+  const recoverLab = (): Promise<LabState> => inExam((exam) => exam.recoverTask()).then(() => current.state)
   const skipTime = ({ seconds }: { seconds: number }): Promise<null> => inExam((exam) => exam.skipTime(seconds))
   const close = (): Promise<null> => act((exams) => exams.close())
   const listen = (send: () => void): (() => void) => {
@@ -67,7 +68,7 @@ export function withExams(
     'lesson.restart': resetTask,
     'lesson.skipTime': skipTime,
     'lesson.check': () => null,
-    'lab.restart': resetLab,
+    'lab.restart': () => (current.lab.needsRecovery ? recoverLab() : resetLab()),
     'lab.reset': resetLab,
     // The user's lab stays locked, but this window may return to it.
     'lab.list': async (argument) =>
