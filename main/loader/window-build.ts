@@ -1,7 +1,10 @@
-import type { BuildEnvironmentOptions } from 'vite'
+import type { BuildEnvironmentOptions, Rolldown } from 'vite'
 
 /** How the window is built, for the app and for the site. */
-export function windowBuild(page: string): BuildEnvironmentOptions {
+export function windowBuild(
+  page: string,
+  groups: readonly Rolldown.CodeSplittingGroup[] = [],
+): BuildEnvironmentOptions {
   return {
     reportCompressedSize: false,
     license: { fileName: 'LICENSES.md' },
@@ -17,8 +20,7 @@ export function windowBuild(page: string): BuildEnvironmentOptions {
           groups: [
             // One request for the first paint, instead of one for each module shared with a later view.
             { name: 'app', tags: ['$initial'] },
-            // The site's page loads the window after it has started the lab.
-            { name: 'window', test: /renderer[\\/]site[\\/]window\.ts/ },
+            ...groups,
             { name: 'schemas', test: /generated[\\/](schema|column)-text/ },
             { name: 're2js', test: /node_modules[\\/]re2js/ },
             { name: 'cel', test: /api[\\/]cel[\\/]/ },

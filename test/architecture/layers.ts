@@ -516,6 +516,19 @@ export const layers: readonly Layer[] = [
     instead: 'the loader runs before the bundle, and shares no code with it',
   },
   {
+    path: 'main/site',
+    may: [
+      'main/site',
+      'main/lab',
+      'main/cluster-thread',
+      'main/cluster/spec',
+      'main/loader/window-build.ts',
+      'preload/contract',
+    ],
+    packages: ['*'],
+    instead: 'keep hosts thin: code that others need belongs in main/lab',
+  },
+  {
     path: 'main/desktop',
     may: ['main/lab', 'main/self-test', 'main/desktop', 'preload/contract'],
     packages: ['electron', 'node:*'],

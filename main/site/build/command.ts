@@ -6,6 +6,7 @@ import vue from '@vitejs/plugin-vue'
 import { build, preview } from 'vite'
 import { windowBuild } from '../../loader/window-build.ts'
 import { browsers, buildWorkers } from './workers.ts'
+import { startupChunks, type StartupParts } from './startup-chunks.ts'
 
 const usage = `Write Orrery's site to out/site: static files for any host, under any path.
 
@@ -15,6 +16,11 @@ Usage:
   --serve      then show it on this computer
   --port PORT  the port for --serve (default 4173, or the next free one)
 `
+
+const windowParts: StartupParts = {
+  window: ['renderer/site/window.ts'],
+  panels: ['renderer/shell/terminal/TerminalPanel.vue', 'renderer/learning/lessons/GuidePanel.vue'],
+}
 
 const root = process.cwd()
 const site = join(root, 'out', 'site')
@@ -30,8 +36,15 @@ async function buildSite(): Promise<void> {
     base: './',
     logLevel: 'warn',
     plugins: [vue()],
+    worker: { rolldownOptions: { checks: { bundlerTimings: false } } },
     define: { SITE_FILES: JSON.stringify(files) },
-    build: { ...windowBuild(join(page, 'index.html')), outDir: site, emptyOutDir: false, target: browsers },
+    build: {
+      ...windowBuild(join(page, 'index.html'), startupChunks(root, windowParts)),
+      chunkSizeWarningLimit: Infinity,
+      outDir: site,
+      emptyOutDir: false,
+      target: browsers,
+    },
   })
 }
 

@@ -6,21 +6,29 @@ import { build, type Rolldown } from 'vite'
 import type { SiteFiles } from '../../../preload/contract/site.ts'
 import { nodeModules } from './node-modules.ts'
 import { packResources } from './resources.ts'
+import { startupChunks, type StartupParts } from './startup-chunks.ts'
 
 export const browsers = ['chrome120', 'firefox128', 'safari17.4']
 const folder = 'lab'
 /** Vite's list of licences leaves out what only the engines' threads contain. */
 const enginePackages = ['@electric-sql/pglite', '@electric-sql/pglite-prepopulatedfs', 'jq-wasm']
 
-/** The modules that the guide's start loads, each with what it imports. */
-const startupModules = [
-  'site/worker.ts',
-  'site/lab-worker.ts',
-  'site/thread-worker.ts',
-  'site/site-lab.ts',
-  'cluster-thread/worker.node.ts',
-  'lab/lessons/controller.ts',
-]
+const startupParts: StartupParts = {
+  globals: ['main/site/worker.ts'],
+  files: ['main/site/thread-worker.ts', 'main/site/lab-worker.ts'],
+  lab: ['main/site/site-lab.ts', 'main/lab/lessons/controller.ts'],
+  cluster: ['main/cluster/cluster.ts', 'main/cluster-thread/thread-services.node.ts'],
+  programs: [
+    'main/addons/coredns/coredns.ts',
+    'main/addons/local-path-provisioner/programs.ts',
+    'main/addons/metrics-server/programs.ts',
+    'main/cli/kubectl/whole.ts',
+    'main/lesson-history/grading/command.ts',
+    'main/programs/network/curl.ts',
+    'main/programs/servers/nginx/entrypoint.ts',
+    'main/programs/servers/nginx/nginx.ts',
+  ],
+}
 
 /** Bundles a module, given relative to `root`, for a browser's worker. */
 export async function bundleWorker(
@@ -28,6 +36,7 @@ export async function bundleWorker(
   entry: string,
   outDir: string,
   define: Record<string, string> = {},
+  parts: StartupParts = {},
 ): Promise<Rolldown.OutputChunk[]> {
   const { output } = (await build({
     configFile: false,
@@ -66,6 +75,7 @@ export async function bundleWorker(
       rolldownOptions: {
         input: join(root, entry),
         checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
+        output: { codeSplitting: { groups: startupChunks(root, parts) } },
       },
     },
   })) as Rolldown.RolldownOutput
@@ -81,12 +91,11 @@ export async function buildWorkers(root: string, site: string): Promise<SiteFile
   const resources = packResources(root)
   // Some hosts would mark a `.gz` file as encoded, and the browser would unpack it.
   const resourcesFile = `resources-${createHash('sha256').update(resources).digest('hex').slice(0, 8)}.bin`
-  const chunks = await bundleWorker(root, 'main/site/worker.ts', join(site, folder), {
-    RESOURCES_FILE: JSON.stringify(resourcesFile),
-  })
+  const define = { RESOURCES_FILE: JSON.stringify(resourcesFile) }
+  const chunks = await bundleWorker(root, 'main/site/worker.ts', join(site, folder), define, startupParts)
   writeFileSync(join(site, folder, resourcesFile), resources)
   const startup = new Set(
-    startupModules.map((path) => chunks.find(({ moduleIds }) => moduleIds.some((id) => id.endsWith(`/main/${path}`)))!),
+    chunks.filter(({ name, isEntry }) => isEntry || name === 'worker.node' || name.startsWith('start-')),
   )
   for (const { imports } of startup)
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) startup.add(chunk)

@@ -1,4 +1,3 @@
-import { tarMembers } from '../../kernel/tar/reader.ts'
 import { productFolder } from '../folders.ts'
 import { files } from './memory-files.ts'
 
@@ -6,8 +5,10 @@ import { files } from './memory-files.ts'
 export async function fetchResources(url: URL): Promise<void> {
   const response = await fetch(url)
   if (!response.ok) throw new Error(`${url.href} did not load (status ${response.status})`)
-  const archive = await new Response(response.body!.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer()
-  for (const { name, mode, bytes } of tarMembers(new Uint8Array(archive))) {
-    files.apply({ type: 'file', path: `${productFolder}/${name}`, mode, modifiedAt: 0, offset: 0, bytes })
+  const unpacked = new Response(response.body!.pipeThrough(new DecompressionStream('gzip')))
+  const encoder = new TextEncoder()
+  for (const [name, text] of Object.entries((await unpacked.json()) as Record<string, string>)) {
+    const path = `${productFolder}/${name}`
+    files.apply({ type: 'file', path, mode: 0o644, modifiedAt: 0, offset: 0, bytes: encoder.encode(text) })
   }
 }

@@ -89,16 +89,23 @@ export class StoredFolder {
     const transaction = database.transaction([store, writer], 'readwrite')
     if ((await transaction.objectStore(writer).get(writer)) !== this.#writerId) throw new SupersededError()
     const blocks = transaction.objectStore(store)
-    const requests: Promise<unknown>[] = []
-    const counts = changes.map((change) => {
-      const { path } = change
-      let count = change.type === 'file' ? change.offset / blockBytes : 0
-      for (const block of blocksOf(change)) requests.push(blocks.put(block, [path, count++]))
-      for (let index = count; index < (this.#counts.get(path) ?? 0); index++)
-        requests.push(blocks.delete([path, index]))
-      return [path, count] as const
-    })
-    await Promise.all([transaction.done, ...requests])
+    const requests: Promise<unknown>[] = [transaction.done]
+    const counts = new Map<string, number>()
+    try {
+      for (const change of changes) {
+        const { path } = change
+        let count = change.type === 'file' ? change.offset / blockBytes : 0
+        for (const block of blocksOf(change)) requests.push(blocks.put(block, [path, count++]))
+        counts.set(path, count)
+        while (count < (this.#counts.get(path) ?? 0)) requests.push(blocks.delete([path, count++]))
+      }
+    } catch (error) {
+      // Half a save must not commit.
+      void Promise.allSettled(requests)
+      transaction.abort()
+      throw error
+    }
+    await Promise.all(requests)
     for (const [path, count] of counts) {
       if (count > 0) this.#counts.set(path, count)
       else this.#counts.delete(path)
