@@ -1,0 +1,130 @@
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { until } from '../../support/until.ts'
+import { chromiumPath, launchBrowser } from '../support/browser.ts'
+import { shownSide } from '../support/frame.ts'
+import { newProfile } from './support/chromium.ts'
+import { limitMs } from './support/driver.ts'
+import { openWithBridge } from './support/site-bridge.ts'
+import { serveSite } from './support/static-server.ts'
+
+describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
+  let browser, server, page, bridge, errors
+  let commands = 0
+  const button = (name) => page.getByRole('button', { name })
+  const screen = () => page.locator('.xterm-rows:visible').innerText()
+  const stateOf = (name) =>
+    new Promise((resolve) => {
+      const stop = bridge.listen(name, null, (state) => (stop(), resolve(state)))
+    })
+  const phase = (name, wanted) =>
+    until(`${name} ${wanted}`, limitMs, async () => (await stateOf(name))?.phase === wanted, 500)
+
+  async function type(command) {
+    await until('a prompt', limitMs, async () => /[#$]\s*$/.test(await screen()), 500)
+    await page.locator('.xterm:visible').click()
+    await page.keyboard.insertText(command)
+    await page.keyboard.press('Enter')
+  }
+  async function run(command) {
+    const end = `end-${++commands}`
+    await type(`clear; ${command}; echo end-"${commands}"`)
+    await until(command, limitMs, async () => (await screen()).includes(end), 500)
+    return screen()
+  }
+  /** A loop inside one built-in function, where the interpreter cannot interrupt it. */
+  async function hangAndStop() {
+    await run(
+      'kubectl run n --image=node:22 --command -- sleep 9999; kubectl wait --for=condition=Ready pod/n --timeout=5m',
+    )
+    await type(`kubectl exec n -- node -e '[].includes.call({ length: 2 ** 52 }, 1)'`)
+    const { generation } = await stateOf('lab.state')
+    await button('Stop the command and restart').click()
+    await until('the restart', limitMs, async () => (await stateOf('lab.state')).generation > generation, 500)
+  }
+
+  beforeAll(async () => void ([browser, server] = await Promise.all([launchBrowser(), serveSite()])))
+  afterAll(() => Promise.all([browser?.close(), server?.stop()]))
+  beforeEach(async () => {
+    page = await newProfile(browser)
+    errors = []
+    page.on('dialog', (dialog) => void dialog.accept())
+    page.on('pageerror', ({ stack }) => errors.push(stack))
+    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
+    bridge = await openWithBridge(page, server.url)
+    await phase('lesson.state', 'ready')
+  }, 2 * limitMs)
+  afterEach(async ({ task }) => {
+    await page.screenshot({ path: `test-results/site/${task.name.replace(/\W+/g, '-')}.png` })
+    await page.context().close()
+    expect(errors).toEqual([])
+  })
+
+  test('a command that never yields is stopped, and the lesson keeps its page, objects and files', async () => {
+    await run('kubectl scale deployment web --replicas=4; echo my-notes > kept')
+    await bridge.call('lesson.goTo', { pageIndex: 1 })
+    await hangAndStop()
+    await phase('lesson.state', 'ready')
+    expect(await stateOf('lesson.state')).toMatchObject({ pageIndex: 1 })
+    expect(await run('cat kept; kubectl get deployment web')).toMatch(/my-notes[^]*web\s+\d\/4/)
+  })
+
+  test('the free lab outlasts a reload, tries a fix and branches', async () => {
+    await button('Explore freely').click()
+    await until('the free lab', limitMs, async () => !(await stateOf('lab.state')).ephemeral)
+    await phase('lab.state', 'ready')
+    await run(
+      'echo my-notes > ~/workspace/kept; kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80',
+    )
+    await page.reload()
+    await page.waitForFunction(() => 'toLab' in globalThis)
+    await phase('lab.state', 'ready')
+    expect(await run('cat ~/workspace/kept')).toContain('my-notes')
+
+    await bridge.call('time.setSpeed', { speed: 10 })
+    await run('kubectl rollout status deployment/web; sleep 70')
+    await run('kubectl set selector service web app=wbe')
+    await page.evaluate(() => (location.hash = '#/problems'))
+    await button('Try the fix').click()
+    await page.getByRole('status').getByText('The problem ends').waitFor()
+
+    expect(await bridge.call('branch.create', { point: { type: 'now' } })).toBeNull()
+    await shownSide(page, 'Branch').waitFor()
+    expect(await run('cat ~/workspace/kept; kubectl get service web -o jsonpath={.spec.selector}')).toMatch(
+      /my-notes[^]*wbe/,
+    )
+  })
+
+  test('a card is answered, and a question of Check yourself is shown', async () => {
+    await bridge.call('cards.start', { kind: 'timed', only: 'access/service-account', seed: 1 })
+    await phase('cards.state', 'asking')
+    const [, name, , namespace] = (await stateOf('cards.state')).card.goal.split('`')
+    await type(`kubectl create sa ${name} -n ${namespace}`)
+    await phase('cards.state', 'answered')
+    expect((await stateOf('cards.state')).results).toMatchObject([{ passed: true }])
+    await bridge.call('cards.close', null)
+
+    const [question] = (await bridge.call('quiz.start', { only: 'guide', seed: 1 })).round.asked
+    await bridge.call('quiz.answer', { choice: question.choices[0] })
+    expect(await bridge.call('quiz.show', { id: question.id })).toMatchObject({ shown: { id: question.id } })
+    await phase('lesson.state', 'ready')
+  })
+
+  test('an exam keeps a task’s work across a hang, and is graded', async () => {
+    await bridge.call('exam.start', { curriculum: 'ckad', length: 'short', seed: 1 })
+    await phase('exam.state', 'ready')
+    const { id, tasks } = await stateOf('exam.state')
+    const login = async () => {
+      await type(`ssh ${tasks[0].host}`)
+      await until('the login', limitMs, async () => (await screen()).includes(`@${tasks[0].host}:`))
+    }
+    await login()
+    await run('kubectl create configmap my-work')
+    await hangAndStop()
+    await phase('exam.state', 'ready')
+    await login()
+    expect(await run('kubectl get configmaps')).toContain('my-work')
+    await bridge.call('exam.submit', null)
+    await phase('exam.state', 'finished')
+    expect((await bridge.call('exam.review', { id })).tasks).toHaveLength(5)
+  })
+})
