@@ -23,14 +23,25 @@ export interface StartedPlaceholder {
   readonly image: string
 }
 
+interface Maker extends StartedPlaceholder {
+  readonly installedAt: number
+  readonly startedAt: number
+  /** The Secrets that pods lacked at the last check. */
+  missing: readonly string[]
+}
+
 /** A Secret must be missing at two checks in a row, so that a real program can create it first. */
 const checkMs = 5_000
 const secrets = { group: '', resource: 'secrets' }
+const madeUp = (secret: string): string =>
+  `it runs as a placeholder, so Orrery made up Secret ${secret}, which it may be meant to create; delete it to use your own`
 
 /** Returns the function to call when a placeholder starts. */
 export function placeholderSecrets(cluster: Cluster): (started: StartedPlaceholder) => void {
   /** By owner, since a snapshot for each replica would take quadratic time. */
   const handledAt = new Map<string | undefined, number>()
+  const makers = new Set<Maker>()
+  const seenAt = new Map<string, number>()
   return (started) => {
     const { namespace, pod: name } = started
     const now = cluster.kernel.now()
@@ -39,42 +50,55 @@ export function placeholderSecrets(cluster: Cluster): (started: StartedPlacehold
     const owner = metadata?.ownerReferences?.[0]?.uid ?? metadata?.uid
     if (!spec || spec.serviceAccountName === 'default' || handledAt.has(owner)) return
     handledAt.set(owner, now)
-    const snapshot = objectsOf(cluster)
+    const snapshot = snapshotOfCache(cluster.load.objects, now)
     const pod = snapshot.get('Pod', name, namespace)
-    if (pod && mayCreate(pod, secrets, snapshot)) void supply(cluster, started, createdAt(workloadOf(pod, snapshot)))
+    if (!pod || !mayCreate(pod, secrets, snapshot)) return
+    makers.add({ ...started, installedAt: createdAt(workloadOf(pod, snapshot)), startedAt: now, missing: [] })
+    if (makers.size === 1) void supply(cluster, makers, seenAt)
   }
 }
 
-const objectsOf = ({ load, kernel }: Cluster): Snapshot => snapshotOfCache(load.objects, kernel.now())
-
-async function supply(cluster: Cluster, maker: StartedPlaceholder, installedAt: number): Promise<void> {
+/** Runs until no maker is left. `seenAt` has the last time at which each Secret existed. */
+async function supply(cluster: Cluster, makers: Set<Maker>, seenAt: Map<string, number>): Promise<void> {
   const { kernel, load, server } = cluster
-  const { namespace, pod, image } = maker
   const scope = new Scope()
   const clock = new Clock(kernel, scope)
   const host = { name: 'placeholder', kernel, stack: load.outside, clock, scope }
   const client = restClient(new HttpClient(host, server, adminCertificate), { userAgent: 'orrery-placeholder' })
-  // One that has existed was deleted on purpose, and a near name is a typo.
-  const known = new Set<string>()
-  let missing = new Set<string>()
-  for (let waitedMs = 0; waitedMs < installationMs; waitedMs += checkMs) {
-    const snapshot = objectsOf(cluster)
-    for (const name of snapshot.names('Secret', namespace)) known.add(name)
-    const pods = snapshot.list('Pod', namespace).filter((each) => waitsSince(installedAt, each, snapshot))
-    const before = missing
-    missing = new Set(
-      pods.flatMap(requiredSecrets).filter((name) => !known.has(name) && !nearestName(name, [...known])),
-    )
-    for (const name of [...missing].filter((each) => before.has(each))) {
-      const keys = pods.flatMap(({ spec }) => keysOf(name, spec))
-      // The next check tries again.
-      const created = await client.create(secretKind, standIn(cluster, maker, name, keys)).catch(() => undefined)
-      const instead = `it runs as a placeholder, so Orrery made up Secret ${name}, which it may be meant to create; delete it to use your own`
-      if (created) kernel.notes.record(placeholderNote(image, instead), `pod ${namespace}/${pod}`)
+  // Only the notes outlast a reopen.
+  const lastSeen = (secret: string): number =>
+    seenAt.get(secret) ?? kernel.notes.list().entries.findLast(({ instead }) => instead === madeUp(secret))?.lastAt ?? 0
+  for (; ; await clock.sleep(checkMs)) {
+    const now = kernel.now()
+    const snapshot = snapshotOfCache(load.objects, now)
+    for (const maker of makers) {
+      const { namespace, pod, image, installedAt, startedAt, missing: before } = maker
+      const names = snapshot.names('Secret', namespace)
+      for (const name of names) seenAt.set(`${namespace}/${name}`, now)
+      const pods = snapshot.list('Pod', namespace).filter((each) => waitsSince(installedAt, each, snapshot))
+      // One that a present workload has had was deleted on purpose, and a near name is a typo.
+      const wasDeleted = (name: string): boolean => {
+        const users = snapshot.list('Pod', namespace).filter((each) => requiredSecrets(each).includes(name))
+        const times = users.map((each) => createdAt(workloadOf(each, snapshot)))
+        return lastSeen(`${namespace}/${name}`) >= Math.min(installedAt, ...times)
+      }
+      maker.missing = [...new Set(pods.flatMap(requiredSecrets))].filter(
+        (name) => !snapshot.get('Secret', name, namespace) && !wasDeleted(name) && !nearestName(name, names),
+      )
+      for (const name of maker.missing.filter((each) => before.includes(each))) {
+        const keys = pods.flatMap(({ spec }) => keysOf(name, spec))
+        const onCreated = (): void => {
+          seenAt.set(`${namespace}/${name}`, now)
+          kernel.notes.record(placeholderNote(image, madeUp(`${namespace}/${name}`)), `pod ${namespace}/${pod}`)
+        }
+        // After a failure, the next check tries again.
+        client.create(secretKind, standIn(cluster, maker, name, keys)).then(onCreated, () => {})
+      }
+      if (now - (maker.missing.length > 0 ? startedAt : installedAt) > installationMs + 2 * checkMs)
+        makers.delete(maker)
     }
-    await clock.sleep(checkMs)
+    if (makers.size === 0) return scope.close()
   }
-  scope.close()
 }
 
 /** An edit or a later workload that names a missing Secret is the user's own. */

@@ -4,7 +4,7 @@ import type { PlaceholderContainer } from '../../preload/contract/images.ts'
 import { groupBy } from '../objects/group-by.ts'
 import { perObject } from '../objects/memo.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
-import { Grants } from '../api/kinds/rbac/grants.ts'
+import { grantsOf } from './calls/forbidden.ts'
 import { serviceAccountName } from '../api/kinds/rbac/subjects.ts'
 import { nearestName } from '../api/machinery/nearest-name.ts'
 import { code, type Diagnosis } from './diagnosis.ts'
@@ -60,14 +60,9 @@ export function mayCreate(
 ): boolean {
   const account = spec?.serviceAccountName ?? 'default'
   const bindings = [...snapshot.list('RoleBinding', namespace), ...snapshot.list('ClusterRoleBinding')]
-  const grants = new Grants(
-    bindings.filter(({ subjects }) => subjects?.some(({ name }) => name === account)),
-    (within, name) => (within ? snapshot.get('Role', name, within) : snapshot.get('ClusterRole', name))?.rules,
-  )
+  const own = bindings.filter(({ subjects }) => subjects?.some(({ name }) => name === account))
   const request = { ...type, verb: 'create', isResource: true, subresource: '', namespace, name: '', path: '' }
-  return [...grants.of({ name: serviceAccountName(namespace, account), groups: [] })].some((grant) =>
-    grants.allowingRule(grant, request),
-  )
+  return grantsOf(own, snapshot).allows({ name: serviceAccountName(namespace, account), groups: [] }, request)
 }
 
 const podMakers = [

@@ -8,15 +8,17 @@ export interface Note {
   readonly instead: string
   /** A page of docs/, with an optional anchor. */
   readonly manual?: string
+  /** What needed the feature fails, so the note may explain an exit that follows. */
+  readonly fatal?: boolean
 }
 
-export interface NoteOptions extends Pick<Note, 'manual'> {
+export interface NoteOptions extends Pick<Note, 'manual' | 'fatal'> {
   /** Only records the note. For callers that show it themselves, as in an editor's status line or an API response. */
   readonly silent?: boolean
 }
 
 /** A note, and its uses so far. */
-export interface NoteEntry extends Required<Note> {
+export interface NoteEntry extends Required<Omit<Note, 'fatal'>> {
   /** The first few places where the feature was used, such as `node worker-1`. */
   readonly places: readonly string[]
   /** Whether it was used in other places too. */
@@ -54,6 +56,7 @@ export class NotSimulatedError extends Error implements Note {
   readonly instead: string
   readonly manual: string | undefined
   readonly exitCode: number
+  readonly fatal = true
 
   constructor(feature: string, instead: string, options: Pick<Note, 'manual'> & { readonly exitCode?: number } = {}) {
     super(`${feature} is not simulated: ${instead}`)

@@ -181,6 +181,8 @@ export interface ContainerStatus {
   readonly message: string
   /** The signal that terminated the container, or 0. */
   readonly signal: number
+  /** Not in the CRI: the line of its last fatal note. */
+  readonly fatalNote?: string
   /** The signal that asks it to stop, such as `SIGTERM`. */
   readonly stopSignal?: string
   readonly imageRef: string

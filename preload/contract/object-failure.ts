@@ -137,8 +137,8 @@ export interface Failures {
   readonly liveness: ProbeFailure
   /** The kubelet killed the container. */
   readonly kill: { readonly reason: 'liveness' | 'startup' | 'post-start'; readonly time: number }
-  /** The container's last lines of output. */
-  readonly exit: { readonly code: number; readonly lines: readonly string[] }
+  /** The container's last lines of output and, in a lab, the line of its last fatal note. */
+  readonly exit: { readonly code: number; readonly lines: readonly string[]; readonly fatalNote?: string | undefined }
   readonly eviction: KubeletEviction
   /** Stopping a deleted pod and unmounting its volumes. Only the kubelet's log has the error. */
   readonly teardown: { readonly error: string }

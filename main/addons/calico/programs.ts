@@ -56,7 +56,7 @@ async function helper(context: ProcessContext, option: string): Promise<number> 
   const isProbe = /^--(?:felix|bird6?)-(?:live|ready)$/.test(option)
   if (isProbe && files.exists(nodeNamePath)) return 0
   if (isProbe) await stderr.write('calico/node is not ready\n')
-  else context.notSimulated(`calico-node ${option}`, 'the command fails', { manual: 'addons.md' })
+  else context.notSimulated(`calico-node ${option}`, 'the command fails', { manual: 'addons.md', fatal: true })
   return 1
 }
 

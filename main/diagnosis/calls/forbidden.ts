@@ -30,20 +30,20 @@ const roleOf = ({ roleRef, namespace }: Pick<Grant, 'roleRef' | 'namespace'>, sn
 const bindingOf = ({ binding, namespace }: Grant, snapshot: Snapshot): Binding | undefined =>
   snapshot.get(namespace ? 'RoleBinding' : 'ClusterRoleBinding', binding, namespace)
 
+export const grantsOf = (bindings: readonly Binding[], snapshot: Snapshot): Grants =>
+  new Grants(bindings, (namespace, name) => {
+    const role = roleNamed(snapshot, namespace, name)
+    return role && (role.rules ?? [])
+  })
+
 /** Names the role or binding that comes closest to allowing a refused request. */
 export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleResult {
   const { failure, pod, snapshot, who } = call
   const { request } = failure
   if (!rbacKinds.map((kind) => snapshot.knows(kind)).every(Boolean)) return undefined
   const bindings: Binding[] = [...snapshot.list('RoleBinding'), ...snapshot.list('ClusterRoleBinding')]
-  const grantsOf = (list: readonly Binding[]): Grants =>
-    new Grants(list, (namespace, name) => {
-      const role = roleNamed(snapshot, namespace, name)
-      return role && (role.rules ?? [])
-    })
-  const allows = (grants: Grants): boolean => [...grants.of(user)].some((grant) => grants.allowingRule(grant, request))
-  const grants = grantsOf(bindings)
-  if (allows(grants)) return undefined
+  const grants = grantsOf(bindings, snapshot)
+  if (grants.allows(user, request)) return undefined
 
   const subject = subjectOf(user)
   const isComponent = !pod || isSystemNamespace(pod.metadata.namespace ?? '')
@@ -90,7 +90,7 @@ export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleRe
     findSlip(
       [...granting, ...ownBindings],
       [subject.name, subject.namespace ?? '', ...user.groups, ...roleNames],
-      (_, binding) => allows(grantsOf([binding])),
+      (_, binding) => grantsOf([binding], snapshot).allows(user, request),
     )
   if (slip)
     return finding(

@@ -1,24 +1,27 @@
 /** The last thing that went wrong with an object, for a finding that knows no cause. */
+import type { Failures } from '../../../preload/contract/object-failure.ts'
 import { evidence, type Diagnosis } from '../diagnosis.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { failureOf } from './failures.ts'
 import { errorsIn, quoted } from './log-causes.ts'
 
-function lastLinesOf({ log }: Pick<Diagnosis, 'log'>, snapshot: Snapshot): readonly string[] {
+function exitOf({ log }: Pick<Diagnosis, 'log'>, snapshot: Snapshot): Failures['exit'] | undefined {
   const object = log && snapshot.get('Pod', log.pod, log.namespace)
-  return object ? (failureOf({ object, snapshot, container: log.container }, 'exit')?.lines ?? []) : []
+  return object && failureOf({ object, snapshot, container: log.container }, 'exit')
 }
 
 /** The errors in the last output of the container that a finding is about, last first. */
 export const errorsOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string[] =>
-  errorsIn(lastLinesOf(finding, snapshot))
+  errorsIn(exitOf(finding, snapshot)?.lines ?? [])
 
-/** Orrery's own note, as a clause, if it is the last thing that the container printed. */
-export const lastLimitOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string | undefined =>
-  /^orrery: (?!.*(?:placeholder, which|ignored|no effect|in its place))(.+?)\.?$/.exec(
-    lastLinesOf(finding, snapshot).at(-1)?.trim() ?? '',
-  )?.[1]
+/** A fatal note or a refused download, as a clause, if it is the last thing that the container printed. */
+export function lastLimitOf(finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string | undefined {
+  const { lines, fatalNote } = exitOf(finding, snapshot) ?? {}
+  const last = lines?.at(-1)?.trim() ?? ''
+  if (last.includes(' is not simulated: ') && !fatalNote?.startsWith(last)) return undefined
+  return /^orrery: (.+?)\.?$/.exec(last)?.[1]
+}
 
 export function lastWarning(object: ApiObject, snapshot: Snapshot): string | undefined {
   // A node without a network has a finding of its own while that lasts.

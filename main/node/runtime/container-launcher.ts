@@ -21,14 +21,13 @@ import {
   startBeside,
   withNativePrograms,
 } from './placeholder-fallback.ts'
-import { endIfStuck, isExcusedStep, reasonToContinue } from './placeholder-exit.ts'
+import { endIfStuck, isExcusedStep, missingVariable, reasonToContinue } from './placeholder-exit.ts'
 import type { Sandbox } from './sandbox.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
 import { initContainer, InitError } from './container-init.ts'
 import { PodPidTable, type PidTable } from './processes/pid-table.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
-import { noteText } from '../../kernel/not-simulated.ts'
 import { missingCommand } from './images/missing-commands.ts'
 import { PodMemory } from './processes/pod-memory.ts'
 import { Tmpfs } from './files/tmpfs.ts'
@@ -199,10 +198,10 @@ export class ContainerLauncher {
     this.#start(container, sandbox, stack)
   }
 
-  #note(container: Container, sandbox: Sandbox, instead: string, image = container.config.image): void {
+  #note(container: Container, sandbox: Sandbox, instead: string, image = container.config.image, fatal = false): void {
     const note = placeholderNote(image, instead)
     this.#process.kernel.notes.record(note, placeOf(container, sandbox))
-    container.noteOutput.show(noteText(note))
+    container.noteOutput.showNote({ ...note, fatal })
   }
 
   /** With `failure`, the container only logs that text and exits. */
@@ -291,12 +290,15 @@ export class ContainerLauncher {
         if (!(error instanceof InitError)) throw error
       }
     }
-    const awaited =
-      exitCode !== 0 && signal === 0 && !container.stopping && lastAwaited(container, this.#process.kernel.now())
+    const hasFailed = exitCode !== 0 && signal === 0 && !container.stopping
+    const awaited = hasFailed && lastAwaited(container, this.#process.kernel.now())
+    const variable = hasFailed && container.image.placeholder && missingVariable(container)
+    if (variable)
+      this.#note(container, sandbox, `its placeholder lacks ${variable}; set it in the pod`, undefined, true)
     if (awaited) {
       const isExcused = isExcusedStep(container)
       const effect = isExcused ? `so exit code ${exitCode} is ignored` : 'whose answer may have caused this exit'
-      this.#note(container, sandbox, `it runs as a placeholder, ${effect}`, awaited.image)
+      this.#note(container, sandbox, `it runs as a placeholder, ${effect}`, awaited.image, !isExcused)
       if (isExcused) exitCode = 0
     }
     container.finish({

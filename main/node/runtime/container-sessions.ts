@@ -47,6 +47,7 @@ export class ContainerSessions {
         if (sizes[stream] <= execSyncBytesMax) output[stream].push(bytes.slice())
       },
     })
+    const notes = (started.process.noteOutput = new NoteOutput((line) => container.noteOutput.show(line)))
     const done = started.process.wait()
     const exitCode = await new Promise<number>((resolve, reject) => {
       const timer =
@@ -69,11 +70,9 @@ export class ContainerSessions {
       }
       void done.then(settle)
     })
-    return {
-      exitCode: probeExitCode(this.#process.kernel, container, command, exitCode, joinBytes(output.stderr)),
-      stdout: joinBytes(output.stdout),
-      stderr: joinBytes(output.stderr),
-    }
+    const [stdout, stderr] = [joinBytes(output.stdout), joinBytes(output.stderr)]
+    const { kernel } = this.#process
+    return { exitCode: probeExitCode(kernel, container, command, exitCode, stderr, notes.lastFatal), stdout, stderr }
   }
 
   async exec(

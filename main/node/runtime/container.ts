@@ -1,5 +1,6 @@
 import { effectiveCommand } from '../../api/machinery/container-command.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
+import { noteText } from '../../kernel/not-simulated.ts'
 import type { ContainerConfig, ContainerState, ContainerStatus } from '../cri.ts'
 import type { ContainerLog } from './container-log.ts'
 import { groupsOf, userOf } from './image-users.ts'
@@ -117,6 +118,7 @@ export class Container {
       reason: this.reason,
       message: this.message,
       signal: this.signal,
+      fatalNote: this.#noteOutput?.lastFatal && noteText(this.#noteOutput.lastFatal),
       stopSignal: `SIG${this.stopSignal}`,
       ...(this.resources ? { resources: this.resources } : {}),
       ...(this.#user ? { user: this.#user } : {}),

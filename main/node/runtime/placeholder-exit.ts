@@ -1,5 +1,7 @@
 /** Whether a container's exit is the simulation's doing. */
+import { noteText, type Note } from '../../kernel/not-simulated.ts'
 import type { Container } from './container.ts'
+import { lastAwaited } from './placeholder-waits.ts'
 
 /** A later failure is the application's own. */
 const startUpMs = 10_000
@@ -13,8 +15,8 @@ const missingFeature =
 const missingFileOrUser =
   /no such (?:file|user)|not found|nonexistent|can(?:'t|not) (?:cd|open)|permission denied|not permitted|read-only file|(?:invalid|unknown) (?:user|group)|unbound variable|parameter not set/i
 
-/** A program goes on after the other notes. */
-const fatalNote = /^orrery: (.+? is not simulated): (?!.*(?:ignored|no effect|in its place|placeholder))/m
+/** The error of `${NAME:?}`, and not that of `set -u`. */
+const requiredVariable = /^(?:\S*sh|\S+: (?:line )?\d+): ([A-Z_][A-Z\d_]*): (?!unbound variable|parameter not set$).*/m
 /** The real image may have another shell. */
 const shellError = /^\S+: (?:line )?\d+: /m
 
@@ -23,7 +25,7 @@ export function reasonToContinue(container: Container, exitCode: number, now: nu
   const { image, config, stopping, ranPlaceholder } = container
   if (stopping || ranPlaceholder || config.stdin) return undefined
   const reason = image.foreign ? downloadedReason(container, exitCode, now) : undefined
-  if (image.placeholder) return reason ?? scriptReason(container, exitCode)
+  if (image.placeholder) return reason ?? scriptReason(container, exitCode, now)
   return reason ?? (container.mayFallBack && exitCode !== 0 ? limitOf(container) : undefined)
 }
 
@@ -44,33 +46,37 @@ function limitOf(container: Container): string | undefined {
       ([, name, port]) =>
         container.config.probedPorts?.includes(Number(port)) && output.includes(`${name} is not simulated`),
     ) ?? []
-  return flag ? `${flag} is not simulated` : limitIn(output)
+  if (flag) return `${flag} is not simulated`
+  const note = container.noteOutput.lastFatal
+  return limitIn(output, note && lastOutput(container, 3).includes(noteText(note)) ? note : undefined)
 }
 
-/** The limit of the simulation that a program's last lines report, as a clause. */
-export function limitIn(output: string): string | undefined {
-  const tail = output.trimEnd().split('\n').slice(-3).join('\n')
+/** The limit of the simulation that a program has met, as a clause. */
+export function limitIn(output: string, fatal: Note | undefined): string | undefined {
   const lacking = /(\/opt\/bitnami\/[\w./-]+): (?:No such file|not found)/.exec(output)?.[1]
-  return fatalNote.exec(tail)?.[1] ?? (lacking && `the built-in image lacks ${lacking}`)
+  return fatal ? `${fatal.feature} is not simulated` : lacking && `the built-in image lacks ${lacking}`
 }
+
+export const missingVariable = (container: Container): string | undefined =>
+  requiredVariable.exec(lastOutput(container, 1))?.[1]
 
 /** Whether a container that failed after a placeholder's answer counts as done, so that its pod can start. */
 export function isExcusedStep(container: Container): boolean {
   return container.config.isInit === true && !missingFileOrUser.test(lastOutput(container))
 }
 
-function lastOutput({ log }: Container): string {
-  const lines = log.lines().slice(-logLinesRead)
-  return lines.map(({ bytes }) => new TextDecoder().decode(bytes.subarray(0, 500))).join('\n')
+function lastOutput({ log }: Container, count = logLinesRead): string {
+  const lines = log.lines().slice(-count)
+  return lines.map(({ bytes }) => new TextDecoder().decode(bytes.subarray(0, 1_000))).join('\n')
 }
 
 /** A manifest's command was written for the real image. Its exit counts only if it needed nothing from that. */
-function scriptReason(container: Container, exitCode: number): string | undefined {
+function scriptReason(container: Container, exitCode: number, now: number): string | undefined {
   const { config, command, skippedProgram } = container
   if (exitCode === 0 && !config.runsForever) return undefined
   if (skippedProgram !== undefined) return `its command needs the real image's ${skippedProgram}`
-  if (exitCode !== 0 && container.placeholderWait) return 'its command needs answers that placeholders do not give'
-  const output = lastOutput(container)
+  if (exitCode !== 0 && lastAwaited(container, now)) return 'its command needs answers that placeholders do not give'
+  const output = lastOutput(container).replace(requiredVariable, '')
   // The runtime refused these before the command ran.
   if (exitCode === 0 || (exitCode === 255 && output.startsWith('exec '))) return undefined
   if (container.failedProgram) return `${container.failedProgram} failed without the real image's files and users`

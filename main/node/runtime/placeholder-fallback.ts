@@ -6,7 +6,7 @@ import { nativeProgram } from './images/layers.ts'
 import { nullFile } from './processes/open-file.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { ContainerFacts, ProcessContext, Program, ProgramLookup } from './processes/program.ts'
-import { placeholderNote } from './images/placeholder-note.ts'
+import { noteEffect } from './images/placeholder-note.ts'
 import { countAttempt } from './placeholder-waits.ts'
 
 /** A script that still runs this long after it called its application will not hand over to it. */
@@ -44,7 +44,7 @@ export function factsOf(container: Container, { namespace, name }: PodSandboxCon
 /** Adapts the placeholder program to one container. */
 export function placeholderFor(container: Container, placeholder: Program): Program {
   if (container.substitute) return container.substitute.program
-  const { image, runsToCompletion, runsForever, command } = container.config
+  const { runsToCompletion, runsForever, command } = container.config
   const followsScript = container.ranPlaceholder && container.image.placeholder && command.length > 0
   // An init container or Job must exit, or it would block its pod forever.
   const mustExit = runsToCompletion || (followsScript && !runsForever)
@@ -52,8 +52,7 @@ export function placeholderFor(container: Container, placeholder: Program): Prog
     container.ranPlaceholder ||= context.isMain
     if (!context.isMain) noteSkipped(container, context, placeholder)
     if (!context.isMain || !mustExit) return placeholder(context)
-    const note = placeholderNote(image, `it runs as a placeholder, so ${context.argv[0]} did nothing`)
-    context.notSimulated(note.feature, note.instead, note)
+    noteEffect(context, `so ${context.argv[0]} did nothing`)
     return 0
   }
 }
@@ -62,7 +61,8 @@ function noteSkipped(container: Container, context: ProcessContext, placeholder:
   const { processes, config, image, skippedProgram } = container
   if (!processes || !belongsToMain(processes, context)) return
   container.skippedProgram = context.argv[0]
-  countAttempt(container, config.image)
+  // A Job's loop is its work, unless the script reads the program's answer.
+  if (config.isInit || context.descriptors[1]?.writesToPipe) countAttempt(container, config.image)
   if (skippedProgram === undefined && !image.listsPorts) startBeside(container, context, placeholder, handOverMs)
 }
 
@@ -122,12 +122,7 @@ async function runTool(
   if (substitute || !processes || !belongsToMain(processes, context)) return placeholder(context)
   if (config.stdin) return tool(context)
   const code = await context.fork(tool).wait()
-  if (code === 0) return 0
-  const note = placeholderNote(
-    config.image,
-    `it runs as a placeholder, so exit code ${code} of ${context.argv[0]} is ignored`,
-  )
-  context.notSimulated(note.feature, note.instead, note)
+  if (code !== 0) noteEffect(context, `so exit code ${code} of ${context.argv[0]} is ignored`)
   return 0
 }
 

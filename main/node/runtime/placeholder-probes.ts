@@ -1,5 +1,5 @@
 import type { Kernel } from '../../kernel/kernel.ts'
-import { noteText } from '../../kernel/not-simulated.ts'
+import type { Note } from '../../kernel/not-simulated.ts'
 import type { Container } from './container.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
 import { isPlaceholder } from './placeholder-fallback.ts'
@@ -17,19 +17,20 @@ export function probeExitCode(
   command: readonly string[],
   code: number,
   errors?: Uint8Array,
+  fatal?: Note,
 ): number {
   const { config, processes, substitute } = container
   if (substitute || !processes) return code
-  if (!isPlaceholder(container)) {
-    const limit = code !== 0 && container.mayFallBack && limitIn(new TextDecoder().decode(errors))
-    if (limit) container.noteOutput.show(`orrery: a failed probe or hook is ignored, because ${limit}`)
-    return limit ? 0 : code
-  }
-  const line = command.join(' ')
-  if (code === 0) succeeded.set(container, (succeeded.get(container) ?? new Set<string>()).add(line))
-  if (succeeded.get(container)?.has(line) || failsInAnyImage.test(line)) return code
-  const note = placeholderNote(config.image, 'it runs as a placeholder, so a failed probe or hook counts as passed')
+  const limit = code !== 0 && container.mayFallBack && limitIn(new TextDecoder().decode(errors), fatal)
+  if (isPlaceholder(container)) {
+    const line = command.join(' ')
+    if (code === 0) succeeded.set(container, (succeeded.get(container) ?? new Set<string>()).add(line))
+    if (succeeded.get(container)?.has(line) || failsInAnyImage.test(line)) return code
+  } else if (!limit) return code
+  const note = isPlaceholder(container)
+    ? placeholderNote(config.image, 'it runs as a placeholder, so a failed probe or hook counts as passed')
+    : { feature: `a probe or hook of ${config.image}`, instead: `it passes, because ${limit}`, manual: 'images.md' }
   kernel.notes.record(note, processes.place)
-  container.noteOutput.show(noteText(note))
+  container.noteOutput.showNote(note)
   return 0
 }

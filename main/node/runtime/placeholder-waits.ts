@@ -1,5 +1,6 @@
 /** A script that polls a placeholder would wait forever for the real application's answer. */
 import type { Container } from './container.ts'
+import { noteEffect } from './images/placeholder-note.ts'
 
 /** It polls if it has asked this often, for this long. */
 const attemptsMin = 3
@@ -28,9 +29,7 @@ export function countAttempt(container: Container, image: string | undefined): v
   const main = processes.get(processes.mainPid)
   if (!mayEnd || !main) return
   const end = (): void => {
-    main.notSimulated(`the image ${image}`, 'it runs as a placeholder, so this step stops waiting for it', {
-      manual: 'images.md#placeholders',
-    })
+    noteEffect(main, 'so this step stops waiting for it', image)
     main.end(0, 0)
   }
   if (attempts + 1 >= attemptsMin && now - since >= patienceMs) main.clock.after(0, end)

@@ -5,7 +5,7 @@ import { serversManual } from './directive-table.ts'
 /** Logs the note for a real command that a server lacks, and returns it as the message of the client's error. */
 export function missingCommand(context: ProcessContext, feature: string): string {
   const instead = 'the command fails'
-  context.notSimulated(feature, instead, serversManual)
+  context.notSimulated(feature, instead, { ...serversManual, fatal: true })
   return noteText({ feature, instead })
 }
 

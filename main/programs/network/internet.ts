@@ -43,6 +43,7 @@ export function notePublicName(context: ProcessContext, name: string): void {
   if (nameKind(name) === 'public')
     context.notSimulated(`the address of ${name}`, `the lookup fails; ${downloadAdvice}`, {
       manual: 'downloads.md',
+      fatal: true,
     })
 }
 
@@ -51,13 +52,14 @@ export function notePublicAddress(context: ProcessContext, address: string): voi
   if (isInternetAddress(address) && !context.stack.network.stackAt(address))
     context.notSimulated(`the internet host ${address}`, `it is unreachable; ${downloadAdvice}`, {
       manual: 'downloads.md',
+      fatal: true,
     })
 }
 
 /** Says why a request did not leave the lab. */
 export async function reportRefusal(context: ProcessContext, refused: DownloadRefusal | undefined): Promise<void> {
   if (refused?.reason === 'unsupported')
-    context.notSimulated('this request to the internet', refused.message, { manual: 'downloads.md' })
+    context.notSimulated('this request to the internet', refused.message, { manual: 'downloads.md', fatal: true })
   else if (refused) await context.stderr.write(refusalLine(refused))
 }
 

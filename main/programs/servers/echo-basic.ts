@@ -13,7 +13,7 @@ export const echoBasic: Program = async (context) => {
   noteIgnoredOptions(context, 'echo-basic')
   const { env } = context
   const mode = ['GRPC_ECHO_SERVER', 'TCP_ECHO_SERVER', 'UDP_ECHO_SERVER'].find((name) => env.get(name))
-  if (mode) context.notSimulated(`echo-basic's ${mode}`, 'it listens on no port', manual)
+  if (mode) context.notSimulated(`echo-basic's ${mode}`, 'it listens on no port', { ...manual, fatal: true })
   else if (!(await listen(context))) return 2
   await context.untilSignal('TERM', 'INT')
   return 2

@@ -14,7 +14,7 @@ import { anyPort } from '../../kernel/network/stack.ts'
 import { logDate } from '../network/http-text.ts'
 import { headline, placeholderPage, printable } from './placeholder-page.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
-import { placeholderNote } from '../../node/runtime/images/placeholder-note.ts'
+import { noteEffect } from '../../node/runtime/images/placeholder-note.ts'
 
 /** Matches commands that look like one-off tasks, not long-running services. Their containers are expected to exit. */
 const steps =
@@ -42,25 +42,20 @@ export const placeholder: Program = async (context) => {
   const command = context.argv.join(' ')
   const isServer = context.isMain || (context.settings as { readonly isServer?: boolean } | undefined)?.isServer
   if (!isServer || (!context.facts?.runsForever && ports.length === 0 && steps.test(command))) {
-    note(context, `so ${context.argv[0]} did nothing`)
+    noteEffect(context, `so ${context.argv[0]} did nothing`)
     return 0
   }
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   const onAnyPort = answerOnAnyPort(context)
   const open = ports.filter((port) => answerOn(context, port, { onAnyPort }))
-  if (onAnyPort) note(context, 'which responds on any port')
+  if (onAnyPort) noteEffect(context, 'which responds on any port')
   else notePlaceholder(context, open)
   await stopping
   return 0
 }
 
-function note(context: ProcessContext, text: string): void {
-  const { feature, instead, manual } = placeholderNote(context.image, `it runs as a placeholder, ${text}`)
-  context.notSimulated(feature, instead, { manual })
-}
-
 export function notePlaceholder(context: ProcessContext, ports: readonly number[]): void {
-  note(context, ports.length === 0 ? 'which only waits' : `which responds on port ${ports.join(', ')}`)
+  noteEffect(context, ports.length === 0 ? 'which only waits' : `which responds on port ${ports.join(', ')}`)
 }
 
 /**

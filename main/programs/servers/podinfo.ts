@@ -117,6 +117,7 @@ export const podcli: Program = async (context) => {
   if (command !== 'check' || protocol !== 'http' || !address) {
     context.notSimulated('this podcli command', 'only "podcli check http ADDRESS" works', {
       manual: 'differences.md#what-programs-lack',
+      fatal: true,
     })
     return 1
   }

@@ -31,6 +31,11 @@ const faulty = {
   'real-answer': after('nc -z server 443 && wget -qO- http://web | grep green'),
   'own-exit': after('exit 3'),
 }
+const jobs = {
+  works: 'for i in $(seq 9); do work; sleep 10; done; echo finished',
+  waits: 'until cli status | grep up; do sleep 2; done',
+  late: 'curl -s server:443; sleep 40; exit 3',
+}
 const isReady = async (name: string) =>
   (await ok(`kubectl get pod ${name} -o jsonpath='{.status.containerStatuses[0].ready}'`)) === 'true'
 const problem = (text: string) =>
@@ -46,6 +51,11 @@ beforeAll(async () => {
     kubectl run server --image=myserver --port=443 --expose; sleep 20
     kubectl run client --image=busybox -- sh -c 'wget -qO- http://server:443 | grep green'
     kubectl run slip --image=myapp --env=HOST=servre.default:443`)
+  for (const [name, script] of Object.entries(jobs))
+    await ok(`kubectl create job ${name} --image=myapp -- sh -c '${script}'`)
+  await ok(`kubectl run fatal --image=busybox -- hwclock
+    kubectl run harmless --image=busybox -- sh -c 'uptime >/dev/null; exit 7'
+    kubectl run required --image=myapp --command -- sh -c ': \${TOKEN:?}; serve'`)
   const pods = Object.entries({ ...sound, ...faulty, maker: `serviceAccountName: maker, ${app}` })
   await ok(apply([...pods.map((each) => pod(...each)), pod('far', mounts('generated'), 'other')].join('\n---\n')))
   await ok('sleep 150')
@@ -66,9 +76,21 @@ test('what Orrery made up or skipped is said', async () => {
 })
 
 test("Problems blames no one for a placeholder's answer or its missing pods, and names a misspelled address", () => {
-  expect(problem('whose answer may have caused this exit')).toMatchObject({ severity: 'warning' })
+  expect(problem('placeholder, whose answer may have caused this exit')).toMatchObject({ severity: 'warning' })
   expect(problem('may be meant to create the pods')).toMatchObject({ severity: 'warning' })
   expect(problem('no Service is named `servre`')?.cause).toContain('The nearest is `server`')
+})
+
+test("a Job's wait is cut short, but not its work or a later failure", async () => {
+  expect(await ok('kubectl logs job/waits')).toContain('stops waiting')
+  expect(await ok('kubectl logs job/works --tail=1')).toBe('finished')
+  expect(await ok('kubectl get pods -l job-name=late -o jsonpath={..exitCode}')).toMatch(/^3( 3)*$/)
+})
+
+test('only a fatal note explains an exit', () => {
+  expect(problem('`fatal`')?.cause).toContain('after this note: the command hwclock is not simulated')
+  expect(problem('`required`')?.cause).toContain('its placeholder lacks TOKEN')
+  expect(problem('`harmless`')?.cause).toContain('code 7')
 })
 
 test('a later pod gets no Secret, and a read-only root stays so outside its VOLUME', async () => {

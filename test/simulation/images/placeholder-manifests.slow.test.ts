@@ -37,12 +37,22 @@ const sound = {
   ),
   local: `hostNetwork: true, ${app(probe('httpGet: {host: localhost, port: 7002}'))}`,
   'no-login': app(`args: [--requirepass, a], ${probe('exec: {command: [redis-cli, ping]}')}`, 'redis'),
+  refused: app(script('hwclock'), 'busybox'),
+  'refused-probe': app(probe('exec: {command: [hwclock]}'), '"nginx:alpine"'),
+  unset: app(script('set -u; cd $APP_HOME; serve')),
+  mongo: app(
+    `resources: {limits: {memory: 128Mi}}, readinessProbe: {exec: {command: [mongo, --eval, "1"]}}`,
+    '"mongo:4.4.6"',
+  ),
   step: app('args: [--create-topics]', 'quay.io/strimzi/operator'),
   init: `initContainers: [{name: i, image: other, command: [cp, /app/a, /tmp]}, {name: j, image: grafana/grafana}], ${app(http)}`,
   pair: `containers: [{name: a, image: myapp, ${http}}, {name: b, image: other, ${probe('tcpSocket: {port: 9}')}}]`,
 }
 const faulty = {
   exits: app(script('exit 3')),
+  required: app(script(': ${TOKEN:?}; serve')),
+  'required-text': app('command: [bash, -c, ": ${TOKEN:?is needed}; serve"]'),
+  harmless: app(script('uptime >/dev/null; exit 3'), 'busybox'),
   root: app('securityContext: {runAsNonRoot: true, runAsUser: 0}'),
   secret: app('envFrom: [{secretRef: {name: absent}}]'),
   'port-name': app('readinessProbe: {httpGet: {port: absent}}'),
@@ -67,6 +77,15 @@ test.each(Object.keys(sound))('a placeholder stays ready: %s', (name) => {
 
 test.each(Object.keys(faulty))("the manifest's own fault still fails: %s", (name) => {
   expect(statusOf(name)).toMatchObject([{ ready: false }])
+})
+
+test("an ignored probe is in the lab's notes", () => {
+  expect(lab.cluster.kernel.notes.list().entries).toContainEqual(
+    expect.objectContaining({
+      feature: 'a probe or hook of nginx:alpine',
+      instead: 'it passes, because the command hwclock is not simulated',
+    }),
+  )
 })
 
 test('a call that a placeholder fails is no finding, and a policy on its way is', async () => {

@@ -62,6 +62,10 @@ export class Grants {
     return this.#lookUp(roleRef.kind === 'Role' ? namespace : '', roleRef.name)
   }
 
+  allows(user: Identity, request: AccessRequest): boolean {
+    return [...this.of(user)].some((grant) => this.allowingRule(grant, request))
+  }
+
   /** The first rule by which a grant allows the request. */
   allowingRule(grant: Grant, request: AccessRequest): PolicyRule | undefined {
     if (!appliesIn(grant, request.namespace)) return undefined

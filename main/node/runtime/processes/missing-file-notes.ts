@@ -40,6 +40,7 @@ export class MissingFileNotes {
   #note(file: string): void {
     this.#process.notSimulated(`the file ${file}`, 'a real system has it, and this one does not', {
       manual: 'images.md#kernel-files',
+      fatal: true,
     })
   }
 }

@@ -1,5 +1,5 @@
 import { encodeBytes } from '../../../kernel/byte-text.ts'
-import { ShownLines } from '../../../kernel/not-simulated.ts'
+import { noteText, ShownLines, type Note } from '../../../kernel/not-simulated.ts'
 import type { Terminal } from './terminal.ts'
 
 /**
@@ -19,11 +19,17 @@ export class NoteOutput {
   readonly #terminal: Terminal | undefined
   #shown: ShownLines | undefined
   #inputs = 0
+  lastFatal: Note | undefined
 
   /** `write` gets a line without its line ending. */
   constructor(write: (line: string) => void, terminal?: Terminal) {
     this.#write = write
     this.#terminal = terminal
+  }
+
+  showNote(note: Note): void {
+    if (note.fatal) this.lastFatal = note
+    this.show(noteText(note))
   }
 
   /** Shows each line once, so that a loop cannot flood the output. A terminal shows it again after the user types. */

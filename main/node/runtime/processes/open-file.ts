@@ -42,6 +42,7 @@ export interface OpenFile {
   /** Resolves when the buffer has space again. Throws BrokenPipe if there are no readers. */
   write(bytes: Uint8Array): Promise<void> | void
   readonly terminal?: Terminal
+  readonly writesToPipe?: boolean
   /** Whether the file has a position, as regular files do. */
   readonly seekable?: boolean
   /** Moves a regular file's position back, over bytes that were read but not used. */

@@ -40,6 +40,7 @@ export class Pipe {
       },
     }
     this.writer = {
+      writesToPipe: true,
       read: () => undefined,
       write: (bytes) => this.#write(bytes),
       retain: () => {

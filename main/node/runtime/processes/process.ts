@@ -4,7 +4,7 @@ import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import { anyPort, type NetworkStack } from '../../../kernel/network/stack.ts'
-import { noteText, NotSimulatedError, type NoteOptions } from '../../../kernel/not-simulated.ts'
+import { NotSimulatedError, type NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
 import type { Credentials, FileSystem } from '../files/file-system.ts'
@@ -219,13 +219,13 @@ export class ContainerProcess implements ProcessContext {
     write().catch(() => {})
   }
 
-  notSimulated(feature: string, instead: string, { manual, silent }: NoteOptions = {}): void {
+  notSimulated(feature: string, instead: string, { manual, fatal, silent }: NoteOptions = {}): void {
     if (this.ended) return
     const { kernel, place } = this.#namespace
-    const note = { feature, instead, manual }
+    const note = { feature, instead, manual, fatal }
     this.charge(callCostMs)
     kernel.notes.record(note, place)
-    if (!silent) this.relayNote(noteText(note))
+    if (!silent) (this.noteOutput ?? this.#namespace.noteOutput).showNote(note)
   }
 
   relayNote(line: string): void {

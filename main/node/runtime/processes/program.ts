@@ -213,7 +213,7 @@ export interface ProcessContext extends ChildProcess {
   /**
    * Reports a limit of the simulation: shows `orrery: FEATURE is not simulated: INSTEAD`, and adds it to the lab's list.
    * The line goes to the session's terminal or the container's log, never through a descriptor, so it cannot be
-   * redirected. Repeats are counted but not shown. To refuse the feature, also return a failing exit code.
+   * redirected. Repeats are counted but not shown. To refuse the feature, set `fatal` and fail.
    *
    * @param feature A singular noun phrase that names the command, such as `tar --zstd`. Leave out operands.
    * @param instead What happens instead, and any remedy: `the option is ignored`, `the command fails; use gzip`.

@@ -94,7 +94,9 @@ export async function extract(
     if (options.verbose) await context.stdout.write(`${name}\n`)
     if (options.toStdout) await context.stdout.write(member.bytes.slice())
     else if (member.type === 'other') {
-      context.notSimulated('a device, pipe or sparse file in a tar archive', 'it is skipped, and tar fails')
+      context.notSimulated('a device, pipe or sparse file in a tar archive', 'it is skipped, and tar fails', {
+        fatal: true,
+      })
       await report(`${name}: Cannot mknod: Operation not permitted`)
     } else
       await attempt(() =>

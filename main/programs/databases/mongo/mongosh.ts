@@ -20,7 +20,6 @@ import { missingHelpers } from './real-names.ts'
 
 const shellVersion = '2.5.10'
 const startMs = 380
-const memoryBytes = 110 * 1_048_576
 
 interface Target {
   readonly hosts: readonly { readonly name: string; readonly port: number }[]
@@ -49,7 +48,7 @@ export const mongosh: Program = async (context) => {
     await context.stdout.write(isOld ? `MongoDB shell version v${version}\n` : `${shellVersion}\n`)
     return 0
   }
-  context.useMemory(memoryBytes)
+  context.useMemory((isOld ? 18 : 110) * 1_048_576)
   const engine = await loadEngine(context, startMs)
   const target = targetOf(words)
   const shownUri = `mongodb://${target.hosts.map(({ name, port }) => `${name}:${port}`).join(',')}/${target.database === 'test' ? '' : target.database}`

@@ -251,7 +251,7 @@ class Shell {
   }
 
   #missing(command: string): false {
-    this.#context.notSimulated(`psql's \\${command}`, 'the command fails', serversManual)
+    this.#context.notSimulated(`psql's \\${command}`, 'the command fails', { ...serversManual, fatal: true })
     return false
   }
 

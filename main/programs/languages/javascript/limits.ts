@@ -15,7 +15,7 @@ const globalNames =
 
 export function noteMissingModule(context: ProcessContext, id: string): void {
   if (id.startsWith('node:') || builtInModules.includes(id.split('/')[0]!))
-    context.notSimulated(`the Node module ${id.replace('node:', '')}`, 'it cannot be loaded', { manual })
+    context.notSimulated(`the Node module ${id.replace('node:', '')}`, 'it cannot be loaded', { manual, fatal: true })
 }
 
 /** `report` is an uncaught error with its source line. `exported` lists the names in each simulated module. */
@@ -25,7 +25,7 @@ export function noteUncaught(
   exported: () => Readonly<Record<string, readonly string[]>>,
 ): void {
   const note = (name: string): void =>
-    context.notSimulated(`Node's ${name}`, 'only part of the library exists', { manual })
+    context.notSimulated(`Node's ${name}`, 'only part of the library exists', { manual, fatal: true })
   const name = /ReferenceError: '?(\w+)'? is not defined/.exec(report)?.[1]
   if (name && globalNames.includes(name)) note(name)
   if (!/TypeError: .*not a (?:function|constructor)/.test(report)) return

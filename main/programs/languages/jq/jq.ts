@@ -103,6 +103,7 @@ function notePlaceholderPage(context: ProcessContext, head = ''): void {
   if (image)
     context.notSimulated(`the JSON of ${image}`, 'a placeholder answers with text, so leave out jq', {
       manual: 'images.md#placeholders',
+      fatal: true,
     })
 }
 

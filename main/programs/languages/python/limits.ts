@@ -69,7 +69,7 @@ const syntax: readonly (readonly [RegExp, string])[] = [
 /** `line` is the trimmed line of a syntax error. */
 export function noteSyntax(context: ProcessContext, line: string): void {
   const feature = syntax.find(([pattern]) => pattern.test(line.slice(0, 300)))?.[1]
-  if (feature) context.notSimulated(`Python's ${feature}`, 'it raises SyntaxError', { manual })
+  if (feature) context.notSimulated(`Python's ${feature}`, 'it raises SyntaxError', { manual, fatal: true })
 }
 
 export function noteMetaclass(context: ProcessContext): void {
@@ -84,13 +84,13 @@ export function noteStub(context: ProcessContext, name: string, instead: string)
 export function noteMissingModule(context: ProcessContext, name: string): void {
   // A missing submodule is noted only after its package has loaded.
   if (isStandardModule(name) || (name.includes('.') && isBuiltIn(name)))
-    context.notSimulated(`the Python module ${name}`, 'it cannot be imported', { manual })
+    context.notSimulated(`the Python module ${name}`, 'it cannot be imported', { manual, fatal: true })
 }
 
 /** `error` is the last line of an uncaught exception's traceback. */
 export function noteUncaught(context: ProcessContext, error: string): void {
   const note = (name: string): void =>
-    context.notSimulated(`Python's ${name}`, 'only part of the library exists', { manual })
+    context.notSimulated(`Python's ${name}`, 'only part of the library exists', { manual, fatal: true })
   const [, owner, member] = /^AttributeError: module '([\w.]+)' has no attribute '(\w+)'/.exec(error) ?? []
   const [, imported, source] = /^ImportError: cannot import name '(\w+)' from '([\w.]+)'/.exec(error) ?? []
   const [, type, method] =

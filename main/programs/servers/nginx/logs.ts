@@ -67,7 +67,7 @@ function loggedValue(request: Request, name: string): string | undefined {
     return valueOf(request, name)
   } catch (error) {
     if (!(error instanceof NotSimulatedError)) throw error
-    request.worker.context.notSimulated(error.feature, 'it has no value in the access log', error)
+    request.worker.context.notSimulated(error.feature, 'it has no value in the access log', { manual: error.manual })
     return undefined
   }
 }

@@ -21,6 +21,7 @@ export const registry: Program = async (context) => {
   if (command !== 'serve' || path === undefined) {
     context.notSimulated('this registry command', 'only "registry serve CONFIG" works', {
       manual: 'differences.md#what-programs-lack',
+      fatal: true,
     })
     return 1
   }

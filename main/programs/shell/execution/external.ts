@@ -139,7 +139,7 @@ function namedAs(shell: Interpreter, { reason }: ExecError, command: string): st
 
 function statusOf({ context }: Interpreter, error: ExecError): number {
   if (error.reason === 'not-executable')
-    context.notSimulated('running a native binary', 'the command fails', { manual })
+    context.notSimulated('running a native binary', 'the command fails', { manual, fatal: true })
   return error.reason === 'not-found' ? 127 : 126
 }
 
