@@ -3,13 +3,19 @@ import { reportFiles } from './file-reports.ts'
 import { installGlobals } from './node/globals.ts'
 import { scope } from './scope.ts'
 
+type Receive = (message: never) => void
+
+interface Role {
+  readonly start: (entryUrl: string) => Receive | Promise<Receive>
+}
+
 installGlobals()
 reportFiles()
 const early: unknown[] = []
 scope.onmessage = ({ data }) => void early.push(data)
 
 // The page starts the lab's worker, and that names its threads.
-const role = scope.name ? import('./thread-worker.ts') : import('./lab-worker.ts')
+const role: Promise<Role> = scope.name ? import('./thread-worker.ts') : import('./lab-worker.ts')
 role
   .then(({ start }) => start(import.meta.url))
   .then((receive) => {
