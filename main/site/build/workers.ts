@@ -7,6 +7,7 @@ import type { SiteFiles } from '../../../preload/contract/site.ts'
 import { nodeModules } from './node-modules.ts'
 import { packResources } from './resources.ts'
 import { startupChunks, type StartupParts } from './startup-chunks.ts'
+import { staticImports } from './static-imports.ts'
 
 export const browsers = ['chrome120', 'firefox128', 'safari17.4']
 const folder = 'lab'
@@ -44,10 +45,9 @@ export async function bundleWorker(
     base: './',
     logLevel: 'warn',
     publicDir: false,
-    plugins: [nodeModules(join(root, 'main'))],
+    plugins: [nodeModules(join(root, 'main')), staticImports()],
     define: {
       ...define,
-      global: 'globalThis',
       // Helm's schema validator builds an address from the worker's own, and throws as it loads if that is a blob's.
       'self.location.origin': '"null"',
       // Vite announces a failed import there, which would replace the error with a ReferenceError.

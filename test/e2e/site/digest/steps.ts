@@ -52,7 +52,12 @@ export const seededSteps: readonly Step[] = [
       kubectl exec python -- python -c 'import json; print(json.dumps({"n": 2 ** 70, "x": 1 / 3}))'`,
     shows: '1180591620717411303424',
   },
-  { name: 'plugins', script: 'kubectl plugin list 2>&1 | tail -1', shows: 'plugins' },
+  {
+    name: 'lazily loaded commands',
+    script: `kubectl create configmap a --from-literal=k=v -o yaml | sed 's/k: v/k: w/' | kubectl apply -f -
+      kubectl describe deployment web; kubectl explain pod.spec.nodeName; kubectl get nodes --sort-by=.metadata.uid`,
+    shows: 'configmap/a configured',
+  },
   { name: 'invalid JSON', script: `echo '{"kind": ]}' | kubectl apply -f -`, shows: 'json: offset 10' },
 ]
 
