@@ -86,7 +86,9 @@ const transientErrors = [
 function actionsOf(session: WebDriver): Omit<Driver, 'close'> {
   return {
     goto: (url) => session.get(url),
-    evaluate: (run, argument) => session.executeScript(`return (${run.toString()})(${JSON.stringify(argument)})`),
+    // Firefox gives each script a global object of its own.
+    evaluate: (run, argument) =>
+      session.executeScript(`const globalThis = window; return (${run.toString()})(${JSON.stringify(argument)})`),
     async click(selector, text = '') {
       let obstacle = 'no such element'
       const tryClick = async (): Promise<boolean> => {
