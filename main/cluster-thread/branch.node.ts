@@ -49,6 +49,11 @@ export class BranchStart {
     return this.#target.live?.launchedAt
   }
 
+  /** Known once the replay has ended. A replay itself reaches nothing outside. */
+  get isSealed(): boolean {
+    return this.#target.live?.isSealed === true
+  }
+
   /** For a branch that is stored. It then replays on those disks, so it can be opened again like any stored lab. */
   copyDisksTo(stored: StoredDisks): Promise<void> {
     for (const name of this.disks.names()) {

@@ -7,23 +7,24 @@ interface Waiting {
   readonly url: string
 }
 
-function stopping(url: string): DownloadResult {
-  return { ok: false, reason: 'offline', origin: URL.parse(url)?.origin ?? url, message: 'the lab is stopping' }
+function offline(url: string, message = 'the lab is stopping'): DownloadResult {
+  return { ok: false, reason: 'offline', origin: URL.parse(url)?.origin ?? url, message }
 }
 
 /** Passes downloads to the lab's gate, which runs in the main thread. */
 export function threadDownloads(post: (message: FromThread) => void): {
   readonly download: Downloader
   readonly receive: (reply: DownloadReply) => void
-  /** Refuses pending and later downloads, which could block the kernel while the lab stops. */
-  readonly close: () => void
+  /** Refuses pending and later downloads: in a sealed branch, or because they could block a stopping lab's kernel. */
+  readonly close: (reason?: string) => void
 } {
   const waiting = new Map<number, Waiting>()
   let nextId = 1
   let isClosed = false
+  let closedReason: string | undefined
   return {
     download(request, onPrompt) {
-      if (isClosed) return { result: Promise.resolve(stopping(request.url)), cancel: () => {} }
+      if (isClosed) return { result: Promise.resolve(offline(request.url, closedReason)), cancel: () => {} }
       const id = nextId++
       post({ type: 'download', id, request })
       return {
@@ -31,11 +32,12 @@ export function threadDownloads(post: (message: FromThread) => void): {
         cancel: () => post({ type: 'download-cancel', id }),
       }
     },
-    close() {
+    close(reason) {
+      closedReason = reason
       isClosed = true
       for (const [id, { resolve, url }] of waiting) {
         post({ type: 'download-cancel', id })
-        resolve(stopping(url))
+        resolve(offline(url, reason))
       }
       waiting.clear()
     },

@@ -18,6 +18,8 @@ export interface RehearsalStart {
 /** How a branch runs once its replay has ended. */
 export interface LiveStart extends Pick<ThreadOptions, 'speed' | 'launchedAt'> {
   readonly paused: boolean
+  /** For an assistant's trial: it makes no download, calls no real server and opens no port. */
+  readonly isSealed?: boolean | undefined
 }
 
 export interface ReplayTarget {

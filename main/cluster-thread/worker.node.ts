@@ -8,6 +8,7 @@ import { openGate } from '../kernel/output-gate.ts'
 import { createPki } from '../control-plane/apiserver/pki/pki.node.ts'
 import { requestSignatureProblem } from '../control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../control-plane/apiserver/pki/tokens.node.ts'
+import { assistantService } from '../assistant/service.node.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import { shutdownGraceMs } from '../cluster/shutdown.ts'
 import { withConsoleServices } from '../console/console-services.ts'
@@ -107,7 +108,9 @@ async function run(): Promise<void> {
   const recording = new RunRecording(options, start, disks)
   const outside = httpsTransport()
   const downloads = threadDownloads(post)
-  const publish: PublishPort = (machine, to) => publishPort(cluster, machine, to)
+  const publish: PublishPort = (machine, to) =>
+    branch?.isSealed ? { port: Promise.resolve(0), close: () => {} } : publishPort(cluster, machine, to)
+  const outbound = guardedTransport(options, gatedTransport(outside.perform, stored))
   const { folder, settingsPath } = options
   const portPolicy = settingsPath === undefined ? undefined : new StoredPortPolicy(folder, settingsPath, warn)
   const cluster: Cluster = new Cluster({
@@ -127,7 +130,8 @@ async function run(): Promise<void> {
     unknownImages: options.unknownImages,
     publishPort: branch?.deferring(publish) ?? publish,
     download: downloads.download,
-    performOutbound: guardedTransport(options, gatedTransport(outside.perform, stored)),
+    performOutbound: (call) =>
+      branch?.isSealed ? Promise.resolve({ problem: 'a trial makes no outside calls' }) : outbound(call),
     outputGate: stored?.gate,
     commandGate: stored?.commandGate,
     revisionFloor,
@@ -137,6 +141,7 @@ async function run(): Promise<void> {
   // Release 0.5.0 kept the port closed, so the user of its lab may have relied on that.
   if (!branch) portPolicy?.initialize(!isFromRelease05(cluster))
   recording.follow(cluster)
+  const assist = assistantService(cluster, () => (branch?.isSealed ? (ms) => cluster.stepDuration(ms) : undefined))
   reportFaults(cluster, post)
   sendHeartbeats(cluster, post)
   if (rehearsal) boot(cluster)
@@ -156,6 +161,7 @@ async function run(): Promise<void> {
     post({ type: 'stopped' })
     return port.close()
   }
+  if (branch?.isSealed) downloads.close('a trial makes no downloads')
   if (reached && stored) {
     clock?.save(cluster.kernel.now())
     await stored.settle()
@@ -164,7 +170,7 @@ async function run(): Promise<void> {
   const socketPki = options.isReplay ? createPki({ now: Date.now() }) : pki
   let sockets: HostSockets | undefined
   try {
-    sockets = await openHostSockets(cluster, socketPki, options.port, options.isReplay)
+    if (!branch?.isSealed) sockets = await openHostSockets(cluster, socketPki, options.port, options.isReplay)
   } catch (error) {
     const inUse =
       (error as NodeJS.ErrnoException).code === 'EADDRINUSE' || (error as NodeJS.ErrnoException).code === 'EACCES'
@@ -182,7 +188,8 @@ async function run(): Promise<void> {
     publish,
   )
   const frames = new GatedFrames((frame) => post({ type: 'frame', frame }), stored)
-  const window = serveWindow(services as LabServices, frames.send)
+  const calls: object = { ...services.calls, 'assistant.ask': assist }
+  const window = serveWindow({ ...services, calls } as LabServices, frames.send)
   const receive = (message: ToThread): void => {
     if (message.type === 'frame') {
       frames.note(message.frame)

@@ -1,3 +1,5 @@
+import { assistantAgent } from '../../preload/contract/assistant.ts'
+import { isWrite } from '../api/machinery/is-write.ts'
 import type { RecordedInput } from '../kernel/input-log.ts'
 import type { Kernel, Timer } from '../kernel/kernel.ts'
 import type { Pacer } from '../kernel/pacer.ts'
@@ -250,7 +252,7 @@ function requestFacts(data: unknown):
     path: shortText(path, shownPathMax),
     kind: /[?&]watch=(true|1)/.test(path) ? 'watch' : reads ? 'read' : 'write',
     // The window's reads and previews are not the user's commands.
-    user: agent !== 'window' || !(reads || /[?&]dryRun=/.test(path)),
+    user: agent === assistantAgent ? isWrite(method, path) : agent !== 'window' || !(reads || /[?&]dryRun=/.test(path)),
     source: source ?? windowSource,
     command: commandFacts(headers),
   }

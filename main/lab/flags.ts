@@ -36,6 +36,7 @@ export interface ServeFlags {
   readonly headless: boolean
   readonly ephemeral: boolean
   readonly safe: boolean
+  readonly allowsAssistant: boolean
   readonly lab: string
   readonly spec: LabSpec
   /** The given flags that shaped `spec`. */
@@ -91,6 +92,7 @@ ${downloadFlagsUsage}
   --unknown-images ask|placeholder|fail
                        an image outside the catalogue that cannot be downloaded: fail and offer remedies (default),
                        run a placeholder, or fail as a missing image does and never download
+  --allow-assistant    let "orrery mcp" read this lab and try commands on a copy, whatever Settings says
   --replay FILE        also open a rehearsal's replay file in the window
   --no-open            do not open a browser
   --self-test          start no lab of yours: test Orrery on this computer, and print a report
@@ -112,6 +114,7 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
         headless: { type: 'boolean' },
         ephemeral: { type: 'boolean' },
         safe: { type: 'boolean' },
+        'allow-assistant': { type: 'boolean' },
         resume: { type: 'boolean' },
         lab: { type: 'string' },
         spec: { type: 'string' },
@@ -164,6 +167,7 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
     ephemeral: values.ephemeral === true,
     lab,
     safe: values.safe === true,
+    allowsAssistant: values['allow-assistant'] === true,
     specFlags,
     namesLab: specFlags.length + files.length > 0 || ['lab', 'ephemeral', 'safe'].some((name) => name in values),
     spec: withContainerRuntime(
@@ -197,7 +201,9 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     product: productFolder(),
     ephemeral: flags.ephemeral,
     safe: flags.safe,
-    headless: flags.headless,
+    // An assistant reads the history, as a window does.
+    headless: flags.headless && !flags.allowsAssistant,
+    allowsAssistant: flags.allowsAssistant,
     unknownImages: flags.unknownImages,
     port: flags.port,
     speed: flags.speed,

@@ -2,6 +2,7 @@ import { stackText } from '../kernel/engine-errors.ts'
 import type { LabState } from '../../preload/contract/lab.ts'
 import { guideId, hidesDiagnosis, type LessonState } from '../../preload/contract/lessons.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
+import { assistantServices } from './assistant/services.ts'
 import { BranchController } from './branches/controller.ts'
 import { serveControl } from './checkpoints/control.ts'
 import { exerciseServices } from './exercises/services.ts'
@@ -79,8 +80,17 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
   const fixes = fixServices(current, branches, (): boolean => hidesDiagnosis(lessonOf(simulation)))
   const exercises = exerciseServices(current)
   const simulation = labServices(current, shownTerminals, settings, shell, branches, rehearsals, fixes, exercises)
-  const closeControl = serveControl(current, (request, client) =>
-    answerRead(request, current, lessonOf(simulation), settings.get(), client),
+  const assistant = assistantServices({
+    current,
+    settings,
+    trails: branches.trails,
+    lesson: () => lessonOf(simulation),
+    showsRealCluster: (): boolean => remotes.connection() !== undefined,
+  })
+  const closeControl = serveControl(
+    current,
+    (request, client) => answerRead(request, current, lessonOf(simulation), settings.get(), client),
+    assistant.answer,
   )
   const remotes = withRemoteClusters(simulation, current, remoteOptions)
   const { log = new MemoryLog() } = shell
@@ -112,8 +122,8 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       return current.own
     },
     services: {
-      calls: limitedTo(options.host, { ...remotes.services.calls, ...help, ...files.calls }),
-      streams: { ...remotes.services.streams, ...files.streams },
+      calls: limitedTo(options.host, { ...remotes.services.calls, ...help, ...files.calls, ...assistant.calls }),
+      streams: { ...remotes.services.streams, ...files.streams, ...assistant.streams },
       onFailure: (name, error) => log.write(`${name} failed: ${stackText(error)}`),
     },
     async hostPrograms() {
@@ -155,6 +165,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
         branches.trails.close(),
         rehearsals.cancel(),
         fixes.cancel(),
+        assistant.close(),
         exercises.cancel(),
       ])
       await remotes.close()

@@ -4,6 +4,7 @@ const ownCommands = [
   'connect',
   'problems',
   'story',
+  'mcp',
   'rehearse',
   'replay',
   'lab',

@@ -10,6 +10,7 @@ Usage:
   orrery connect [flags]        show a real cluster from your kubeconfig, read-only (orrery connect --help)
   orrery problems [LAB]         print what is broken in a lab or a real cluster, and why (orrery problems --help)
   orrery story [LAB]            print a running lab's last story as Markdown (orrery story --help)
+  orrery mcp [LAB]              let your own AI assistant see a running lab (orrery mcp --help)
   orrery rehearse PATH…         find out what a rollout, drain or node failure does to manifests (--help)
   orrery replay FILE            open a rehearsal's replay file in the window
   orrery lab …                  manage stored labs and their checkpoints (orrery lab help)
@@ -33,6 +34,7 @@ const subcommands: Readonly<Record<Subcommand, Command>> = {
   connect: async (argv) => (await import('./connect.ts')).connect(argv),
   problems: async (argv) => (await import('./problems-command.ts')).problemsCommand(argv),
   story: async (argv) => (await import('./story-command.ts')).storyCommand(argv),
+  mcp: async (argv) => (await import('./mcp/command.ts')).mcpCommand(argv),
   rehearse: async (argv) => (await import('./rehearse/command.ts')).rehearseCommand(argv),
   lab: async (argv) => (await import('./lab-command.ts')).labCommand(argv),
   addon: async (argv) => (await import('./addon-command.ts')).addonCommand(argv),

@@ -14,7 +14,7 @@ Usage:
   orrery story [LAB] --id ID    one of those
 
 LAB defaults to the lab of this shell (ORRERY_LAB, or a lab's KUBECONFIG), or else to the only one that is running.
-Secrets' values are masked. A headless lab keeps no stories.
+Secrets' values are masked. A headless lab keeps no stories, unless it has --allow-assistant.
 
 Exit codes: 0 printed, 1 there is no story to print, 2 wrong usage
 `

@@ -63,7 +63,7 @@ const served: ReadonlySet<string> = new Set([...clusterlessServices, ...realClus
 
 /** Any other service needs a simulated lab. The pattern matches the services that the app itself answers. */
 export function isServedOnRealCluster(service: string): boolean {
-  return served.has(service) || /^(desktop|files|help|remote)\./.test(service)
+  return served.has(service) || /^(assistant|desktop|files|help|remote)\./.test(service)
 }
 
 export interface CopyNote {

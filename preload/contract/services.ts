@@ -1,5 +1,6 @@
 import type { AddonCalls } from './addons.ts'
 import type { ApiCalls, ApiStreams } from './api.ts'
+import type { AssistantCalls, AssistantStreams } from './assistant.ts'
 import type { BranchCalls, BranchStreams } from './branch.ts'
 import type { CardCalls, CardStreams } from './cards.ts'
 import type { QuizCalls } from './quiz.ts'
@@ -39,6 +40,7 @@ export interface Calls
   extends
     AddonCalls,
     ApiCalls,
+    AssistantCalls,
     BranchCalls,
     CardCalls,
     QuizCalls,
@@ -75,6 +77,7 @@ export interface Calls
 export interface Streams
   extends
     ApiStreams,
+    AssistantStreams,
     BranchStreams,
     CardStreams,
     DebuggerStreams,

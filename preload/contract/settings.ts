@@ -19,6 +19,8 @@ export interface Settings {
   readonly allowedDownloads?: readonly string[]
   /** Every lab's port refuses tokens and certificates that the lab's own keys did not sign. */
   readonly labCredentialsOnly?: boolean
+  /** What the user's AI assistant may do. Read it with `assistantAccess`. */
+  readonly assistant?: 'off' | 'read' | 'try'
   /** The denied calls that Problems leaves out, each with its lab's name. */
   readonly expectedDenials?: readonly string[]
   /** The size and open state of the window's panels, under keys that the window chooses. */

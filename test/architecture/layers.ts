@@ -407,6 +407,12 @@ export const layers: readonly Layer[] = [
     instead: 'it only reads the history and the declarations of commands',
   },
   {
+    path: 'main/assistant',
+    may: [...cluster, 'main/cli', 'main/console', 'main/assistant'],
+    packages: [],
+    instead: 'this folder reads a cluster for an assistant: main/lab/assistant decides what it may see',
+  },
+  {
     path: 'main/bisect',
     may: [...cluster, 'main/bisect'],
     packages: ['diff'],
@@ -435,6 +441,7 @@ export const layers: readonly Layer[] = [
       'main/hints',
       'main/anatomy',
       'main/bisect',
+      'main/assistant',
       'main/cluster-thread',
     ],
     packages: [],
@@ -470,6 +477,7 @@ export const layers: readonly Layer[] = [
       'main/kernel',
       'main/api',
       ...addonTable,
+      'main/assistant/bridge.ts',
       'main/bisect/bridge.ts',
       'main/cli/manifests',
       'main/cluster/spec',
@@ -702,6 +710,7 @@ const pureFolders = [
   'main/console/',
   'main/hints/',
   'main/anatomy/',
+  'main/assistant/',
   'main/replay/',
   'main/cluster-thread/',
 ]

@@ -18,6 +18,7 @@ const ordered: readonly string[] = [
   // Features.
   'dashboards/debugger',
   'shell/addons',
+  'shell/assistant',
   'shell/downloads',
   'shell/glossary',
   'shell/help',

@@ -33,6 +33,12 @@ export const benchmarks = [
     args: '[MINUTES [ROUNDS]]',
   },
   {
+    name: 'assistant',
+    file: 'assistant.ts',
+    measures: "An assistant's reads against the built-in kubectl",
+    args: '[ROUNDS]',
+  },
+  {
     name: 'trailing-replay',
     file: 'trailing-replay.ts',
     measures: "A branch before a long run's last command against a start, and the trailing replay's CPU and memory",

@@ -23,6 +23,8 @@ export interface BranchOptions extends BranchIdentity {
   readonly onProgress?: (progress: BranchProgress) => void
   /** Opens with the clock paused at the moment. */
   readonly paused?: boolean
+  /** It makes no download, calls no real server and opens no port. */
+  readonly isSealed?: boolean
   /** Default: the original's. 0 = as fast as it can. */
   readonly speed?: number
   /** May have a replay that is most of the way there. */
@@ -59,7 +61,7 @@ export async function branchLab(original: Lab, moment: Moment, options: BranchOp
     const { paused = false, onProgress, lesson } = options
     // A lesson's clock is at full speed while a script runs, which does not continue in the branch.
     const speed = options.speed ?? (lesson ? plan.speed || 1 : plan.speed)
-    const live = { paused, speed, launchedAt: Date.now() }
+    const live = { paused, speed, isSealed: options.isSealed, launchedAt: Date.now() }
     const trail = options.trails?.take(original, plan)
     if (trail) {
       branch = trail.lab

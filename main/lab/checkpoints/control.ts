@@ -37,6 +37,12 @@ export interface StoryRequest {
   readonly story: { readonly list?: boolean | undefined; readonly id?: string | undefined }
 }
 
+/** From `orrery mcp`. A request with `client` stays open for as long as that client is connected. */
+export interface AssistantRequest {
+  readonly folder: string
+  readonly assistant: { readonly client: string } | { readonly tool: string; readonly input: unknown }
+}
+
 export type ReadRequest = ProblemsRequest | StoryRequest
 
 /** The command that waits for an answer. */
@@ -54,13 +60,15 @@ export interface ReadAnswer {
   readonly markdown?: string | null
 }
 
-type Request = CheckpointRequest | AddonRequest | ReadRequest
+type Request = CheckpointRequest | AddonRequest | ReadRequest | AssistantRequest
 
 interface Answer extends ReadAnswer {
   readonly skipped: readonly string[]
   /** Absent from the replies of older releases. */
   readonly notes?: readonly string[]
   readonly addons?: AddonState[]
+  /** For an assistant. */
+  readonly text?: string
 }
 
 /** A response is JSON lines: any number of these, and then a reply. */
@@ -70,10 +78,11 @@ interface Notice {
 
 type Reply = Answer | { readonly error: string; readonly usage: boolean }
 
-/** Lets `orrery lab`, `addon`, `problems` and `story` reach the process that has a lab open. Returns how to stop listening. */
+/** Lets `orrery lab`, `addon`, `problems`, `story` and `mcp` reach the process that has a lab open. Returns how to stop listening. */
 export function serveControl(
   current: CurrentLab<Lab>,
   read: (request: ReadRequest, client: ControlClient) => Promise<ReadAnswer>,
+  assist: (request: AssistantRequest['assistant'], gone: AbortSignal) => Promise<string>,
 ): () => void {
   const token = randomBytes(24).toString('hex')
   const answer = async (incoming: IncomingMessage, response: ServerResponse): Promise<Reply> => {
@@ -82,6 +91,11 @@ export function serveControl(
     response.once('close', () => abandoned.abort())
     try {
       const { lab, request } = (await json(incoming)) as { lab: string; request: Request }
+      if ('assistant' in request) {
+        // A connected assistant must not keep the process alive.
+        incoming.socket.unref()
+        return { skipped: [], text: await assist(request.assistant, abandoned.signal) }
+      }
       const notify = (blocked: string): void => void response.write(`${JSON.stringify({ blocked } satisfies Notice)}\n`)
       const isForOwn =
         'folder' in request ? resolve(request.folder) === resolve(current.own.folder) : 'addon' in request
@@ -162,6 +176,7 @@ export async function askHolder(
     const [response] = (await once(sent.end(JSON.stringify({ lab, request })), 'response')) as [IncomingMessage]
     reply = await readReply(response)
   } catch (cause) {
+    if ('assistant' in request) throw new Error('The lab has quit, and did not answer.', { cause })
     if ('folder' in request) throw new Error(`lab "${lab}" (process ${pid}) did not answer`, { cause })
     if ('addon' in request) throw new Error(`lab "${lab}" (process ${pid}) stopped; run the command again`, { cause })
     const problem = `lab "${lab}" (process ${pid}) stopped before it confirmed the ${request.action}`

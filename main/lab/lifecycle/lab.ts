@@ -69,6 +69,8 @@ export interface LabOptions {
   readonly exam?: boolean
   /** No window will show it or its branches, so they keep no history. */
   readonly headless?: boolean
+  /** `--allow-assistant`. */
+  readonly allowsAssistant?: boolean
   readonly host: LabState['host']
   readonly launchedAt: number
   /** Lowers the limit of the run's recording, for tests and benchmarks. 0 records nothing. */

@@ -1,3 +1,4 @@
+import type { AssistantCalls, AssistantStreams } from '../../../preload/contract/assistant.ts'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { FileCalls, FileStreams } from '../../../preload/contract/files.ts'
 import type { HelpCalls } from '../../../preload/contract/help.ts'
@@ -13,8 +14,11 @@ import type { Connection } from './client/connection.ts'
 import type { RemoteCluster } from './client/remote-cluster.ts'
 
 export interface SimulationServices {
-  readonly calls: Omit<LabServices['calls'], keyof RemoteCalls | keyof HelpCalls | keyof FileCalls>
-  readonly streams: Omit<LabServices['streams'], keyof FileStreams>
+  readonly calls: Omit<
+    LabServices['calls'],
+    keyof RemoteCalls | keyof HelpCalls | keyof FileCalls | keyof AssistantCalls
+  >
+  readonly streams: Omit<LabServices['streams'], keyof FileStreams | keyof AssistantStreams>
 }
 
 interface RemoteClusters {

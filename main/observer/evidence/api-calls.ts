@@ -1,3 +1,4 @@
+import { assistantAgent } from '../../../preload/contract/assistant.ts'
 import type { ApiFailure, Caller, CallFailure } from '../../../preload/contract/evidence.ts'
 import type { WebhookCall } from '../../api/contracts/webhook-call.ts'
 import type { RequestRecord } from '../../control-plane/apiserver/pipeline/request-record.ts'
@@ -46,6 +47,8 @@ export class ApiCalls {
   }
 
   requestEnded({ record, span }: WatchedRequest): void {
+    // With `--as`, its refused read would count as a component's.
+    if (record.client?.agent === assistantAgent) return
     const code = Number(span.attributes.code)
     const user = record.user?.name ?? ''
     if (record.attributes?.subresource === 'eviction' && record.authorizationResult?.decision === 'allow')

@@ -11,6 +11,7 @@ export const overlay = ref<
   | 'copy'
   | 'branch'
   | 'notes'
+  | 'assistant'
   | 'rehearse'
   | 'breakpoints'
   | 'file'

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
+import { computed, markRaw, ref, shallowRef, watch, watchEffect } from 'vue'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
@@ -72,9 +72,12 @@ export const useTerminals = defineStore('terminals', () => {
   const isYielding = ref(isReading())
   watch(isReading, (next) => (isYielding.value = next), { flush: 'sync' })
 
-  const focus = (): void => {
+  const reveal = (): void => {
     settings.terminalOpen = true
     isYielding.value = false
+  }
+  const focus = (): void => {
+    reveal()
     focusRequests.value++
   }
 
@@ -219,6 +222,9 @@ export const useTerminals = defineStore('terminals', () => {
     fullScreen,
     neededHeight,
     isEditing: computed(() => activeTab.value?.panes.some(({ id }) => fullScreen.value.has(id)) ?? false),
+    /** For each drawn session, whether it is a node's and waits for a new command. */
+    emptyNodePrompts: markRaw(new Map<string, () => boolean>()),
+    reveal,
     focusRequests,
     focus,
     isShown: computed(() => settings.terminalOpen && !isYielding.value),

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronDown, CircleSlash, Search, SquareTerminal } from '@lucide/vue'
+import { Bot, ChevronDown, CircleSlash, Search, SquareTerminal } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
@@ -11,6 +11,7 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNotes } from '../../shared/stores/notes.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
+import { useAssistant } from '../assistant/store.ts'
 import { showLabs } from '../labs/labs.ts'
 import MenuButton from '../menu/MenuButton.vue'
 import ClockControls from '../timeline/ClockControls.vue'
@@ -23,6 +24,8 @@ const RemoteBar = defineAsyncComponent(() => import('../remote/RemoteBar.vue'))
 const TrafficStatus = defineAsyncComponent(() => import('../../experiments/traffic/TrafficStatus.vue'))
 
 /** Which cluster the window shows, the way to everything else, and what is in force. */
+const assistant = useAssistant()
+const assistantText = computed(() => (assistant.access === 'off' ? 'Assistant refused' : 'Assistant'))
 const branches = useBranches()
 const debug = useDebugger()
 const lab = useLab()
@@ -77,6 +80,16 @@ const isDebugging = computed(
       >
         <CircleSlash class="limit" :size="13" aria-hidden="true" />{{ notes.count }}
         <span class="wide">not simulated</span>
+      </button>
+      <button
+        v-if="assistant.clients.length > 0"
+        class="status-button"
+        aria-haspopup="dialog"
+        :aria-label="assistantText"
+        title="An assistant is connected. See what it asked"
+        @click="overlay = 'assistant'"
+      >
+        <Bot :size="14" aria-hidden="true" /><span class="wide">{{ assistantText }}</span>
       </button>
       <ClusterStatus />
       <button

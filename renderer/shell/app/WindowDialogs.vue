@@ -4,6 +4,7 @@ import { useBranches } from '../../shared/stores/branches.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { rehearseMenu } from '../../shared/stores/rehearsal.ts'
 
+const AssistantDialog = defineAsyncComponent(() => import('../assistant/AssistantDialog.vue'))
 const BranchDialog = defineAsyncComponent(() => import('../../experiments/branch/BranchDialog.vue'))
 const CommandPalette = defineAsyncComponent(() => import('./CommandPalette.vue'))
 const LabsDialog = defineAsyncComponent(() => import('../labs/LabsDialog.vue'))
@@ -30,6 +31,7 @@ const branches = useBranches()
   <RehearseDialog v-if="overlay === 'rehearse'" />
   <RehearseMenu v-if="rehearseMenu" :key="`${rehearseMenu.x},${rehearseMenu.y}`" v-bind="rehearseMenu" />
   <BreakpointDialog v-if="overlay === 'breakpoints'" />
+  <AssistantDialog v-if="overlay === 'assistant'" />
   <NotesDialog v-if="overlay === 'notes'" @close="overlay = undefined" />
   <ShortcutList v-if="overlay === 'shortcuts'" @close="overlay = undefined" />
   <BranchDialog v-if="branches.dialog" :key="branches.dialog.type" :dialog="branches.dialog" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import AddonSettings from '../addons/AddonSettings.vue'
+import AssistantSettings from '../assistant/AssistantSettings.vue'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -188,6 +189,7 @@ const motions = [
           </span>
         </div>
       </Panel>
+      <AssistantSettings class="wide" />
       <AddonSettings v-if="isOffered('addons.list')" class="wide" />
       <Panel v-if="!hostHas('downloads')" title="Downloads" class="wide"
         ><p class="second missing">{{ whyMissing('downloads') }}</p></Panel

@@ -73,8 +73,10 @@ terminal.onResize(({ cols, rows }) => {
   void call('terminal.resize', { id: props.session.id, columns: cols, rows }).catch(notResized)
 })
 
-const takesManifests = (): boolean => props.session.target.kind === 'node' && isAtEmptyPrompt(terminal)
-const paste = (text: string): unknown => (takesManifests() && reviewPasted(text, true)) || terminal.paste(text)
+const isAtNodePrompt = (): boolean => props.session.target.kind === 'node' && isAtEmptyPrompt(terminal)
+terminals.emptyNodePrompts.set(props.session.id, isAtNodePrompt)
+onBeforeUnmount(() => terminals.emptyNodePrompts.delete(props.session.id))
+const paste = (text: string): unknown => (isAtNodePrompt() && reviewPasted(text, true)) || terminal.paste(text)
 watch(
   () => props.active && terminals.pasted,
   (text) => {
@@ -158,7 +160,7 @@ watch(
   <div class="screen" :data-session="session.id" @focusin="terminals.activeId = session.id">
     <TerminalMenu @closed="active && terminal.focus()">
       <div class="host">
-        <div ref="host" class="host" @paste.capture="takesManifests() && takePaste($event, true)" />
+        <div ref="host" class="host" @paste.capture="isAtNodePrompt() && takePaste($event, true)" />
       </div>
     </TerminalMenu>
     <TerminalSearch v-if="searching" ref="searchBox" :search="search" @close="closeSearch" />

@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { root, run } from '../support/lab-process.ts'
+import { connectMcp, mcpServer, sampleCalls } from '../support/mcp-client.ts'
 import { isolated } from '../real-clusters/connect-window.ts'
 
 test('npm pack builds unbuilt sources without warnings, and the package runs a lab', async () => {
@@ -48,7 +49,7 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
     /Manual-.*pages-.*scheduler-[\w-]+\.png/,
   )
   const orrery = join(folder, 'package', manifest.bin.orrery)
-  const serve = [orrery, 'serve', '--headless', '--spec', 'single']
+  const serve = [orrery, 'serve', '--headless', '--spec', 'single', '--allow-assistant']
   const lab = spawn(process.execPath, serve, { env, stdio: ['ignore', 'pipe', 'inherit'] })
   const exited = once(lab, 'exit')
   onTestFinished(async () => {
@@ -60,6 +61,13 @@ test('npm pack builds unbuilt sources without warnings, and the package runs a l
     KUBECONFIG: kubeconfig,
   })
   expect(nodes.stdout).toBe('node/controlplane\n')
+
+  const mcp = await connectMcp(mcpServer(folder, orrery))
+  onTestFinished(() => mcp.client.close())
+  for (const [tool, input] of Object.entries(sampleCalls)) {
+    if (tool === 'show' || tool === 'suggest_command') await expect(mcp.call(tool, input)).rejects.toThrow('window')
+    else expect(await mcp.call(tool, input)).not.toBe('')
+  }
 
   const flags = ['--kubeconfig', kubeconfig, '--context', 'kubernetes-admin@kubernetes', '--no-open']
   const viewer = spawn(process.execPath, [orrery, 'connect', ...flags], {

@@ -9,6 +9,7 @@ import { everyImage } from '../../../preload/contract/images.ts'
 import type { TrafficTarget } from '../../../preload/contract/traffic.ts'
 import { addonsOf, enableAddon } from '../../simulation/support/lab-addons.ts'
 import { createLab, type SimulatedLab } from '../../simulation/support/simulated-lab.ts'
+import { TranscriptAssistant } from './assistant.ts'
 import { LessonSteps } from './lesson-steps.ts'
 import { Recorder } from './recorder.ts'
 import { rehearsalText } from './rehearsal.ts'
@@ -68,6 +69,13 @@ function lessonIn(lab: SimulatedLab): LessonSteps {
   return steps
 }
 
+const assistants = new WeakMap<SimulatedLab, TranscriptAssistant>()
+
+function assistantIn(lab: SimulatedLab): TranscriptAssistant {
+  if (!assistants.has(lab)) assistants.set(lab, new TranscriptAssistant(lab))
+  return assistants.get(lab)!
+}
+
 /** The cluster as the lesson's first step finds it. */
 async function bootLesson(id: string): Promise<SimulatedLab> {
   const lesson = lessonOf(id)
@@ -102,6 +110,8 @@ async function direct(lab: SimulatedLab, recorder: Recorder, text: string): Prom
   if (name === 'lesson') return (await beginLesson(lab, lessonOf(first)), 0)
   if (name === 'check') return (recorder.say(await lessonIn(lab).check(text.slice(name.length) || undefined)), 0)
   if (name === 'solve') return (recorder.say(await lessonIn(lab).solve()), 0)
+  if (name === 'type') return (await assistantIn(lab).type(text.slice('type '.length)), 0)
+  if (name === 'assistant') return (recorder.say(await assistantIn(lab).call(first, words.slice(1).join(' '))), 0)
   if (name === 'rehearse') return (recorder.say(await rehearsalText(text)), 0)
   if (name === 'interrupt') return (recorder.interrupt(), 1_000)
   if (name === 'placeholders') return (cluster.images.choose({ image: everyImage, placeholder: true }), settleMs)

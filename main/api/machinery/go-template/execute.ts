@@ -81,10 +81,17 @@ export class GoTemplate {
   constructor(
     name: string,
     text: string,
-    { functions, missingIsError }: Pick<TemplateOptions, 'functions'> & { readonly missingIsError?: boolean } = {},
+    {
+      functions,
+      missingIsError,
+      onStep,
+    }: Pick<TemplateOptions, 'functions' | 'onStep'> & { readonly missingIsError?: boolean } = {},
   ) {
     this.#name = name
-    this.#set = new GoTemplates({ functions, missingKey: missingIsError ? 'error' : 'invalid' }).parse(name, text)
+    this.#set = new GoTemplates({ functions, onStep, missingKey: missingIsError ? 'error' : 'invalid' }).parse(
+      name,
+      text,
+    )
   }
 
   execute(data: unknown, write: (text: string) => void): void {

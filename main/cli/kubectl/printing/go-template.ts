@@ -7,6 +7,9 @@ import type { TemplateFunction } from '../../../api/machinery/go-template/functi
 import { isMap, valueText } from '../../../api/machinery/go-template/values.ts'
 import { compactJson } from './go-json.ts'
 
+/** A template can run in the cluster's thread, which an endless loop would hang. */
+const stepsMax = 5_000_000
+
 /** The functions that kubectl adds to Go's text/template. */
 const kubectlFunctions: Readonly<Record<string, TemplateFunction>> = {
   exists: { least: 1, most: Infinity, call: (item, ...keys) => exists(item, keys) },
@@ -20,13 +23,22 @@ export function goTemplatePrinter(
   write: (text: string) => void,
 ): (object: KubeObject) => string {
   let compiled: GoTemplate
+  let steps = 0
+  const onStep = (): void => {
+    if (++steps > stepsMax) throw new Error(`Orrery's kubectl stops a template after ${stepsMax} steps`)
+  }
   try {
-    compiled = new GoTemplate('output', template, { functions: kubectlFunctions, missingIsError: !allowMissing })
+    compiled = new GoTemplate('output', template, {
+      functions: kubectlFunctions,
+      missingIsError: !allowMissing,
+      onStep,
+    })
   } catch (error) {
     throw new CliError(`error parsing template ${template}, ${(error as Error).message}`)
   }
   return (object) => {
     let out = ''
+    steps = 0
     try {
       compiled.execute(object, (text) => (out += text))
       return out

@@ -1,0 +1,77 @@
+/** Command lines with their output, as text. */
+import { stripVTControlCharacters } from 'node:util'
+import { mask, writtenSecrets } from '../../preload/contract/secret-values.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { FinishedCommand } from '../node-commands/host/finished-commands.ts'
+import { shownCommands } from '../observer/feeds/history-feed.ts'
+import { sharedSubject } from '../story-text/shared-story.ts'
+import { clockText } from '../wording/time.ts'
+import { assistantLimits, shortened } from './bridge.ts'
+import { assistantMask, secretsInLine } from './mask.ts'
+
+export interface TypedLine extends FinishedCommand {
+  readonly endedAt: number
+}
+
+const [enterScreen, leaveScreen] = ['\x1b[?1049h', '\x1b[?1049l']
+
+/** What stays on a terminal: neither an editor's screen nor a line that was overwritten. */
+function plainOutput(output: string): string {
+  const kept = output.split(enterScreen).map((part, index) => (index === 0 ? part : (part.split(leaveScreen)[1] ?? '')))
+  const lines = stripVTControlCharacters(kept.join('')).split(/\r*\n/)
+  return lines
+    .map((line) => line.slice(line.lastIndexOf('\r') + 1).trimEnd())
+    .join('\n')
+    .trimEnd()
+}
+
+/** Output is indented, so that it cannot pass for another command. */
+export function commandBlock(cluster: Cluster, line: string, output: string, ending: string): string {
+  const plain = plainOutput(output)
+  const typed = secretsInLine(line).filter(Boolean)
+  const masked = assistantMask(cluster, [...typed, ...writtenSecrets(plain)])
+  // The mask passes over a short value, but here its place is known.
+  const shown = typed.reduce(
+    (text, value) => ['=', "='", '="', ': '].reduce((rest, lead) => rest.replaceAll(lead + value, lead + mask), text),
+    line,
+  )
+  const cut = (text: string): string => shortened(masked(text), assistantLimits.outputLength)
+  const body = [cut(plain), ending].filter(Boolean).map((text) => text.replace(/^/gm, '  '))
+  return [`$ ${cut(shown).trimEnd().replaceAll('\n', '\n> ')}`, ...body].join('\n')
+}
+
+export const exitText = (exitCode: number): string => (exitCode === 0 ? '' : `[exit code ${exitCode}]`)
+
+/** The finished lines of the nodes' terminals, and whatever else began a story. Oldest first. */
+export function recentCommands(
+  cluster: Cluster,
+  lines: readonly TypedLine[],
+  count: number,
+  withFaults: boolean,
+): string {
+  const others = new Set(shownCommands(cluster.observer).filter(({ origin }) => withFaults || origin === 'command'))
+  const typed = lines.map(({ text, machine, output, exitCode, endedAt }) => {
+    const own = [...others].filter(
+      ({ line, startedAt }) => line && text.startsWith(line.slice(0, 100)) && startedAt <= endedAt,
+    )
+    for (const each of own) others.delete(each)
+    const stories = own.flatMap(({ notable, id }) => (notable ? `, story ${id}` : [])).reverse()
+    const write = (): string =>
+      `on ${machine}${stories.join('')}\n${commandBlock(cluster, text, output, exitText(exitCode))}`
+    return { time: own.at(-1)?.startedAt ?? endedAt, write }
+  })
+  const masked = assistantMask(cluster)
+  const rest = [...others].reverse().flatMap(({ id, origin, notable, machine, argv, title, startedAt, exitCode }) => {
+    const isRunning = argv !== undefined && exitCode === undefined
+    const command = machine
+      ? `on ${machine}, ${isRunning ? 'still running' : 'output not kept'}`
+      : 'from the window or an outside client'
+    const source = { command, fault: 'an injected fault', cluster: 'by the cluster itself' }[origin]
+    const write = (): string => `${source}, story ${id}\n${masked(sharedSubject(argv ?? title))}`
+    return notable || isRunning ? { time: startedAt, write } : []
+  })
+  const all = [...typed, ...rest].sort((a, b) => a.time - b.time)
+  const blocks = all.slice(-count).map(({ time, write }) => `${clockText(time)} ${write()}`)
+  if (all.length > count) blocks.unshift(`[${all.length - count} earlier left out]`)
+  return blocks.join('\n\n') || 'No command has run since the lab started.'
+}

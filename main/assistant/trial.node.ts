@@ -1,0 +1,60 @@
+import type { Cluster } from '../cluster/cluster.ts'
+import { storyCommands } from '../cluster/lab-stories.ts'
+import { pausedWriteNotice } from '../api/machinery/paused-clock.ts'
+import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/console-sessions.ts'
+import { assistantLimits, type TrialRequest } from './bridge.ts'
+import { commandBlock, exitText } from './commands.node.ts'
+import { assistantMask } from './mask.ts'
+import { storyText } from './stories.ts'
+
+const stepMs = 1_000
+const keptOutputMax = 256 * 1024
+const storiesMax = 5
+
+/** Runs the paused clock. */
+export type Advance = (durationMs: number) => Promise<void>
+
+/** Runs in a shell of its own, without a terminal. */
+async function run(cluster: Cluster, command: string, cwd: string, advance: Advance): Promise<string> {
+  const sessions = new ConsoleSessions(cluster)
+  const decoder = new TextDecoder()
+  let output = ''
+  let ending: string | undefined
+  const enter = (input: ConsoleInput): void =>
+    cluster.inputs.enter(consoleLabel, input, () =>
+      sessions.apply(input, {
+        onOutput(_, bytes) {
+          if (output.length < keptOutputMax) output += decoder.decode(bytes, { stream: true })
+        },
+        onExit: (exitCode) => void (ending ??= exitText(exitCode)),
+      }),
+    )
+  enter({ type: 'open', id: 0, machine: '', command, cwd, tty: false, stdin: false })
+  for (let elapsedMs = 0; ending === undefined; elapsedMs += stepMs) {
+    if (output.length >= keptOutputMax) ending = '[stopped: too much output]'
+    else if (elapsedMs >= assistantLimits.commandMs) ending = `[stopped after ${elapsedMs / 1_000} s]`
+    if (ending !== undefined) enter({ type: 'close', id: 0 })
+    await advance(stepMs)
+  }
+  if (output.length >= keptOutputMax) output = `${output.slice(0, keptOutputMax)}…\n[the rest was not kept]`
+  return commandBlock(cluster, command, output.replaceAll(pausedWriteNotice, ''), ending)
+}
+
+/** The commands' output, and the stories that began meanwhile. */
+export async function runTrial(
+  cluster: Cluster,
+  { commands, directory, waitMs }: TrialRequest,
+  advance: Advance,
+): Promise<string> {
+  const before = new Set(storyCommands(cluster).map(({ id }) => id))
+  const blocks: string[] = []
+  for (const command of commands) blocks.push(await run(cluster, command, directory, advance))
+  await advance(waitMs)
+  const begun = storyCommands(cluster)
+    .filter(({ id }) => !before.has(id))
+    .reverse()
+  const masked = assistantMask(cluster)
+  const stories = begun.slice(0, storiesMax).map(({ id }) => masked(storyText(cluster, id)))
+  if (begun.length > storiesMax) stories.push(`[${begun.length - storiesMax} later stories left out]`)
+  return [blocks.join('\n'), ...stories].join('\n\n')
+}

@@ -1,0 +1,144 @@
+import { Validator } from '@cfworker/json-schema'
+import { assistantAccess } from '../../../preload/contract/assistant.ts'
+import { trialLimits } from '../../../preload/contract/fixes.ts'
+import type { LessonState } from '../../../preload/contract/lessons.ts'
+import { shortened, type AssistantBridge } from '../../assistant/bridge.ts'
+import { currentMoment, type BranchOptions } from '../branches/branch.ts'
+import { inHiddenBranch, orRefusal } from '../branches/hidden-branch.ts'
+import type { AssistantRequest } from '../checkpoints/control.ts'
+import type { CurrentLab } from '../lifecycle/current-lab.ts'
+import type { Lab } from '../lifecycle/lab.ts'
+import { unlessBlocked } from '../lifecycle/unless-blocked.ts'
+import { labProblems } from '../problems/lab-problems.ts'
+import { escapeInvisible } from '../rehearsal/reports/printable.ts'
+import type { SettingsFile } from '../store/settings-file.ts'
+import type { AssistantActivity } from './activity.ts'
+import { answerTool, type ReadCluster, type ToolContext } from './answers.ts'
+import { refusalOf, type Situation } from './rules.ts'
+import { tools, type ToolName } from './tools.ts'
+
+export interface AssistantHost extends Pick<BranchOptions, 'trails'> {
+  readonly current: CurrentLab<Lab>
+  readonly settings: SettingsFile
+  readonly lesson: () => LessonState | null
+  readonly showsRealCluster: () => boolean
+}
+
+const callsMax = 16
+const detailMax = 4_000
+
+function detailOf(tool: ToolName, input: object): string {
+  const parts = Object.entries(input).map(([name, value]: [string, unknown]) => {
+    if (Array.isArray(value)) return value.join(tool === 'kubectl' ? ' ' : '\n')
+    return typeof value === 'string' ? value : `${name}: ${JSON.stringify(value)}`
+  })
+  return shortened(parts.join('\n').replace(/[^\n]+/g, escapeInvisible), detailMax)
+}
+
+/** Answers `orrery mcp`, about the lab that the window shows. It trusts nothing that the command sends. */
+export class Assistant {
+  readonly #host: AssistantHost
+  readonly #activity: AssistantActivity
+  /** Of the calls that run. An abort's reason is a sentence. */
+  readonly #calls = new Set<AbortController>()
+  /** Trials take turns, since each needs the memory of a whole lab. */
+  #trials: Promise<unknown> = Promise.resolve()
+
+  constructor(host: AssistantHost, activity: AssistantActivity) {
+    this.#host = host
+    this.#activity = activity
+  }
+
+  async answer(request: AssistantRequest['assistant'], gone: AbortSignal): Promise<string> {
+    gone.throwIfAborted()
+    if ('client' in request) {
+      const disconnect = this.#activity.connect(escapeInvisible(String(request.client).slice(0, 60)))
+      await new Promise((resolve) => gone.addEventListener('abort', resolve))
+      disconnect()
+      return ''
+    }
+    if (!Object.hasOwn(tools, request.tool)) throw new Error('This release of Orrery has no such tool.')
+    const tool = request.tool as ToolName
+    const input = request.input ?? {}
+    const invalid = new Validator(tools[tool].input).validate(input).errors.map(({ error }) => error)
+    if (invalid.length > 0) throw new Error(`Invalid arguments: ${invalid.join(' ').slice(0, 500)}`)
+    const end = this.#activity.begin(tools[tool].title, detailOf(tool, input))
+    const answer = this.#call(tool, input, gone)
+    answer.then(
+      () => end(),
+      (error: Error) => end(error.message),
+    )
+    return answer
+  }
+
+  /** Resolves when no trial's files are left. */
+  async close(): Promise<void> {
+    for (const call of this.#calls) call.abort('Orrery is shutting down.')
+    await this.#trials
+  }
+
+  async #call(tool: ToolName, input: object, gone: AbortSignal): Promise<string> {
+    if (this.#calls.size >= callsMax) throw new Error(`At most ${callsMax} calls can run at once.`)
+    const { current, settings } = this.#host
+    const { lab } = current
+    const call = new AbortController()
+    // The user may withdraw the permission or start an exam meanwhile.
+    const recheck = (): void => {
+      const refusal = refusalOf(tool, this.#situation())
+      if (refusal || current.lab !== lab) call.abort(refusal ?? 'The window shows another lab now.')
+    }
+    const stops = [current.onChange(recheck), settings.onChange(recheck)]
+    gone.addEventListener('abort', () => call.abort('It was cancelled.'))
+    this.#calls.add(call)
+    try {
+      const text = await answerTool(tool, input, this.#context(lab, call.signal))
+      recheck()
+      if (call.signal.aborted) throw new Error(String(call.signal.reason))
+      return text
+    } finally {
+      this.#calls.delete(call)
+      for (const stop of stops) stop()
+    }
+  }
+
+  #situation(): Situation {
+    const { current, settings, lesson, showsRealCluster } = this.#host
+    const access = current.own.options.allowsAssistant ? 'try' : assistantAccess(settings.get())
+    return { access, options: current.lab.options, lesson: lesson(), showsRealCluster: showsRealCluster() }
+  }
+
+  #context(lab: Lab, signal: AbortSignal): ToolContext {
+    return {
+      ...this.#reader(lab),
+      situation: this.#situation(),
+      labTitle: `${lab.state.name}, created with Kubernetes ${lab.state.kubernetesVersion}`,
+      window: this.#activity.hasWindow ? (request) => this.#activity.askWindow(request) : undefined,
+      inBranch: (work) => this.#inBranch(lab, signal, work),
+    }
+  }
+
+  #reader(lab: Lab): ReadCluster {
+    return {
+      problems: (namespace) => labProblems(lab, { namespace }, this.#host.settings.get()),
+      async ask(name, request) {
+        const thread = lab.bridge as unknown as AssistantBridge | undefined
+        if (!thread || !lab.state.server) throw new Error(`The lab is not running (${lab.state.phase}).`)
+        return unlessBlocked(lab, () => thread.call('assistant.ask', { name, request }))
+      },
+    }
+  }
+
+  async #inBranch(lab: Lab, cancelled: AbortSignal, work: (branch: ReadCluster) => Promise<string>): Promise<string> {
+    // A lesson's trailing replay has a stored folder, which only the lesson can remove.
+    const trails = lab.options.lesson ? undefined : this.#host.trails
+    const run = async (signal: AbortSignal): Promise<string> =>
+      inHiddenBranch(lab, await currentMoment(lab), { signal, trails, isSealed: true }, (_, branch) =>
+        work(this.#reader(branch)),
+      )
+    const trial = this.#trials.then(() => orRefusal(cancelled, trialLimits.wallMs, run))
+    this.#trials = trial
+    const result = await trial
+    if (typeof result !== 'string') throw new Error(result.message)
+    return result
+  }
+}

@@ -1,0 +1,52 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Lexer, type Tokens } from 'marked'
+import { lazy } from '../../diagnosis/lazy.ts'
+import { bestFirst, SearchIndex, type SearchDocument } from '../../search/search.ts'
+import { parseWish } from '../../search/wish.ts'
+import { productFolder } from '../host/paths.ts'
+
+const wholeMax = 2
+const namedMax = 8
+
+interface Section extends SearchDocument {
+  readonly title: string
+  text: string
+}
+
+function sectionsOf(path: string): Section[] {
+  const found: Section[] = []
+  for (const token of Lexer.lex(readFileSync(path, 'utf8'))) {
+    if (token.type === 'heading') {
+      const name = (token as Tokens.Heading).text
+      const title = found[0] ? `${found[0].name} › ${name}` : name
+      found.push({ id: `${path} ${found.length}`, name, title, phrasings: [title], text: '' })
+    } else if (found.length > 0) found.at(-1)!.text += token.raw
+  }
+  return found.filter(({ text }) => text.trim() !== '')
+}
+
+const manual = lazy(() => {
+  const folder = join(productFolder(), 'docs')
+  const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'))
+  const sections = pages.sort().flatMap((name) => sectionsOf(join(folder, name)))
+  const index = new SearchIndex()
+  for (const section of sections) index.add(section)
+  return { index, sections }
+})
+
+/** The best sections as Markdown, and the titles of the next. */
+export function manualText(query: string): string {
+  const { index, sections } = manual()
+  const { match } = index.search(parseWish(query, index.spelling))
+  const named = sections.filter(({ title }) => title === query)
+  const ranked = sections.flatMap((section) => {
+    const found = match(section)
+    return found ? { ...section, ...found } : []
+  })
+  const best = named.length > 0 ? named : ranked.sort(bestFirst)
+  const blocks = best.slice(0, wholeMax).map(({ title, text }) => `# ${title}\n\n${text.trim()}`)
+  const others = best.slice(wholeMax, wholeMax + namedMax).map(({ title }) => `- ${title}`)
+  if (others.length > 0) blocks.push(['Other sections:', ...others].join('\n'))
+  return blocks.join('\n\n') || 'No section matches. The manual is in English.'
+}
