@@ -23,7 +23,7 @@ function connectorOf(cluster: Cluster, environment: Environment, listener: ReadL
   const sockets = (): never => listener.refuse('open connections')
   return {
     ...configStore(environment, {
-      exists: (path) => path === kubeconfigPath,
+      exists: (path) => path === kubeconfigPath || files(),
       read: (path) => (path === kubeconfigPath ? Buffer.from(kubeconfig) : files()),
       replace: files,
       resolve: (_, path) => path,
