@@ -59,7 +59,7 @@ export async function bundleWorker(
       rolldownOptions: {
         external: builtinModules.filter((name) => name !== 'buffer'),
         checks: { eval: false, bundlerTimings: false },
-        output: { keepNames: true, codeSplitting: false },
+        output: { keepNames: true },
       },
     },
     environments: { client: { keepProcessEnv: true } },
