@@ -1,6 +1,7 @@
 import type { Pod } from '../generated/types.ts'
 import { isPodReady, isSidecar, podCondition } from '../machinery/pod.ts'
 import { parseTime } from '../machinery/time.ts'
+import { insertionSorted } from './insertion-sort.ts'
 
 /** Pods with a lower deletion cost are deleted first. */
 const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost'
@@ -14,7 +15,7 @@ const phaseRank: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Ru
 export function podsToDelete(pods: readonly Pod[], siblings: readonly Pod[], count: number, now: number): Pod[] {
   if (count >= pods.length) return [...pods]
   const rank = rankAmong(siblings)
-  return [...pods].sort((a, b) => compare(a, b, rank(a), rank(b), now)).slice(0, count)
+  return insertionSorted(pods, (a, b) => compare(a, b, rank(a), rank(b), now)).slice(0, count)
 }
 
 /** The rule that parts the `count` pods that `podsToDelete` picks from the rest. Undefined if none or all go. */
@@ -26,7 +27,8 @@ export function deletionRule(
 ): string | undefined {
   if (count === 0 || count >= pods.length) return undefined
   const rank = rankAmong(siblings)
-  const [gone, kept] = pods.toSorted((a, b) => compare(a, b, rank(a), rank(b), now)).slice(count - 1) as [Pod, Pod]
+  const sorted = insertionSorted(pods, (a, b) => compare(a, b, rank(a), rank(b), now))
+  const [gone, kept] = sorted.slice(count - 1) as [Pod, Pod]
   if (!gone.spec?.nodeName && kept.spec?.nodeName) return 'pods without a node go first'
   if (byUse(gone, kept) !== 0) return `pods not yet ${phaseOf(gone) < phaseOf(kept) ? 'running' : 'Ready'} go first`
   if (costOf(gone) !== costOf(kept)) return 'a lower pod-deletion-cost goes first'
@@ -78,7 +80,7 @@ function younger(a: number | undefined, b: number | undefined): number {
   return (b ?? Infinity) - (a ?? Infinity)
 }
 
-/** Negative if `a` should be deleted before `b`. */
+/** Negative if `a` should be deleted before `b`. It is not transitive: pods of one second tie, and others go by UID. */
 function compare(a: Pod, b: Pod, rankOfA: number, rankOfB: number, now: number): number {
   return (
     byUse(a, b) ||

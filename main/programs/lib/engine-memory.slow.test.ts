@@ -106,9 +106,10 @@ test('PostgreSQL refuses a client with the note, and does not lose its init scri
     { ...node.mountOf('/var/lib/postgresql/data', {}), readOnly: false },
   ]
   expect(await logOf(node, 'postgres:17', { env, mounts })).toMatch(note)
-  expect((await node.exec(plain.containerId, 'psql', '-U', 'postgres', '-c', 'SELECT 1')).err).toMatch(
-    /FATAL: {2}orrery: one more .* is not simulated/,
-  )
+  for (let attempt = 0; attempt < 2; attempt++)
+    expect((await node.exec(plain.containerId, 'psql', '-U', 'postgres', '-c', 'SELECT 1')).err).toMatch(
+      /FATAL: {2}orrery: one more .* is not simulated/,
+    )
   release()
   const { containerId, logPath } = await node.run('postgres:17', { env, mounts })
   await node.kernel.runWhile(() => !node.log(logPath).includes('ready to accept'), 600_000)

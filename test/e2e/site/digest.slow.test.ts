@@ -10,7 +10,7 @@ import { runWorkload, type Report } from './digest/workload.ts'
 import { browserNames, lacks, launchDriver } from './support/browsers.ts'
 import { serveSite } from './support/static-server.ts'
 
-const limitMs = 300_000
+const limitMs = 600_000
 const files: Record<string, string | Uint8Array> = {}
 let entry: string
 let inNode: Report

@@ -31,7 +31,11 @@ export class Accounts {
   async refresh(): Promise<void> {
     if (!this.#turns.isFree) return
     const rows = async (statement: string): Promise<(string | null)[][]> => {
-      const { bytes } = await this.#owner.run([query(statement)], true)
+      const { bytes } = await this.#owner.run([query(statement)], true).catch((error: unknown) => {
+        // Otherwise the cache would stay empty, and later clients would be told that their role does not exist.
+        this.#turns.release(this.#owner)
+        throw error
+      })
       return [...messagesIn(bytes)].filter(({ type }) => type === 'D').map(({ body }) => valuesOf(body))
     }
     this.#roles = new Map(
