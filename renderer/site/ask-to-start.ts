@@ -1,8 +1,9 @@
 import { minimumSize } from '../../preload/contract/desktop.ts'
-import { showScreen } from './screens.ts'
+import { setNotice, showScreen } from './screens.ts'
 import { hasFlag, setFlag } from './tab-flags.ts'
 
 const fits = matchMedia(`(min-width: ${minimumSize.width}px) and (min-height: ${minimumSize.height}px)`)
+export const inTab = { 'Open in a new tab': (): void => void open(location.href, '_blank', 'noopener') }
 
 /** Waits for a click in a frame or on a small screen. */
 export function askToStart(): Promise<void> {
@@ -43,10 +44,11 @@ function askIfSmall(start: () => void): void {
 
 function askInFrame(start: () => void): void {
   const here = { 'Start here': start }
-  const inTab = { 'Open in a new tab': () => void open(location.href, '_blank', 'noopener') }
   const fullScreen = document.fullscreenEnabled && {
     'Full screen': () => void document.documentElement.requestFullscreen().then(start, start),
   }
+  // Escape leaves full screen, also when it was meant for vim or a dialog.
+  document.onfullscreenchange = () => setNotice('size', document.fullscreenElement ? undefined : { title: 'Orrery left full screen', lines: [], actions: { ...fullScreen } })
   const lines = ['See how Kubernetes works, in a simulated cluster that runs in your browser.']
   if (!fits.matches) lines.push('It works best with more room than it has here.')
   const actions = fits.matches ? { ...here, ...fullScreen, ...inTab } : { ...inTab, ...fullScreen, ...here }

@@ -1,3 +1,4 @@
+import { inTab } from './ask-to-start.ts'
 import type { LabWorker } from './lab-worker.ts'
 import { setNotice, type Message } from './screens.ts'
 
@@ -22,6 +23,8 @@ export const failure = (message: string): Message => ({
 export const storageProblem = (problem: string): Message => ({
   title: 'This browser is not storing your progress',
   lines: [`${problem} You can go on, but export your results before you close or reload this page.`],
+  // A browser may refuse storage only to frames.
+  actions: window === top ? {} : inTab,
 })
 
 /** A browser sends no event when a worker dies or hangs. */

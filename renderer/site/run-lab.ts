@@ -11,7 +11,8 @@ const windowShare = 0.2
 
 /** Starts the lab's worker, then the link's lesson and the window. */
 export async function runLab(lock: TabLock): Promise<void> {
-  const advance = showLoading()
+  const bar = showLoading()
+  const advance = (share: number): void => void (bar.value += share)
   const awaited = new Map(SITE_FILES.startup.map(({ path, bytes }) => [new URL(path, location.href).href, bytes]))
   const totalBytes = SITE_FILES.startup.reduce((sum, { bytes }) => sum + bytes, 0)
   const link = linkInAddress()
@@ -55,4 +56,11 @@ export async function runLab(lock: TabLock): Promise<void> {
   isShown = true
   hideScreen()
   reportSilence(lab)
+  // The first page can be read while the cluster's files still load.
+  document.body.append(bar)
+  const stop = lab.bridge.listen('lab.state', null, ({ phase }) => {
+    if (phase === 'starting') return
+    stop()
+    bar.remove()
+  })
 }

@@ -23,8 +23,9 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 function render({ title, lines, actions = {} }: Message, heading: 'h1' | 'h2'): HTMLElement[] {
+  // A double click must not also answer the next question.
   const buttons = Object.entries(actions).map(([label, run]) =>
-    element('button', { className: 'button', onclick: () => run() }, label),
+    element('button', { className: 'button', onclick: ({ detail }) => detail < 2 && run() }, label),
   )
   return [
     element(heading, {}, title),
@@ -43,11 +44,10 @@ export function showScreen(message: Message, ...extras: Node[]): void {
   if (document.hasFocus()) main?.focus()
 }
 
-/** Returns a function that moves the bar forward by a share of the whole. */
-export function showLoading(): (share: number) => void {
+export function showLoading(): HTMLProgressElement {
   const bar = element('progress', { value: 0, ariaLabel: 'Loading' })
   showScreen({ title: 'Loading Orrery', lines: ['A simulated Kubernetes cluster that runs in this page.'] }, bar)
-  return (share) => void (bar.value += share)
+  return bar
 }
 
 export function hideScreen(): void {
@@ -64,7 +64,7 @@ export function showFinalScreen(message: Message): void {
 }
 
 /** Shows a card over the window, in place of the last one on its topic. Without a message, it removes that card. */
-export function setNotice(topic: 'storage' | 'files' | 'error' | 'silence', message?: Message): void {
+export function setNotice(topic: 'storage' | 'files' | 'error' | 'silence' | 'size', message?: Message): void {
   notices.get(topic)?.remove()
   if (!message) return
   const actions = { ...message.actions, Dismiss: () => setNotice(topic) }
@@ -73,13 +73,13 @@ export function setNotice(topic: 'storage' | 'files' | 'error' | 'silence', mess
   document.querySelector('#notices')!.append(card)
 }
 
-// The covered window must not act on keys, and Escape must not uncover it.
+// The covered window must not act on keys, Escape must not uncover it, and a held Enter must answer only once.
 addEventListener(
   'keydown',
   (event) => {
     if (!cover.open) return
     event.stopImmediatePropagation()
-    if (event.key === 'Escape') event.preventDefault()
+    if (event.key === 'Escape' || event.repeat) event.preventDefault()
   },
   { capture: true },
 )
