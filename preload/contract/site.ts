@@ -26,6 +26,9 @@ export type FileReport = { readonly type: 'loaded'; readonly url: string } | { r
 export const isMissingFile = (error: unknown): boolean =>
   /dynamically imported module|module script failed|valid JavaScript MIME type|preload CSS/.test(String(error))
 
+/** The storage problem of a tab whose files another tab has loaded since. */
+export const supersededProblem = 'Orrery has moved to another tab.'
+
 export type FromLabWorker =
   | FileReport
   | { readonly type: 'frame'; readonly text: string }

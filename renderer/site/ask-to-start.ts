@@ -48,7 +48,13 @@ function askInFrame(start: () => void): void {
     'Full screen': () => void document.documentElement.requestFullscreen().then(start, start),
   }
   // Escape leaves full screen, also when it was meant for vim or a dialog.
-  document.onfullscreenchange = () => setNotice('size', document.fullscreenElement ? undefined : { title: 'Orrery left full screen', lines: [], actions: { ...fullScreen } })
+  document.onfullscreenchange = () =>
+    setNotice(
+      'size',
+      document.fullscreenElement
+        ? undefined
+        : { title: 'Orrery left full screen', lines: [], actions: { ...fullScreen } },
+    )
   const lines = ['See how Kubernetes works, in a simulated cluster that runs in your browser.']
   if (!fits.matches) lines.push('It works best with more room than it has here.')
   const actions = fits.matches ? { ...here, ...fullScreen, ...inTab } : { ...inTab, ...fullScreen, ...here }

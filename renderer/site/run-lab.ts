@@ -1,4 +1,4 @@
-import { isMissingFile } from '../../preload/contract/site.ts'
+import { isMissingFile, supersededProblem } from '../../preload/contract/site.ts'
 import { failure, missingFile, reportSilence, storageProblem } from './failures.ts'
 import { LabWorker, type LabReport } from './lab-worker.ts'
 import { followLesson, linkInAddress, openLink } from './link.ts'
@@ -26,6 +26,7 @@ export async function runLab(lock: TabLock): Promise<void> {
       advance(((1 - windowShare) * (awaited.get(report.url) ?? 0)) / totalBytes)
       awaited.delete(report.url)
     } else if (report.type === 'storage') {
+      if (report.problem === supersededProblem) return void lock.onDemand('force')
       isStoring = report.problem === undefined
       setNotice('storage', report.problem === undefined ? undefined : storageProblem(report.problem))
     } else if (report.type === 'missing') fail('files', missingFile)

@@ -55,7 +55,7 @@ export class TabLock {
   }
 }
 
-/** A frozen tab is `silent`, and gets the demand when it wakes. */
+/** A frozen tab is `silent`, and may never get the demand. */
 export function demandOf(holder: Holder, demand: Demand, waitMs: number): Promise<Answer | 'gone' | 'silent'> {
   const channel = new BroadcastChannel(holder.id)
   const reply = new Promise<Answer | 'silent'>((resolve) => {

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { openDB, type IDBPDatabase } from 'idb'
+import { supersededProblem } from '../../../preload/contract/site.ts'
 import { recordingFolder } from '../../cluster-thread/storage-layout.ts'
 import { ChangeLog } from './change-log.ts'
 import type { FileChange, MemoryFiles } from './memory-files.ts'
@@ -129,7 +130,7 @@ function blocksOf(change: FileChange): Block[] {
 }
 
 function problemOf(error: unknown): string {
-  if (error instanceof SupersededError) return 'Orrery has moved to another tab.'
+  if (error instanceof SupersededError) return supersededProblem
   const name = (error as Error | null)?.name
   if (name === 'QuotaExceededError') return 'Its storage is full.'
   if (name === 'VersionError') return 'A newer Orrery at this address has stored its own.'
