@@ -12,7 +12,7 @@ import { specFromTemplate } from './specs/templates.ts'
 import { LabUsageError } from './errors/usage-error.ts'
 import { deleteNode, withoutWorker, withWorker } from './specs/workers.ts'
 
-type Calls = Pick<LabServices['calls'], Exclude<keyof LabCalls, 'lab.openExternal'>>
+type Calls = Pick<LabServices['calls'], Exclude<keyof LabCalls, 'lab.openExternal' | 'lab.recover'>>
 
 /** The window's calls that manage labs. */
 export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Calls {

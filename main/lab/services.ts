@@ -177,6 +177,7 @@ export function labServices(
       ...downloads.calls,
       ...picture.calls,
       ...debug.calls,
+      'lab.recover': () => (current.state.unresponsive ? all.calls['lab.restart'](null) : current.state),
       'lab.openExternal': async ({ url }) => {
         if (!/^https?:\/\//.test(url))
           throw new BridgeError({ code: 'invalid', message: 'only http and https pages can be opened' })
@@ -254,5 +255,6 @@ export function labServices(
       },
     },
   }
-  return withExams(services, current, lessons.controller)
+  const all: SimulationServices = withExams(services, current, lessons.controller)
+  return all
 }

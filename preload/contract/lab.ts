@@ -100,6 +100,8 @@ export interface LabCalls {
   'lab.restart': { readonly argument: null; readonly result: LabState }
   /** Like `lab.restart`, but workloads stay stopped until the next restart or reset. */
   'lab.safeStart': { readonly argument: null; readonly result: LabState }
+  /** Restarts a cluster that does not respond, from what it has stored. Does nothing if it responds again. */
+  'lab.recover': { readonly argument: null; readonly result: LabState }
   /** Deletes the cluster and creates a new one from the same spec. Resolves when it is ready. */
   'lab.reset': { readonly argument: null; readonly result: LabState }
   /** Opens a http(s) page in the user's browser; other schemes are `invalid`. */

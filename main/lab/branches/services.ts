@@ -7,7 +7,7 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { BranchController } from './controller.ts'
 
-type ManagingCalls = Pick<LabServices['calls'], Exclude<keyof LabCalls, 'lab.openExternal'>>
+type ManagingCalls = Pick<LabServices['calls'], Exclude<keyof LabCalls, 'lab.openExternal' | 'lab.recover'>>
 
 interface BranchServices {
   readonly calls: Pick<LabServices['calls'], keyof BranchCalls>

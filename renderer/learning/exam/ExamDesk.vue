@@ -9,6 +9,7 @@ import { useSettings } from '../../shared/stores/settings.ts'
 import Splitter from '../../shared/design/Splitter.vue'
 import { defaultTarget, useTerminals } from '../../shared/stores/terminals.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import HangNotice from '../../shell/labs/HangNotice.vue'
 import DownloadPrompt from '../../shell/downloads/DownloadPrompt.vue'
 import TerminalPanel from '../../shell/terminal/TerminalPanel.vue'
 import { useTyping } from '../../shell/terminal/typing.ts'
@@ -73,6 +74,7 @@ useEventListener('pagehide', () => void saveNotes())
     </main>
     <section class="terminal" aria-label="Terminal">
       <p v-if="session.error && !failed" class="error selectable" role="alert">{{ session.error }}</p>
+      <HangNotice v-if="lab.state?.unresponsive" can-restart />
       <DownloadPrompt />
       <EmptyState v-if="!lab.connected" title="The lab cannot be reached" busy>
         Your work is saved. If Orrery has stopped, start it again and choose Resume the exam.

@@ -6,7 +6,7 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
-import { restartLab } from './restart-lab.ts'
+import { restartLab } from '../labs/restart-lab.ts'
 
 /** Covers the main view while the lab is unreachable or not running. */
 const lab = useLab()

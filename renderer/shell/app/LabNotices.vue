@@ -6,7 +6,8 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { showLabs } from '../labs/labs.ts'
-import { restartLab } from './restart-lab.ts'
+import HangNotice from '../labs/HangNotice.vue'
+import { restartLab } from '../labs/restart-lab.ts'
 
 /** Problems of a running lab. Unlike ConnectionNotice, it does not cover the view. */
 const lab = useLab()
@@ -19,19 +20,14 @@ const warnings = computed(() => state.value?.warnings?.filter((warning) => !dism
 </script>
 
 <template>
-  <div v-if="state?.unresponsive" class="caption-card warning" role="alert">
-    <p><strong>The cluster is not responding.</strong> It is stopped if it does not recover within a minute.</p>
-    <button
-      v-if="!state.ephemeral || lesson.state || lesson.isPractising"
-      class="button"
-      @click="restartLab('lab.restart')"
-    >
-      Stop the command and restart
-    </button>
+  <HangNotice
+    v-if="state?.unresponsive"
+    :can-restart="!state.ephemeral || Boolean(lesson.state) || lesson.isPractising"
+  >
     <button v-if="!state.ephemeral" class="button" @click="restartLab('lab.safeStart')">
       Restart with workloads stopped
     </button>
-  </div>
+  </HangNotice>
   <div v-else-if="state?.blocked" class="caption-card warning" role="alert">
     <p>
       <strong>The lab cannot save its changes.</strong> Commands continue once it can.<br />

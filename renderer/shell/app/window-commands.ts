@@ -28,7 +28,7 @@ import { showLabs } from '../labs/labs.ts'
 import { useTimeline } from '../timeline/store.ts'
 import { leaveOrEnterTerminal } from './leave-terminal.ts'
 import { pictureCommands } from './picture-commands.ts'
-import { restartLab } from './restart-lab.ts'
+import { restartLab } from '../labs/restart-lab.ts'
 import { availableViews } from './views.ts'
 
 /** What the table's commands do outside an exam. A part that is not always on screen provides its own. */

@@ -62,6 +62,9 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
   test('a command that never yields is stopped, and the lesson keeps its page, objects and files', async () => {
     await run('kubectl scale deployment web --replicas=4; echo my-notes > kept')
     await bridge.call('lesson.goTo', { pageIndex: 1 })
+    // A click that comes after the cluster has recovered restarts nothing.
+    const { generation } = await stateOf('lab.state')
+    expect(await bridge.call('lab.recover', null)).toMatchObject({ generation })
     await hangAndStop()
     await phase('lesson.state', 'ready')
     expect(await stateOf('lesson.state')).toMatchObject({ pageIndex: 1 })
