@@ -9,10 +9,10 @@ import { limitMs, type Driver } from './driver.ts'
 import { collectErrors, readLessonScreen, type LessonScreen } from './lesson-screen.ts'
 import { openWithCalls } from './site-bridge.ts'
 
-/** The lab's seconds that are skipped after each failed check of a solved step. */
+/** The lab's seconds that are skipped before each check of a solved step. */
 const skips = [3, 7, 20, 30, 60, 60, 60, 60, 120]
 /** A command that takes longer waits for the lab's clock. */
-const commandMs = 3_000
+const commandMs = 10_000
 const prompt = /(root@\S+#|\n>)$/
 /** A step may pass although one of its commands broke. */
 const brokenCommand = /desktop app|internal error|TypeError|ReferenceError|is not a function/i
@@ -77,7 +77,8 @@ class Learner {
   }
 
   async #type(script: string): Promise<void> {
-    await this.#driver.click('.xterm')
+    // A click could hit an earlier command, which opens its story.
+    await this.#driver.evaluate(() => document.querySelector<HTMLElement>('.xterm-helper-textarea')!.focus())
     for (const line of script.split('\n').filter((each) => /^[^#]/.test(each))) {
       await this.#driver.type(line)
       await this.#see(`the echo of ${line}`, ({ terminal }) => !prompt.test(terminal))
@@ -91,7 +92,7 @@ class Learner {
     let since = performance.now()
     const after = await this.#see(`the end of ${command}`, async ({ terminal }) => {
       if (terminal !== before.terminal && prompt.test(terminal)) return true
-      if (performance.now() - since > commandMs) {
+      if (command.startsWith('sleep ') || performance.now() - since > commandMs) {
         await this.#lab.call('lesson.skipTime', { seconds: 30 })
         since = performance.now()
       }
@@ -106,13 +107,13 @@ class Learner {
   }
 
   async #skipUntilPassed(): Promise<void> {
-    let result = await this.#check()
+    let result: CheckResult | undefined
     for (const seconds of skips) {
-      if (result.passed) return
       await this.#lab.call('lesson.skipTime', { seconds })
       result = await this.#check()
+      if (result.passed) return
     }
-    expect(result.passed, JSON.stringify(result)).toBe(true)
+    throw new Error(`The check fails after the step's commands: ${JSON.stringify(result)}`)
   }
 
   async #turnPage(): Promise<void> {
