@@ -523,6 +523,20 @@ export const layers: readonly Layer[] = [
     packages: ['node:*', 'vite'],
     instead: 'the loader runs before the bundle, and shares no code with it',
   },
+  ...['engines', 'pki', 'node/crypto.ts', 'node/zlib.ts'].map((part) => ({
+    path: `main/site/${part}`,
+    may: [
+      'main/site',
+      'main/kernel',
+      'main/api/machinery/x509',
+      'main/api/kinds/certificates/certificate-request.ts',
+      'main/control-plane/apiserver/pki/tokens.ts',
+      'main/programs/coreutils/archives/gzip.ts',
+      'node_modules/@electric-sql',
+    ],
+    packages: ['*'],
+    instead: "a stand-in for Node uses only the contract that it implements, and the simulation's codecs",
+  })),
   {
     path: 'main/site',
     may: [
