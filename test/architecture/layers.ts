@@ -523,7 +523,7 @@ export const layers: readonly Layer[] = [
     packages: ['node:*', 'vite'],
     instead: 'the loader runs before the bundle, and shares no code with it',
   },
-  ...['engines', 'pki', 'node/crypto.ts', 'node/zlib.ts'].map((part) => ({
+  ...['engines', 'pki', 'node'].map((part) => ({
     path: `main/site/${part}`,
     may: [
       'main/site',
