@@ -533,6 +533,7 @@ export const layers: readonly Layer[] = [
       'main/control-plane/apiserver/pki/tokens.ts',
       'main/programs/coreutils/archives/gzip.ts',
       'node_modules/@electric-sql',
+      'preload/contract',
     ],
     packages: ['*'],
     instead: "a stand-in for Node uses only the contract that it implements, and the simulation's codecs",
