@@ -546,6 +546,8 @@ export const layers: readonly Layer[] = [
       'main/cluster-thread',
       'main/cluster/spec',
       'main/loader/window-build.ts',
+      'main/assistant/service.node.ts',
+      'main/kernel/host-advice.ts',
       'preload/contract',
     ],
     packages: ['*'],
