@@ -8,7 +8,7 @@ interface Waiting {
 }
 
 function offline(url: string, message = 'the lab is stopping'): DownloadResult {
-  return { ok: false, reason: 'offline', origin: URL.parse(url)?.origin ?? url, message }
+  return { ok: false, reason: 'offline', origin: URL.canParse(url) ? new URL(url).origin : url, message }
 }
 
 /** Passes downloads to the lab's gate, which runs in the main thread. */

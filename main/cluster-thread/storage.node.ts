@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from '
 import { basename, dirname, join } from 'node:path'
 import type { OutboundTransport } from '../control-plane/apiserver/outbound/egress.ts'
 import { temporarySuffix } from '../kernel/disk.node.ts'
+import { ifInstalled } from '../kernel/host-advice.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { saveFilesLabel } from '../replay/replay.ts'
 import type { DiskStore } from '../replay/starting-disks.ts'
@@ -56,9 +57,11 @@ export function damageFailure(message: FromThread, disks: string | undefined): F
   const damage = message.type === 'progress' && /\bwal(?:pb)?: (?!file not found)[^"]*/.exec(message.cause ?? '')
   if (!damage || disks === undefined) return undefined
   const lab = basename(dirname(disks))
-  const advice =
+  const advice = ifInstalled(
     `run "orrery lab restore ${lab} CHECKPOINT", or "orrery serve --lab ${lab} --safe" ` +
-    'and then restore an etcd snapshot or reset the lab in Settings'
+      'and then restore an etcd snapshot or reset the lab in Settings',
+    'reset the lab in Settings',
+  )
   return { type: 'failed', usage: false, message: `the lab's etcd data is damaged (${damage[0]}); ${advice}` }
 }
 

@@ -32,10 +32,13 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     const spec = store.specOf(name) ?? defaultSpec(name)
     return current.switchTo(new Lab({ ...options, spec, safe: false, launchedAt: Date.now() }))
   }
+  const checkWorkers = (count: number): void => {
+    if (missingOn(launch.host, 'savedLabs') && count > onlyLabWorkersMax)
+      throw new LabUsageError(`more than ${onlyLabWorkersMax} workers need the desktop app`)
+  }
   const replace = async (request: NewLab): Promise<void> => {
     const { own } = current
-    if ((request.workers ?? 0) > onlyLabWorkersMax)
-      throw new LabUsageError(`more than ${onlyLabWorkersMax} workers need the desktop app`)
+    checkWorkers(request.workers ?? 0)
     const spec = specFromTemplate({ ...request, name: own.options.name })
     await current.leave()
     if (!own.options.ephemeral) {
@@ -107,6 +110,7 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
       change(async (lab) => {
         checkStored(lab)
         const spec = withWorker(lab.spec)
+        checkWorkers(spec.machines.filter(({ role }) => role === 'worker').length)
         await whileStopped(() => lab.setSpec(spec))
       }),
     'lab.removeWorker': ({ node }) =>

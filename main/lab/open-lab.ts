@@ -139,12 +139,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     startBehindGuide() {
       const { own } = current
       preloadThread(options.product, options.host)
-      try {
-        own.create()
-      } catch {
-        // The start fails in the same way, and the window shows why.
-        return own.start()
-      }
+      if (!isCreated(own)) return own.start()
       return new Promise((resolve, reject) => {
         current.deferOwn(() => startLab(own).then(resolve, reject))
         void welcome().then(() => afterGuide(listenToLesson(simulation), () => void current.startOwn()))
@@ -152,6 +147,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     },
     startWhenShown(linkTried) {
       const { own } = current
+      if (!isCreated(own)) return current.launch()
       current.deferOwn(() => startLab(own))
       const startIfShown = (): void => void (current.lab === own && current.startOwn())
       void (linkTried ?? welcome()).then(startIfShown)
@@ -172,6 +168,16 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.closeAll()))
       await current.close()
     },
+  }
+}
+
+/** If not, its start fails in the same way, and the window shows why. */
+function isCreated(lab: Lab): boolean {
+  try {
+    lab.create()
+    return true
+  } catch {
+    return false
   }
 }
 

@@ -192,10 +192,12 @@ export class LessonController {
     return this.open(load, { resumable, path })
   }
 
-  /** Stops the lesson's lab, and continues from what it has stored. */
+  /** Stops the lesson's lab, and continues from what it has stored. A branch gives way to its original. */
   async reopen(): Promise<void> {
+    const { labs } = this
+    if (labs?.branch === this.#current.lab) return this.#current.exclusive(() => labs.setBranch(undefined))
     const { load, resumable, path } = this.#attempt().options
-    await this.#current.exclusive(async () => this.labs?.release())
+    await this.#current.exclusive(async () => labs?.release())
     await this.open(load, { resumable, path, keepsAttempt: true })
   }
 

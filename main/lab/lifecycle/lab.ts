@@ -148,9 +148,9 @@ export class Lab {
     return this.#state
   }
 
-  /** Whether its thread hangs or has crashed, so that a restart should keep what it has stored. */
+  /** Whether its thread hangs or has failed, so that a restart should keep what it has stored. */
   get needsRecovery(): boolean {
-    return this.#isStored && Boolean(this.#state.unresponsive || this.#state.crashed)
+    return this.#isStored && (this.#state.unresponsive === true || this.#state.phase === 'failed')
   }
 
   /** Why the phase is `failed`. */

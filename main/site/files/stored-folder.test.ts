@@ -1,5 +1,5 @@
 import 'fake-indexeddb/auto'
-import { IDBFactory, IDBObjectStore } from 'fake-indexeddb'
+import { IDBDatabase, IDBFactory, IDBObjectStore } from 'fake-indexeddb'
 import fc from 'fast-check'
 import { openDB } from 'idb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
@@ -67,4 +67,15 @@ test('a tab that another has replaced writes nothing more', async () => {
   await first.stored.close()
   expect(first.problems).toEqual([expect.stringContaining('tab')])
   expect(contentsOf((await open()).files)).toEqual([])
+})
+
+test('a connection that the browser has closed is opened again', async () => {
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction')
+  const { files, stored, problems } = await open()
+  transactions.mock.contexts[0].close()
+  files.fs.mkdirSync('/lab')
+  await stored.save()
+  await stored.close()
+  expect(problems).toEqual([expect.any(String), undefined])
+  expect(contentsOf((await open()).files)).toEqual(contentsOf(files))
 })

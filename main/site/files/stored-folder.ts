@@ -48,9 +48,7 @@ export class StoredFolder {
   /** If the stored files cannot be read, none are written, so that they stay as they are. */
   async load(): Promise<void> {
     try {
-      const database = await openDB(databaseName, version, {
-        upgrade: (empty) => [store, writer].forEach((name) => empty.createObjectStore(name)),
-      })
+      const database = await connect()
       // Full storage can still be read.
       await database.put(writer, randomUUID(), writer).catch(() => {})
       this.#writerId = await database.get(writer, writer)
@@ -71,6 +69,11 @@ export class StoredFolder {
       const changes = this.#log.take()
       if (!this.#database || changes.length === 0) return
       try {
+        // The browser may have closed the connection.
+        if (this.#problem) {
+          this.#database.close()
+          this.#database = await connect()
+        }
         await this.#write(this.#database, changes)
         this.#setProblem(undefined)
       } catch (error) {
@@ -117,6 +120,12 @@ export class StoredFolder {
     if (problem !== this.#problem) this.#report(problem)
     this.#problem = problem
   }
+}
+
+function connect(): Promise<IDBPDatabase> {
+  return openDB(databaseName, version, {
+    upgrade: (empty) => [store, writer].forEach((name) => empty.createObjectStore(name)),
+  })
 }
 
 /** Each block is itself a change, so applying them in key order restores the file. */
