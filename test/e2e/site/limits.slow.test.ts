@@ -1,0 +1,75 @@
+import type { Page } from 'playwright-core'
+import { beforeAll, describe, expect, test } from 'vitest'
+import type { Bridge } from '../../../preload/contract/bridge.ts'
+import { launchBrowser } from '../support/browser.ts'
+import { lacks } from './support/browsers.ts'
+import { newProfile } from './support/chromium.ts'
+import { openWithBridge } from './support/site-bridge.ts'
+import { serveSite } from './support/static-server.ts'
+
+describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, () => {
+  let page: Page
+  let lab: Bridge
+  const shows = (selector: string, text: string): Promise<void> =>
+    expect.poll(() => page.locator(selector).first().textContent(), { timeout: 40_000 }).toContain(text)
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
+  async function type(command: string): Promise<void> {
+    await page.locator('.xterm').click()
+    await page.keyboard.type(`clear; ${command}\n`)
+  }
+
+  beforeAll(async () => {
+    const [site, browser] = await Promise.all([serveSite(), launchBrowser()])
+    page = await newProfile(browser)
+    // As on plain http.
+    await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'))
+    lab = await openWithBridge(page, site.url)
+    return () => browser.close().then(() => site.stop())
+  }, 120_000)
+
+  test('code is copied without the Clipboard API', async () => {
+    await page.locator('.lesson code[data-action=copy]').first().click()
+    await shows('.floating', 'Copied')
+    await page.locator('.xterm').click()
+    await page.keyboard.press('Control+Shift+V')
+    await shows('.xterm-rows', 'scale')
+  })
+
+  test('the lab refuses with the line of the missing feature', async () => {
+    const shell = { target: { kind: 'shell' }, columns: 80, rows: 24 } as const
+    await expect(lab.call('terminal.open', shell)).rejects.toThrow('Your own shell needs the desktop app.')
+    await expect(lab.call('checkpoint.save', { name: 'a' })).rejects.toThrow('checkpoints need the desktop app.')
+    await expect(lab.call('remote.contexts', {})).rejects.toThrow('Real clusters need the desktop app.')
+    await expect(lab.call('lesson.open', { id: 'tasks/rehearse' })).rejects.toThrow('Rehearsals need the desktop app.')
+    await expect(lab.call('lab.create', { name: 'a', template: 'ha', workers: 21 })).rejects.toThrow('more than 20')
+  })
+
+  test('a new lab replaces the only one', async () => {
+    await page.getByTitle('Switch or manage labs').click()
+    await press('New lab')
+    await shows('.labs-dialog', 'This erases your lab’s cluster.')
+    await page.getByRole('radio', { name: 'Single node' }).check()
+    await press('Replace the lab')
+    await page.locator('.labs-dialog').waitFor({ state: 'detached' })
+    await shows('.terminal', 'Simulated node')
+    expect(await lab.call('lab.list', null)).toMatchObject([{ name: 'standard', cluster: { workers: [] } }])
+  })
+
+  test.each([
+    'curl https://example.com/a',
+    'kubectl apply -f https://example.com/a.yaml',
+    'helm repo add a https://example.com/charts',
+    'git clone https://example.com/a.git',
+  ])('%s says why it fails', async (command) => {
+    await type(`${command} 2>&1 | grep -o 'downloads.*' | sed 's/^/${command.length}: /'`)
+    await shows('.xterm-rows', `${command.length}: downloads need the desktop app`)
+  })
+
+  test('an unknown image can only run as a placeholder', async () => {
+    await type('kubectl run shop --image=example.com/shop:1; kubectl wait --for=condition=Ready pod/shop --timeout=2m')
+    await shows('[aria-label="Missing image"]', 'example.com/shop:1')
+    expect(await page.getByRole('button', { name: 'Allow download' }).count()).toBe(0)
+    await press('Run as a placeholder')
+    await shows('.xterm-rows', 'condition met')
+  })
+})
