@@ -40,6 +40,8 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     const { own } = current
     checkWorkers(request.workers ?? 0)
     const spec = specFromTemplate({ ...request, name: own.options.name })
+    // A lab that has only been behind lessons has no folder yet.
+    own.create()
     await current.leave()
     if (!own.options.ephemeral) {
       own.erase()

@@ -1,5 +1,6 @@
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
+import { ifInstalled } from '../../kernel/host-advice.ts'
 import { encodeFile } from './file-format.ts'
 import { Keyboard } from './keyboard.ts'
 import { columnOf, Screen, visible } from './screen.ts'
@@ -110,6 +111,7 @@ class Nano {
           buffer.column = 0
         })
       case '\x17':
+      case '\x1b[17~': // F6, which the site shows because a browser keeps Ctrl-W.
         return this.#whereIs()
       case '\x1c':
         return this.#replace()
@@ -370,7 +372,7 @@ class Nano {
     const shortcuts = question
       ? [question.keys, []]
       : [
-          ['^G Help', '^O Write Out', '^W Where Is', '^K Cut', '^C Location'],
+          ['^G Help', '^O Write Out', `${ifInstalled('^W', 'F6')} Where Is`, '^K Cut', '^C Location'],
           ['^X Exit', '^S Save', '^\\ Replace', '^U Paste', '^_ Go To Line'],
         ]
     for (const line of shortcuts)

@@ -130,7 +130,7 @@ useIntervalFn(() => void refresh(), refreshMs)
               :current="each.name === lab.state?.name && !lab.state.ephemeral"
             />
           </ul>
-          <p v-else class="second">No stored labs.</p>
+          <p v-else-if="hostHas('savedLabs')" class="second">No stored labs.</p>
         </fieldset>
         <button v-if="!creating && commands.isEnabled('lab.exercise')" class="button exercise" @click="makeExercise">
           {{ appCommands['lab.exercise'].title }}

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Transport } from '../../../main/lab/downloads/transport.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from '../../../main/lab/flags.ts'
 import { openLab } from '../../../main/lab/open-lab.ts'
@@ -132,3 +132,25 @@ test('a pulled image survives a checkpoint and an export, without its registry',
     )
   })
 }, 240_000)
+
+test('a host without downloads says so, asks for no consent, and runs placeholders', async ({ onTestFinished }) => {
+  const used = vi.fn(() => Promise.reject(new Error('this network has no hosts')))
+  const downloads = { temporaryCache: true, transport: { resolve: used, proxyFor: used, send: used } }
+  const flags = (await parseServeFlags(['--ephemeral'])) as ServeFlags
+  const options = { ...labOptionsOf(flags, 'site', Date.now()), home, product: root, downloads }
+  const open = openLab(options, { openExternal: async () => {} })
+  onTestFinished(() => open.close())
+  await open.lab.start()
+  const prompts: unknown[] = []
+  open.lab.gate.consent.listen((state) => prompts.push(...state.prompts))
+  const run = (script: string): Promise<string> => shell(open.lab.consolePath, script)
+
+  const line = 'downloads need the desktop app'
+  for (const command of ['curl', 'kubectl apply -f', 'helm repo add a', 'git clone'])
+    expect(await run(`! ${command} https://example.com/a 2>&1`), command).toContain(line)
+  await run('kubectl run shop --image=course/shop:v1')
+  await expect.poll(() => run('kubectl describe pod shop'), { timeout: 30_000 }).toContain(line)
+  await open.services.calls['images.setPlaceholder']({ image: 'course/shop:v1', placeholder: true })
+  await run('kubectl wait --for=condition=Ready pod/shop')
+  expect([prompts, used.mock.calls]).toEqual([[], []])
+})

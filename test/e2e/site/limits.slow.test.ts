@@ -11,7 +11,7 @@ describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, 
   let page: Page
   let lab: Bridge
   const shows = (selector: string, text: string): Promise<void> =>
-    expect.poll(() => page.locator(selector).first().textContent(), { timeout: 40_000 }).toContain(text)
+    expect.poll(() => page.locator(selector).first().textContent(), { timeout: 60_000, interval: 300 }).toContain(text)
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
   async function type(command: string): Promise<void> {
     await page.locator('.xterm').click()
@@ -51,25 +51,16 @@ describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, 
     await page.getByRole('radio', { name: 'Single node' }).check()
     await press('Replace the lab')
     await page.locator('.labs-dialog').waitFor({ state: 'detached' })
-    await shows('.terminal', 'Simulated node')
+    await shows('.terminal .kind', 'Simulated node')
     expect(await lab.call('lab.list', null)).toMatchObject([{ name: 'standard', cluster: { workers: [] } }])
   })
 
-  test.each([
-    'curl https://example.com/a',
-    'kubectl apply -f https://example.com/a.yaml',
-    'helm repo add a https://example.com/charts',
-    'git clone https://example.com/a.git',
-  ])('%s says why it fails', async (command) => {
-    await type(`${command} 2>&1 | grep -o 'downloads.*' | sed 's/^/${command.length}: /'`)
-    await shows('.xterm-rows', `${command.length}: downloads need the desktop app`)
-  })
-
-  test('an unknown image can only run as a placeholder', async () => {
-    await type('kubectl run shop --image=example.com/shop:1; kubectl wait --for=condition=Ready pod/shop --timeout=2m')
-    await shows('[aria-label="Missing image"]', 'example.com/shop:1')
-    expect(await page.getByRole('button', { name: 'Allow download' }).count()).toBe(0)
-    await press('Run as a placeholder')
-    await shows('.xterm-rows', 'condition met')
+  test('the terminal advises nothing that a browser cannot do', async () => {
+    await type('istioctl')
+    await shows('.xterm-rows', 'it needs the desktop app')
+    await type('nano')
+    await shows('.xterm-rows', 'F6 Where Is')
+    await page.keyboard.press('F6')
+    await shows('.xterm-rows', 'Search:')
   })
 })

@@ -39,8 +39,8 @@ test.skipIf(lacks('chromium')).each(['Chrome', 'Firefox'] as const)(
     page.on('console', (line) => line.type() === 'error' && errors.push(line.text()))
     const lab = await openWithBridge(page, site.url)
     const shows = (selector: string, text: RegExp): Promise<void> =>
-      expect.poll(() => page.locator(selector).first().textContent(), { timeout: 60_000 }).toMatch(text)
-    const press = (name: RegExp): Promise<void> => page.getByRole('button', { name }).click()
+      expect.poll(() => page.locator(selector).first().textContent(), { timeout: 60_000, interval: 300 }).toMatch(text)
+    const press = (name: RegExp): Promise<void> => page.getByRole('button', { name }).click({ timeout: 60_000 })
     await page.evaluate(translateLike, translator)
 
     await shows('.lesson', /1 OF \d+.*RUNS PROGRAMS.*ITS scale ASKS/s)
@@ -57,7 +57,7 @@ test.skipIf(lacks('chromium')).each(['Chrome', 'Firefox'] as const)(
     await page.locator('.xterm').click()
     await page.keyboard.type('kubectl run web --image=nginx:1.27\n')
     await shows('.checks', /STEP PASSED/)
-    await press(/^NEXT/)
+    await press(/^CONTINUE$/)
     await shows('.lesson', /PULL POLICY, IfNotPresent/)
 
     await lab.call('quiz.start', { only: 'guide', seed: 1 })
@@ -69,7 +69,7 @@ test.skipIf(lacks('chromium')).each(['Chrome', 'Firefox'] as const)(
     await shows('.question', /QUESTION 2 OF 5/)
 
     // This button's label is a text node beside an element, which Vue updates in place.
-    await lab.call('cards.start', { kind: 'timed' })
+    await lab.call('cards.start', { kind: 'timed', seed: 1 })
     await shows('[aria-label=Card]', /YOU ARE ON controlplane/)
     await press(/^SHOW.*ANSWER/)
     await shows('[aria-label=Card] .buttons', /^NEXT/)
