@@ -9,6 +9,7 @@ type Need<Argument> = HostFeature | null | ((argument: Argument) => HostFeature 
 const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   addons: null,
   api: null,
+  assistant: 'assistant',
   branch: null,
   cards: null,
   checkpoint: 'savedLabs',

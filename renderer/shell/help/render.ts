@@ -1,6 +1,6 @@
 import { Marked, type Token, type Tokens } from 'marked'
 import { hashOf } from '../../shared/stores/navigation.ts'
-import { whyMissing } from '../../shared/bridge/host.ts'
+import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { pageNameOf, pages, pictureUrl, type ManualPage } from './pages.ts'
 
 const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
@@ -46,6 +46,8 @@ function codeBlock({ text, lang }: Tokens.Code, whyNoRun: string | undefined): s
   return `<div class="code"><pre><code>${lines.join('')}</code></pre><div class="actions">${actions.join('')}</div></div>`
 }
 
+const desktopNote = '*The manual describes the desktop app. [Some of it is missing in a browser](site.md).*'
+
 /** HTML in the source is shown as text, so the result needs no sanitizing. */
 export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): string {
   const anchorOf = anchorMaker()
@@ -72,5 +74,6 @@ export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): s
       },
     },
   })
-  return marked.parse(markdown, { async: false })
+  const needsNote = !hostHas('commandLine') && name !== 'site'
+  return marked.parse(needsNote ? markdown.replace(/^# .*/, `$&\n\n${desktopNote}`) : markdown, { async: false })
 }

@@ -50,7 +50,7 @@ const dualStack = ref(false)
         >
       </label>
     </div>
-    <div class="fields">
+    <div class="fields" :class="{ unnamed: replaces }">
       <label v-if="!replaces">Name <input v-model="name" v-focus class="field fact" v-bind="nameInput" /></label>
       <label>
         Workers
@@ -109,6 +109,9 @@ form,
 }
 .fields {
   grid-template-columns: 3fr 1fr 1.3fr 2fr;
+}
+.fields.unnamed {
+  grid-template-columns: repeat(3, 1fr);
 }
 .fields label {
   display: grid;

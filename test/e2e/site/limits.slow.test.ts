@@ -19,7 +19,7 @@ describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, 
   }
 
   beforeAll(async () => {
-    const [site, browser] = await Promise.all([serveSite(), launchBrowser()])
+    const [site, browser] = await Promise.all([serveSite({ 'other.html': 'Another page' }), launchBrowser()])
     page = await newProfile(browser)
     // As on plain http.
     await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'))
@@ -62,5 +62,16 @@ describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, 
     await shows('.xterm-rows', 'F6 Where Is')
     await page.keyboard.press('F6')
     await shows('.xterm-rows', 'Search:')
+  })
+
+  test('a link opens in a new tab', async () => {
+    await page.evaluate(() => (location.hash = '#/manual/lessons'))
+    await shows('main', 'The manual describes the desktop app.')
+    const link = page.locator('main a[rel=external]').first()
+    const url = new URL('other.html', page.url()).href
+    await link.evaluate((element, href) => element.setAttribute('href', href), url)
+    const [tab] = await Promise.all([page.context().waitForEvent('page'), link.click()])
+    await tab.waitForURL(url)
+    expect(await tab.evaluate(() => window.opener === null)).toBe(true)
   })
 })
