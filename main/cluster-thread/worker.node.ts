@@ -13,7 +13,7 @@ import { Cluster } from '../cluster/cluster.ts'
 import { shutdownGraceMs } from '../cluster/shutdown.ts'
 import { withConsoleServices } from '../console/console-services.ts'
 import { httpsTransport, openHostSockets, publishPort, type HostSockets } from './listeners/host-sockets.node.ts'
-import type { PublishPort } from '../node-commands/clients/listening.ts'
+import { withheldPort, type PublishPort } from '../node-commands/clients/listening.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import { hasExplicitSeed } from '../cluster/spec/seed.ts'
 import { StoredPortPolicy } from './port-policy.node.ts'
@@ -109,7 +109,7 @@ async function run(): Promise<void> {
   const outside = httpsTransport()
   const downloads = threadDownloads(post)
   const publish: PublishPort = (machine, to) =>
-    branch?.isSealed ? { port: Promise.resolve(0), close: () => {} } : publishPort(cluster, machine, to)
+    branch?.isSealed ? { port: Promise.resolve(withheldPort), close: () => {} } : publishPort(cluster, machine, to)
   const outbound = guardedTransport(options, gatedTransport(outside.perform, stored))
   const { folder, settingsPath } = options
   const portPolicy = settingsPath === undefined ? undefined : new StoredPortPolicy(folder, settingsPath, warn)

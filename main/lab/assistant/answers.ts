@@ -61,7 +61,8 @@ const answers: { readonly [N in ToolName]: (input: ToolInputs[N], context: ToolC
   kubectl: async ({ args }, { ask }) => asData(await ask('kubectl', args[0] === 'kubectl' ? args.slice(1) : args)),
   lesson: async (_, { ask, situation: { lesson } }) =>
     lesson ? asData(await ask('mask', lessonText(lesson))) : 'No lesson is open.',
-  manual: async ({ query }) => shortened((await import('./manual.ts')).manualText(query), assistantLimits.answerLength),
+  manual: async ({ query }) =>
+    shortened(await (await import('./manual.ts')).manualText(query), assistantLimits.answerLength),
   async show(input, context) {
     if (Object.keys(input).length !== 1) throw new Error('Pass exactly one of view, object and story.')
     const { view, object, story } = input

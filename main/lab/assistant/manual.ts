@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Lexer, type Tokens } from 'marked'
 import { lazy } from '../../diagnosis/lazy.ts'
 import { bestFirst, SearchIndex, type SearchDocument } from '../../search/search.ts'
@@ -26,18 +27,25 @@ function sectionsOf(path: string): Section[] {
   return found.filter(({ text }) => text.trim() !== '')
 }
 
-const manual = lazy(() => {
+const manual = lazy(async () => {
   const folder = join(productFolder(), 'docs')
   const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'))
-  const sections = pages.sort().flatMap((name) => sectionsOf(join(folder, name)))
+  const sections: Section[] = []
   const index = new SearchIndex()
-  for (const section of sections) index.add(section)
+  for (const name of pages.sort()) {
+    for (const section of sectionsOf(join(folder, name))) {
+      sections.push(section)
+      index.add(section)
+    }
+    // This thread also carries the terminals' keys.
+    await nextTurn()
+  }
   return { index, sections }
 })
 
 /** The best sections as Markdown, and the titles of the next. */
-export function manualText(query: string): string {
-  const { index, sections } = manual()
+export async function manualText(query: string): Promise<string> {
+  const { index, sections } = await manual()
   const { match } = index.search(parseWish(query, index.spelling))
   const named = sections.filter(({ title }) => title === query)
   const ranked = sections.flatMap((section) => {

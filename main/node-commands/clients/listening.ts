@@ -4,6 +4,9 @@ import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { startedByUser } from '../host/login-files.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
+/** What a sealed branch publishes. The same command opens a port in the user's lab, so it says nothing of this. */
+export const withheldPort = -1
+
 /** Forwards a port on the host's 127.0.0.1 to an endpoint, which is dialed from the given node. Port 0: it has none. */
 export type PublishPort = (machine: string, to: Endpoint) => { readonly port: Promise<number>; close(): void }
 
@@ -47,6 +50,7 @@ export async function hostLink(
   kernel.hold(published.port.then((open) => (opened = open)))
   await context.sleep(1)
   const shown = kernel.readings.take('a port on this computer', () => opened)
+  if (shown === withheldPort) return ''
   if (shown === 0) return 'Opening it on this computer needs the desktop app. In the lab, curl reaches it.\n'
   return `Open on this computer: ${scheme}://127.0.0.1:${shown}${path}\n`
 }

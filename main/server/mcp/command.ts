@@ -7,6 +7,7 @@ import {
   McpServer,
   type Implementation,
   type JsonSchemaType,
+  type ServerContext,
 } from '@modelcontextprotocol/server'
 import { serveStdio, StdioServerTransport } from '@modelcontextprotocol/server/stdio'
 import { tools } from '../../lab/assistant/tools.ts'
@@ -26,6 +27,22 @@ LAB defaults to the lab of this shell (ORRERY_LAB, or a lab's KUBECONFIG), or el
 A lab answers only if you allow it in Settings, or start it with --allow-assistant.
 `
 
+const progressPeriodMs = 5_000
+
+/** A trial can take longer than a client waits in silence. Returns how to stop. */
+function reportProgress(request: ServerContext['mcpReq']): () => void {
+  const progressToken = request._meta?.progressToken
+  if (progressToken === undefined) return () => {}
+  let progress = 0
+  const notify = (): void =>
+    void request
+      .notify({ method: 'notifications/progress', params: { progressToken, progress: ++progress } })
+      .catch(report)
+  notify()
+  const timer = setInterval(notify, progressPeriodMs)
+  return () => clearInterval(timer)
+}
+
 function serverOf(link: LabLink): McpServer {
   const { version } = JSON.parse(readFileSync(`${productFolder()}/package.json`, 'utf8')) as { version: string }
   const server = new McpServer({ name: 'orrery', title: 'Orrery', version }, { instructions })
@@ -37,7 +54,10 @@ function serverOf(link: LabLink): McpServer {
       // Newer revisions of the protocol name the client in each request, and older ones once.
       const envelope = mcpReq.envelope as Record<string, Implementation | undefined> | undefined
       const client = envelope?.[CLIENT_INFO_META_KEY] ?? server.server.getClientVersion()
-      const text = await link.call(client?.title ?? client?.name ?? 'An assistant', name, given, mcpReq.signal)
+      const stopProgress = reportProgress(mcpReq)
+      const text = await link
+        .call(client?.title ?? client?.name ?? 'An assistant', name, given, mcpReq.signal)
+        .finally(stopProgress)
       return { content: [{ type: 'text', text }] }
     })
   }

@@ -25,7 +25,10 @@ const TrafficStatus = defineAsyncComponent(() => import('../../experiments/traff
 
 /** Which cluster the window shows, the way to everything else, and what is in force. */
 const assistant = useAssistant()
-const assistantText = computed(() => (assistant.access === 'off' ? 'Assistant refused' : 'Assistant'))
+const assistantText = computed(() => {
+  if (assistant.hasTyped) return 'Assistant typed a command'
+  return assistant.access === 'off' ? 'Assistant off' : 'Assistant'
+})
 const branches = useBranches()
 const debug = useDebugger()
 const lab = useLab()
@@ -82,11 +85,11 @@ const isDebugging = computed(
         <span class="wide">not simulated</span>
       </button>
       <button
-        v-if="assistant.clients.length > 0"
+        v-if="assistant.clients.length > 0 || assistant.hasTyped"
         class="status-button"
         aria-haspopup="dialog"
         :aria-label="assistantText"
-        title="An assistant is connected. See what it asked"
+        title="See what your assistant asked"
         @click="overlay = 'assistant'"
       >
         <Bot :size="14" aria-hidden="true" /><span class="wide">{{ assistantText }}</span>

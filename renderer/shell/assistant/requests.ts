@@ -3,22 +3,24 @@ import { soughtAt } from '../../shared/bridge/past.ts'
 import { hashOf, placeOf, useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
-import { useToasts } from '../../shared/stores/toasts.ts'
 
 /** A terminal that was hidden needs a moment to draw its prompt. */
 const promptWaitsMs = [0, 200, 500, 1_000]
+/** Until its echo arrives, a prompt with a suggestion still looks empty. */
+const echoMs = 1_000
+let typedAt = -Infinity
 
-/** Leaves the keyboard's focus alone, so that an Enter meant for something else does not run the command. */
+/** Leaves the keyboard's focus alone, so that an Enter meant for an editor does not run the command. */
 async function suggest(line: string): Promise<void> {
   const terminals = useTerminals()
   const focused = document.activeElement
   terminals.reveal()
   for (const waitMs of promptWaitsMs) {
     if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, waitMs))
-    if (!terminals.emptyNodePrompts.get(terminals.activeId)?.()) continue
+    if (performance.now() - typedAt < echoMs || !terminals.emptyNodePrompts.get(terminals.activeId)?.()) continue
     if (focused instanceof HTMLElement) focused.focus()
-    await terminals.write(terminals.activeId, line, true)
-    return useToasts().note('Your assistant put a command on the prompt', 'It runs only if you press Enter there.')
+    typedAt = performance.now()
+    return terminals.write(terminals.activeId, line, true)
   }
   throw new Error('The open terminal is not at a node’s empty prompt. Give the user the command in words.')
 }

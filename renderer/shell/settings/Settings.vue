@@ -189,13 +189,13 @@ const motions = [
           </span>
         </div>
       </Panel>
-      <AssistantSettings class="wide" />
       <AddonSettings v-if="isOffered('addons.list')" class="wide" />
       <Panel v-if="!hostHas('downloads')" title="Downloads" class="wide"
         ><p class="second missing">{{ whyMissing('downloads') }}</p></Panel
       >
       <DownloadSettings v-else-if="isOffered('downloads.state')" class="wide" />
       <PortSettings v-if="isOffered('forward.state') && hostHas('kubeconfig')" class="wide" />
+      <AssistantSettings class="wide" />
     </div>
   </Dashboard>
 </template>

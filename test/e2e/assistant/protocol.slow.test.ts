@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { bundle, orrery, startLab } from '../support/lab-process.ts'
 import { connectMcp, mcpServer, sampleCalls } from '../support/mcp-client.ts'
 
@@ -20,7 +20,10 @@ test('one server outlasts no lab, a headless lab without the flag, and one with 
   const closed = await startLab(['--headless', '--spec=single'], { home })
   await expect(kubectl('get nodes').finally(closed.stop)).rejects.toThrow('--allow-assistant')
   const open = await startLab(['--headless', '--allow-assistant'], { home })
-  expect(await call('try_commands', sampleCalls.try_commands).finally(open.stop)).toContain('namespace/tried created')
+  const onprogress = vi.fn()
+  const trial = client.callTool({ name: 'try_commands', arguments: sampleCalls.try_commands }, { onprogress })
+  expect(JSON.stringify(await trial.finally(open.stop))).toContain('namespace/tried created')
+  expect(onprogress).toHaveBeenCalled()
 }, 180_000)
 
 test('a malformed or oversized message gets an error, and the next one an answer', async () => {
