@@ -26,7 +26,7 @@ export function assistantMask({ observer, load }: Cluster, others: readonly stri
   const secrets = [...(load.objects.list({ group: '', kind: 'Secret' }) as Secret[]), ...observer.secrets.earlier]
   // A value that is too short to look for in text is still distinct as it is stored.
   const stored = new Set(secrets.flatMap(({ data = {} }) => Object.values(data)))
-  return (text) =>
+  const masked: TextMask = (text) =>
     known(
       text
         .replace(token, mask)
@@ -34,4 +34,7 @@ export function assistantMask({ observer, load }: Cluster, others: readonly stri
         .replace(longBase64, (run) => (/[a-z]/.test(run) && /[A-Z]/.test(run) ? mask : run))
         .replace(base64Word, (word) => (stored.has(word) ? mask : word)),
     )
+  // A list of objects repeats most of its strings.
+  const seen = new Map<string, string>()
+  return (text) => seen.get(text) ?? seen.set(text, masked(text)).get(text)!
 }

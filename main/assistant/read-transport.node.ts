@@ -38,8 +38,11 @@ const asterisks = (value: unknown): string => btoa('*'.repeat(Buffer.from(String
 
 /** A Secret may stand alone, in a list without its kind, or in a table's row. */
 function maskedJson(json: unknown, masked: TextMask, hasSecrets: boolean): unknown {
-  const mapped = (object: object, change: (value: unknown, key: string) => unknown): object =>
-    Object.fromEntries(Object.entries(object).map(([key, value]) => [key, change(value, key)]))
+  const mapped = (object: object, change: (value: unknown, key: string) => unknown): object => {
+    const copy: Record<string, unknown> = { ...object }
+    for (const key in copy) copy[key] = change(copy[key], key)
+    return copy
+  }
   function visit(value: unknown, key = ''): unknown {
     if (typeof value === 'string') return hasSecrets && key === lastApplied ? mask : masked(value)
     if (Array.isArray(value)) return value.map((item) => visit(item))
@@ -51,13 +54,9 @@ function maskedJson(json: unknown, masked: TextMask, hasSecrets: boolean): unkno
   return visit(json)
 }
 
-function send(
-  { inputs }: Cluster,
-  request: HttpRequest,
-  signal: AbortSignal,
-): Promise<HttpResponse & { body: string }> {
+function send({ inputs }: Cluster, request: HttpRequest, signal: AbortSignal): Promise<HttpResponse> {
   const bytesOf = (body: unknown): Uint8Array =>
-    body instanceof Uint8Array ? body : Buffer.from(readBody({ status: 0, headers: {}, body }))
+    body instanceof Uint8Array ? body : Buffer.from(typeof body === 'string' ? body : (JSON.stringify(body) ?? ''))
   const { method, path, body } = request
   const headers = { ...request.headers, 'user-agent': assistantAgent }
   return new Promise((resolve) => {
@@ -66,11 +65,11 @@ function send(
     const cancel = inputs.send(
       { method, path, headers, ...(body !== undefined && { body: bytesOf(body) }) },
       {
-        onHead: (response) => void parts.push((head = response).body),
+        onHead: (response) => void (head = response),
         onData: (data) => void parts.push(data),
         onEnd() {
           signal.removeEventListener('abort', cancel)
-          resolve({ ...head, body: Buffer.concat(parts.map(bytesOf)).toString() })
+          resolve(parts.length === 0 ? head : { ...head, body: Buffer.concat([head.body, ...parts].map(bytesOf)) })
         },
       },
     )
@@ -87,16 +86,14 @@ export function readTransport(cluster: Cluster, { signal, refuse, onSecret }: Re
     const response = await send(cluster, sent, signal)
     // kubectl must not run, nor send its next request, inside the kernel's event.
     await nextTurn()
-    let { body } = response
     // An error or a review repeats the request, so masking it would confirm a guessed value.
-    if (info.isResource && sent.method === 'GET' && response.status < 400) {
-      const masked = assistantMask(cluster)
-      const hasSecrets = info.group === '' && info.resource === 'secrets'
-      if (hasSecrets) onSecret()
-      body =
-        info.subresource === 'log' ? masked(body) : JSON.stringify(maskedJson(JSON.parse(body), masked, hasSecrets))
-    }
-    return { ...response, body: Buffer.from(body) }
+    if (!info.isResource || sent.method !== 'GET' || response.status >= 400) return response
+    const masked = assistantMask(cluster)
+    if (info.subresource === 'log') return { ...response, body: Buffer.from(masked(readBody(response))) }
+    const hasSecrets = info.group === '' && info.resource === 'secrets'
+    if (hasSecrets) onSecret()
+    const json: unknown = response.body instanceof Uint8Array ? JSON.parse(readBody(response)) : response.body
+    return { ...response, body: maskedJson(json, masked, hasSecrets) as object }
   }
   return {
     request,
@@ -104,7 +101,7 @@ export function readTransport(cluster: Cluster, { signal, refuse, onSecret }: Re
       const response = await request(sent)
       return {
         response: response.status < 400 ? { ...response, body: undefined } : response,
-        onData: (handler) => handler(response.body),
+        onData: (handler) => handler(Buffer.from(readBody(response))),
         onEnd: (handler) => queueMicrotask(handler),
         send: () => {},
         cancel: () => {},

@@ -10,6 +10,8 @@ import { storyText } from './stories.ts'
 const stepMs = 1_000
 const keptOutputMax = 256 * 1024
 const storiesMax = 5
+/** A background job is killed when its command ends, which is no failure to tell. */
+const killedCode = 137
 
 /** Runs the paused clock. */
 export type Advance = (durationMs: number) => Promise<void>
@@ -51,7 +53,7 @@ export async function runTrial(
   for (const command of commands) blocks.push(await run(cluster, command, directory, advance))
   await advance(waitMs)
   const begun = storyCommands(cluster)
-    .filter(({ id }) => !before.has(id))
+    .filter(({ id, exitCode, changed }) => !before.has(id) && (changed || exitCode !== killedCode))
     .reverse()
   const masked = assistantMask(cluster)
   const stories = begun.slice(0, storiesMax).map(({ id }) => masked(storyText(cluster, id)))

@@ -32,6 +32,8 @@ try {
   await type('kubectl create deployment web --image=nginx --replicas=10; kubectl rollout status deployment/web')
   const { client, call, kubectl } = await connectMcp(mcpServer(lab.home))
   for (const words of ['get pods -A', 'describe deployment web', 'get pods -o yaml']) {
+    // Both run the same code in one thread, so the first would pay for compiling it.
+    await timed(() => kubectl(words).then(() => type(`kubectl ${words}`)))
     const tool = await timed(() => kubectl(words))
     const against = (ms: number): string => `${ms.toFixed(1)} ms (${(tool / ms).toFixed(2)}×)`
     const node = against(await timed(() => type(`kubectl ${words}`)))
