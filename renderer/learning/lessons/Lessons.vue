@@ -188,6 +188,7 @@ h1 a {
   font-weight: 400;
 }
 .for-classes {
+  align-items: baseline;
   display: flex;
   flex-wrap: wrap;
   gap: var(--space-1) var(--space-5);

@@ -1,3 +1,4 @@
+import { hostHas } from '../bridge/host.ts'
 import { commandKeyText } from './keys.ts'
 
 /** A page on plain http has no `navigator.clipboard`, and an iframe may not use it. Both can still run Copy. */
@@ -5,6 +6,7 @@ export async function copyText(text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
   } catch (cause) {
+    if (hostHas('nativeWindow')) throw cause
     if (!copyByCommand(text)) throw new Error('The browser does not let this page copy.', { cause })
   }
 }
@@ -27,6 +29,7 @@ export async function readClipboard(place?: 'terminal'): Promise<string> {
   try {
     return await navigator.clipboard.readText()
   } catch (cause) {
+    if (hostHas('nativeWindow')) throw cause
     throw new Error(`Press ${commandKeyText('edit.paste', place)} to paste.`, { cause })
   }
 }

@@ -46,7 +46,8 @@ function codeBlock({ text, lang }: Tokens.Code, whyNoRun: string | undefined): s
   return `<div class="code"><pre><code>${lines.join('')}</code></pre><div class="actions">${actions.join('')}</div></div>`
 }
 
-const desktopNote = '*The manual describes the desktop app. [Some of it is missing in a browser](site.md).*'
+const browserPage = 'site'
+const desktopNote = `*The manual describes the desktop app. [Some of it is missing in a browser](${browserPage}.md).*`
 
 /** HTML in the source is shown as text, so the result needs no sanitizing. */
 export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): string {
@@ -74,6 +75,6 @@ export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): s
       },
     },
   })
-  const needsNote = !hostHas('commandLine') && name !== 'site'
+  const needsNote = !hostHas('commandLine') && name !== browserPage
   return marked.parse(needsNote ? markdown.replace(/^# .*/, `$&\n\n${desktopNote}`) : markdown, { async: false })
 }

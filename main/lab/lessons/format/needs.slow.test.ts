@@ -1,9 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { lessonsOn, requiredLessonsOn } from '../../../../preload/contract/study.ts'
 import { emptyProgress } from '../progress/progress-file.ts'
 import { builtInPaths, nextLesson } from '../progress/study-paths.ts'
+import { allPaths } from '../progress/study-plan.ts'
 import { listLessons, markedFor } from '../progress/summaries.ts'
 import { builtInFolder, builtInIds, builtInLesson, examTaskIds } from './catalogue.ts'
 import { derivedNeeds, needsIn } from './needs.ts'
@@ -47,4 +49,21 @@ test('the site lists a lesson that it cannot run, and never leads to it', () => 
   expect(paths.flatMap(lessonsOn).map(({ id }) => id)).toContain('tasks/rehearse')
   expect(paths.flatMap(requiredLessonsOn).map(({ id }) => id)).not.toContain('tasks/rehearse')
   expect(lessons.map(({ id }) => nextLesson(paths, id)?.lesson?.id)).not.toContain('tasks/rehearse')
+})
+
+test('a course’s lesson is marked by its pages, unless it declares its needs', ({ onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-course-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const index = { details: { steps: [{ text: 'step.md' }] }, backend: { imageid: 'kubernetes-kubeadm-1node' } }
+  for (const [title, needs] of Object.entries({ a: undefined, b: [], c: ['hostShell'] })) {
+    mkdirSync(join(folder, title))
+    writeFileSync(join(folder, title, 'index.json'), JSON.stringify({ ...index, title, needs }))
+    writeFileSync(join(folder, title, 'step.md'), '[Open it]({{TRAFFIC_HOST1_80}})')
+  }
+  const course = allPaths([], { ...emptyProgress(), courses: [{ folder, title: 'Course' }] }, 'site').at(-1)!
+  expect(lessonsOn(course).map(({ unavailable }) => unavailable)).toEqual([
+    'Opening a port on your computer needs the desktop app.',
+    undefined,
+    'Your own shell needs the desktop app.',
+  ])
 })
