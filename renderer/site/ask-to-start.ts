@@ -21,8 +21,10 @@ export function askToStart(): Promise<void> {
 /** Makes a phone or a tablet scale the window down. Other browsers ignore it. */
 export function fitSmallScreen(): void {
   if (fits.matches) return
-  const width = Math.max(minimumSize.width, Math.ceil((minimumSize.height * innerWidth) / innerHeight))
-  document.querySelector<HTMLMetaElement>('meta[name=viewport]')!.content = `width=${width}`
+  const { clientWidth, clientHeight } = document.documentElement
+  const width = Math.max(minimumSize.width, Math.ceil((minimumSize.height * clientWidth) / clientHeight))
+  document.querySelector<HTMLMetaElement>('meta[name=viewport]')!.content =
+    `width=${width}, initial-scale=${clientWidth / width}`
 }
 
 function askIfSmall(start: () => void): void {

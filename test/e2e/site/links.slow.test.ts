@@ -59,6 +59,7 @@ describe.runIf(chromiumPath)('links and files', { timeout: 240_000 }, () => {
       expect(await page.locator('#screen p').innerText()).toBe(reason)
     }
     await button(page, 'Continue without it').click()
+    await sees(page, '4/4')
     await run(page, 'kubectl get nodes', 'Ready')
     expect(new URL(page.url()).search).toBe('')
   })

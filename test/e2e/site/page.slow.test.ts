@@ -67,7 +67,7 @@ describe.runIf(chromiumPath)('the page around the window', { timeout: 240_000 },
     await button(page, 'Continue anyway').click()
     const progress = (): Promise<number> => page.locator('progress').evaluate((bar: HTMLProgressElement) => bar.value)
     await expect.poll(progress, { timeout: 30_000 }).toBeGreaterThan(0.3)
-    await expect.poll(() => page.evaluate(() => document.body.clientWidth), { timeout: 60_000 }).toBe(840)
+    await expect.poll(() => page.evaluate(() => Math.round(visualViewport!.width)), { timeout: 60_000 }).toBe(840)
     expect(await progress()).toBeLessThan(1)
   })
 
@@ -76,7 +76,7 @@ describe.runIf(chromiumPath)('the page around the window', { timeout: 240_000 },
     await page.goto(`${site.url}?lesson=tasks/first-pod`)
     await run(page, 'kubectl get nodes', 'Ready')
     await page.route('**/lab/*', (route) => route.fulfill({ status: 404 }))
-    await run(page, 'etcdctl version; echo end$(echo ed)', 'ended')
+    await run(page, 'git --version; echo end$(echo ed)', 'ended')
     await sees(page, 'A part of Orrery did not load')
     await page.locator('#notices').getByText('Dismiss').click()
     await drop(page, 'a.orrery-lesson', lessonFile('Week 1'))
