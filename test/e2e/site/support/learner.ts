@@ -15,7 +15,7 @@ const skips = [3, 7, 20, 30, 60, 60, 60, 60, 120]
 const commandMs = 10_000
 const prompt = /(root@\S+#|\n>)$/
 /** A step may pass although one of its commands broke. */
-const brokenCommand = /desktop app|internal error|TypeError|ReferenceError|is not a function/i
+const brokenCommand = /desktop app|bug in Orrery|is not defined|TypeError|ReferenceError|is not a function/i
 
 /** The clicks for which a solution has a stand-in from `branches.sh`. The first match counts. */
 const clicksFor: Readonly<Record<string, readonly (readonly [selector: string, text?: string])[]>> = {
