@@ -6,8 +6,9 @@ export const assistantLimits = {
   /** Of one command's output, in a list of commands. */
   outputLength: 4_000,
   commands: 30,
-  /** Lab time for each command of a trial. */
-  commandMs: 120_000,
+  /** Leaves room in an answer, so that a log is cut only once. */
+  logLength: 20_000,
+  templateSteps: 5_000_000,
   kubectlWallMs: 15_000,
 } as const
 
@@ -43,10 +44,16 @@ export interface AssistantBridge {
   ): Promise<never>
 }
 
-/** Keeps both ends, in whole lines where it can. */
-export function shortened(text: string, lengthMax: number): string {
-  if (text.length <= lengthMax) return text
-  const head = text.slice(0, lengthMax / 2).replace(/\n.{0,500}$/, '')
-  const tail = text.slice(-lengthMax / 2).replace(/^.{0,500}\n/, '')
-  return `${head}\n[${text.length - head.length - tail.length} characters left out]\n${tail}`
+/** A mask can miss a value this close to a cut. */
+const cutMargin = 100
+
+/** Keeps both ends, in whole lines where it can. Masking is slow, so `masked` gets only the ends of a long text. */
+export function shortened(text: string, lengthMax: number, masked = (part: string): string => part): string {
+  const whole = text.length <= 4 * lengthMax ? masked(text) : undefined
+  if (whole !== undefined && whole.length <= lengthMax) return whole
+  const start = whole ?? masked(text.slice(0, lengthMax)).slice(0, -cutMargin)
+  const end = whole ?? masked(text.slice(-lengthMax)).slice(cutMargin)
+  const head = start.slice(0, lengthMax / 2).replace(/\n.{0,500}$/, '')
+  const tail = end.slice(-lengthMax / 2).replace(/^.{0,500}\n/, '')
+  return `${head}\n[${(whole ?? text).length - head.length - tail.length} characters left out]\n${tail}`
 }

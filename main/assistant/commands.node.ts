@@ -1,13 +1,13 @@
 /** Command lines with their output, as text. */
 import { stripVTControlCharacters } from 'node:util'
-import { mask, writtenSecrets } from '../../preload/contract/secret-values.ts'
+import { writtenSecrets } from '../../preload/contract/secret-values.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { FinishedCommand } from '../node-commands/host/finished-commands.ts'
+import { outputLengthMax, type FinishedCommand } from '../node-commands/host/finished-commands.ts'
 import { shownCommands } from '../observer/feeds/history-feed.ts'
 import { sharedSubject } from '../story-text/shared-story.ts'
 import { clockText } from '../wording/time.ts'
 import { assistantLimits, shortened } from './bridge.ts'
-import { assistantMask, secretsInLine } from './mask.ts'
+import { assistantMask, withoutCredentials } from './mask.ts'
 
 export interface TypedLine extends FinishedCommand {
   readonly endedAt: number
@@ -28,17 +28,16 @@ function plainOutput(output: string): string {
 /** Output is indented, so that it cannot pass for another command. */
 export function commandBlock(cluster: Cluster, line: string, output: string, ending: string): string {
   const plain = plainOutput(output)
-  const typed = secretsInLine(line).filter(Boolean)
-  const masked = assistantMask(cluster, [...typed, ...writtenSecrets(plain)])
-  // The mask passes over a short value, but here its place is known.
-  const shown = typed.reduce(
-    (text, value) => ['=', "='", '="', ': '].reduce((rest, lead) => rest.replaceAll(lead + value, lead + mask), text),
-    line,
-  )
-  const cut = (text: string): string => shortened(masked(text), assistantLimits.outputLength)
+  const { shown, values } = withoutCredentials(line)
+  const masked = assistantMask(cluster, [...values, ...writtenSecrets(plain)])
+  const cut = (text: string): string => shortened(text, assistantLimits.outputLength, masked)
   const body = [cut(plain), ending].filter(Boolean).map((text) => text.replace(/^/gm, '  '))
   return [`$ ${cut(shown).trimEnd().replaceAll('\n', '\n> ')}`, ...body].join('\n')
 }
+
+/** The ellipsis tells the mask that a value may be cut there. */
+export const keptOutput = (output: string): string =>
+  output.length < outputLengthMax ? output : `${output.slice(0, outputLengthMax)}…\n[the rest was not kept]`
 
 export const exitText = (exitCode: number): string => (exitCode === 0 ? '' : `[exit code ${exitCode}]`)
 
@@ -50,15 +49,15 @@ export function recentCommands(
   withFaults: boolean,
 ): string {
   const others = new Set(shownCommands(cluster.observer).filter(({ origin }) => withFaults || origin === 'command'))
-  const typed = lines.map(({ text, machine, output, exitCode, endedAt }) => {
-    const own = [...others].filter(
-      ({ line, startedAt }) => line && text.startsWith(line.slice(0, 100)) && startedAt <= endedAt,
-    )
+  const typed = lines.map(({ text, machine, output, exitCode, startedAt, endedAt }) => {
+    const own = [...others]
+      .filter((each) => each.machine === machine && each.startedAt >= startedAt && each.startedAt <= endedAt)
+      .filter(({ line }) => line && text.startsWith(line.slice(0, 100)))
     for (const each of own) others.delete(each)
     const stories = own.flatMap(({ notable, id }) => (notable ? `, story ${id}` : [])).reverse()
     const write = (): string =>
-      `on ${machine}${stories.join('')}\n${commandBlock(cluster, text, output, exitText(exitCode))}`
-    return { time: own.at(-1)?.startedAt ?? endedAt, write }
+      `on ${machine}${stories.join('')}\n${commandBlock(cluster, text, keptOutput(output), exitText(exitCode))}`
+    return { time: startedAt, write }
   })
   const masked = assistantMask(cluster)
   const rest = [...others].reverse().flatMap(({ id, origin, notable, machine, argv, title, startedAt, exitCode }) => {

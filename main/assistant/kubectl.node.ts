@@ -84,6 +84,7 @@ export async function readOnlyKubectl(cluster: Cluster, args: readonly string[])
     workingFolder: '/',
     now: () => cluster.kernel.now(),
     sleep: () => refuse('wait'),
+    templateStepsMax: assistantLimits.templateSteps,
     after: () => () => {},
   }
   const onSecret = (): void => void (note = '[Each byte of a Secret’s value reads as an asterisk here.]')

@@ -1,21 +1,52 @@
-import { typedSecrets, writtenSecrets } from '../../preload/contract/secret-values.ts'
+import { quotedWord, typedSecrets, writtenSecrets } from '../../preload/contract/secret-values.ts'
 import type { Secret } from '../api/generated/types.ts'
+import { decodeBase64Text, isBase64 } from '../api/machinery/codec/base64.ts'
 import { mask, type TextMask } from '../api/machinery/masking/text-mask.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { credentialsIn } from '../story-text/scrub.ts'
+import { jsonWebToken, redactSentence } from '../wording/redact-text.ts'
 
-const token = /\beyJ[\w-]+\.[\w-]+\.[\w-]*/g
-/** With the further lines of a wrapped block. */
-const longBase64 = /[A-Za-z\d+/]{60,}(?:\n *[A-Za-z\d+/]{60,})*(?:\n *(?:[A-Za-z\d+/=]{4})+$)?=*/gm
+/** With the further lines of a wrapped block. The lookbehind saves a scan from every letter. */
+const longBase64 = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{60,}(?:\n *[A-Za-z\d+/]{60,})*(?:\n *(?:[A-Za-z\d+/=]{4})+$)?=*/gm
 const base64Word = /[A-Za-z\d+/]{2,}={0,2}/g
 
-const wordsOf = (line: string): string[] =>
-  (line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? []).map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'))
+const unquoted = (word: string): string =>
+  word.replace(
+    /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/g,
+    (_, single?: string, double?: string, escaped?: string) =>
+      single ?? escaped ?? double!.replace(/\\(["\\$`])/g, '$1'),
+  )
 
-/** The values that a command line gives to a Secret or to a credential's flag. */
-export const secretsInLine = (line: string): string[] => [
-  ...line.split(/\n|; |&&| \| /).flatMap((command) => typedSecrets(wordsOf(command))),
-  ...writtenSecrets(line),
-]
+/** Masks what a command line gives to a Secret or as a credential. Its output may repeat those `values`. */
+export function withoutCredentials(line: string): { shown: string; values: string[] } {
+  const secrets = writtenSecrets(line)
+  const credentials: string[] = []
+  function maskedWords(command: string): string {
+    const argv = (command.match(quotedWord) ?? []).map(unquoted)
+    const { shown, typed } = credentialsIn(argv)
+    secrets.push(...typedSecrets(argv))
+    credentials.push(...typed)
+    let index = -1
+    return command.replace(quotedWord, (raw) => {
+      const word = redactSentence(shown[++index]!).replaceAll('(hidden)', mask)
+      if (word !== argv[index]) return /[\s"]/.test(word) ? `'${word}'` : word
+      // A quoted word can be a whole command, as after `sh -c`.
+      return raw.replace(/(?<=^')[^']+(?='$)|(?<=^")[^"]+(?="$)/, maskedWords)
+    })
+  }
+  const commands = line.split(/((?<!\\)\n|; |&&| \| )/).map(maskedWords)
+  // The mask passes over a short value, but here its place is known.
+  const shown = secrets
+    .filter(Boolean)
+    .reduce(
+      (text, value) => ['=', "='", '="', ': '].reduce((rest, lead) => rest.replaceAll(lead + value, lead + mask), text),
+      commands.join(''),
+    )
+  return { shown, values: [...secrets, ...credentials] }
+}
+
+/** False for a word such as `postgres` that was put under `data` unencoded, and may also be a name. */
+const encodesText = (word: string): boolean => isBase64(word) && !/\ufffd|[^\P{Cc}\s]/u.test(decodeBase64Text(word))
 
 /**
  * Masks more than the window does, because this text leaves the computer. Keys, kubeconfigs and Helm's releases are all
@@ -29,10 +60,10 @@ export function assistantMask({ observer, load }: Cluster, others: readonly stri
   const masked: TextMask = (text) =>
     known(
       text
-        .replace(token, mask)
+        .replace(jsonWebToken, mask)
         // A digest or a container's ID has only one case.
         .replace(longBase64, (run) => (/[a-z]/.test(run) && /[A-Z]/.test(run) ? mask : run))
-        .replace(base64Word, (word) => (stored.has(word) ? mask : word)),
+        .replace(base64Word, (word) => (stored.has(word) && encodesText(word) ? mask : word)),
     )
   // A list of objects repeats most of its strings.
   const seen = new Map<string, string>()

@@ -7,6 +7,7 @@ import { readBody } from '../cli/common/connection/responses.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { requestInfoOf, type RequestInfo } from '../control-plane/apiserver/request-info/request-info.ts'
 import type { HttpRequest, HttpResponse, HttpTransport } from '../kernel/http.ts'
+import { assistantLimits, shortened } from './bridge.ts'
 import { assistantMask } from './mask.ts'
 
 const readablePath = /^\/(apis?|openapi|version|healthz|livez|readyz|metrics)(\/\w[\w.-]*)*\/?$/
@@ -89,7 +90,8 @@ export function readTransport(cluster: Cluster, { signal, refuse, onSecret }: Re
     // An error or a review repeats the request, so masking it would confirm a guessed value.
     if (!info.isResource || sent.method !== 'GET' || response.status >= 400) return response
     const masked = assistantMask(cluster)
-    if (info.subresource === 'log') return { ...response, body: Buffer.from(masked(readBody(response))) }
+    if (info.subresource === 'log')
+      return { ...response, body: Buffer.from(shortened(readBody(response), assistantLimits.logLength, masked)) }
     const hasSecrets = info.group === '' && info.resource === 'secrets'
     if (hasSecrets) onSecret()
     const json: unknown = response.body instanceof Uint8Array ? JSON.parse(readBody(response)) : response.body

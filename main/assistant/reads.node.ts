@@ -1,6 +1,6 @@
 import type { ShownObject } from '../../preload/contract/assistant.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { storyCommands } from '../cluster/lab-stories.ts'
+import { offeredStory } from '../cluster/lab-stories.ts'
 import { noteText } from '../kernel/not-simulated.ts'
 import { clockText } from '../wording/time.ts'
 import type { ClusterReads } from './bridge.ts'
@@ -33,7 +33,7 @@ export function clusterReads(cluster: Cluster, lines: readonly TypedLine[], adva
     mask,
     overview: () => mask(overview(cluster)),
     commands: ({ count, withFaults }) => recentCommands(cluster, lines, count, withFaults),
-    story({ id = storyCommands(cluster)[0]?.id, steps }) {
+    story({ id = offeredStory(cluster)?.id, steps }) {
       if (id === undefined) throw new Error('There is no story since the lab started.')
       return mask(storyText(cluster, id, steps))
     },

@@ -1,14 +1,15 @@
+import { trialLimits } from '../../preload/contract/fixes.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { storyCommands } from '../cluster/lab-stories.ts'
 import { pausedWriteNotice } from '../api/machinery/paused-clock.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/console-sessions.ts'
-import { assistantLimits, type TrialRequest } from './bridge.ts'
-import { commandBlock, exitText } from './commands.node.ts'
+import { outputLengthMax } from '../node-commands/host/finished-commands.ts'
+import type { TrialRequest } from './bridge.ts'
+import { commandBlock, exitText, keptOutput } from './commands.node.ts'
 import { assistantMask } from './mask.ts'
 import { storyText } from './stories.ts'
 
 const stepMs = 1_000
-const keptOutputMax = 256 * 1024
 const storiesMax = 5
 /** A background job is killed when its command ends, which is no failure to tell. */
 const killedCode = 137
@@ -26,20 +27,19 @@ async function run(cluster: Cluster, command: string, cwd: string, advance: Adva
     cluster.inputs.enter(consoleLabel, input, () =>
       sessions.apply(input, {
         onOutput(_, bytes) {
-          if (output.length < keptOutputMax) output += decoder.decode(bytes, { stream: true })
+          if (output.length < outputLengthMax) output += decoder.decode(bytes, { stream: true })
         },
         onExit: (exitCode) => void (ending ??= exitText(exitCode)),
       }),
     )
   enter({ type: 'open', id: 0, machine: '', command, cwd, tty: false, stdin: false })
   for (let elapsedMs = 0; ending === undefined; elapsedMs += stepMs) {
-    if (output.length >= keptOutputMax) ending = '[stopped: too much output]'
-    else if (elapsedMs >= assistantLimits.commandMs) ending = `[stopped after ${elapsedMs / 1_000} s]`
+    if (output.length >= outputLengthMax) ending = '[stopped: too much output]'
+    else if (elapsedMs >= trialLimits.commandMs) ending = `[stopped after ${elapsedMs / 1_000} s]`
     if (ending !== undefined) enter({ type: 'close', id: 0 })
     await advance(stepMs)
   }
-  if (output.length >= keptOutputMax) output = `${output.slice(0, keptOutputMax)}…\n[the rest was not kept]`
-  return commandBlock(cluster, command, output.replaceAll(pausedWriteNotice, ''), ending)
+  return commandBlock(cluster, command, keptOutput(output).replaceAll(pausedWriteNotice, ''), ending)
 }
 
 /** The commands' output, and the stories that began meanwhile. */

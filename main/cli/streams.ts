@@ -50,6 +50,8 @@ export interface Environment {
    * after each step of a long job, with the number of characters that the step parsed.
    */
   readonly pace?: Pace
+  /** Limits `-o go-template` for a caller that must not hang the cluster's thread. */
+  readonly templateStepsMax?: number
   /**
    * Calls `run` once after the delay. Returns a function that cancels the timer, so that it does not keep a finished
    * command alive.

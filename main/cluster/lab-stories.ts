@@ -26,11 +26,19 @@ export const readStory = (cluster: Cluster, id: string): ShownStory =>
     storySnapshots(cluster),
   )
 
-/** Without an id, the story that the window offers. Null if there is no such story. */
+/** The story that the window offers. */
+export function offeredStory({ observer }: Cluster): CommandSummary | undefined {
+  const all = shownCommands(observer)
+  return latestStory(
+    all.filter(({ notable }) => notable),
+    all.filter(({ origin }) => origin === 'command'),
+  )
+}
+
+/** Without an id, the offered story. Null if there is no such story. */
 export function storyMarkdown(cluster: Cluster, id?: string, labFolder?: string): string | null {
-  const all = shownCommands(cluster.observer)
-  const typed = all.filter(({ origin }) => origin === 'command')
-  const command = id === undefined ? latestStory(storyCommands(cluster), typed) : all.find((each) => each.id === id)
+  const command =
+    id === undefined ? offeredStory(cluster) : shownCommands(cluster.observer).find((each) => each.id === id)
   if (!command) return null
   return markdownOf(sharedStory(readStory(cluster, command.id), command.argv ?? command.title, { labFolder }))
 }

@@ -127,6 +127,7 @@ describe('files', () => {
     [['nothing.yaml'], 'cannot open nothing.yaml: no such file or directory'],
     [[''], 'cannot open "": no such file or directory'],
     [['https://example.com/app.yaml'], 'nothing is downloaded; save it and name the local copy'],
+    [['--allow-assistant'], '--allow-assistant needs --headless; with a window, allow an assistant in Settings'],
     [['.', '--headless'], 'a file opens in the window, so it cannot be used with --headless'],
   ])('%j is a usage error', async (argv, message) => {
     const error = await parseServeFlags(argv).catch((failure: unknown) => failure)

@@ -92,7 +92,7 @@ ${downloadFlagsUsage}
   --unknown-images ask|placeholder|fail
                        an image outside the catalogue that cannot be downloaded: fail and offer remedies (default),
                        run a placeholder, or fail as a missing image does and never download
-  --allow-assistant    let "orrery mcp" read this lab and try commands on a copy, whatever Settings says
+  --allow-assistant    with --headless: let "orrery mcp" read this lab and try commands on a copy
   --replay FILE        also open a rehearsal's replay file in the window
   --no-open            do not open a browser
   --self-test          start no lab of yours: test Orrery on this computer, and print a report
@@ -162,6 +162,8 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
   const files = [replay ?? [], positionals].flat().map((given) => existingPath(given, workingFolder))
   if (values.headless && files.length > 0)
     throw new UsageError('a file opens in the window, so it cannot be used with --headless')
+  if (values['allow-assistant'] && !values.headless)
+    throw new UsageError('--allow-assistant needs --headless; with a window, allow an assistant in Settings')
   return {
     headless: values.headless === true,
     ephemeral: values.ephemeral === true,

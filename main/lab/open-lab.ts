@@ -85,6 +85,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     settings,
     trails: branches.trails,
     lesson: () => lessonOf(simulation),
+    onRealClusterChange: (listener): (() => void) => remotes.onChange(listener),
     showsRealCluster: (): boolean => remotes.connection() !== undefined,
   })
   const closeControl = serveControl(

@@ -70,6 +70,17 @@ function withoutNamedSecret(each: string, index: number, argv: readonly string[]
   return prefix ? prefix + mask : each
 }
 
+/** The words with their credentials masked, and those credentials, which an error can repeat. */
+export function credentialsIn(argv: readonly string[]): { shown: string[]; typed: string[] } {
+  const shown = withoutPasswords(maskedArguments(argv)).map(withoutNamedSecret)
+  const typed = shown
+    .flatMap((each, index) =>
+      each !== argv[index] && each.endsWith(mask) ? argv[index]!.slice(each.length - mask.length) : [],
+    )
+    .filter(({ length }) => length >= 6)
+  return { shown, typed }
+}
+
 export interface Scrubber {
   readonly text: (text: string) => string
   /** The command's words. */
@@ -78,13 +89,7 @@ export interface Scrubber {
 
 /** `labFolder` is where the computer keeps the lab. */
 export function scrubber(argv: readonly string[], labFolder?: string): Scrubber {
-  const shown = withoutPasswords(maskedArguments(argv)).map(withoutNamedSecret)
-  // An error can repeat what the command was given.
-  const typed = shown
-    .flatMap((each, index) =>
-      each !== argv[index] && each.endsWith(mask) ? argv[index]!.slice(each.length - mask.length) : [],
-    )
-    .filter(({ length }) => length >= 6)
+  const { shown, typed } = credentialsIn(argv)
   const text = (raw: string): string => {
     const known = typed.reduce(
       (rest, value) => rest.replaceAll(value, mask),

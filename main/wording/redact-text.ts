@@ -3,6 +3,8 @@ const secretWords = 'token|secret|passw(?:or)?d|passphrase|credential|(?:api|acc
 const secretName = String.raw`[\w.-]{0,40}(?:${secretWords})[\w-]{0,40}`
 const value = String.raw`"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|\S+`
 
+export const jsonWebToken = /\beyJ[\w-]+\.[\w-]+\.[\w-]*/g
+
 type Pattern = readonly [RegExp, string]
 
 const restOfLine: Pattern = [new RegExp(String.raw`\b(${secretName}\\?["']?[ \t]*:[ \t]*)\S.*`, 'gi'), `$1${hidden}`]
@@ -20,7 +22,7 @@ const patterns: readonly Pattern[] = [
   [/\b((?:proxy-)?authorization|(?:set-)?cookie)(\\?["']?\s*[:=]).*/gi, `$1$2 ${hidden}`],
   [/\b(Bearer|Basic) +\S+/g, `$1 ${hidden}`],
   [/(:\/\/)[^\s/]*@/g, `$1${hidden}@`],
-  [/\beyJ[\w-]+\.[\w-]+\.[\w-]*/g, hidden],
+  [jsonWebToken, hidden],
   // Bootstrap tokens of kubeadm.
   [/\b[a-z\d]{6}\.[a-z\d]{16}\b/g, hidden],
   restOfLine,

@@ -27,8 +27,6 @@ export interface AssistantState {
   readonly clients: readonly string[]
   /** Newest first. */
   readonly log: readonly AssistantLogEntry[]
-  /** `--allow-assistant` overrides the setting. */
-  readonly isAllowedByFlag: boolean
 }
 
 export interface ShownObject {
@@ -51,6 +49,8 @@ export interface WindowPlace {
   readonly object?: ShownObject | undefined
   /** The id of the story that is open. */
   readonly story?: string | undefined
+  /** The machine that the open terminal's prompt names, if that is a node's empty prompt. */
+  readonly machine?: string | undefined
   /** The lab time that it shows, if that is not the present. */
   readonly pastTime?: number | undefined
 }

@@ -110,9 +110,11 @@ function maskedInput(input: string): string {
   }
 }
 
-/** The same for a line of quoted words. */
-export const maskedLine = (line: string): string =>
-  maskedArguments(line.match(/(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\S)+/g) ?? []).join(' ')
+/** A word of a command line, with its quotes. */
+export const quotedWord = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\S)+/g
+
+/** `maskedArguments` for a line of quoted words. */
+export const maskedLine = (line: string): string => maskedArguments(line.match(quotedWord) ?? []).join(' ')
 
 interface Secret {
   readonly apiVersion?: string

@@ -384,7 +384,7 @@ export function fakeLab(
         '2027/03/01 09:03:14 [notice] 1#1: using the "epoll" event method\n2027/03/01 09:03:14 [notice] 1#1: nginx/1.14.2\n2027/03/01 09:03:14 [notice] 1#1: start worker processes\n10.244.2.5 - - [01/Mar/2027:09:03:58 +0000] "GET / HTTP/1.1" 200 612 "-" "curl/8.5.0" "-"\n',
       ),
       'observe.machinery': once(machinery),
-      'assistant.state': once({ clients: [], log: [], isAllowedByFlag: false }),
+      'assistant.state': once({ clients: [], log: [] }),
       'assistant.requests': () => () => {},
       'observe.countdowns': once([]),
       'observe.summary': once(''),

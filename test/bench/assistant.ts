@@ -5,7 +5,7 @@ import { connectMcp, mcpServer } from '../e2e/support/mcp-client.ts'
 import { median } from './median.ts'
 
 const [rounds = 15] = process.argv.slice(2).map(Number)
-const lab = await startLab(['--no-open', '--allow-assistant'])
+const lab = await startLab(['--no-open'])
 
 /** After one round to warm up. */
 async function timed(work: () => Promise<unknown>): Promise<number> {
@@ -20,6 +20,7 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
 
 try {
   const bridge = await connectBridge(lab.facts.window!)
+  await bridge.call('settings.set', { assistant: 'read' })
   const { id } = await bridge.call('terminal.open', { target: { kind: 'node', machine: '' }, columns: 200, rows: 50 })
   let onEnd = (): void => {}
   bridge.listen('terminal.output', { id }, (event) => event.type === 'data' && event.data.includes('end0') && onEnd())

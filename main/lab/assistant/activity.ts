@@ -16,12 +16,8 @@ export class AssistantActivity {
   readonly #listeners = new Set<(state: AssistantState) => void>()
   readonly #windows = new Set<WindowListener>()
   readonly #replies = new Map<number, (reply: WindowReply) => void>()
-  #state: AssistantState
+  #state: AssistantState = { clients: [], log: [] }
   #nextId = 1
-
-  constructor(isAllowedByFlag: boolean) {
-    this.#state = { clients: [], log: [], isAllowedByFlag }
-  }
 
   get hasWindow(): boolean {
     return this.#windows.size > 0
@@ -54,7 +50,8 @@ export class AssistantActivity {
     return () => this.#windows.delete(emit)
   }
 
-  askWindow(request: WindowRequest): Promise<WindowPlace> {
+  askWindow(request: WindowRequest, signal: AbortSignal): Promise<WindowPlace> {
+    if (signal.aborted) return Promise.reject(new Error(String(signal.reason)))
     const id = this.#nextId++
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => this.reply(id, { error: 'The window did not answer.' }), windowLimitMs)

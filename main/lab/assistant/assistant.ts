@@ -22,6 +22,7 @@ export interface AssistantHost extends Pick<BranchOptions, 'trails'> {
   readonly settings: SettingsFile
   readonly lesson: () => LessonState | null
   readonly showsRealCluster: () => boolean
+  readonly onRealClusterChange: (listener: () => void) => () => void
 }
 
 const callsMax = 16
@@ -79,7 +80,7 @@ export class Assistant {
 
   async #call(tool: ToolName, input: object, gone: AbortSignal): Promise<string> {
     if (this.#calls.size >= callsMax) throw new Error(`At most ${callsMax} calls can run at once.`)
-    const { current, settings } = this.#host
+    const { current, settings, onRealClusterChange } = this.#host
     const { lab } = current
     const call = new AbortController()
     // The user may withdraw the permission or start an exam meanwhile.
@@ -87,7 +88,7 @@ export class Assistant {
       const refusal = refusalOf(tool, this.#situation())
       if (refusal || current.lab !== lab) call.abort(refusal ?? 'The window shows another lab now.')
     }
-    const stops = [current.onChange(recheck), settings.onChange(recheck)]
+    const stops = [current.onChange(recheck), settings.onChange(recheck), onRealClusterChange(recheck)]
     gone.addEventListener('abort', () => call.abort('It was cancelled.'))
     this.#calls.add(call)
     try {
@@ -112,7 +113,7 @@ export class Assistant {
       ...this.#reader(lab),
       situation: this.#situation(),
       labTitle: `${lab.state.name}, created with Kubernetes ${lab.state.kubernetesVersion}`,
-      window: this.#activity.hasWindow ? (request) => this.#activity.askWindow(request) : undefined,
+      window: this.#activity.hasWindow ? (request) => this.#activity.askWindow(request, signal) : undefined,
       inBranch: (work) => this.#inBranch(lab, signal, work),
     }
   }

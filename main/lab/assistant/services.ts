@@ -11,7 +11,7 @@ export interface AssistantServices extends Pick<Assistant, 'answer' | 'close'> {
 
 /** The tools load with an assistant's first request. */
 export function assistantServices(host: AssistantHost): AssistantServices {
-  const activity = new AssistantActivity(host.current.own.options.allowsAssistant === true)
+  const activity = new AssistantActivity()
   let assistant: Promise<Assistant> | undefined
   return {
     calls: {

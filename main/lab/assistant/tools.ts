@@ -1,5 +1,6 @@
 /** The tools' declarations. `orrery mcp` lists them, and the lab checks each call against them. */
 import type { Schema } from '@cfworker/json-schema'
+import { trialLimits } from '../../../preload/contract/fixes.ts'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
 import { assistantLimits } from '../../assistant/bridge.ts'
 
@@ -120,7 +121,7 @@ export const tools: Readonly<Record<ToolName, Tool>> = {
       'Runs commands on a throwaway copy of the lab as it is now, and returns their output, their stories and Problems ' +
       'afterwards. Use it to test advice before you give it, and for exec, curl, helm or "ssh NODE COMMAND". Each ' +
       'command gets a new bash on the first machine, with no terminal and no internet, for up to ' +
-      `${assistantLimits.commandMs / 1_000} s. Its background jobs end with it. Lab time runs at full speed, so sleep is cheap. Each call gets a new copy.`,
+      `${trialLimits.commandMs / 1_000} s. Its background jobs end with it. Lab time runs at full speed, so sleep is cheap. Each call gets a new copy.`,
     input: input(
       {
         commands: list('Run in order, even after a failure. Here-documents work.', 10, 16_000),

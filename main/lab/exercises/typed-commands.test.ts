@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { repairCommand, typedScript, whyNotRepeatable } from './typed-commands.ts'
 
 const typed = (text: string, exitCode = 0) =>
-  repairCommand({ text, machine: 'controlplane', exitCode, output: '', startedProcess: true })?.text
+  repairCommand({ text, machine: 'controlplane', startedAt: 0, exitCode, output: '', startedProcess: true })?.text
 
 test.each([
   'kubectl get pods -A | grep -v Running',

@@ -24,6 +24,7 @@ export interface SimulationServices {
 interface RemoteClusters {
   readonly services: SimulationServices & { readonly calls: Pick<LabServices['calls'], keyof RemoteCalls> }
   readonly connection: () => Connection | undefined
+  readonly onChange: (listener: () => void) => () => void
   close(): Promise<void>
 }
 
@@ -152,6 +153,10 @@ export function withRemoteClusters(
       },
     },
     connection: () => remote?.connection,
+    onChange(listener) {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
+    },
     async close() {
       if (remote) show(undefined)
       await Promise.allSettled(copies)

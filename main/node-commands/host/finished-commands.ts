@@ -5,6 +5,7 @@ import type { Machine } from '../../kernel/machine.ts'
 export interface FinishedCommand {
   readonly text: string
   readonly machine: string
+  readonly startedAt: number
   readonly exitCode: number
   /** What the terminal showed meanwhile, up to a limit. */
   readonly output: string
@@ -14,7 +15,7 @@ export interface FinishedCommand {
 
 type Listener = (command: FinishedCommand) => void
 
-const outputLengthMax = 256 * 1024
+export const outputLengthMax = 256 * 1024
 const listeners = new WeakMap<Kernel, Set<Listener>>()
 
 /** `listener` is called inside an event, and must not change the simulation. */
@@ -30,7 +31,13 @@ export class CommandCapture {
   readonly #machine: string
   readonly #nextPid: () => number
   #running:
-    { readonly text: string; readonly firstPid: number; readonly decoder: InstanceType<typeof TextDecoder> } | undefined
+    | {
+        readonly text: string
+        readonly startedAt: number
+        readonly firstPid: number
+        readonly decoder: InstanceType<typeof TextDecoder>
+      }
+    | undefined
   #output = ''
 
   constructor({ kernel, name }: Machine, nextPid: () => number) {
@@ -41,7 +48,9 @@ export class CommandCapture {
 
   begin(text: string): void {
     const isWanted = Boolean(listeners.get(this.#kernel)?.size)
-    this.#running = isWanted ? { text, firstPid: this.#nextPid(), decoder: new TextDecoder() } : undefined
+    this.#running = isWanted
+      ? { text, startedAt: this.#kernel.now(), firstPid: this.#nextPid(), decoder: new TextDecoder() }
+      : undefined
     this.#output = ''
   }
 
@@ -52,9 +61,9 @@ export class CommandCapture {
 
   end(exitCode: number): void {
     if (!this.#running) return
-    const { text, firstPid } = this.#running
+    const { text, startedAt, firstPid } = this.#running
     const startedProcess = this.#nextPid() !== firstPid
-    const command = { text, machine: this.#machine, exitCode, output: this.#output, startedProcess }
+    const command = { text, machine: this.#machine, startedAt, exitCode, output: this.#output, startedProcess }
     this.#running = undefined
     this.#output = ''
     for (const listener of listeners.get(this.#kernel) ?? []) listener(command)

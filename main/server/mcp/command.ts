@@ -24,7 +24,7 @@ Usage:
 
 Your assistant starts this command. The window's Settings has the configuration to copy.
 LAB defaults to the lab of this shell (ORRERY_LAB, or a lab's KUBECONFIG), or else to the only one that is running.
-A lab answers only if you allow it in Settings, or start it with --allow-assistant.
+A lab answers only if you allow it in Settings, or start it with --headless --allow-assistant.
 `
 
 const progressPeriodMs = 5_000

@@ -19,6 +19,9 @@ const interruptWaitsMs = [100, 300, 600]
 /** Whether Ctrl-C precedes a command. With `typed`, it does only if the command would join a half-typed line. */
 type Interruption = boolean | 'typed'
 
+/** The sessions with an assistant's line on the prompt. Like them, it outlasts the store when the lab changes. */
+const suggested = new Set<string>()
+
 /** Panes side by side. All have one target, so a tab is never part host and part simulation. */
 export interface TerminalTab {
   readonly id: string
@@ -157,6 +160,7 @@ export const useTerminals = defineStore('terminals', () => {
     if (data.endsWith('\r') && (data.length > 1 || midLine.value.has(id))) lastLine.value = { id }
     if (['\r', '\x03', '\x15'].includes(data.slice(-1))) midLine.value.delete(id)
     else midLine.value.add(id)
+    if (data.endsWith('\r') || data.endsWith('\x03')) suggested.delete(id)
     await call('terminal.write', { id, data, ...(isCommand && { isCommand }) })
   }
 
@@ -188,7 +192,7 @@ export const useTerminals = defineStore('terminals', () => {
     if (!login) return
     activeId.value = login.id
     focus()
-    const interrupt = interruption === 'typed' ? midLine.value.has(login.id) : interruption
+    const interrupt = suggested.has(login.id) || (interruption === 'typed' ? midLine.value.has(login.id) : interruption)
     if (interrupt) await write(login.id, '\x03').catch(refuse)
     const waitsMs = interrupt ? [...interruptWaitsMs] : []
     for (;;) {
@@ -222,8 +226,13 @@ export const useTerminals = defineStore('terminals', () => {
     fullScreen,
     neededHeight,
     isEditing: computed(() => activeTab.value?.panes.some(({ id }) => fullScreen.value.has(id)) ?? false),
-    /** For each drawn session, whether it is a node's and waits for a new command. */
-    emptyNodePrompts: markRaw(new Map<string, () => boolean>()),
+    /** For each drawn session, the machine that its prompt names, while it is a node's and waits for a command. */
+    emptyNodePrompts: markRaw(new Map<string, () => string | undefined>()),
+    /** Types a line that only the user's Enter may run, so a clicked command drops it. */
+    suggest: (id: string, line: string): Promise<void> => {
+      suggested.add(id)
+      return write(id, line, true)
+    },
     reveal,
     focusRequests,
     focus,

@@ -20,14 +20,12 @@ const choices = [
         type="radio"
         :name="group"
         :checked="assistant.access === value"
-        :disabled="assistant.isAllowedByFlag"
         @change="settings.set({ assistant: value })"
       />
       {{ title }}
     </label>
   </div>
   <p class="second">
-    <template v-if="assistant.isAllowedByFlag">Orrery was started with --allow-assistant. </template>
     What an assistant reads goes to its provider. Secrets’ values are masked, but commands on a copy can get around
     that.
   </p>

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
-import { computed, ref, watch } from 'vue'
-import { assistantAccess, type AssistantAccess, type WindowReply } from '../../../preload/contract/assistant.ts'
+import { computed, onScopeDispose, ref, watch } from 'vue'
+import { assistantAccess, type WindowReply } from '../../../preload/contract/assistant.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
 import { useEvents, useLatest } from '../../shared/bridge/stream.ts'
@@ -18,12 +18,16 @@ export const useAssistant = defineStore('assistant', () => {
     () => terminals.isMidLine,
     (isMidLine) => (hasTyped.value &&= isMidLine),
   )
+  const access = computed(() => assistantAccess(settings.all))
+  // The stores are disposed when the window shows another lab.
+  let isDisposed = false
+  onScopeDispose(() => (isDisposed = true))
   const ifOffered = (): null | undefined => (hostHas('assistant') ? null : undefined)
   const { value: state } = useLatest('assistant.state', ifOffered)
   useEvents('assistant.requests', ifOffered, ({ id, request }) => {
     import('./requests.ts')
       .then(async ({ perform }) => {
-        const place = await perform(request)
+        const place = await perform(request, () => !isDisposed && access.value !== 'off')
         hasTyped.value ||= request.type === 'command'
         return place
       })
@@ -35,7 +39,6 @@ export const useAssistant = defineStore('assistant', () => {
     hasTyped,
     clients: computed(() => state.value?.clients ?? []),
     log: computed(() => state.value?.log ?? []),
-    isAllowedByFlag: computed(() => state.value?.isAllowedByFlag ?? false),
-    access: computed((): AssistantAccess => (state.value?.isAllowedByFlag ? 'try' : assistantAccess(settings.all))),
+    access,
   }
 })

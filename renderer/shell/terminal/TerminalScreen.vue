@@ -19,7 +19,7 @@ import { reviewPasted, takePaste } from '../files/paste.ts'
 import { workFocus } from '../menu/work-focus.ts'
 import { useCommandLinks } from './command-links.ts'
 import { useConnection } from './connection.ts'
-import { isAtEmptyPrompt } from './empty-prompt.ts'
+import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
 import { useNeededHeight } from './needed-height.ts'
 import TerminalMenu from './TerminalMenu.vue'
@@ -73,8 +73,10 @@ terminal.onResize(({ cols, rows }) => {
   void call('terminal.resize', { id: props.session.id, columns: cols, rows }).catch(notResized)
 })
 
-const isAtNodePrompt = (): boolean => props.session.target.kind === 'node' && isAtEmptyPrompt(terminal)
-terminals.emptyNodePrompts.set(props.session.id, isAtNodePrompt)
+const promptMachine = (): string | undefined =>
+  props.session.target.kind === 'node' ? emptyPromptMachine(terminal) : undefined
+const isAtNodePrompt = (): boolean => promptMachine() !== undefined
+terminals.emptyNodePrompts.set(props.session.id, promptMachine)
 onBeforeUnmount(() => terminals.emptyNodePrompts.delete(props.session.id))
 const paste = (text: string): unknown => (isAtNodePrompt() && reviewPasted(text, true)) || terminal.paste(text)
 watch(

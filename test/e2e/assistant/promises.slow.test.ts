@@ -215,10 +215,11 @@ test('a trial that is cancelled, or loses its permission, leaves nothing', async
   await bridge.call('settings.set', { assistant: 'try' })
 })
 
-test('a real cluster refuses everything', async () => {
+test('a real cluster ends a trial, and refuses everything', async () => {
   const kubeconfig = join(home, 'real')
   writeFileSync(kubeconfig, readFileSync(lab.facts.kubeconfig))
-  await bridge.call('remote.connect', { kubeconfig, context: 'kubernetes-admin@kubernetes' })
+  const connect = () => bridge.call('remote.connect', { kubeconfig, context: 'kubernetes-admin@kubernetes' })
+  expect(await interruptedTrial(connect)).toContain('real cluster')
   await expectAllRefused('real cluster')
   await bridge.call('remote.disconnect', {})
 })

@@ -16,6 +16,8 @@ const startLengthMin = 4
 /** A longer value is a file, which programs do not print encoded. */
 const encodedLengthMax = 4_096
 const rememberedMax = 5_000
+/** A longer text, such as a log, seldom comes again. */
+const rememberedLengthMax = 2_000
 
 const credential = /(?:pass|pwd|secret|token|key|auth)[\w.-]*["']?\s*[:=]\s*["']?([^\s"',;&]+)/gi
 const urlPassword = /:\/\/[^\s:/@]*:([^\s@]+)@/g
@@ -103,6 +105,7 @@ export class ValueIndex {
         }),
       )
     })
+    if (text.length > rememberedLengthMax) return runs
     if (this.#remembered.size >= rememberedMax) this.#remembered.clear()
     this.#remembered.set(text, runs)
     return runs

@@ -7,9 +7,6 @@ import type { TemplateFunction } from '../../../api/machinery/go-template/functi
 import { isMap, valueText } from '../../../api/machinery/go-template/values.ts'
 import { compactJson } from './go-json.ts'
 
-/** A template can run in the cluster's thread, which an endless loop would hang. */
-const stepsMax = 5_000_000
-
 /** The functions that kubectl adds to Go's text/template. */
 const kubectlFunctions: Readonly<Record<string, TemplateFunction>> = {
   exists: { least: 1, most: Infinity, call: (item, ...keys) => exists(item, keys) },
@@ -21,11 +18,12 @@ export function goTemplatePrinter(
   template: string,
   allowMissing: boolean,
   write: (text: string) => void,
+  stepsMax = Infinity,
 ): (object: KubeObject) => string {
   let compiled: GoTemplate
   let steps = 0
   const onStep = (): void => {
-    if (++steps > stepsMax) throw new Error(`Orrery's kubectl stops a template after ${stepsMax} steps`)
+    if (++steps > stepsMax) throw new Error(`this kubectl stops a template after ${stepsMax} steps`)
   }
   try {
     compiled = new GoTemplate('output', template, {

@@ -120,7 +120,12 @@ function formatPrinter(context: CommandContext, known: readonly string[]): Retur
     case 'template':
     case 'go-template-file':
     case 'templatefile':
-      return goTemplatePrinter(templateOf(context, format, argument), allowMissing, (text) => context.streams.out(text))
+      return goTemplatePrinter(
+        templateOf(context, format, argument),
+        allowMissing,
+        (text) => context.streams.out(text),
+        context.environment.templateStepsMax,
+      )
     default: {
       const given = flags.text('template') && at < 0 ? '' : argument
       if (given === '') throw new CliError('custom-columns format specified but no custom columns given')
