@@ -1,7 +1,6 @@
 import { trialLimits } from '../../preload/contract/fixes.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { storyCommands } from '../cluster/lab-stories.ts'
-import { pausedWriteNotice } from '../api/machinery/paused-clock.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/console-sessions.ts'
 import { outputLengthMax } from '../node-commands/host/finished-commands.ts'
 import type { TrialRequest } from './bridge.ts'
@@ -23,14 +22,18 @@ async function run(cluster: Cluster, command: string, cwd: string, advance: Adva
   const decoder = new TextDecoder()
   let output = ''
   let ending: string | undefined
+  const { kernel, inputs } = cluster
+  // On the running clock, or kubectl would print that its first write waits.
   const enter = (input: ConsoleInput): void =>
-    cluster.inputs.enter(consoleLabel, input, () =>
-      sessions.apply(input, {
-        onOutput(_, bytes) {
-          if (output.length < outputLengthMax) output += decoder.decode(bytes, { stream: true })
-        },
-        onExit: (exitCode) => void (ending ??= exitText(exitCode)),
-      }),
+    inputs.enter(consoleLabel, input, () =>
+      kernel.scheduleOnClock(kernel.now(), () =>
+        sessions.apply(input, {
+          onOutput(_, bytes) {
+            if (output.length < outputLengthMax) output += decoder.decode(bytes, { stream: true })
+          },
+          onExit: (exitCode) => void (ending ??= exitText(exitCode)),
+        }),
+      ),
     )
   enter({ type: 'open', id: 0, machine: '', command, cwd, tty: false, stdin: false })
   for (let elapsedMs = 0; ending === undefined; elapsedMs += stepMs) {
@@ -39,7 +42,7 @@ async function run(cluster: Cluster, command: string, cwd: string, advance: Adva
     if (ending !== undefined) enter({ type: 'close', id: 0 })
     await advance(stepMs)
   }
-  return commandBlock(cluster, command, keptOutput(output).replaceAll(pausedWriteNotice, ''), ending)
+  return commandBlock(cluster, command, keptOutput(output), ending)
 }
 
 /** The commands' output, and the stories that began meanwhile. */

@@ -22,10 +22,12 @@ function escaped(text: string): string {
 
 /** The picture becomes a table of each row's states. */
 export function markdownOf({ heading, subject, summary, captions, also, board }: SharedStory): string {
-  const rows = (board ? withEnds(board) : []).map(
-    ({ labels, states }) =>
-      `| ${escaped(labels[0] ?? '')} | ${states.map(({ texts }) => escaped(texts[0] ?? '')).join(' → ')} |`,
-  )
+  const rows = (board ? withEnds(board) : [])
+    .filter(({ key }) => key !== 'also')
+    .map(
+      ({ labels, states }) =>
+        `| ${escaped(labels[0] ?? '')} | ${states.map(({ texts }) => escaped(texts[0] ?? '')).join(' → ')} |`,
+    )
   const blocks = [
     `# ${escaped(heading)}`,
     escaped(summary),

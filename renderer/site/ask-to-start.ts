@@ -1,6 +1,6 @@
 import { minimumSize } from '../../preload/contract/desktop.ts'
 import { setNotice, showScreen } from './screens.ts'
-import { hasFlag, setFlag } from './tab-flags.ts'
+import { hasFlag, setFlag } from '../shared/stores/tab-flags.ts'
 
 const fits = matchMedia(`(min-width: ${minimumSize.width}px) and (min-height: ${minimumSize.height}px)`)
 export const inTab = { 'Open in a new tab': (): void => void open(location.href, '_blank', 'noopener') }

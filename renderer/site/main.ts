@@ -8,7 +8,7 @@ import { failure } from './failures.ts'
 import { becomeOnlyTab } from './one-tab.ts'
 import { runLab } from './run-lab.ts'
 import { showFinalScreen, showLoading } from './screens.ts'
-import { hasFlag, setFlag } from './tab-flags.ts'
+import { hasFlag, setFlag } from '../shared/stores/tab-flags.ts'
 
 async function start(): Promise<void> {
   const takesOver = hasFlag('takesOver')

@@ -1,5 +1,5 @@
 import { showFinalScreen, showScreen } from './screens.ts'
-import { setFlag } from './tab-flags.ts'
+import { setFlag } from '../shared/stores/tab-flags.ts'
 import { demandOf, TabLock, type Holder } from './tab-lock.ts'
 
 const answerMs = 3_000

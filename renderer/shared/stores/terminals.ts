@@ -9,6 +9,7 @@ import { reportFailure } from './report-failure.ts'
 import { useSettings } from './settings.ts'
 import { loadLayout, saveLayout } from './terminal-layout.ts'
 import { useToasts } from './toasts.ts'
+import { hasFlag, setFlag } from './tab-flags.ts'
 
 /** A login on the first control-plane node. */
 export const defaultTarget: TerminalTarget = { kind: 'node', machine: '' }
@@ -18,9 +19,6 @@ const interruptWaitsMs = [100, 300, 600]
 
 /** Whether Ctrl-C precedes a command. With `typed`, it does only if the command would join a half-typed line. */
 type Interruption = boolean | 'typed'
-
-/** The sessions with an assistant's line on the prompt. Like them, it outlasts the store when the lab changes. */
-const suggested = new Set<string>()
 
 /** Panes side by side. All have one target, so a tab is never part host and part simulation. */
 export interface TerminalTab {
@@ -160,7 +158,7 @@ export const useTerminals = defineStore('terminals', () => {
     if (data.endsWith('\r') && (data.length > 1 || midLine.value.has(id))) lastLine.value = { id }
     if (['\r', '\x03', '\x15'].includes(data.slice(-1))) midLine.value.delete(id)
     else midLine.value.add(id)
-    if (data.endsWith('\r') || data.endsWith('\x03')) suggested.delete(id)
+    if (data.endsWith('\r') || data.endsWith('\x03')) setFlag(`suggested.${id}`, false)
     await call('terminal.write', { id, data, ...(isCommand && { isCommand }) })
   }
 
@@ -192,7 +190,8 @@ export const useTerminals = defineStore('terminals', () => {
     if (!login) return
     activeId.value = login.id
     focus()
-    const interrupt = suggested.has(login.id) || (interruption === 'typed' ? midLine.value.has(login.id) : interruption)
+    const interrupt =
+      hasFlag(`suggested.${login.id}`) || (interruption === 'typed' ? midLine.value.has(login.id) : interruption)
     if (interrupt) await write(login.id, '\x03').catch(refuse)
     const waitsMs = interrupt ? [...interruptWaitsMs] : []
     for (;;) {
@@ -230,7 +229,7 @@ export const useTerminals = defineStore('terminals', () => {
     emptyNodePrompts: markRaw(new Map<string, () => string | undefined>()),
     /** Types a line that only the user's Enter may run, so a clicked command drops it. */
     suggest: (id: string, line: string): Promise<void> => {
-      suggested.add(id)
+      setFlag(`suggested.${id}`, true)
       return write(id, line, true)
     },
     reveal,

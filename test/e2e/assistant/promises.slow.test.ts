@@ -247,6 +247,10 @@ test('a lesson keeps its solution, hints and diagnosis, and its grading sees no 
   await bridge.call('lesson.close', null)
 })
 
+test('a trial’s command prints what it would in a running lab', async () => {
+  expect(await trial('n=$(kubectl create configmap counted 2>&1 | wc -l); echo lines=$n')).toContain('lines=1')
+})
+
 test('an exam refuses everything', async () => {
   await bridge.call('exam.start', { curriculum: 'ckad', length: 'short', seed: 1 })
   await expectAllRefused('exam')
