@@ -32,7 +32,7 @@ export function visibleWords(page: Page, standIns: StandIns, ignored: string): P
         const parent = walker.currentNode.parentElement!
         const element = parent.closest('.short-name') ?? parent
         const isShown = element.checkVisibility({ visibilityProperty: true, opacityProperty: true })
-        // Which of a bar's wordings fits depends on the order of events that are milliseconds apart. Its title has the longest.
+        // Which of a bar's wordings fits depends on events that are milliseconds apart. Its title is the longest.
         if (parent.matches('.storyboard .state > *')) {
           if (parent.matches('title')) nodes.push(walker.currentNode as Text)
         } else if (isShown && !element.closest(`.visually-hidden, ${ignored}`)) nodes.push(walker.currentNode as Text)
@@ -71,12 +71,9 @@ export function visibleWords(page: Page, standIns: StandIns, ignored: string): P
       for (const node of nodes) {
         const element = node.parentElement!
         if (element.matches('.state > title')) {
-          const bar = element.nextElementSibling!
-          const { left, right, top } = bar.getBoundingClientRect()
-          lines.set(element, {
-            text: node.data,
-            isSeen: document.elementsFromPoint((left + right) / 2, top + 4).includes(bar),
-          })
+          const { x, y, width, height } = element.parentElement!.getBoundingClientRect()
+          const stack = document.elementsFromPoint(x + width / 2, y + height / 2)
+          lines.set(element, { text: node.data, isSeen: stack.includes(element.closest('svg')!) })
           continue
         }
         const owner = lineOf(element)
