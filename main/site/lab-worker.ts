@@ -26,7 +26,7 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
   ])
   let lab: SiteLab
   const stop = async (): Promise<void> => {
-    await lab.close().catch(console.error)
+    await lab.close().catch((error: unknown) => process.stderr.write(`${String(error)}\n`))
     await home.close()
     post({ type: 'stopped' })
   }

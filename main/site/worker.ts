@@ -23,6 +23,6 @@ role
     for (const message of early.splice(0)) receive(message as never)
   })
   .catch((error: unknown) => {
-    console.error(error)
+    process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`)
     scope.postMessage({ type: 'failed', message: error instanceof Error ? error.message : String(error) })
   })

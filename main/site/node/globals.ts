@@ -49,6 +49,7 @@ function newProcess(): EventEmitter {
     versions: {},
     execArgv: [],
     env: { ORRERY_HOME: homeFolder },
+    // eslint-disable-next-line no-console -- A worker has no other error stream.
     stderr: { write: (text: string): void => console.error(text.trimEnd()) },
     cwd: (): string => '/',
     constrainedMemory: (): number => 0,

@@ -2,5 +2,4 @@ import type * as NodePath from 'node:path'
 import browserPath from 'path-browserify'
 
 export const posix = browserPath as unknown as typeof NodePath
-/* eslint-disable-next-line @typescript-eslint/unbound-method -- They use no `this`. */
 export const { basename, delimiter, dirname, extname, isAbsolute, join, normalize, relative, resolve, sep } = posix

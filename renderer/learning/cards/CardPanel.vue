@@ -80,7 +80,9 @@ provideCommands({
           You are on <span class="fact">controlplane</span>, in the namespace
           <span class="fact">{{ round.card.namespace }}</span>. Any command that does this passes.
         </p>
-        <p v-if="round.card.expected" class="selectable">Expected: <span translate="no">{{ round.card.expected }}</span></p>
+        <p v-if="round.card.expected" class="selectable">
+          Expected: <span translate="no">{{ round.card.expected }}</span>
+        </p>
         <button
           v-if="canReveal"
           class="button offer"

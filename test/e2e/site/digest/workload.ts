@@ -45,7 +45,9 @@ export async function runWorkload(): Promise<Report> {
   async function runSteps(steps: readonly Step[]): Promise<void> {
     for (const { name, script } of steps) {
       const start = Date.now()
-      outputs[name] = (await kernel.settle(run({ machine: '', argv: ['timeout', '500', 'bash', '-c', script], fast: false }))).output
+      outputs[name] = (
+        await kernel.settle(run({ machine: '', argv: ['timeout', '500', 'bash', '-c', script], fast: false }))
+      ).output
       wallMs[name] = Date.now() - start
     }
   }
