@@ -25,6 +25,8 @@ const standIns: StandIns = [
   [/equal pods go at random|newer pods go first/g, 'BY AGE OR AT RANDOM'],
   [/(?<![\d:])\d:\d\d\b/g, 'M:SS'],
   [/(?<![\w.])\d+(?:\.\d+)? (?:µs|ms|s)\b/g, 'N s'],
+  // A command starts on the running clock, so its object's age varies by a second.
+  [/\b\d+[sm] old\b/g, 'N s old'],
 ]
 
 /** A pod that cannot pull its image alternates between two reasons. */
