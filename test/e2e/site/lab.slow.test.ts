@@ -126,7 +126,7 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     await phase('exam.state', 'ready')
     await login()
     expect(await run('kubectl get configmaps')).toContain('my-work')
-    await bridge.call('exam.submit', null)
+    await bridge.call('exam.finish', null)
     await phase('exam.state', 'finished')
     expect((await bridge.call('exam.review', { id })).tasks).toHaveLength(5)
   })

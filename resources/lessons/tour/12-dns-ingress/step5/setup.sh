@@ -8,3 +8,5 @@ kubectl get ingress web || kubectl create ingress web --class=nginx --rule='shop
 kubectl create deployment blog --image=httpd
 kubectl expose deployment blog --port=8080 --target-port=80
 kubectl rollout status deployment/blog
+# A Ready pod is reached only once it listens and kube-proxy has its rule.
+sleep 3
