@@ -38,7 +38,7 @@ import type { Terminals } from './terminals/terminals.ts'
 import { workspaceCalls } from './workspace-calls.ts'
 import { noHints } from '../../preload/contract/hints.ts'
 
-/** What differs between the two shells. */
+/** What differs between the hosts. */
 export interface ShellFacts extends Partial<FileDialogs> {
   openExternal(url: string): Promise<void>
   /** Default: kept in memory. */

@@ -1,7 +1,7 @@
 import type { ApiResponse } from './api.ts'
 import type { FramePort, LabFrame, WindowFrame } from './frames.ts'
 
-// Both shells carry frames as JSON. Electron would otherwise clone them, which throws for Vue's proxies and keeps
+// All hosts carry frames as JSON. Electron would otherwise clone them, which throws for Vue's proxies and keeps
 // values that a WebSocket drops.
 
 /** One line of JSON. The body of a compact API response follows on the next line, which saves escaping megabytes. */
