@@ -1,5 +1,4 @@
 import { addgroup, adduser, delgroup, deluser } from './coreutils/accounts/adduser.ts'
-import { placeholder } from './servers/placeholder.ts'
 import { groupadd, groupdel, useradd, userdel, usermod } from './coreutils/accounts/shadow-tools.ts'
 import { gosu, nologin, su } from './coreutils/accounts/switch-user.ts'
 import { colordiff } from './coreutils/text/colordiff.ts'
@@ -113,6 +112,7 @@ const pager = lazyProgram(async () => (await import('./editors/pager.ts')).pager
 const vi = lazyProgram(async () => (await import('./editors/vi.ts')).vi)
 const agnhost = lazyProgram(async () => (await import('./kubernetes/agnhost/agnhost.ts')).agnhost)
 const effectiveUser = lazyProgram(async () => (await import('./kubernetes/agnhost/facts.ts')).effectiveUser)
+const argocd = lazyProgram(async () => (await import('./kubernetes/argocd.ts')).argocd)
 const resourceConsumer = lazyProgram(async () => (await import('./kubernetes/resource-consumer.ts')).resourceConsumer)
 const awk = lazyProgram(async () => (await import('./languages/awk/awk.ts')).awk)
 const bc = lazyProgram(async () => (await import('./languages/calculator/bc.ts')).bc)
@@ -198,7 +198,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['effective-user', effectiveUser],
   ['egrep', grep],
   ['env', launch.env],
-  ['argocd', placeholder],
+  ['argocd', argocd],
   ['dumb-init', dumbInit],
   ['envsubst', envsubst],
   ['exec-entrypoint', simple.execEntrypoint],

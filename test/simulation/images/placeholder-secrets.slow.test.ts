@@ -73,16 +73,24 @@ test('a reopen finishes an installation, keeps its Secret, and repeats no checks
   await ok('kubectl wait --for=condition=Ready pods --all')
 })
 
-test("Argo CD's Redis gets the password that its init container would create", async () => {
+test("Argo CD's init container creates the Redis password, also after it was deleted", async () => {
   const init = {
     name: 'init',
     image: 'quay.io/argoproj/argocd',
     command: ['argocd', 'admin', 'redis-initial-password'],
   }
-  const { ok } = await installed(
-    pod('redis', { ...user('redis').spec, serviceAccountName: 'maker', initContainers: [init] }),
-  )
-  expect(await ok('kubectl wait --for=condition=Ready pod redis --timeout=60s')).toContain('condition met')
+  const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'argocd-redis', key: 'auth' } } }]
+  const containers = [{ name: 'redis', image: 'nginx', env }]
+  const redis = (name: string) => pod(name, { serviceAccountName: 'maker', initContainers: [init], containers })
+  const { ok, create } = await installed(redis('first'))
+  const passwordOf = (name: string) =>
+    ok(
+      `kubectl wait --for=condition=Ready pod ${name} --timeout=60s >/dev/null && kubectl exec ${name} -c redis -- printenv A`,
+    )
+  const first = await passwordOf('first')
+  await ok('kubectl delete secret argocd-redis')
+  await create(redis('second'))
+  expect(await passwordOf('second')).not.toBe(first)
 })
 
 test('the replay for a branch makes up the same Secret', async () => {
