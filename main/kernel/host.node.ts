@@ -1,31 +1,12 @@
 import { createContext, Script, type Context } from 'node:vm'
 import { Worker } from 'node:worker_threads'
+import { batchedTurns } from './batched-turns.ts'
 import type { Host, HostThread } from './host.ts'
 import { SlotOwner, type SlotAccess } from './memory-slots.node.ts'
 
-/**
- * How many turns are queued at once. Node empties the microtask queue between two immediates, and polls for sockets
- * only between two batches, so a batch costs one trip through the event loop. Batches grow, since most runs are short.
- */
-const batchLengthMin = 8
-const batchLengthMax = 32
-
 export const nodeHost: Host = {
-  turns(turn) {
-    let stopped = false
-    let batchLength = batchLengthMin
-    const one = (): void => {
-      if (!stopped && !turn()) stopped = true
-    }
-    const batch = (): void => {
-      one()
-      if (stopped) return
-      for (let index = 1; index < batchLength; index++) setImmediate(one)
-      batchLength = Math.min(batchLength * 2, batchLengthMax)
-      setImmediate(batch)
-    }
-    setImmediate(batch)
-  },
+  // Node empties the microtask queue between two immediates, and polls for sockets only between two batches.
+  turns: batchedTurns((task) => setImmediate(task), 8, 32),
   wallNow: () => Date.now(),
   wallWait(delayMs, wake) {
     const timer = setTimeout(wake, Math.max(0, Math.ceil(delayMs)))

@@ -1,10 +1,7 @@
 /** The browser's twin of `kernel/host.node.ts`. */
+import { batchedTurns } from '../../kernel/batched-turns.ts'
 import type { Host } from '../../kernel/host.ts'
 import { startThread } from './thread.ts'
-
-/** How many turns are queued at once. A message takes far longer to arrive than to handle, but most runs are short. */
-const batchLengthMin = 4
-const batchLengthMax = 64
 
 const tasks: (() => void)[] = []
 let channel: InstanceType<typeof MessageChannel> | undefined
@@ -20,21 +17,8 @@ function queueTask(task: () => void): void {
 }
 
 export const nodeHost: Host = {
-  turns(turn) {
-    let stopped = false
-    let batchLength = batchLengthMin
-    const one = (): void => {
-      if (!stopped && !turn()) stopped = true
-    }
-    const batch = (): void => {
-      one()
-      if (stopped) return
-      for (let index = 1; index < batchLength; index++) queueTask(one)
-      batchLength = Math.min(batchLength * 2, batchLengthMax)
-      queueTask(batch)
-    }
-    queueTask(batch)
-  },
+  // A message takes far longer to arrive than to handle.
+  turns: batchedTurns(queueTask, 4, 64),
   wallNow: () => Date.now(),
   wallWait(delayMs, wake) {
     const timer = setTimeout(wake, Math.max(0, Math.ceil(delayMs)))
