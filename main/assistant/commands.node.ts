@@ -1,5 +1,6 @@
 /** Command lines with their output, as text. */
 import { stripVTControlCharacters } from 'node:util'
+import type { CommandSummary } from '../../preload/contract/history.ts'
 import { writtenSecrets } from '../../preload/contract/secret-values.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { outputLengthMax, type FinishedCommand } from '../node-commands/host/finished-commands.ts'
@@ -41,6 +42,8 @@ export const keptOutput = (output: string): string =>
 
 export const exitText = (exitCode: number): string => (exitCode === 0 ? '' : `[exit code ${exitCode}]`)
 
+const isRunning = ({ argv, exitCode }: CommandSummary): boolean => argv !== undefined && exitCode === undefined
+
 /** The finished lines of the nodes' terminals, and whatever else began a story. Oldest first. */
 export function recentCommands(
   cluster: Cluster,
@@ -48,7 +51,9 @@ export function recentCommands(
   count: number,
   withFaults: boolean,
 ): string {
-  const others = new Set(shownCommands(cluster.observer).filter(({ origin }) => withFaults || origin === 'command'))
+  const isListed = (each: CommandSummary): boolean =>
+    (each.notable || isRunning(each)) && (withFaults || each.origin === 'command')
+  const others = new Set(shownCommands(cluster.observer, isListed))
   const typed = lines.map(({ text, machine, output, exitCode, startedAt, endedAt }) => {
     const own = [...others]
       .filter((each) => each.machine === machine && each.startedAt >= startedAt && each.startedAt <= endedAt)
@@ -60,14 +65,14 @@ export function recentCommands(
     return { time: startedAt, write }
   })
   const masked = assistantMask(cluster)
-  const rest = [...others].reverse().flatMap(({ id, origin, notable, machine, argv, title, startedAt, exitCode }) => {
-    const isRunning = argv !== undefined && exitCode === undefined
+  const rest = [...others].reverse().map((each) => {
+    const { id, origin, machine, argv, title, startedAt } = each
     const command = machine
-      ? `on ${machine}, ${isRunning ? 'still running' : 'output not kept'}`
+      ? `on ${machine}, ${isRunning(each) ? 'still running' : 'output not kept'}`
       : 'from the window or an outside client'
     const source = { command, fault: 'an injected fault', cluster: 'by the cluster itself' }[origin]
     const write = (): string => `${source}, story ${id}\n${masked(sharedSubject(argv ?? title))}`
-    return notable || isRunning ? { time: startedAt, write } : []
+    return { time: startedAt, write }
   })
   const all = [...typed, ...rest].sort((a, b) => a.time - b.time)
   const blocks = all.slice(-count).map(({ time, write }) => `${clockText(time)} ${write()}`)

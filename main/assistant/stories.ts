@@ -3,14 +3,14 @@ import { allChapters } from '../../preload/contract/story.ts'
 import type { ObjectKey } from '../../preload/contract/topics/records.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { storySnapshots } from '../cluster/lab-snapshot.ts'
-import { shownCommands, shownStory } from '../observer/feeds/history-feed.ts'
+import { shownCommand, shownStory } from '../observer/feeds/history-feed.ts'
 import { markdownOf } from '../story-text/markdown.ts'
 import { scrubber } from '../story-text/scrub.ts'
 import { credit, sharedStory } from '../story-text/shared-story.ts'
 
 /** As `orrery story` writes it. `id` is a command's, or an object's key. */
 export function storyText(cluster: Cluster, id: string, withSteps = false): string {
-  const command = shownCommands(cluster.observer).find((each) => each.id === id)
+  const command = shownCommand(cluster.observer, id)
   const subject: Subject = command ? { type: 'command', id } : { type: 'object', key: id as ObjectKey }
   const story =
     (command || id.includes('/')) &&

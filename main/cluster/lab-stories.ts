@@ -1,5 +1,5 @@
 import type { CommandSummary, ShownStory } from '../../preload/contract/history.ts'
-import { shownCommands, shownStory } from '../observer/feeds/history-feed.ts'
+import { shownCommand, shownCommands, shownStory } from '../observer/feeds/history-feed.ts'
 import type { ListedStory } from '../story-text/bridge.ts'
 import { latestStory } from '../story-text/latest-story.ts'
 import { markdownOf } from '../story-text/markdown.ts'
@@ -9,7 +9,7 @@ import { storySnapshots } from './lab-snapshot.ts'
 
 /** What the window lists as stories, newest first and with Secrets' values masked. */
 export const storyCommands = ({ observer }: Cluster): CommandSummary[] =>
-  shownCommands(observer).filter(({ notable }) => notable)
+  shownCommands(observer, ({ notable }) => notable)
 
 export const listStories = (cluster: Cluster): ListedStory[] =>
   storyCommands(cluster).map(({ id, startedAt, argv, title }) => ({
@@ -28,17 +28,17 @@ export const readStory = (cluster: Cluster, id: string): ShownStory =>
 
 /** The story that the window offers. */
 export function offeredStory({ observer }: Cluster): CommandSummary | undefined {
-  const all = shownCommands(observer)
-  return latestStory(
+  const all = observer.history.commands.list()
+  const latest = latestStory(
     all.filter(({ notable }) => notable),
     all.filter(({ origin }) => origin === 'command'),
   )
+  return shownCommand(observer, latest?.id)
 }
 
 /** Without an id, the offered story. Null if there is no such story. */
 export function storyMarkdown(cluster: Cluster, id?: string, labFolder?: string): string | null {
-  const command =
-    id === undefined ? offeredStory(cluster) : shownCommands(cluster.observer).find((each) => each.id === id)
+  const command = id === undefined ? offeredStory(cluster) : shownCommand(cluster.observer, id)
   if (!command) return null
   return markdownOf(sharedStory(readStory(cluster, command.id), command.argv ?? command.title, { labFolder }))
 }

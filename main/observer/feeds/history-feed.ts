@@ -33,15 +33,24 @@ export function maskFor({ history, secrets }: MaskedHistory, subject: Subject | 
   return secrets.mask(argv && [argv])
 }
 
-/** The window only compares `line` with the terminal's rows. */
-export function shownCommands({ history, secrets }: MaskedHistory): CommandSummary[] {
+/** The window only compares `line` with the terminal's rows. Masking is slow, so `isWanted` chooses first. */
+export function shownCommands(
+  { history, secrets }: MaskedHistory,
+  isWanted: (command: CommandSummary) => boolean = () => true,
+): CommandSummary[] {
   const masked = secrets.mask()
-  return history.commands.list().map(({ argv, title, ...others }) => ({
-    ...others,
-    title: masked(title),
-    ...(argv && { argv: maskedArguments(argv).map(masked) }),
-  }))
+  return history.commands
+    .list()
+    .filter(isWanted)
+    .map(({ argv, title, ...others }) => ({
+      ...others,
+      title: masked(title),
+      ...(argv && { argv: maskedArguments(argv).map(masked) }),
+    }))
 }
+
+export const shownCommand = (source: MaskedHistory, id: string | undefined): CommandSummary | undefined =>
+  shownCommands(source, (each) => each.id === id)[0]
 
 export function shownStory(source: MaskedHistory, query: StoryQuery, snapshots?: Snapshots): ShownStory {
   const mask = maskFor(source, query.subject)
