@@ -118,12 +118,13 @@ describe('Traefik', { timeout: 120_000 }, () => {
   test('tells what it serves, ignores and waits for', async () => {
     const told = async (script: string): Promise<string> => {
       await ok(script)
-      return storyOf(lab, lastCommand(lab))
-        .chapters.map(({ sentence }) => sentence)
-        .join(' ')
+      const { outcome, chapters } = storyOf(lab, lastCommand(lab))
+      return [outcome, ...chapters].map(({ sentence }) => sentence).join(' ')
     }
     expect(await told(ingress('d', 'd.test/*=whoami:80'))).toContain('(d.test/ to Service whoami)')
-    expect(await told(ingress('e', 'e.test/*=whoami:80', '--class=x'))).toMatch(/class x, .* ignores it/)
+    expect(await told(ingress('e', 'e.test/*=whoami:80', '--class=x'))).toMatch(
+      /Traefik controller .*class x, .* ignores/,
+    )
     expect(await told(ingress('f', 'f.test/*=late:80'))).toMatch(/Service late, .*service not found.* no route/)
     expect(await told('kubectl expose deployment whoami --name=late --port=80; sleep 2')).toContain(
       'f.test/ to Service late',

@@ -28,14 +28,14 @@ const spellings: Readonly<Record<string, string>> = {
   'pv protection': 'PV protection',
   'persistentvolume protection': 'PV protection',
   'root ca cert publisher': 'root CA publisher',
-  'cert manager': 'cert-manager controller',
+  'metallb speaker': 'MetalLB speaker',
   'cert manager cainjector': 'cert-manager cainjector',
   'cert manager webhook': 'cert-manager webhook',
   attachdetach: 'attach/detach',
   'persistentvolume attach detach': 'attach/detach',
 }
 
-/** These are not called controllers. A controller's own name and that of its service account can differ. */
+/** Whole names, which get no suffix. A controller's own name and that of its service account can differ. */
 const aliases: Readonly<Record<string, string>> = {
   'kube network policies': 'NetworkPolicy agent',
   'certificatesigningrequest approving': 'certificate approver',
@@ -44,6 +44,11 @@ const aliases: Readonly<Record<string, string>> = {
   'persistentvolume binder': 'volume binder',
   'generic garbage collector': 'garbage collector',
   'garbage collector': 'garbage collector',
+  'cert manager': 'cert-manager controller',
+  'envoy gateway': 'Envoy Gateway controller',
+  metallb: 'MetalLB controller',
+  'nginx gateway': 'NGINX Gateway controller',
+  traefik: 'Traefik controller',
 }
 
 /** What a story calls a controller, a service account or a program. */
