@@ -201,6 +201,8 @@ const draft = (): void =>
   display: grid;
   grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   min-height: 0;
+  /* A card that scrolls out of view would otherwise touch the story's line. */
+  padding-bottom: 6px;
 }
 .heading,
 .trail,
