@@ -84,6 +84,9 @@ const suites = [
   { name: 'parity', lane: 'realTime', notIn: ['quick'], need: needRealTools, ...vitest('parity') },
 ]
 
+/** Slow real-time files keep every core busy. At 10, the other lane then gets a tenth of a core, and its tests time out. */
+const cpuLaneNiceness = !tier || tier === 'slow' ? 4 : 10
+
 /** How many characters of a command's last output are kept, to say at the end what failed. */
 const keptOutput = 20_000
 
@@ -92,7 +95,7 @@ function execute(command, suite, limitMs) {
   return new Promise((resolve) => {
     const child = spawn(command[0], command.slice(1), { cwd: root, detached: limitMs !== undefined, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, FORCE_COLOR: process.env.FORCE_COLOR ?? '0' } })
     // The suites that run in real time get the processor first, because their tests wait with deadlines.
-    if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.min(getPriority() + 10, constants.priority.PRIORITY_LOW))
+    if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.min(getPriority() + cpuLaneNiceness, constants.priority.PRIORITY_LOW))
     let stopped = false
     // The whole process group, since a test starts labs and browsers.
     const stop = () => (stopped = process.kill(-child.pid, 'SIGKILL'))

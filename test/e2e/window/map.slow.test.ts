@@ -56,7 +56,8 @@ test('goes through a command’s story with the keyboard alone', async () => {
   for (let chapter = 1; chapter < 4; chapter++) await page.keyboard.press('ArrowRight')
   await caption(naming('scheduler', 3))
   await pods().toBe(3)
-  expect(await page.locator('.spotlight rect').count()).toBe(3)
+  // The scheduler, the API server and etcd, and each worker's kubelet and runtime.
+  expect(await page.locator('.spotlight rect').count()).toBe(3 + 3 * 2)
   expect(await cutTitles(page)).toEqual([])
   await expectAccessible(page)
   await page.keyboard.press('ArrowLeft')

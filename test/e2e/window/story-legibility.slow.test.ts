@@ -84,6 +84,8 @@ test('a rolling update and an outage under live traffic', async () => {
     target: { kind: 'Service', namespace: 'default', name: 'web' },
     rate: 2,
   })
+  // The panel narrows the terminal when it opens.
+  await page.getByRole('group', { name: 'Results' }).waitFor()
   await run('kubectl set image deploy web nginx=nginx:1.27', 'updated')
   await expectLegible('kubectl set image')
   await bridge.call('faults.powerOff', { machine: 'worker-2' })

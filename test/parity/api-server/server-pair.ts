@@ -89,7 +89,13 @@ export async function startServerPair(): Promise<ServerPair> {
     new Promise((resolve, reject) => {
       const sent = request(real.server + path, { method, headers, agent }, (response) => {
         const [code, warnings] = [response.statusCode!, warningsOf(response.headers.warning)]
-        readText(response).then((text) => resolve({ code, warnings, body: JSON.parse(text) as JsonObject }), reject)
+        // A group that is not served yet answers in plain text.
+        const isJson = response.headers['content-type']?.includes('json')
+        readText(response)
+          .then((text) =>
+            resolve({ code, warnings, body: isJson ? (JSON.parse(text) as JsonObject) : { message: text } }),
+          )
+          .catch(reject)
       })
       sent.on('error', reject).end(body)
     })
