@@ -125,7 +125,7 @@ describe('Traefik', { timeout: 120_000 }, () => {
     expect(await told(ingress('e', 'e.test/*=whoami:80', '--class=x'))).toMatch(
       /Traefik controller .*class x, .* ignores/,
     )
-    expect(await told(ingress('f', 'f.test/*=late:80'))).toMatch(/Service late, .*service not found.* no route/)
+    expect(await told(ingress('f', 'f.test/*=late:80'))).toMatch(/Service late, .*does not exist.* no route/)
     expect(await told('kubectl expose deployment whoami --name=late --port=80; sleep 2')).toContain(
       'f.test/ to Service late',
     )
