@@ -3,15 +3,12 @@ import { Worker } from 'node:worker_threads'
 import { batchedTurns } from './batched-turns.ts'
 import type { Host, HostThread } from './host.ts'
 import { SlotOwner, type SlotAccess } from './memory-slots.node.ts'
+import { wallClock } from './wall-clock.node.ts'
 
 export const nodeHost: Host = {
   // Node empties the microtask queue between two immediates, and polls for sockets only between two batches.
   turns: batchedTurns((task) => setImmediate(task), 8, 32),
-  wallNow: () => Date.now(),
-  wallWait(delayMs, wake) {
-    const timer = setTimeout(wake, Math.max(0, Math.ceil(delayMs)))
-    return () => clearTimeout(timer)
-  },
+  ...wallClock,
   thread: (source) => startThread(source),
   watchdog,
 }

@@ -28,7 +28,7 @@ function withTimerObject(start: (...values: never[]) => unknown): (...values: ne
   return (...values) => new Timer(start(...values) as number)
 }
 
-/** A message, since browsers delay nested timeouts by 4 ms. */
+/** A message, since browsers delay nested timeouts by 4 ms, and throttle them in a hidden tab. */
 function immediates(): (run: (...values: unknown[]) => void, ...values: unknown[]) => void {
   const { port1, port2 } = new scope.MessageChannel()
   const queue: (() => void)[] = []
