@@ -33,24 +33,26 @@ export function maskFor({ history, secrets }: MaskedHistory, subject: Subject | 
   return secrets.mask(argv && [argv])
 }
 
-/** The window only compares `line` with the terminal's rows. Masking is slow, so `isWanted` chooses first. */
+/** The window only compares `line` with the terminal's rows. */
+const maskedCommand = ({ argv, title, ...others }: CommandSummary, masked: TextMask): CommandSummary => ({
+  ...others,
+  title: masked(title),
+  ...(argv && { argv: maskedArguments(argv).map(masked) }),
+})
+
+/** Masking is slow, so `isWanted` chooses first. */
 export function shownCommands(
   { history, secrets }: MaskedHistory,
   isWanted: (command: CommandSummary) => boolean = () => true,
 ): CommandSummary[] {
-  const masked = secrets.mask()
-  return history.commands
-    .list()
-    .filter(isWanted)
-    .map(({ argv, title, ...others }) => ({
-      ...others,
-      title: masked(title),
-      ...(argv && { argv: maskedArguments(argv).map(masked) }),
-    }))
+  const mask = secrets.mask()
+  return history.commands.list().flatMap((each) => (isWanted(each) ? maskedCommand(each, mask) : []))
 }
 
-export const shownCommand = (source: MaskedHistory, id: string | undefined): CommandSummary | undefined =>
-  shownCommands(source, (each) => each.id === id)[0]
+export function shownCommand({ history, secrets }: MaskedHistory, id: string | undefined): CommandSummary | undefined {
+  const command = id === undefined ? undefined : history.commands.get(id)
+  return command && maskedCommand(command.summary(), secrets.mask())
+}
 
 export function shownStory(source: MaskedHistory, query: StoryQuery, snapshots?: Snapshots): ShownStory {
   const mask = maskFor(source, query.subject)
