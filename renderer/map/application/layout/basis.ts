@@ -28,6 +28,8 @@ export function isOutdated({ basis, folded, places, grid, room, isTouched }: Arr
     return isLargeChange(changed, staying) || (gone > 0 && now.cards.some(isOutOfView))
   }
   if (changed > 0 || now.drawn < basis.drawn) return true
+  // Broken cards leave their folded namespaces, and would each get a box of their own.
+  if (isLargeChange(now.drawn - basis.drawn, basis.drawn)) return true
   // An address in a program's code gives a line only once the pods run.
   return shape.lines.some(({ id, from, to, isFailing }) => {
     const [start, end] = [places.get(from), places.get(to)]

@@ -129,6 +129,16 @@ test('a card that has recovered folds away again, and moves no other', () => {
   expect(layOut({ shape: healthy, room: laptop, folded, previous: during.arrangement }).cards).toEqual(before.cards)
 })
 
+test('when a card breaks in every folded namespace, the settled picture has one box for each', () => {
+  const folded = Array.from({ length: 12 }, (_, index) => `team-${index}`)
+  const cards = folded.flatMap((namespace) => [...'abcde'].map((name) => card(namespace, name)))
+  const previous = layOut({ shape: { cards, lines: [] }, room: laptop, folded }).arrangement
+  const shape = { cards: cards.map((each, index) => ({ ...each, isBroken: index % 5 === 0 })), lines: [] }
+  const request = { shape, room: laptop, folded, previous }
+  expect(layOut(request).boxes.length).toBeGreaterThan(folded.length)
+  expect(layOut({ ...request, isSettled: true }).boxes).toHaveLength(folded.length)
+})
+
 test('among too many lines, and in the background, those of the card in focus are drawn and the rest counted', () => {
   const cards = Array.from({ length: linesMax + 2 }, (_, index) => card('shop', `app-${index}`))
   const lines = cards.slice(1).map(({ id }, index) => line(cards[index]!.id, id))
