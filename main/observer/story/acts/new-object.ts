@@ -67,6 +67,8 @@ export function gistText(object: KubeObject): string {
   const settings = leavesOf(fieldAt(object, ['spec']) ?? {}).filter(
     ({ path }) => !/^(kind|apiVersion)$/.test(String(path.at(-1))),
   )
+  // A path through nested lists, as in an Ingress's rules, does not read as words.
+  if (settings.some(({ path }) => path.filter((key) => typeof key === 'number').length > 1)) return ''
   const shown = settings.map(
     ({ path, value }) => `${pathText(path.filter((key) => key !== 'matchLabels'))} ${String(value)}`,
   )

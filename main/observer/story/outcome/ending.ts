@@ -221,7 +221,10 @@ export function endingOf({ store, selection: { records, lead }, events, command,
     ),
     ...outage,
     reversal: reversalOf(events, writes),
-    watched: [...new Set([...open, ...left].map(({ object }) => object))].slice(0, watchedMax),
+    watched: [...new Set([...open, ...left].map(({ object }) => object))]
+      // A schedule is not what another object waits for.
+      .filter((object) => kindOfKey(object) !== 'CronJob' || troubled.size === 0 || troubled.has(object))
+      .slice(0, watchedMax),
     familyOf,
     isBeside,
   }

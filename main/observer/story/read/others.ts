@@ -1,6 +1,7 @@
 /** Reads the records that are one event each. */
 import { machineOf, processOf } from '../../../../preload/contract/process-id.ts'
-import { nameOfKey } from '../../../api/machinery/component-record.ts'
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
 import { factsOf, type StoredRecord } from '../../history/record-store.ts'
 import type { Selection } from '../../history/selection.ts'
 import { directPrefix } from '../../recording/etcd-history.ts'
@@ -106,15 +107,22 @@ export const readLoads = (records: readonly StoredRecord<'load'>[]): Observation
     return observed(record, { actor: 'application', act, subject: nameOfKey(record.objects[0]!), picture: noPicture })
   })
 
+const isAction = (record: StoredRecord): boolean =>
+  record.kind === 'component-decision' && factsOf(record as StoredRecord<'component-decision'>).type === 'acts'
+
 /** Work that writes no object, and has no record of its own. */
-export const readSpans = (records: readonly StoredRecord<'span'>[]): Observation[] =>
-  records.map((record) => {
+export function readSpans(records: readonly StoredRecord<'span'>[], selection: Selection): Observation[] {
+  const served = new Set(selection.records.filter(isAction).map(({ objects }) => objects[0]))
+  return records.flatMap((record) => {
     const span = factsOf(record)
     const { name, attributes } = span
     if (name === 'load routes') {
-      const actor = attribute(span, 'proxy').replace(/^the /, '')
+      const object = attribute(span, 'about').replace(' ', '/') as ObjectKey
       const act = { type: 'routes', isRemoved: attributes.removed === true } as const
-      return observed(record, { actor, act, subject: attribute(span, 'about'), picture: noPicture })
+      // A controller that serves the object says so itself, with its reason.
+      if (!act.isRemoved && served.has(object)) return []
+      const subject = `${kindOfKey(object)} ${nameOfKey(object)}`
+      return observed(record, { actor: 'proxy', act, subject, about: [object], picture: noPicture })
     }
     const isMachine = name === 'machine'
     return observed(record, {
@@ -133,3 +141,4 @@ export const readSpans = (records: readonly StoredRecord<'span'>[]): Observation
       picture: noPicture,
     })
   })
+}
