@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** A commit in which every file passes ESLint: release 0.8.0. Move it on only after `npm run check` has passed there. */
-const lintedCommit = '22570c3b0'
+/** A commit in which every file passes ESLint. Move it on only after `npm run check` has passed there. */
+const lintedCommit = 'f6df380ed'
 
 /** @type {(lock: string) => string} */
 const linterVersions = (lock) =>
