@@ -98,9 +98,9 @@ async function nodeFailure(lab: LabProcess, page: Page): Promise<void> {
   await skip(70_000)
   await click('Faults on worker-2')
   await click('Power off')
-  await storyLine(page).getByText('is marked NotReady').waitFor()
+  await storyLine(page).getByTitle('is marked NotReady').waitFor()
   await click('Skip')
-  await storyLine(page).getByText('is evicted').waitFor()
+  await storyLine(page).getByTitle('is evicted').waitFor()
   await picture(page, 'faults')
   await click('Skip')
   await button(page, 'Deployment web 3/3').waitFor()
@@ -224,7 +224,7 @@ async function lessons(lab: LabProcess, page: Page): Promise<void> {
   await page.getByText('Hint 1 of').waitFor()
   await typeCommand(page, `kubectl set image deployment/web '*=ngnix:1.27'`, 'image updated')
   await region(page, 'Checks').getByText('ngnix').first().waitFor()
-  await page.locator('.object-picture').getByText('ImagePullBackOff').first().waitFor()
+  await storyLine(page).getByText('tries again to pull').waitFor()
   await picture(page, 'lesson')
 }
 

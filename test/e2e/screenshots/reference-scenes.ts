@@ -40,10 +40,7 @@ async function stories(lab: LabProcess, page: Page): Promise<void> {
       await frame()
       await click(event)
     }
-    await page
-      .getByText(/3 of 3 replicas are available/)
-      .first()
-      .waitFor()
+    await page.getByText('joins Service web').first().waitFor()
     await frame()
   })
 }
