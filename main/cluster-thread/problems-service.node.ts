@@ -1,6 +1,6 @@
 import type { BisectCalls } from '../bisect/bridge.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { ProblemsBridge } from '../diagnosis/problem-list.ts'
+import type { ProblemsBridge } from '../problems/problem-list.ts'
 
 const bisectNames = [
   'bisect.symptom',

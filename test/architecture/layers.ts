@@ -43,6 +43,7 @@ const diagnosis = [
   'main/storyboard',
   'main/story-text',
   'main/application',
+  'main/problems',
 ]
 /** etcd's gRPC messages, shared by the server and etcdctl. */
 const etcdApi = 'main/api/etcd'
@@ -350,6 +351,12 @@ export const layers: readonly Layer[] = [
     may: [...apiDeclarations, ...diagnosis, 'preload/contract'],
     packages: [],
     instead: 'the window builds this picture: put the fact in the snapshot',
+  },
+  {
+    path: 'main/problems',
+    may: [...apiDeclarations, ...diagnosis, 'preload/contract'],
+    packages: [],
+    instead: 'the window builds this report: put the fact in the snapshot',
   },
   {
     path: 'main/observer',
@@ -718,6 +725,7 @@ const pureFolders = [
   'main/storyboard/',
   'main/story-text/',
   'main/application/',
+  'main/problems/',
   'main/observer/',
   'main/debugger/',
   'main/external-input/',

@@ -1,7 +1,7 @@
 import { labSnapshot } from '../../main/cluster/lab-snapshot.ts'
 import type { Cluster } from '../../main/cluster/cluster.ts'
 import type { Finding } from '../../main/diagnosis/diagnosis.ts'
-import { reportOf } from '../../main/diagnosis/report.ts'
+import { reportOf } from '../../main/problems/report.ts'
 import type { Lesson } from '../../main/lab/lessons/format/lesson.ts'
 import { testedVariants } from '../../main/lab/lessons/tester/tested-variants.ts'
 import { testLesson, type AnswerCounts, type TestOptions } from '../../main/lab/lessons/tester/tester.ts'

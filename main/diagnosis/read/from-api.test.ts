@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { ApiRequest } from '../../../preload/contract/api.ts'
-import { reportOf } from '../report.ts'
+import { reportOf } from '../../problems/report.ts'
 import { readFromApi } from './from-api.ts'
-import { problemList } from '../problem-list.ts'
+import { problemList } from '../../problems/problem-list.ts'
 
 const json = (body: object, status = 200) => ({ status, body: JSON.stringify(body) })
 const budgets = { resource: 'poddisruptionbudgets', responseKind: { kind: 'PodDisruptionBudget' }, scope: 'Namespaced' }

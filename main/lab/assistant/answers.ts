@@ -2,7 +2,7 @@
 import type { WindowPlace, WindowRequest } from '../../../preload/contract/assistant.ts'
 import { viewDeclarations, viewOfRoute } from '../../../preload/contract/views.ts'
 import { assistantLimits, shortened, type AskCluster } from '../../assistant/bridge.ts'
-import type { ProblemList } from '../../diagnosis/problem-list.ts'
+import type { ProblemList } from '../../problems/problem-list.ts'
 import { clockText } from '../../wording/time.ts'
 import { problemsText } from '../problems/text.ts'
 import { escapeInvisible } from '../rehearsal/reports/printable.ts'

@@ -2,7 +2,7 @@
 import type { BisectProgress, BisectResult } from '../../../preload/contract/bisect.ts'
 import { bisectText, progressText, testedUndo } from '../../diagnosis/bisect-text.ts'
 import { listedCommands, offered } from '../../diagnosis/offered-commands.ts'
-import type { ListedProblem, ListedSearch, ProblemList } from '../../diagnosis/problem-list.ts'
+import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
 import { provenCause } from '../../diagnosis/proven-cause.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'

@@ -12,7 +12,7 @@ import { LabUsageError } from '../errors/usage-error.ts'
 import { performOnCurrent, type CheckpointRequest } from './requests.ts'
 import type { AddonState } from '../../../preload/contract/addons.ts'
 import { performAddonRequest, type AddonRequest } from '../addons/requests.ts'
-import type { ListOptions, ProblemList } from '../../diagnosis/problem-list.ts'
+import type { ListOptions, ProblemList } from '../../problems/problem-list.ts'
 import type { ListedStory } from '../../story-text/bridge.ts'
 
 const controlFile = 'control.json'

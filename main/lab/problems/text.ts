@@ -5,7 +5,7 @@ import { chained } from '../../wording/shell-command.ts'
 import { clockText } from '../../wording/time.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import type { ListedCommands } from '../../diagnosis/offered-commands.ts'
-import type { ListedProblem, ListedSearch, ProblemList } from '../../diagnosis/problem-list.ts'
+import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
 import { printable } from '../rehearsal/reports/printable.ts'
 
 export interface TextOptions {

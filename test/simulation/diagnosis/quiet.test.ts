@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { labReport, listProblems } from '../../../main/cluster/lab-problems.ts'
 import { findingId } from '../../../main/diagnosis/brief.ts'
-import { problemList } from '../../../main/diagnosis/problem-list.ts'
+import { problemList } from '../../../main/problems/problem-list.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 

@@ -1,10 +1,10 @@
 import { jsonEqual } from '../../api/machinery/equality.ts'
-import { createDiagnoser, mayMatter } from '../diagnose.ts'
-import { lazy } from '../lazy.ts'
-import { marksOf } from '../marks.ts'
+import { createDiagnoser, mayMatter } from '../../diagnosis/diagnose.ts'
+import { lazy } from '../../diagnosis/lazy.ts'
+import { marksOf } from '../../diagnosis/marks.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { reportOf } from '../report.ts'
-import { isKindName, noSources, Snapshot, type OtherKinds, type Sources } from '../snapshot.ts'
+import { isKindName, noSources, Snapshot, type OtherKinds, type Sources } from '../../diagnosis/snapshot.ts'
 import {
   swapped,
   type Answer,

@@ -1,6 +1,6 @@
 import type { ApiObject } from '../../objects/object.ts'
-import { checkedKinds } from '../problems.ts'
-import { isKindName, type Snapshot } from '../snapshot.ts'
+import { checkedKinds } from '../../diagnosis/problems.ts'
+import { isKindName, type Snapshot } from '../../diagnosis/snapshot.ts'
 import { swapped, type Cut, type Input, type ObjectId, type Result, type Update, type Values } from './messages.ts'
 
 /** Copying this many objects to another thread takes a few milliseconds. */

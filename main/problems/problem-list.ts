@@ -1,11 +1,11 @@
 /** A report as plain data: what `orrery problems --json` prints and `startLab().problems()` returns. */
 import type { BisectResult, OtherChange, UserChange } from '../../preload/contract/bisect.ts'
 import type { Change, ObjectId, Suspect } from '../../preload/contract/finding.ts'
-import { effectOf, findingId, fixOf, historyText, remedyText, victimsOf, type Fix } from './brief.ts'
-import type { Evidence, Finding } from './diagnosis.ts'
+import { effectOf, findingId, fixOf, historyText, remedyText, victimsOf, type Fix } from '../diagnosis/brief.ts'
+import type { Evidence, Finding } from '../diagnosis/diagnosis.ts'
 import { referenceTo } from '../objects/object.ts'
-import { listedCommands, type ListedCommands } from './offered-commands.ts'
-import type { Problem } from './problems.ts'
+import { listedCommands, type ListedCommands } from '../diagnosis/offered-commands.ts'
+import type { Problem } from '../diagnosis/problems.ts'
 import type { Report } from './report.ts'
 
 /** Released: `Problem` in main/lab/library-types.d.ts documents each field. */

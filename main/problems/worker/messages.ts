@@ -1,8 +1,8 @@
-import type { Finding } from '../diagnosis.ts'
-import type { FindingSummary } from '../marks.ts'
+import type { Finding } from '../../diagnosis/diagnosis.ts'
+import type { FindingSummary } from '../../diagnosis/marks.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import type { Report } from '../report.ts'
-import type { KindName, Sources } from '../snapshot.ts'
+import type { KindName, Sources } from '../../diagnosis/snapshot.ts'
 
 /** What a pass reads besides lists of objects. Each is JSON. */
 export interface Values extends Omit<Sources, 'otherKinds' | 'isExpected'> {

@@ -1,8 +1,8 @@
-import { findingsWithoutObjects } from './component-problems.ts'
-import { createDiagnoser } from './diagnose.ts'
-import type { Finding } from './diagnosis.ts'
-import { findExpected, findProblems, type Problem } from './problems.ts'
-import type { Snapshot } from './snapshot.ts'
+import { findingsWithoutObjects } from '../diagnosis/component-problems.ts'
+import { createDiagnoser } from '../diagnosis/diagnose.ts'
+import type { Finding } from '../diagnosis/diagnosis.ts'
+import { findExpected, findProblems, type Problem } from '../diagnosis/problems.ts'
+import type { Snapshot } from '../diagnosis/snapshot.ts'
 
 /** What Problems lists. */
 export interface Report {
