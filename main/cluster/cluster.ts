@@ -42,6 +42,7 @@ import { uidRepairListener } from './startup/uid-repair.ts'
 import { stopWorkloads } from './shutdown.ts'
 import { StoredNotes } from './stored-notes.ts'
 import { placeholderSecrets } from './placeholder-secrets.ts'
+import { StoredAssumptions } from './images/stored-assumptions.ts'
 
 /** How long a reopened lab's pods take to start again. */
 const settlingMs = 15_000
@@ -104,6 +105,7 @@ export class Cluster {
   readonly #history: History
   readonly #uidRepair: ReturnType<typeof uidRepairListener> | undefined
   readonly #storedNotes: StoredNotes
+  readonly storedAssumptions: StoredAssumptions
   /** The token with which machines join. Undefined until the API server has it. */
   #joinToken: string | undefined
   /** Counts removed machines too, so that no address is reused. */
@@ -123,6 +125,7 @@ export class Cluster {
     this.network = new Network(this.kernel)
     const notesDisk = new SimulatedDisk(this.kernel, 'not-simulated', options.backingOf?.('not_simulated'))
     this.#storedNotes = new StoredNotes(this.kernel.notes, notesDisk)
+    this.storedAssumptions = new StoredAssumptions(notesDisk, () => this.load.objects)
     this.pacer = new Pacer(this.kernel, options.host)
     this.initProgress = { step: 'waiting for the API server', at: options.epoch }
     this.ready = new Promise((resolve) => {
@@ -263,6 +266,7 @@ export class Cluster {
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       labNodes: () => [...this.nodes.values()].map((each) => each.seenFrom(machineSpec.name)),
       placeholderImageOf: (pod) => this.images.placeholderImageOf(pod),
+      onAssumedExit: (records) => this.storedAssumptions.add(records),
       onPlaceholder: this.#onPlaceholder,
       apiServerStarted: (apiServer, scope) => this.apiServers.started(machineSpec.name, apiServer, scope),
       podRoutes: () =>

@@ -21,7 +21,7 @@ export function labSnapshot(cluster: Cluster, sources: Partial<Sources> = {}): S
     evidence: lazy(() => observer.evidence.view()),
     seenCalls: lazy(() => observer.evidence.seenCalls()),
     writes: lazy(() => observer.log.writes.list()),
-    lab: lazy(() => ({ placeholders: cluster.images.state().placeholders })),
+    lab: lazy(() => cluster.images.state()),
     ...sources,
   })
 }

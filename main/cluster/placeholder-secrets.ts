@@ -16,6 +16,7 @@ import { placeholderNote } from '../node/runtime/images/placeholder-note.ts'
 import { dependenciesOf } from '../objects/relations/references.ts'
 import type { Cluster } from './cluster.ts'
 import { podKind } from '../api/kinds/core/pod/pod.ts'
+import { assumptionKinds, madeUpAnnotation } from '../api/machinery/assumption.ts'
 
 export interface StartedPlaceholder {
   readonly namespace: string
@@ -34,7 +35,7 @@ interface Maker extends StartedPlaceholder {
 const checkMs = 5_000
 const secrets = { group: '', resource: 'secrets' }
 const madeUp = (secret: string): string =>
-  `it runs as a placeholder, so Orrery made up Secret ${secret}, which it may be meant to create; delete it to use your own`
+  `it runs as a placeholder, so ${assumptionKinds['made-up-secret'].text(secret)}; delete it to use your own`
 
 /** Returns the function to call when a placeholder starts. */
 export function placeholderSecrets(cluster: Cluster): (started: StartedPlaceholder) => void {
@@ -64,7 +65,9 @@ async function supply(cluster: Cluster, makers: Set<Maker>, seenAt: Map<string, 
   const scope = new Scope()
   const clock = new Clock(kernel, scope)
   const host = { name: 'placeholder', kernel, stack: load.outside, clock, scope }
-  const client = restClient(new HttpClient(host, server, adminCertificate), { userAgent: 'orrery-placeholder' })
+  const client = restClient(new HttpClient(host, server, { ...adminCertificate, commonName: 'orrery' }), {
+    userAgent: 'orrery-placeholder',
+  })
   // Only the notes outlast a reopen.
   const lastSeen = (secret: string): number =>
     seenAt.get(secret) ?? kernel.notes.list().entries.findLast(({ instead }) => instead === madeUp(secret))?.lastAt ?? 0
@@ -141,7 +144,7 @@ function standIn({ kernel }: Cluster, maker: StartedPlaceholder, name: string, k
   return {
     apiVersion: 'v1',
     kind: 'Secret',
-    metadata: { name, namespace: maker.namespace, annotations: { 'orrery.example/placeholder-for': maker.image } },
+    metadata: { name, namespace: maker.namespace, annotations: { [madeUpAnnotation]: maker.image } },
     stringData: Object.fromEntries(keys.map((key) => [key, valueOf(key)])),
   }
 }

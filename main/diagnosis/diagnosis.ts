@@ -6,6 +6,7 @@ import type { ApiObject } from '../objects/object.ts'
 import { buildCommand, type Flags } from '../wording/build-command.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
 import { code } from '../wording/marked-text.ts'
+import type { Assumption } from '../api/machinery/assumption.ts'
 
 export type { Evidence, Finding, LogSource, NextStep }
 
@@ -14,6 +15,8 @@ export interface Diagnosis extends Finding {
   readonly origin: ApiObject
   /** The effect on the diagnosed object, when that object is not the origin. */
   readonly effect?: string | undefined
+  /** Why it is only a warning. */
+  readonly assumption?: Assumption | undefined
 }
 
 export type RuleResult = Finding | Diagnosis | undefined

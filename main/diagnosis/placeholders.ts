@@ -9,7 +9,8 @@ import { serviceAccountName } from '../api/kinds/rbac/subjects.ts'
 import { nearestName } from '../api/machinery/nearest-name.ts'
 import { code, type Diagnosis } from './diagnosis.ts'
 import { workloadOf } from './suspects.ts'
-import type { ApiObject } from '../objects/object.ts'
+import { referenceTo, type ApiObject } from '../objects/object.ts'
+import type { Assumption } from '../api/machinery/assumption.ts'
 
 const byPod = perObject((all: readonly PlaceholderContainer[]) =>
   groupBy(all, ({ namespace, pod }) => [`${namespace}/${pod}`]),
@@ -90,5 +91,13 @@ export function withPlaceholderMaker<T extends Diagnosis>(diagnosis: T, snapshot
   })
   if (!maker) return diagnosis
   const lack = `${code(maker.image)} may be meant to create ${lacksPods ? 'the pods' : 'it'}, but runs as a placeholder.`
-  return { ...diagnosis, warning: true, cause: `${cause} ${lack}`, suspects: undefined, history: undefined }
+  const { target, field = 'spec.selector' } = suspects[0] ?? {}
+  const assumption: Assumption = {
+    kind: 'missing-object',
+    object: target && 'kind' in target ? target : referenceTo(origin),
+    field,
+    image: maker.image,
+    detail: lacksPods ? 'the selected pods' : `ConfigMap ${missing?.name}`,
+  }
+  return { ...diagnosis, assumption, warning: true, cause: `${cause} ${lack}`, suspects: undefined, history: undefined }
 }

@@ -1,7 +1,7 @@
 import type { ComponentProblem } from '../../preload/contract/component-health.ts'
 import type { Wait } from '../../preload/contract/debugger.ts'
 import type { LabEvidence, ObjectWrite, SeenCall } from '../../preload/contract/evidence.ts'
-import type { PlaceholderContainer } from '../../preload/contract/images.ts'
+import type { ImagesState } from '../../preload/contract/images.ts'
 import type { Correction } from '../../preload/contract/picture.ts'
 import type * as Api from '../api/generated/types.ts'
 import type { RouteState } from '../../preload/contract/routing.ts'
@@ -142,7 +142,7 @@ export interface Sources {
   readonly corrections: () => readonly Correction[]
   readonly writes: () => readonly ObjectWrite[]
   /** Set in a lab's present, where Orrery has remedies of its own to offer. */
-  readonly lab: () => { readonly placeholders: readonly PlaceholderContainer[] } | undefined
+  readonly lab: () => Pick<ImagesState, 'placeholders' | 'assumptions'> | undefined
   /** Whether the user has marked a finding's `denial` as expected. */
   readonly isExpected: (denial: string) => boolean
 }

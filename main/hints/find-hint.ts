@@ -110,7 +110,7 @@ async function unmaskedHint(
     missingExecutables: line.missingExecutables,
     isDestructive: isDestructive(line.text) || isDestructive(run.argv.join(' ')),
   })
-  const lab = lazy(() => ({ placeholders: cluster.images.state().placeholders }))
+  const lab = lazy(() => cluster.images.state())
   const snapshot = lazy(() => snapshotOfCache(cluster.load.objects, cluster.kernel.now(), { lab }))
   const remedyIn = (runs: readonly CommandRun[]): Omit<Hint, 'id'> | undefined => {
     for (const run of runs.filter((each) => mayShowWait(each, cluster)).slice(0, examinedMax)) {

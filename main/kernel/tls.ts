@@ -50,7 +50,7 @@ export interface ServerCertificate {
   readonly certificate: string
   readonly key: string
   /** Set by a server that stands in for another. It `isGenerated` if the server found none to use. */
-  readonly placeholder?: { readonly name: string; readonly isGenerated: boolean }
+  readonly placeholder?: { readonly isGenerated: boolean; readonly onUnchecked: () => void }
 }
 
 /** A server's TLS configuration. */

@@ -560,6 +560,28 @@ export interface Problem {
   readonly bisect?: ProblemSearch | undefined
 }
 
+/** One thing that Orrery took on trust because of a placeholder. */
+export interface Assumption {
+  /** Such as `made-up-secret` or `probe-port`. docs/images.md lists the kinds, and later releases may add some. */
+  readonly kind: string
+  readonly object: ProblemObject
+  readonly field: string
+  /** The placeholder's image. */
+  readonly image: string
+  /** A port, name, path or reason. It may be empty. */
+  readonly detail: string
+}
+
+/** A line under Assumed: one assumption that a mistake would explain too, or a workload's ordinary ones. */
+export interface AssumedEntry {
+  readonly object: ProblemObject
+  /** Absent for a workload's ordinary assumptions, as is `onRealCluster`. */
+  readonly field?: string
+  readonly text: string
+  readonly onRealCluster?: string
+  readonly assumptions: readonly Assumption[]
+}
+
 export interface TestLab extends AsyncDisposable {
   /** Path of an administrator's kubeconfig. */
   readonly kubeconfig: string
@@ -578,6 +600,8 @@ export interface TestLab extends AsyncDisposable {
    *  such as a pending claim or a failing call, is listed after up to a minute of lab time, so `advance` first.
    *  Rejects if the objects cannot be read and no error says why, as in a lab that has no API server yet. */
   problems(options?: ProblemsOptions): Promise<readonly Problem[]>
+  /** What Orrery could not check because of placeholders. An empty `problems()` says nothing about these. */
+  assumed(): Promise<readonly AssumedEntry[]>
   /** Sends HTTP requests inside the cluster, and tells why some fail. */
   readonly traffic: TestTraffic
   readonly faults: TestFaults

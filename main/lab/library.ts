@@ -108,6 +108,12 @@ function testLab(lab: Lab): TestLab {
       // Drops the keys without a value, as `--json` does.
       return JSON.parse(JSON.stringify(problems)) as typeof problems
     },
+    async assumed() {
+      bridge()
+      const { assumed, incomplete, unchecked } = await labProblems(lab, {})
+      if (incomplete) throw new Error(`the objects cannot be checked: ${unchecked[0]?.message}`)
+      return assumed
+    },
     rehearse: async (options = {}) => (await import('./library-rehearse.ts')).rehearseLab(lab, options),
     traffic: testTraffic(lab),
     faults: testFaults(bridge, lab.spec.cloud !== undefined, () => advanceInTurn(1)),

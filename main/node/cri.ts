@@ -74,7 +74,12 @@ export interface Mount {
 export interface Declared {
   /** `value` is unset if it is hidden. `source` is empty for a literal. */
   readonly env: readonly { readonly name: string; readonly value?: string; readonly source: string }[]
-  readonly mounts: readonly { readonly path: string; readonly source: string; readonly readOnly: boolean }[]
+  readonly mounts: readonly {
+    readonly path: string
+    readonly source: string
+    readonly readOnly: boolean
+    readonly isConfigMap?: true
+  }[]
 }
 
 export interface EnvironmentVariable {
@@ -125,6 +130,8 @@ export interface ContainerConfig {
   readonly runsForever?: boolean
   /** Not in the CRI: the ports of its probes and hooks, other than those that another container declares. */
   readonly probedPorts?: readonly number[]
+  /** Not in the CRI: its probes and hooks that run a command. */
+  readonly execHandlers?: readonly { readonly field: string; readonly line: string }[]
   /** Not in the CRI: the ports of the pod's other containers. Unset if a placeholder may not answer on all the rest. */
   readonly reservedPorts?: readonly number[]
   /** Not in the CRI: it is the pod's first container, which is usually the application. */

@@ -7,6 +7,7 @@ import { referenceTo } from '../objects/object.ts'
 import { listedCommands, type ListedCommands } from '../diagnosis/offered-commands.ts'
 import type { Problem } from '../diagnosis/problems.ts'
 import type { Report } from './report.ts'
+import { placeholderCount, type AssumedEntry } from './assumed/lines.ts'
 
 /** Released: `Problem` in main/lab/library-types.d.ts documents each field. */
 export interface ListedProblem {
@@ -47,6 +48,9 @@ export interface ProblemList {
   /** The denials that the user has marked as expected. They are not listed. */
   readonly expected: number
   readonly problems: readonly ListedProblem[]
+  readonly assumed: readonly AssumedEntry[]
+  /** The containers that are placeholders. Replicas count once. */
+  readonly placeholders: number
   /** What could not be read. It may be broken. */
   readonly unchecked: readonly { readonly resource: string; readonly message: string }[]
   /** Set if a read failed, so that the absence of errors proves nothing. A forbidden kind does not count. */
@@ -112,7 +116,7 @@ function concerns(namespace: string | undefined, { diagnosis, affected }: Proble
 }
 
 export function problemList(
-  { others, problems, expected }: Report,
+  { others, problems, expected, assumed }: Report,
   { namespace, showSecrets = false }: ListOptions = {},
   gaps: readonly { readonly plural: string; readonly message: string; readonly isFailure: boolean }[] = [],
 ): ProblemList {
@@ -121,12 +125,15 @@ export function problemList(
     ...problems.filter((each) => concerns(namespace, each)).map((each) => listed(each.diagnosis, each, showSecrets)),
   ]
   const errors = all.filter(({ severity }) => severity === 'error').length
+  const inScope = assumed.filter(({ object }) => !namespace || [namespace, ''].includes(object.namespace))
   return {
     namespace: namespace || undefined,
     errors,
     warnings: all.length - errors,
     expected: expected.filter((each) => concerns(namespace, each)).length,
     problems: all,
+    assumed: inScope,
+    placeholders: placeholderCount(inScope),
     unchecked: gaps.map(({ plural, message }) => ({ resource: plural, message })),
     incomplete: gaps.some(({ isFailure }) => isFailure) || undefined,
   }

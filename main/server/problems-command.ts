@@ -28,7 +28,7 @@ Flags:
   --show-secrets         print the values of a lab's Secrets, and the commands that hold them
   --help                 show this help
 
-Exit codes: 0 no problems or only warnings, 1 errors, 2 wrong usage, 3 the check failed or is incomplete
+Exit codes: 0 no problems, or only warnings and assumptions, 1 errors, 2 wrong usage, 3 the check failed or is incomplete
 `
 
 const options = {

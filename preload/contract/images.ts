@@ -1,3 +1,5 @@
+import type { PodAssumption } from '../../main/api/machinery/assumption.ts'
+
 /** A failed pull of an image that the catalogue lacks. */
 export interface MissingImage {
   /** As the pod names it, with `:latest` added if it has no tag. */
@@ -26,6 +28,8 @@ export interface ImagesState {
   readonly runsEvery?: boolean | undefined
   readonly missing: readonly MissingImage[]
   readonly placeholders: readonly PlaceholderContainer[]
+  /** What the nodes have excused. Some may be of pods that are gone. */
+  readonly assumptions: readonly PodAssumption[]
 }
 
 export interface ImageCalls {

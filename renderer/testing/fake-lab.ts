@@ -491,7 +491,7 @@ export function fakeLab(
       'downloads.state': once({ prompts: [], rules: [], untrusted: false }),
       'traffic.state': once({ now: 0, runs: [] }),
       'routing.state': once({ entries: [], routes: [] }),
-      'images.state': once({ missing: [], placeholders: [] }),
+      'images.state': once({ missing: [], placeholders: [], assumptions: [] }),
       'settings.state': (_, emit) => {
         emit(settings)
         settingsListeners.add(emit)

@@ -17,6 +17,10 @@ import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { withImages } from '../spec/image-spec.ts'
 import { versionOfSpec } from '../spec/version-spec.ts'
 import { withPreloadedVersion } from './preloaded-images.ts'
+import { containerKey, type StoredAssumptions } from './stored-assumptions.ts'
+import type { PodAssumption } from '../../api/machinery/assumption.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { assumptionsOf } from '../../node/runtime/placeholder-assumptions.ts'
 
 export const placeholderLabel = 'image-placeholder'
 
@@ -30,6 +34,7 @@ interface ImageCluster {
   readonly network: Network
   readonly options: ClusterOptions
   readonly inputs: ExternalInputs
+  readonly storedAssumptions: StoredAssumptions
   readonly nodes: ReadonlyMap<string, { readonly machine: Machine }>
 }
 
@@ -114,7 +119,22 @@ export class LabImages {
       runsEvery: this.registries.runsEvery,
       missing: this.registries.missing(),
       placeholders: [...placeholders.values()],
+      assumptions: this.#assumptions(),
     }
+  }
+
+  /** Those of each container's last attempt. */
+  #assumptions(): PodAssumption[] {
+    const all = new Map(groupBy(this.#cluster.storedAssumptions.records, (each) => [containerKey(each)]))
+    for (const { machine } of this.#cluster.nodes.values()) {
+      const { containers, sandboxes } = runtimeState(machine)
+      for (const container of containers.values()) {
+        const pod = (container.assumptions || all.size > 0) && sandboxes.get(container.sandboxId)?.config
+        if (pod && container.state !== 'created')
+          all.set(containerKey({ podUid: pod.uid, container: container.config.name }), assumptionsOf(container, pod))
+      }
+    }
+    return [...all.values()].flat()
   }
 
   /** The image of the pod's default container, if that runs as a placeholder or is certain to. */

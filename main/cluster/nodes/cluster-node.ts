@@ -141,6 +141,7 @@ export class ClusterNode {
       registries: dependencies.registries,
       programs,
       placeholder,
+      onAssumedExit: dependencies.onAssumedExit,
       onPlaceholder: dependencies.onPlaceholder,
       resolver: dnsResolver,
       machineCpus: spec.cpuMillis / 1_000,

@@ -26,6 +26,7 @@ const pullCauses: Readonly<Record<ImagePullFailure['reason'], string>> = {
 }
 /** The image's name may be right. */
 const registryFaults: readonly ImagePullFailure['reason'][] = ['rate-limit', 'corrupt', 'other']
+const placeholderOffer = `Run it as a placeholder: choose that in the window's Problems, or start the lab with ${code('--unknown-images placeholder')}.`
 const registryAddons = { 5000: 'registry', 5001: 'private-registry' } as const
 
 /** As users write it: `nginx:1.27` for `docker.io/library/nginx:1.27`. */
@@ -92,15 +93,13 @@ export function imageFailure(subject: ContainerSubject): Finding | undefined {
   const why = pullCauses[failure.reason]
   const port = /^(?:localhost|127\.0\.0\.1):(500[01])\//.exec(name)?.[1]
   const isRegistryFault = registryFaults.includes(failure.reason)
+  const mayBeReal = failure.reason === 'image-not-in-catalogue' && !near && snapshot.sources.lab() !== undefined
+  const fix = mayBeReal ? 'If its name is wrong, correct the image' : undefined
   return {
+    ...(mayBeReal && { remedy: { offer: placeholderOffer } }),
     ...(secret
       ? finding(why, ` ${secret.why}`, [...secret.suspects, image], secret.fix)
-      : finding(
-          why,
-          near,
-          isRegistryFault ? [] : [image],
-          isRegistryFault ? 'Use another image or registry' : undefined,
-        )),
+      : finding(why, near, isRegistryFault ? [] : [image], isRegistryFault ? 'Use another image or registry' : fix)),
     // The kubelet alternates between ErrImagePull and ImagePullBackOff, so report one stable reason.
     reason: 'ImagePullBackOff',
     image: name,

@@ -164,7 +164,7 @@ function likelyPorts({ spec }: Stored<'Pod'>): number[] {
   return perContainer.every((ports) => ports.length > 0) ? perContainer.flat() : []
 }
 
-function misses(pod: Stored<'Pod'>, servicePort: ServicePort): boolean {
+export function misses(pod: Stored<'Pod'>, servicePort: ServicePort): boolean {
   const { port, targetPort = port } = servicePort
   if (typeof targetPort === 'string') return lacksPort(pod, servicePort)
   const isMentioned = containersOf(pod).some(({ container: { ports = [], readinessProbe: probe } }) =>

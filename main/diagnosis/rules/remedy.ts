@@ -1,13 +1,15 @@
 import type { ApiObject } from '../../objects/object.ts'
 import { causedBy, kubectl, type Context, type RuleResult } from '../diagnosis.ts'
 import { remedyOf } from '../remedies/table.ts'
-import { isKind, type Stored } from '../snapshot.ts'
+import { isKind } from '../snapshot.ts'
 import { startSeconds } from './status.ts'
+import { valueAt } from '../../objects/field-path.ts'
+import { typeOf } from '../../objects/relations/object-reader.ts'
 
 /** Adds what Orrery offers to an object's finding, or makes one for an object that only waits. */
 export function withRemedy(object: ApiObject, own: RuleResult, context: Context): RuleResult {
   const { snapshot } = context
-  const awaited = own && isKind(object, 'Service') ? operatorsPods(object, context) : undefined
+  const awaited = own && operatorsPods(object, context)
   if (awaited) return awaited
   const remedy = remedyOf(object, snapshot)
   const isInherited = own !== undefined && 'origin' in own
@@ -23,23 +25,35 @@ export function withRemedy(object: ApiObject, own: RuleResult, context: Context)
   return { code: remedy.code, reason, warning: true, cause: lack, addon, remedy: { offer, key }, evidence: [], next }
 }
 
-/** A Service that selects nothing, by the name of a resource whose operator would have started the pods. */
-function operatorsPods(service: Stored<'Service'>, context: Context): RuleResult {
+const selectorPaths: Readonly<Record<string, string | undefined>> = {
+  Service: 'spec.selector',
+  'PodDisruptionBudget.policy': 'spec.selector.matchLabels',
+}
+
+/** A Service or a budget that selects nothing, by the name of a resource whose operator would have started the pods. */
+function operatorsPods(object: ApiObject, context: Context): RuleResult {
   const { snapshot } = context
-  const names = Object.values(service.spec?.selector ?? {})
-  if (names.length === 0 || snapshot.podsOf(service).length > 0 || !snapshot.sources.lab()?.placeholders.length)
+  const { namespace } = object.metadata
+  const path = selectorPaths[typeOf(object)]
+  const labels = ((path && valueAt(object, path)) ?? {}) as Record<string, string>
+  const names = Object.values(labels)
+  if (
+    names.length === 0 ||
+    snapshot.withLabels('Pod', namespace, labels).length > 0 ||
+    !snapshot.sources.lab()?.placeholders.length
+  )
     return undefined
   const resources = [...snapshot.sources.otherKinds().values()].flatMap((list) =>
     list.filter(
       (each) =>
-        each.metadata.namespace === service.metadata.namespace &&
+        each.metadata.namespace === namespace &&
         names.includes(each.metadata.name) &&
         remedyOf(each, snapshot)?.key !== undefined,
     ),
   )
   // A resource that only describes a workload, such as a monitor, often has its name.
   const hasWorkload = (['Deployment', 'StatefulSet', 'DaemonSet'] as const).some((kind) =>
-    names.some((name) => snapshot.get(kind, name, service.metadata.namespace)),
+    names.some((name) => snapshot.get(kind, name, namespace)),
   )
-  return hasWorkload ? undefined : causedBy(context, resources, 'The Service has no pods.')
+  return hasWorkload ? undefined : causedBy(context, resources, `The ${object.kind} has no pods.`)
 }

@@ -6,12 +6,12 @@ import type { Actor } from '../sender.ts'
 
 /** The container process that makes a call. A `ProcessContext` is one. */
 export interface CallOrigin {
-  readonly facts:
+  readonly facts: { readonly container: string; readonly pod?: { namespace: string; name: string } } | undefined
+  /** Learns of each TCP connection, with the name of the placeholder that it reached, and of each failed lookup. */
+  readonly causes?:
     | {
-        readonly container: string
-        readonly pod?: { namespace: string; name: string }
-        /** Learns of each TCP connection, with the name of the placeholder that it reached. */
-        readonly onAttempt?: (placeholder: string | undefined, isConnected: boolean) => void
+        dialed(address: string, isConnected: boolean, placeholder: string | undefined): void
+        unresolved(name: string): void
       }
     | undefined
   readonly fromExecSession: boolean

@@ -255,7 +255,7 @@ export class Network {
           this.onDialed?.(caller, to, flow, obstacle)
         }
         const placeholder = 'failure' in route ? undefined : route.target.placeholderOf(route.listener)
-        if (protocol === 'tcp' && !origin?.fromExecSession) origin?.facts?.onAttempt?.(placeholder, !obstacle)
+        if (protocol === 'tcp') origin?.causes?.dialed(flow.destination.address, !obstacle, placeholder)
         const target = source.parent && this.stackAt(flow.destination.address, source)
         if (target) this.onPodDial?.(source, target, obstacle)
         if ('failure' in route) {

@@ -7,6 +7,7 @@ import { groupBy } from '../../objects/group-by.ts'
 import type { ListedCommands } from '../../diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
 import { printable } from '../rehearsal/reports/printable.ts'
+import { assumedSummary, type AssumedEntry } from '../../problems/assumed/lines.ts'
 
 export interface TextOptions {
   readonly isVerbose?: boolean | undefined
@@ -101,6 +102,14 @@ function problemLines(problem: ListedProblem, options: TextOptions): string[] {
   ]
 }
 
+function assumedLines(entries: readonly AssumedEntry[]): string[] {
+  const lines = entries.flatMap(({ object, field, text, onRealCluster }) => {
+    const subject = suspectText({ target: object, field })
+    return onRealCluster ? [`? ${subject}`, `  ${text}`, `  ${onRealCluster}`] : `- ${subject}. ${text}`
+  })
+  return lines.length > 0 ? ['Assumed', ...lines.map((line) => `  ${line}`), ''] : []
+}
+
 function summaryLines({ namespace, errors, warnings, expected, unchecked, incomplete }: ProblemList): string[] {
   const scope = namespace ? `namespace ${namespace}` : 'all namespaces'
   const clean = incomplete
@@ -120,5 +129,13 @@ function summaryLines({ namespace, errors, warnings, expected, unchecked, incomp
 
 /** For a terminal: no control character of the cluster's passes through. */
 export function problemsText(list: ProblemList, options: TextOptions = {}): string {
-  return printable([...list.problems.flatMap((each) => problemLines(each, options)), ...summaryLines(list)])
+  // A lab of an earlier release sends no assumptions.
+  const { problems, assumed = [] } = list
+  const summary = assumedSummary(assumed)
+  return printable([
+    ...problems.flatMap((each) => problemLines(each, options)),
+    ...assumedLines(assumed),
+    ...summaryLines(list),
+    ...(summary ? [summary] : []),
+  ])
 }

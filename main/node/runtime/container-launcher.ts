@@ -17,11 +17,11 @@ import {
   initialReason,
   isPlaceholder,
   placeholderFor,
-  recordFailure,
+  isInConfigMap,
   startBeside,
   withNativePrograms,
 } from './placeholder-fallback.ts'
-import { endIfStuck, isExcusedStep, missingVariable, reasonToContinue } from './placeholder-exit.ts'
+import { endIfStuck, settledExitCode, takeoverOf, type Takeover } from './placeholder-exit.ts'
 import type { Sandbox } from './sandbox.ts'
 import { runtimeState, type RuntimeState } from './state.ts'
 import type { ContainerRuntimeOptions } from './runtime.ts'
@@ -33,7 +33,9 @@ import { PodMemory } from './processes/pod-memory.ts'
 import { Tmpfs } from './files/tmpfs.ts'
 import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 import { withFields } from '../../kernel/with-fields.ts'
-import { lastAwaited } from './placeholder-waits.ts'
+import { waitEnder } from './placeholder-waits.ts'
+import { assume, assumptionsOf } from './placeholder-assumptions.ts'
+import { ExitCauses } from './processes/exit-causes.ts'
 
 /** The size that container runtimes give /dev/shm. */
 const shmBytes = 64 * 1_048_576
@@ -81,8 +83,6 @@ export class ContainerLauncher {
       image: config.image,
       limits: this.limits(container.resources ?? config.resources),
       fitsLimit: isPlaceholder(container) && !container.substitute,
-      // A stub server of the catalogue fails only as the real one would.
-      onFailure: image.placeholder && !image.listsPorts ? (process) => recordFailure(container, process) : undefined,
       rights: config,
       pids: this.#sharedPids(container, sandbox),
       memory: this.#state.memory(this.#machineMemoryBytes - systemMemoryBytes),
@@ -98,7 +98,10 @@ export class ContainerLauncher {
         : expectedPorts(container),
       facts: () => factsOf(container, sandbox.config, stack.machine),
       ...(placeholder && isPlaceholder(container)
-        ? { otherwise: { program: placeholder, settings: undefined } }
+        ? {
+            otherwise: (path) =>
+              path && !container.substitute && isInConfigMap(container, path) ? undefined : placeholder,
+          }
         : // A pulled image that lacks its command continues as a placeholder.
           { whenMissing: (command, files) => (image.foreign ? undefined : missingCommand(image, command, files)) }),
       resolver: this.#options.resolver,
@@ -180,28 +183,27 @@ export class ContainerLauncher {
       this.#start(container, sandbox, stack)
     } catch (error) {
       if (lacksOwnCommand(container, error))
-        this.#startPlaceholder(
-          container,
-          sandbox,
-          stack,
-          `the built-in base lacks ${error.interpreter ?? error.command}`,
-        )
+        this.#startPlaceholder(container, sandbox, stack, {
+          kind: 'takeover',
+          reason: `the built-in base lacks ${error.interpreter ?? error.command}`,
+        })
       else if (failsInExec(error)) this.#start(container, sandbox, stack, (error as ExecError).runtimeText)
       else throw error
     }
   }
 
-  #startPlaceholder(container: Container, sandbox: Sandbox, stack: NetworkStack, reason: string): void {
+  #startPlaceholder(container: Container, sandbox: Sandbox, stack: NetworkStack, { kind, reason }: Takeover): void {
+    assume(container, kind, reason, { note: null })
     container.placeholderReason = reason
     container.ranPlaceholder = true
     this.#note(container, sandbox, `it continues as a placeholder, because ${reason}`)
     this.#start(container, sandbox, stack)
   }
 
-  #note(container: Container, sandbox: Sandbox, instead: string, image = container.config.image, fatal = false): void {
-    const note = placeholderNote(image, instead)
+  #note(container: Container, sandbox: Sandbox, instead: string): void {
+    const note = placeholderNote(container.config.image, instead)
     this.#process.kernel.notes.record(note, placeOf(container, sandbox))
-    container.noteOutput.showNote({ ...note, fatal })
+    container.noteOutput.showNote(note)
   }
 
   /** With `failure`, the container only logs that text and exits. */
@@ -241,7 +243,13 @@ export class ContainerLauncher {
         processes
           .create(undefined, argv, { ...execOptions, files })
           .run(placeholderFor(container, this.#options.placeholder))
-      else processes.launch(argv, { ...execOptions, files })
+      else {
+        const main = processes.launch(argv, { ...execOptions, files })
+        container.causes = main.causes = new ExitCauses(main, {
+          isInConfigMap: (path) => isInConfigMap(container, path),
+          ...waitEnder(container, processes),
+        })
+      }
       if (container.terminal) container.terminal.foreground = processes.mainPid
     } catch (error) {
       container.processes = undefined
@@ -252,6 +260,7 @@ export class ContainerLauncher {
     if (container.mayFallBack && config.runsForever && !isPlaceholder(container))
       processes.get(processes.mainPid)?.clock.after(scriptMs, () => endIfStuck(container))
     if (!isPlaceholder(container) || container.substitute) return
+    assume(container, 'image', '', { field: 'image', note: null })
     const { placeholder, onPlaceholder } = this.#options
     onPlaceholder?.({ namespace: sandbox.config.namespace, pod: sandbox.config.name, image: config.image })
     if (config.probedPorts?.length && config.command.length + config.args.length > 0)
@@ -282,25 +291,17 @@ export class ContainerLauncher {
     outOfMemory: boolean,
   ): void {
     if (container.state !== 'running' || container.processes !== processes) return
-    const reason = signal === 0 && !outOfMemory && reasonToContinue(container, exitCode, this.#process.kernel.now())
-    if (reason && sandbox.stack && sandbox.state === 'ready') {
+    const takeover = signal === 0 && !outOfMemory && takeoverOf(container, exitCode)
+    if (takeover && sandbox.stack && sandbox.state === 'ready') {
       try {
-        return this.#startPlaceholder(container, sandbox, sandbox.stack, reason)
+        return this.#startPlaceholder(container, sandbox, sandbox.stack, takeover)
       } catch (error) {
         if (!(error instanceof InitError)) throw error
       }
     }
-    const hasFailed = exitCode !== 0 && signal === 0 && !container.stopping
-    const awaited = hasFailed && lastAwaited(container, this.#process.kernel.now())
-    const variable = hasFailed && container.image.placeholder && missingVariable(container)
-    if (variable)
-      this.#note(container, sandbox, `its placeholder lacks ${variable}; set it in the pod`, undefined, true)
-    if (awaited) {
-      const isExcused = isExcusedStep(container)
-      const effect = isExcused ? `so exit code ${exitCode} is ignored` : 'whose answer may have caused this exit'
-      this.#note(container, sandbox, `it runs as a placeholder, ${effect}`, awaited.image, !isExcused)
-      if (isExcused) exitCode = 0
-    }
+    if (exitCode !== 0 && signal === 0 && !container.stopping) exitCode = settledExitCode(container, exitCode)
+    if (container.assumptions && !container.config.runsForever)
+      this.#options.onAssumedExit?.(assumptionsOf(container, sandbox.config))
     container.finish({
       time: this.#process.kernel.now(),
       exitCode,

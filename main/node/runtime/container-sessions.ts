@@ -3,7 +3,7 @@ import type { Process } from '../../kernel/machine.ts'
 import { CriError, type ExecResult, type StreamSession } from '../cri.ts'
 import type { Container, OutputListener } from './container.ts'
 import { ExecSession } from './exec-session.ts'
-import { probeExitCode } from './placeholder-probes.ts'
+import { execField, probeExitCode } from './placeholder-probes.ts'
 import { nullFile, type OpenFile } from './processes/open-file.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import { Pipe } from './processes/pipe.ts'
@@ -13,6 +13,8 @@ import { asOutput, NoteOutput } from './processes/note-output.ts'
 import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 import { reportMissingExecutable } from './missing-executable.ts'
 import { sessionOpener, type Session } from './processes/actor.ts'
+import { ExitCauses } from './processes/exit-causes.ts'
+import { isInConfigMap } from './placeholder-fallback.ts'
 
 /** The latency of starting a process in a container. */
 const execCostMs = 22
@@ -47,7 +49,11 @@ export class ContainerSessions {
         if (sizes[stream] <= execSyncBytesMax) output[stream].push(bytes.slice())
       },
     })
-    const notes = (started.process.noteOutput = new NoteOutput((line) => container.noteOutput.show(line)))
+    started.process.noteOutput = new NoteOutput((line) => container.noteOutput.show(line))
+    const causes = (started.process.causes = new ExitCauses(started.process, {
+      isInConfigMap: (path) => isInConfigMap(container, path),
+      field: execField(container, command.join(' ')),
+    }))
     const done = started.process.wait()
     const exitCode = await new Promise<number>((resolve, reject) => {
       const timer =
@@ -55,7 +61,7 @@ export class ContainerSessions {
           ? this.#process.clock.after(timeoutMs, () => {
               started.process.kill('KILL')
               // The exit that follows settles a placeholder's probe.
-              if (probeExitCode(this.#process.kernel, container, command, 1) === 0) return
+              if (probeExitCode(container, command, 1, causes) === 0) return
               reject(
                 new CriError(
                   'DeadlineExceeded',
@@ -71,8 +77,7 @@ export class ContainerSessions {
       void done.then(settle)
     })
     const [stdout, stderr] = [joinBytes(output.stdout), joinBytes(output.stderr)]
-    const { kernel } = this.#process
-    return { exitCode: probeExitCode(kernel, container, command, exitCode, stderr, notes.lastFatal), stdout, stderr }
+    return { exitCode: probeExitCode(container, command, exitCode, causes), stdout, stderr }
   }
 
   async exec(

@@ -12,7 +12,8 @@ import type { PidNamespace } from './processes/pid-namespace.ts'
 import { parseSignal, type Signal } from './processes/signals.ts'
 import type { Terminal } from './processes/terminal.ts'
 import type { Substitute } from './substitution.ts'
-import type { PlaceholderWait } from './placeholder-waits.ts'
+import type { ExitCauses } from './processes/exit-causes.ts'
+import type { Assumption } from '../../api/machinery/assumption.ts'
 
 export type OutputListener = (stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string) => void
 
@@ -54,12 +55,11 @@ export class Container {
   ranPlaceholder = false
   /** The last program that its command called, and that the placeholder lacks. */
   skippedProgram: string | undefined
-  /** The last program that its command ran in a placeholder, and that failed. */
-  failedProgram: string | undefined
   /** Whether a placeholder takes over if a built-in program meets a limit of the simulation. */
   mayFallBack = false
-  /** Its latest calls, if they reached a placeholder. */
-  placeholderWait: PlaceholderWait | undefined
+  /** Those of its command's first process. */
+  causes: ExitCauses | undefined
+  assumptions: Map<string, Omit<Assumption, 'object'>> | undefined
   substitute: Substitute | undefined
   /** The last CPU sample, for computing the usage rate. */
   lastUsage: { readonly time: number; readonly cpuMs: number; readonly nanoCores: number } | undefined
@@ -159,7 +159,7 @@ export class Container {
     this.signal = end.signal
     this.reason = end.reason
     this.message = end.message
-    this.processes = undefined
+    this.processes = this.causes = undefined
     this.stdin = undefined
     for (const listener of this.onExit.splice(0)) listener()
     this.attached = undefined

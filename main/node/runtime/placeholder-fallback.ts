@@ -6,13 +6,24 @@ import { nativeProgram } from './images/layers.ts'
 import { nullFile } from './processes/open-file.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 import type { ContainerFacts, ProcessContext, Program, ProgramLookup } from './processes/program.ts'
-import { noteEffect } from './images/placeholder-note.ts'
-import { countAttempt } from './placeholder-waits.ts'
+import { assume } from './placeholder-assumptions.ts'
+import { isOwnFailure } from './processes/exit-causes.ts'
+import { nearestName } from '../../api/machinery/nearest-name.ts'
 
 /** A script that still runs this long after it called its application will not hand over to it. */
 const handOverMs = 2_000
 
 export const isPlaceholder = ({ image, ranPlaceholder }: Container): boolean => image.placeholder || ranPlaceholder
+
+/** Its script has not reached the application, and waits for something that the real one would wait for too. */
+export const isHeldBack = ({ causes, ranPlaceholder, skippedProgram }: Container): boolean =>
+  !ranPlaceholder && skippedProgram === undefined && isOwnFailure(causes?.run.awaited)
+
+/** No image can add a file there. A Secret does not count, since it may be one that a placeholder would have filled. */
+export function isInConfigMap({ config }: Container, path: string): boolean {
+  const above = (config.declared?.mounts ?? []).filter((mount) => path.startsWith(mount.path.replace(/\/?$/, '/')))
+  return above.sort((a, b) => b.path.length - a.path.length)[0]?.isConfigMap === true
+}
 
 /** Why a container is a placeholder from its start, if it is. */
 export function initialReason({ image }: Container): string | undefined {
@@ -32,10 +43,8 @@ export function factsOf(container: Container, { namespace, name }: PodSandboxCon
     anyPortExcept: standsIn && mayBeServer ? config.reservedPorts : undefined,
     isProbed: standsIn && Boolean(config.probedPorts?.length),
     runsForever: config.runsForever === true,
-    onAttempt(placeholder, isConnected) {
-      // A placeholder's script may lack the program that would read a real server's answer.
-      if (placeholder !== undefined || !isConnected || !image.placeholder) countAttempt(container, placeholder)
-    },
+    assume: (kind, detail) =>
+      assume(container, kind, detail, kind === 'memory' ? { field: 'resources.limits.memory' } : {}),
     env: config.declared?.env ?? [],
     mounts: config.declared?.mounts ?? [],
   }
@@ -50,19 +59,31 @@ export function placeholderFor(container: Container, placeholder: Program): Prog
   const mustExit = runsToCompletion || (followsScript && !runsForever)
   return (context) => {
     container.ranPlaceholder ||= context.isMain
+    if (context.fromExecSession) return placeholder(context)
+    const [name = ''] = context.argv
+    const field = context.causes?.run.field
+    if (looksMistyped(name)) assume(container, 'unknown-command', name, { field, note: null })
+    assume(container, 'image', '', { field: 'image', note: null })
+    if (context.isMain && !mustExit) return placeholder(context)
     if (!context.isMain) noteSkipped(container, context, placeholder)
-    if (!context.isMain || !mustExit) return placeholder(context)
-    noteEffect(context, `so ${context.argv[0]} did nothing`)
+    context.causes?.meet({ type: 'skipped', name })
+    assume(container, 'skipped', name, { field })
     return 0
   }
 }
 
+const interpreters = ['ash', 'bash', 'dash', 'java', 'node', 'python', 'python3', 'sh', 'sleep', 'zsh']
+
+/** A command line in one word, or nearly the name of a common program. */
+function looksMistyped(command: string): boolean {
+  const name = command.split('/').at(-1)!
+  return /\s/.test(command) || (name.length > 3 && !interpreters.includes(name) && !!nearestName(name, interpreters))
+}
+
 function noteSkipped(container: Container, context: ProcessContext, placeholder: Program): void {
-  const { processes, config, image, skippedProgram } = container
+  const { processes, image, skippedProgram } = container
   if (!processes || !belongsToMain(processes, context)) return
   container.skippedProgram = context.argv[0]
-  // A Job's loop is its work, unless the script reads the program's answer.
-  if (config.isInit || context.descriptors[1]?.writesToPipe) countAttempt(container, config.image)
   if (skippedProgram === undefined && !image.listsPorts) startBeside(container, context, placeholder, handOverMs)
 }
 
@@ -78,6 +99,10 @@ export function startBeside(
   processes?.get(processes.mainPid)?.clock.after(afterMs, () => {
     const isServed = processes.stack.listening().some(({ port }) => config.probedPorts?.includes(port))
     if (container.ranPlaceholder || container.state !== 'running' || isServed) return
+    if (isHeldBack(container)) return startBeside(container, { argv, env }, placeholder, afterMs)
+    const { awaited } = container.causes?.run ?? {}
+    const reason = awaited ? `its script still waits for ${awaited.name}` : 'its script has not opened a port'
+    assume(container, awaited ? 'failed-script' : 'takeover', reason, { note: null })
     const files = [nullFile, nullFile, nullFile]
     processes.create(undefined, argv, { env, cwd: '/', files, settings: { isServer: true } }).run(placeholder)
   })
@@ -107,34 +132,24 @@ export function withNativePrograms(container: Container, programs: ProgramLookup
   }
 }
 
-/**
- * Runs a tool that the placeholder added. The manifest's own scripts expect the real application to answer, so they
- * cannot fail by it: probes and hooks skip it, and the container's command ignores its exit code.
- */
+/** Runs a tool that the placeholder added. It may expect the real application's answer, or be another build. */
 async function runTool(
   container: Container,
   context: ProcessContext,
   tool: Program,
   placeholder: Program,
 ): Promise<number> {
-  const { processes, config, substitute } = container
+  const { config, substitute, skippedProgram } = container
   if (context.fromExecSession) return tool(context)
-  if (substitute || !processes || !belongsToMain(processes, context)) return placeholder(context)
+  if (substitute) return placeholder(context)
   if (config.stdin) return tool(context)
   const code = await context.fork(tool).wait()
-  if (code !== 0) noteEffect(context, `so exit code ${code} of ${context.argv[0]} is ignored`)
+  const { cause, run } = context.causes ?? {}
+  if (code === 0 || isOwnFailure(cause) || (cause?.type === 'server' && skippedProgram === undefined)) return code
+  if (run?.field) assume(container, 'probe', '', { field: run.field })
+  else assume(container, 'ignored-exit', `${code} of ${context.argv[0]}`)
+  context.causes?.meet({ type: 'skipped', name: context.argv[0] ?? '' })
   return 0
-}
-
-/** A shell and its tests fail as the script tells them to. Other programs depend on the image. */
-export function recordFailure(container: Container, context: ProcessContext): void {
-  const name = context.argv[0]?.split('/').at(-1) ?? ''
-  if (
-    container.processes &&
-    belongsToMain(container.processes, context) &&
-    !/^(?:.*sh|false|test|[ef]?grep|cmp|diff|\[)$/.test(name)
-  )
-    container.failedProgram = name
 }
 
 /** False for what `kubectl exec` or a probe started. */

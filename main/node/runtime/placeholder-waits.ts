@@ -1,46 +1,43 @@
-/** A script that polls a placeholder would wait forever for the real application's answer. */
+/** A step that polls a placeholder would wait forever for the real application's answer. */
 import type { Container } from './container.ts'
-import { noteEffect } from './images/placeholder-note.ts'
+import { assume } from './placeholder-assumptions.ts'
+import { isMadeUp, type Run } from './processes/exit-causes.ts'
+import type { PidNamespace } from './processes/pid-namespace.ts'
 
 /** It polls if it has asked this often, for this long. */
 const attemptsMin = 3
 const patienceMs = 30_000
+/** A loop that outlasts this many reversed answers ends with its container. */
+const reversalsMax = 8
 
-export interface PlaceholderWait {
-  /** The placeholder's image. */
-  readonly image: string
-  readonly since: number
-  readonly lastAt: number
-  readonly attempts: number
-}
-
-/**
- * Counts a call to a placeholder's port or program, and ends a step that polls. `image` is undefined for any other
- * connection, which may be the real reason to wait.
- */
-export function countAttempt(container: Container, image: string | undefined): void {
-  const { processes, config, placeholderWait, substitute } = container
-  container.placeholderWait = undefined
-  if (!processes || image === undefined || substitute) return
-  const now = processes.kernel.now()
-  const { since = now, attempts = 0 } = placeholderWait ?? {}
-  container.placeholderWait = { image, since, lastAt: now, attempts: attempts + 1 }
-  const mayEnd = config.isInit || (config.runsToCompletion && container.image.placeholder)
-  const main = processes.get(processes.mainPid)
-  if (!mayEnd || !main) return
-  const end = (): void => {
-    noteEffect(main, 'so this step stops waiting for it', image)
-    main.end(0, 0)
+/** Gives a waiting command the answer that it wants, so that the rest of its script still runs. */
+export function waitEnder(container: Container, processes: PidNamespace): Pick<Run, 'onPoll' | 'onPlaceholderCall'> {
+  const { config, image, substitute } = container
+  if (substitute || !(config.isInit || (config.runsToCompletion && image.placeholder))) return {}
+  let since = 0
+  let attempts = 0
+  let reversals = 0
+  return {
+    onPoll(cause) {
+      attempts = isMadeUp(cause) ? attempts + 1 : 0
+      if (attempts <= 1) since = processes.kernel.now()
+      if (attempts < attemptsMin || processes.kernel.now() - since < patienceMs) return false
+      assume(container, 'ended-wait', '', { image: cause.type === 'placeholder' ? cause.name : config.image })
+      attempts = 1
+      const main = processes.get(processes.mainPid)
+      if (++reversals > reversalsMax) main?.clock.after(0, () => main.end(0, 0))
+      return true
+    },
+    // A client may retry by itself, or keep its connection open for an answer that never comes.
+    onPlaceholderCall({ causes, clock, pid }) {
+      const check = (): void => {
+        if (causes?.call?.type !== 'placeholder') return
+        if (causes.placeholderCalls < attemptsMin && !(processes.stack.parent && processes.stack.connectionCount > 0))
+          return void clock.after(patienceMs, check)
+        assume(container, 'ended-wait', '', { image: causes.call.name })
+        processes.get(pid)?.end(0, 0)
+      }
+      clock.after(patienceMs, check)
+    },
   }
-  if (attempts + 1 >= attemptsMin && now - since >= patienceMs) main.clock.after(0, end)
-  // A database client gets no answer at all, and keeps its connection open.
-  else if (attempts === 0)
-    main.clock.after(patienceMs, () => {
-      if (container.placeholderWait?.since === since && processes.stack.parent && processes.stack.connectionCount > 0)
-        end()
-    })
 }
-
-/** The placeholder whose answer a container may have given up on just now. */
-export const lastAwaited = ({ placeholderWait: wait }: Container, now: number): PlaceholderWait | undefined =>
-  wait && now - wait.lastAt < patienceMs ? wait : undefined

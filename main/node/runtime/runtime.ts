@@ -45,6 +45,7 @@ import { serveCall } from './cri-server.ts'
 import { InitError, memoryProblem } from './container-init.ts'
 import { requireProfiles } from './security/profiles.ts'
 import { withFailure, withFailureOf } from '../../api/machinery/typed-failure.ts'
+import type { PodAssumption } from '../../api/machinery/assumption.ts'
 
 export interface ContainerRuntimeOptions {
   readonly network: ContainerNetwork
@@ -53,6 +54,8 @@ export interface ContainerRuntimeOptions {
   readonly programs: ProgramLookup
   /** Runs in place of every executable of an image that is not simulated. */
   readonly placeholder: Executable
+  /** Called when a container that may never run again exits with assumptions. */
+  readonly onAssumedExit?: (assumptions: readonly PodAssumption[]) => void
   /** Called when a container starts as a placeholder. */
   readonly onPlaceholder?: (started: { namespace: string; pod: string; image: string }) => void
   readonly resolver?: Resolver

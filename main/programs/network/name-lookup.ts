@@ -122,6 +122,7 @@ export async function goLookUp(context: ProcessContext, name: string): Promise<L
     if (others && addressesIn(others).length > 0)
       return { found: true, name: candidate, addresses: addressesIn(others) }
   }
+  context.causes?.unresolved(name)
   return { found: false, reason, upstream, ...(alias === undefined ? {} : { alias }) }
 }
 

@@ -14,7 +14,8 @@ import { anyPort } from '../../kernel/network/stack.ts'
 import { logDate } from '../network/http-text.ts'
 import { headline, placeholderPage, printable } from './placeholder-page.ts'
 import { goKeyPair } from '../network/tls/key-pair.ts'
-import { noteEffect } from '../../node/runtime/images/placeholder-note.ts'
+import { noteEffect, placeholderNote } from '../../node/runtime/images/placeholder-note.ts'
+import { noteText } from '../../kernel/not-simulated.ts'
 
 /** Matches commands that look like one-off tasks, not long-running services. Their containers are expected to exit. */
 const steps =
@@ -42,7 +43,7 @@ export const placeholder: Program = async (context) => {
   const command = context.argv.join(' ')
   const isServer = context.isMain || (context.settings as { readonly isServer?: boolean } | undefined)?.isServer
   if (!isServer || (!context.facts?.runsForever && ports.length === 0 && steps.test(command))) {
-    noteEffect(context, `so ${context.argv[0]} did nothing`)
+    context.facts?.assume('skipped', context.argv[0])
     return 0
   }
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
@@ -108,12 +109,13 @@ export function certificateOf(context: ProcessContext): () => ServerCertificate 
     random: context.stack.network.kernel.random.stream(`certificate of ${context.hostname}`),
     now: () => context.clock.now(),
   })
+  const onUnchecked = (): void => context.facts?.assume('certificate')
   return () => {
     for (const [certificate, key] of keyPairPaths(context.argv)) {
       const pair = goKeyPair(context, certificate, key)
-      if (typeof pair !== 'string') return { ...pair, placeholder: { name: context.image, isGenerated: false } }
+      if (typeof pair !== 'string') return { ...pair, placeholder: { onUnchecked, isGenerated: false } }
     }
-    return { ...own(), placeholder: { name: context.image, isGenerated: true } }
+    return { ...own(), placeholder: { onUnchecked, isGenerated: true } }
   }
 }
 
@@ -138,18 +140,33 @@ function keyPairPaths(argv: readonly string[]): [certificate: string, key: strin
 export function answer(context: ProcessContext, request: HttpRequest, onAnyPort = false): HttpResponse {
   if (checkedService(request) !== undefined) return healthResponse('SERVING')
   const review = request.method === 'POST' ? reviewed(new TextDecoder().decode(bodyBytes(request.body))) : undefined
-  if (review)
-    return {
-      status: 200,
-      headers: { 'content-type': 'application/json' },
-      body: new TextEncoder().encode(JSON.stringify(review)),
-    }
+  if (review) return jsonResponse(200, review)
+  if (request.headers['x-remote-user'] !== undefined && request.path.startsWith('/apis/'))
+    return apiAnswer(context, request)
   // Prometheus reads the page as a comment.
   if (pathOf(request) === '/metrics') return textResponse(200, `# ${headline(context)}\n`)
   // Probes and generated traffic are frequent, and no one reads their pages.
   if (/^(?:kube-probe\/|orrery-traffic$)/.test(request.headers['user-agent'] ?? ''))
     return textResponse(200, `${headline(context)}\n`)
   return placeholderPage(context, request, onAnyPort)
+}
+
+function jsonResponse(status: number, value: unknown): HttpResponse {
+  return {
+    status,
+    headers: { 'content-type': 'application/json' },
+    body: new TextEncoder().encode(JSON.stringify(value)),
+  }
+}
+
+/** As an aggregated API, it lists no resources, and says why it serves none. */
+function apiAnswer({ image }: ProcessContext, request: HttpRequest): HttpResponse {
+  const [, , group, version, resource] = pathOf(request).split('/')
+  const groupVersion = `${group}/${version}`
+  if (!resource) return jsonResponse(200, { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: [] })
+  const message = noteText(placeholderNote(image, `it runs as a placeholder, so nothing serves ${groupVersion}`))
+  const status = { status: 'Failure', reason: 'ServiceUnavailable', code: 503, message }
+  return jsonResponse(503, { kind: 'Status', apiVersion: 'v1', metadata: {}, ...status })
 }
 
 /** Whether the kubelet sent a request to a placeholder, as a probe or a hook. */

@@ -4,6 +4,7 @@ import { targetName, type Coverage } from './coverage.ts'
 import { listOf } from './objects.ts'
 import { targetPortOf } from './targets.ts'
 import { checkedPortsOf, runningContainersOf, type Workload } from './workloads.ts'
+import { undeclaredProbes } from '../../objects/probe-ports.ts'
 
 /** A port that a Service or a probe uses, and that no container of the pod declares. */
 export interface UndeclaredPort {
@@ -55,16 +56,12 @@ export function undeclaredPortsOf({ key, spec }: Workload, coverage: readonly Co
     return [{ port, user: targetName(target), target, declared: mayListen ? [] : containers.flatMap(declaredBy) }]
   })
   const ofProbes = containers.flatMap((container) => {
-    const probed = [container.startupProbe, container.readinessProbe, container.livenessProbe].flatMap((probe) =>
-      probe?.httpGet?.host || probe?.tcpSocket?.host
-        ? []
-        : ((probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port ?? []),
-    )
-    return [...new Set(probed)]
-      .filter((port) =>
-        typeof port === 'number' ? !isDeclared(port) : !listOf(container.ports).some(({ name }) => name === port),
-      )
-      .map((port) => ({ port, user: `A probe of container ${container.name}`, declared: declaredBy(container) }))
+    const probed = undeclaredProbes(container, containers).map(({ port }) => port)
+    return [...new Set(probed)].map((port) => ({
+      port,
+      user: `A probe of container ${container.name}`,
+      declared: declaredBy(container),
+    }))
   })
   return [...ofServices, ...ofProbes]
 }

@@ -4,6 +4,8 @@ import { isPast } from '../../shared/bridge/past.ts'
 import Dashboard from '../../shared/design/Dashboard.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { counted } from '../../../main/wording/number.ts'
+import { assumedSummary } from '../../../main/problems/assumed/lines.ts'
+import AssumedList from './AssumedList.vue'
 import DiagnosisGate from './DiagnosisGate.vue'
 import MissingImages from './MissingImages.vue'
 import ProblemCard from './ProblemCard.vue'
@@ -26,6 +28,7 @@ store.show()
 const others = computed(() => store.check?.others ?? [])
 const problems = computed(() => store.check?.problems ?? [])
 const expected = computed(() => store.check?.expected ?? [])
+const assumed = computed(() => store.check?.assumed ?? [])
 const failures = computed(() => store.check?.failures ?? [])
 
 const pageSize = 50
@@ -47,6 +50,11 @@ const matching = computed(() => {
     return [reason, cause, ...names].some(matches)
   })
 })
+const matchingAssumed = computed(() =>
+  assumed.value.filter(({ object, field = '', text }) =>
+    [`${object.kind} ${object.namespace}/${object.name}`, field, text].some(matches),
+  ),
+)
 /** A component's fault keeps its card, and what is open in it, while its pod comes and goes. */
 const cards = computed(() => {
   const taken = new Set<string>()
@@ -68,10 +76,12 @@ const cards = computed(() => {
   ]
 })
 const sentence = computed(() => {
-  if (all.value.length === 0) return `What is broken in ${scope.value}, grouped by root cause.`
+  const unchecked = assumedSummary(assumed.value)
+  if (all.value.length === 0 && !unchecked) return `What is broken in ${scope.value}, grouped by root cause.`
   const warnings = all.value.filter(({ warning }) => warning).length
   const errors = all.value.length - warnings
-  return `${counted(errors, 'error')} and ${counted(warnings, 'warning')} in ${scope.value}, grouped by root cause.`
+  const counts = `${counted(errors, 'error')} and ${counted(warnings, 'warning')} in ${scope.value}`
+  return unchecked ? `${counts}. ${unchecked}` : `${counts}, grouped by root cause.`
 })
 
 function moveFocus(event: KeyboardEvent, by: number): void {
@@ -121,7 +131,8 @@ function moveFocus(event: KeyboardEvent, by: number): void {
         >There is no API server yet, so only the components that have started were checked.</EmptyState
       >
       <EmptyState v-else-if="!store.check?.isDone" title="Checking the cluster" busy />
-      <EmptyState v-else-if="all.length" title="No problem matches the filter" />
+      <template v-else-if="matchingAssumed.length" />
+      <EmptyState v-else-if="all.length || assumed.length" title="No problem matches the filter" />
       <EmptyState v-else-if="!failures.length" title="No problems found">
         Checked {{ counted(store.check.count('Node'), 'node') }}, {{ counted(store.check.count('Pod'), 'pod') }},
         {{ lab.remote || !components.isRecorded ? '' : 'the control plane,' }} workloads, Services, routes{{
@@ -135,6 +146,7 @@ function moveFocus(event: KeyboardEvent, by: number): void {
       <button v-if="matching.length > limit" class="button" @click="limit += pageSize">
         Show more ({{ matching.length - limit }} left)
       </button>
+      <AssumedList v-if="matchingAssumed.length" :entries="matchingAssumed" />
       <details v-if="expected.length" class="expected">
         <summary class="second">{{ expected.length }} marked as expected</summary>
         <ul class="problems" aria-label="Marked as expected">

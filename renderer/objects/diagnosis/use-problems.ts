@@ -93,6 +93,7 @@ function startChecking(isShown: () => boolean): ComputedRef<Check> {
     others: result.value?.others ?? findingsWithoutObjects(snapshot.sources.componentProblems(), [], outage.value),
     problems: result.value?.problems ?? [],
     expected: result.value?.expected ?? [],
+    assumed: result.value?.assumed ?? [],
     isDone: result.value !== undefined,
     error: error.value,
     outage: outage.value,

@@ -38,7 +38,9 @@ export function useSnapshot(
   const images = useImages()
   const lab = useLab()
   const labFacts = computed(() =>
-    isAvailable('images.setPlaceholder') ? { placeholders: images.placeholders } : undefined,
+    isAvailable('images.setPlaceholder')
+      ? { placeholders: images.placeholders, assumptions: images.assumptions }
+      : undefined,
   )
   const routing = useRouting()
   const now = computed(() => Math.floor(time.now / clockStepMs) * clockStepMs)

@@ -30,6 +30,7 @@ export const useImages = defineStore('images', () => {
     /** Empty while nothing can be done about them. */
     missing,
     placeholders: computed(() => latest.value?.placeholders ?? []),
+    assumptions: computed(() => latest.value?.assumptions ?? []),
     missingFor: (image: string): MissingImage | undefined =>
       missing.value.find((each) => each.image === image || each.image === `${image}:latest`),
     /** The missing images that these pods use. `missing` also has those of pods that are gone. */

@@ -50,7 +50,7 @@ ${pod('shipper', 'containers: [{name: a, image: nginx}, {name: b, image: fluent/
 ${pod(
   'scripts',
   `initContainers: [{name: wait, image: myapp, command: [sh, -c, 'until curl -s localhost:1; do sleep 1; done; curl -V']}],
-  containers: [{name: a, image: myapp, readinessProbe: {exec: {command: [curl, -f, 'http://absent']}}}]`,
+  containers: [{name: a, image: myapp, readinessProbe: {exec: {command: [curl, -f, 'https://localhost']}}}]`,
 )}`),
   )
   await ok('kubectl wait --for=condition=Ready pod --all --timeout=90s')

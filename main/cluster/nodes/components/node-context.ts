@@ -44,6 +44,7 @@ export interface NodeDependencies {
   /** Every node, the first control-plane node first. */
   readonly labNodes: () => readonly LabNode[]
   readonly placeholderImageOf: ApiServerOptions['placeholderImageOf']
+  readonly onAssumedExit: ContainerRuntimeOptions['onAssumedExit']
   readonly onPlaceholder: ContainerRuntimeOptions['onPlaceholder']
   readonly apiServerStarted: (apiServer: ApiServer, scope: Scope) => void
   /** Routes to other nodes' pod CIDRs. In a cloud, the provider has them instead. */

@@ -46,9 +46,7 @@ export class ServiceClients {
       const { placeholder } = hello.certificate
       // The real server would have found its certificate, or filled in the empty caBundle.
       if (!placeholder || (!placeholder.isGenerated && authorities.trim() !== '')) return client.verify(hello)
-      const instead = 'it runs as a placeholder, whose certificate the API server accepts unchecked'
-      const note = { feature: `the image ${placeholder.name}`, instead, manual: 'images.md#placeholders' }
-      this.#process.kernel.notes.record(note, `Service ${serverName}`)
+      placeholder.onUnchecked()
       return undefined
     }
     return { ...client, verify }

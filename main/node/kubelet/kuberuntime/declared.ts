@@ -17,6 +17,7 @@ export function declaredOf(pod: Pod, container: Container, environment: readonly
       return {
         path: mountPath,
         source: `${sourceOf(volume)}${part ? `, subPath ${part}` : ''}`,
+        ...(volume.configMap && !volume.configMap.optional && { isConfigMap: true as const }),
         readOnly:
           readOnly ||
           volume.persistentVolumeClaim?.readOnly === true ||

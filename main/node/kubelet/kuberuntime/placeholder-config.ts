@@ -18,6 +18,18 @@ function probedPorts({ startupProbe, readinessProbe, livenessProbe, lifecycle, p
   })
 }
 
+function execHandlers({
+  startupProbe,
+  readinessProbe,
+  livenessProbe,
+  lifecycle,
+}: Container): ContainerConfig['execHandlers'] {
+  const hooks = { 'lifecycle.postStart': lifecycle?.postStart, 'lifecycle.preStop': lifecycle?.preStop }
+  return Object.entries({ startupProbe, readinessProbe, livenessProbe, ...hooks }).flatMap(([field, handler]) =>
+    handler?.exec?.command ? { field, line: handler.exec.command.join(' ') } : [],
+  )
+}
+
 export function placeholderConfig({ metadata, spec }: Pod, container: Container): Partial<ContainerConfig> {
   const { containers = [], initContainers = [], hostNetwork, restartPolicy = 'Always' } = spec ?? {}
   const isIt = ({ name }: Container): boolean => name === container.name
@@ -35,6 +47,7 @@ export function placeholderConfig({ metadata, spec }: Pod, container: Container)
     likelyPorts: mayGuess && others.length === 0 ? usualPorts : none,
     // Answering for another container would hide its failure.
     reservedPorts: mayGuess ? [...declared, ...others.flatMap(probedPorts)] : undefined,
+    execHandlers: execHandlers(container),
     isFirst: index === 0,
   }
 }

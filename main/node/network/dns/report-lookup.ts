@@ -16,17 +16,18 @@ export function reportLookup(
   { status, answers, error }: DnsReply,
 ): void {
   const { watcher } = source.stack.network
-  if (!watcher || (!mayFail(type) && type !== 'AAAA')) return
+  if (!mayFail(type) && type !== 'AAAA') return
   if (answers.some((record) => record.type === type)) {
     reported.add(search)
-    return watcher.lookedUp(source, search.name, 'resolved')
+    return watcher?.lookedUp(source, search.name, 'resolved')
   }
   const alias = answers.findLast((record) => record.type === 'CNAME')?.data.replace(/\.$/, '')
   if (alias !== undefined) aliases.set(search, alias)
   const isFinal = name === search.candidates.at(-1) || status === 'SERVFAIL' || status === 'REFUSED'
   if (!mayFail(type) || !isFinal || reported.has(search)) return
   reported.add(search)
-  watcher.lookedUp(source, search.name, { status, alias: aliases.get(search), error })
+  source.origin?.causes?.unresolved(search.name)
+  watcher?.lookedUp(source, search.name, { status, alias: aliases.get(search), error })
 }
 
 const lost = new WeakSet<DnsSearch>()
@@ -35,5 +36,6 @@ const lost = new WeakSet<DnsSearch>()
 export function reportLostLookup(source: CallSource, { name, type }: DnsQuestion, search: DnsSearch | undefined): void {
   if (!mayFail(type) || (search && (lost.has(search) || reported.has(search)))) return
   if (search) lost.add(search)
+  source.origin?.causes?.unresolved(search?.name ?? name)
   source.stack.network.watcher?.lookupLost(source, search?.name ?? name)
 }

@@ -6,7 +6,7 @@ export function placeholderNote(image: string, instead: string): Note {
   return { feature: `the image ${image}`, instead, manual: 'images.md#placeholders' }
 }
 
-export function noteEffect(context: ProcessContext, effect: string, image = context.image): void {
-  const note = placeholderNote(image, `it runs as a placeholder, ${effect}`)
+export function noteEffect(context: ProcessContext, effect: string): void {
+  const note = placeholderNote(context.image, `it runs as a placeholder, ${effect}`)
   context.notSimulated(note.feature, note.instead, note)
 }

@@ -35,6 +35,7 @@ import type { PodMemory } from './pod-memory.ts'
 import { TmpfsCharge } from '../files/tmpfs.ts'
 import { withFields } from '../../../kernel/with-fields.ts'
 import type { Session } from './actor.ts'
+import { absolutePath } from '../files/path.ts'
 
 /** Observes a namespace's programs. */
 export interface ProcessWatcher {
@@ -60,8 +61,6 @@ export interface PidNamespaceOptions {
   readonly podMemory?: PodMemory
   /** For a placeholder: its processes are not throttled, and count as half of the memory limit at most. */
   readonly fitsLimit?: boolean
-  /** Called before a process that exits with an error is removed. */
-  readonly onFailure?: (process: ContainerProcess) => void
   /** Whether the pod has reached its PID limit. Unlimited if unset. */
   readonly isFull?: () => boolean
   readonly programs: ProgramLookup
@@ -72,8 +71,8 @@ export interface PidNamespaceOptions {
   readonly firstPid?: number
   /** Shared with other containers or the node. */
   readonly pids?: PidTable
-  /** The fallback for any command that is not found. */
-  readonly otherwise?: { readonly program: Program; readonly settings: unknown }
+  /** The fallback for any command that is not found. `path` is set if the command names one. */
+  readonly otherwise?: (path: string | undefined) => Program | undefined
   /** The fallback for specific commands that are not installed. */
   readonly whenMissing?: (command: string, files: FileSystem) => Program | undefined
   /** The ports that the container is expected to listen on. */
@@ -312,12 +311,13 @@ export class PidNamespace {
       return loadExecutable(files, findExecutable(files, argv[0] ?? '', path, cwd), argv, programs)
     } catch (error) {
       const program = programs === this.programs ? this.#options.whenMissing?.(argv[0] ?? '', files) : undefined
-      const otherwise = program ? { program, settings: undefined } : this.#options.otherwise
+      const otherwise =
+        program ?? this.#options.otherwise?.(argv[0]?.includes('/') ? absolutePath(cwd, argv[0]) : undefined)
       if (!otherwise && error instanceof ExecError && error.reason === 'not-found' && !error.inScript)
         this.#options.watcher?.notFound(argv, path, cwd)
       if (!otherwise || !(error instanceof ExecError) || !error.mayExist) throw error
       if (!program && systemTools.test(argv[0] ?? '') && !hasShell(files)) throw error
-      return { ...otherwise, argv }
+      return { program: otherwise, settings: undefined, argv }
     }
   }
 
@@ -531,7 +531,6 @@ export class PidNamespace {
   /** @internal Called when a process exits. */
   ended(process: ContainerProcess): void {
     this.#options.watcher?.exited(process)
-    if (process.exitCode !== 0 && process.endSignal === 0) this.#options.onFailure?.(process)
     if (this.#processes.size > reservedProcesses) this.budget.extraProcesses--
     this.#processes.delete(process.pid)
     this.#endedCpuMs += process.cpuMs

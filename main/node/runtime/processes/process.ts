@@ -47,6 +47,7 @@ import { needsBindCapability } from './privileged-port.ts'
 import { beginCommand, reportShellAction, type UserCommand } from './user-commands.ts'
 import { actorOf, type Session } from './actor.ts'
 import type { Actor } from '../../../kernel/sender.ts'
+import { ExitCauses } from './exit-causes.ts'
 
 /** The minimum cost of a read or write, so that every I/O loop advances virtual time. */
 const callCostMs = 0.002
@@ -82,6 +83,7 @@ export class ContainerProcess implements ProcessContext {
   #isCommand = false
   /** Set for a session. Other processes use their namespace's. */
   noteOutput: NoteOutput | undefined
+  causes: ExitCauses | undefined
   group: number
   argv: readonly string[]
   /** What `ps` shows instead of argv. */
@@ -225,6 +227,7 @@ export class ContainerProcess implements ProcessContext {
     const note = { feature, instead, manual, fatal }
     this.charge(callCostMs)
     kernel.notes.record(note, place)
+    this.causes?.noted(feature, fatal)
     if (!silent) (this.noteOutput ?? this.#namespace.noteOutput).showNote(note)
   }
 
@@ -344,6 +347,7 @@ export class ContainerProcess implements ProcessContext {
     const { files } = this
     const absolute = this.#withOwnPid(lookupPath(files, this.cwd, this.#withOwnPid(normalizeBytes(path))))
     if (mayBeUnsimulated(files, absolute)) (this.#missingFiles ??= new MissingFileNotes(this)).onLookup(files, absolute)
+    this.causes?.lookedUp(path, absolute)
     return absolute
   }
 
@@ -544,7 +548,14 @@ export class ContainerProcess implements ProcessContext {
   }
 
   #load(argv: readonly string[], env: ReadonlyMap<string, string>, cwd: string): ReturnType<PidNamespace['resolve']> {
-    const loaded = this.#namespace.resolve(argv, env.get('PATH'), cwd, this.files, this.joined?.mount?.programs)
+    let loaded
+    try {
+      loaded = this.#namespace.resolve(argv, env.get('PATH'), cwd, this.files, this.joined?.mount?.programs)
+    } catch (error) {
+      const [name = ''] = argv
+      if (name.includes('/')) this.causes?.lookedUp(name, absolutePath(cwd, name))
+      throw error
+    }
     // A session that was opened with a larger script passes it on, as `env` and `timeout` do for a lesson.
     if (!fitsExec(argv, env) && fitsExec(this.argv, new Map())) throw new ExecError('too-long', argv[0] ?? '')
     return loaded
@@ -567,6 +578,7 @@ export class ContainerProcess implements ProcessContext {
     child.umask = this.umask
     child.execSession = this.execSession
     child.noteOutput = this.noteOutput
+    child.causes = this.causes && new ExitCauses(child, this.causes)
     child.command = this.command
     child.#beginCommand()
     child.run(loaded.program)
@@ -587,6 +599,7 @@ export class ContainerProcess implements ProcessContext {
     child.umask = this.umask
     child.execSession = this.execSession
     child.noteOutput = this.noteOutput
+    child.causes = this.causes && new ExitCauses(child, this.causes)
     child.command = this.command
     this.charge(forkCostMs, startHostMs)
     child.run(program)
@@ -599,6 +612,7 @@ export class ContainerProcess implements ProcessContext {
 
   replace(argv: readonly string[], env?: ReadonlyMap<string, string>): Promise<never> {
     const loaded = this.#load(argv, env ?? this.env, this.cwd)
+    this.causes?.replaced()
     this.argv = loaded.argv
     this.settings = loaded.settings
     this.title = undefined
@@ -755,6 +769,7 @@ export class ContainerProcess implements ProcessContext {
     this.ended = true
     this.exitCode = code
     this.endSignal = signal
+    this.causes?.exited(code !== 0)
     if (this.#isCommand && this.command) {
       this.command.onExit?.(code)
       this.#namespace.kernel.trace.end(this.command.span, { exitCode: code })

@@ -14,6 +14,8 @@ import type { Signal, SignalAction } from './signals.ts'
 import type { Terminal } from './terminal.ts'
 import { withFailure } from '../../../api/machinery/typed-failure.ts'
 import type { Actor } from '../../../kernel/sender.ts'
+import type { ExitCauses } from './exit-causes.ts'
+import type { AssumptionKind } from '../../../api/machinery/assumption.ts'
 
 /**
  * A simulated executable, which returns its exit code. A killed program is never resumed, so cleanup must be registered
@@ -142,8 +144,8 @@ export interface ContainerFacts extends Declared {
   /** It is a placeholder with a probe or hook on a port. */
   readonly isProbed: boolean
   readonly runsForever: boolean
-  /** See `CallOrigin`. */
-  readonly onAttempt?: (placeholder: string | undefined, isConnected: boolean) => void
+  /** Records an assumption about the container. */
+  readonly assume: (kind: AssumptionKind, detail?: string) => void
 }
 
 /** Namespaces that a process joined with setns(2). Its children inherit them. */
@@ -193,6 +195,8 @@ export interface ProcessContext extends ChildProcess {
   readonly expectedPorts: readonly number[]
   /** Undefined on a node. */
   readonly facts: ContainerFacts | undefined
+  /** Set under a container's command, probes and hooks. */
+  readonly causes: ExitCauses | undefined
   readonly userId: number
   readonly groupId: number
   readonly limits: ContainerLimits

@@ -67,6 +67,7 @@ const properNames: Readonly<Record<string, string>> = {
   kubeadm: 'kubeadm',
   'kube-proxy': 'kube-proxy',
   coredns: 'CoreDNS',
+  orrery: 'Orrery',
 }
 
 /** An actor at the start of a sentence. */

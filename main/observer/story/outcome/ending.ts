@@ -16,6 +16,8 @@ import { outageOf, type Outage } from './outage.ts'
 import { reversalOf } from './reversal.ts'
 import { turnoverOf, type Turnover } from './turnover.ts'
 import { repairOf, type Repair } from './repairs.ts'
+import type { Assumption } from '../../../api/machinery/assumption.ts'
+import { assumptionsIn } from './assumptions.ts'
 
 const watchedMax = 300
 const rankOfClaims = resultKinds.indexOf('PersistentVolumeClaim')
@@ -45,6 +47,8 @@ export interface Ending extends Outage {
   readonly events: readonly StoryEvent[]
   /** What Problems says. With the verdict `done`, it is a warning. */
   readonly finding: Finding | undefined
+  /** What Orrery assumed of the pods that the story created. */
+  readonly assumptions: readonly Assumption[]
   /** An error that Problems had before the story. */
   readonly repair: Repair | undefined
   /** The later story that took over one of its objects. */
@@ -124,7 +128,8 @@ export function endingOf({ store, selection: { records, lead }, events, command,
     ...new Set(events.flatMap(({ act, about, failed }) => (act.type === 'warning' && failed ? about.slice(0, 1) : []))),
   ]
   const openKeys = new Set(open.map(({ object }) => object))
-  const findings = snapshots ? findingsOf(snapshots.present(), store, { objects, open: openKeys, events, command }) : []
+  const present = snapshots?.present()
+  const findings = present ? findingsOf(present, store, { objects, open: openKeys, events, command }) : []
   // An object's story holds every command that touched it, so none continues it.
   const continued =
     command &&
@@ -201,8 +206,10 @@ export function endingOf({ store, selection: { records, lead }, events, command,
       : (isSystems(family) && !namespaces.has(namespaceOfKey(family))) || settled.has(family)
   }
 
+  const turnover = turnoverOf(events, familyOf)
   return {
     verdict,
+    assumptions: present ? assumptionsIn(turnover, present) : [],
     command,
     events,
     finding,
@@ -212,7 +219,7 @@ export function endingOf({ store, selection: { records, lead }, events, command,
     results,
     targets,
     edits: writes.map(({ write }) => write!),
-    turnover: turnoverOf(events, familyOf),
+    turnover,
     services: services.filter(({ service }) => !isBeside(service)),
     // A CronJob's outcome is not that of one of its Jobs.
     standing: stillStanding(events).filter(

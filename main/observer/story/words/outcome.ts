@@ -8,6 +8,8 @@ import type { RequestCourse } from '../outcome/requests.ts'
 import { wordCount } from './fit.ts'
 import { headingOf } from './heading.ts'
 import { reasonsOf, unmarked, type Reason } from './reasons.ts'
+import { mayBeMistake, placeholderSentence } from '../../../problems/assumed/lines.ts'
+import { counted } from '../../../wording/number.ts'
 
 /** A second sentence is left out if both would have more words. */
 const wordsMax = 42
@@ -26,6 +28,18 @@ const states: Readonly<Record<Verdict['type'], Outcome['state']>> = {
 
 const linkOf = ({ id, title }: Command): StoryLink => ({ id, title })
 
+/** A success that may hide a mistake says that first. */
+function withAssumption(reasons: readonly Reason[], { assumptions, verdict, finding }: Ending): readonly Reason[] {
+  const doubtful = assumptions.find(mayBeMistake)
+  if (assumptions.length === 0) return reasons
+  const short = 'A placeholder runs no application, so Problems lists what Orrery assumed.'
+  const reason = doubtful
+    ? { text: unmarked(placeholderSentence(doubtful)), short, isDiagnosis: true }
+    : { text: short }
+  if (verdict.type !== 'done' || finding) return [...reasons, reason]
+  return reasons.toSpliced(doubtful ? 0 : 1, 0, reason)
+}
+
 /** `cited` are the events whose reasons it gives. */
 export function outcomeOf(
   ending: Ending,
@@ -36,8 +50,10 @@ export function outcomeOf(
   const isFailing =
     verdict.type === 'waiting' &&
     (verdict.entry.standing.mark === 'failed' || (finding !== undefined && !finding.diagnosis.warning))
-  const title = headingOf(ending, isFailing, diagnoses)
-  const [first, ...rest] = reasonsOf(ending, requests, title)
+  const placeholders = ending.assumptions.filter(({ kind }) => kind === 'image').length
+  const suffix = placeholders > 0 && verdict.type === 'done' ? ` (${counted(placeholders, 'placeholder')})` : ''
+  const title = headingOf(ending, isFailing, diagnoses) + suffix
+  const [first, ...rest] = withAssumption(reasonsOf(ending, requests, title), ending)
   const second = rest.find(({ text }) => text !== first!.text)
   const text = [second?.text, second?.short].find(
     (each) =>

@@ -37,6 +37,8 @@ export const service: Program = async (context) => {
   notePlaceholder(context, ports)
   const stopping = context.untilSignal(...(settings.stopSignals ?? ['TERM', 'INT']))
   if (settings.memoryMiB !== undefined) context.useMemory(settings.memoryMiB * 1_048_576)
+  const limitMiB = context.limits.memoryLimitBytes / 1_048_576
+  if (limitMiB > 0 && (settings.memoryMiB ?? 0) > limitMiB) context.facts?.assume('memory', `${Math.round(limitMiB)}Mi`)
   if (settings.startMs !== undefined && !context.facts?.isProbed) {
     context.load(800)
     await context.sleep(settings.startMs)

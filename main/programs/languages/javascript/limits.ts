@@ -26,6 +26,10 @@ export function noteUncaught(
 ): void {
   const note = (name: string): void =>
     context.notSimulated(`Node's ${name}`, 'only part of the library exists', { manual, fatal: true })
+  const missing = /Cannot find (?:module|package) '([\w@][\w@/.:-]*)/.exec(report)?.[1]
+  if (missing) context.causes?.meet({ type: 'module', name: missing })
+  if (/SyntaxError|ReferenceError|TypeError: .*not a (?:function|constructor)/.test(report))
+    context.causes?.meet({ type: 'language', name: 'node' })
   const name = /ReferenceError: '?(\w+)'? is not defined/.exec(report)?.[1]
   if (name && globalNames.includes(name)) note(name)
   if (!/TypeError: .*not a (?:function|constructor)/.test(report)) return

@@ -91,6 +91,10 @@ export function noteMissingModule(context: ProcessContext, name: string): void {
 export function noteUncaught(context: ProcessContext, error: string): void {
   const note = (name: string): void =>
     context.notSimulated(`Python's ${name}`, 'only part of the library exists', { manual, fatal: true })
+  const module = /^ModuleNotFoundError: No module named '([\w.]+)/.exec(error)?.[1]
+  if (module) context.causes?.meet({ type: 'module', name: module })
+  if (/^(?:ImportError|SyntaxError|AttributeError: module)/.test(error))
+    context.causes?.meet({ type: 'language', name: 'python' })
   const [, owner, member] = /^AttributeError: module '([\w.]+)' has no attribute '(\w+)'/.exec(error) ?? []
   const [, imported, source] = /^ImportError: cannot import name '(\w+)' from '([\w.]+)'/.exec(error) ?? []
   const [, type, method] =

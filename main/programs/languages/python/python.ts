@@ -55,6 +55,7 @@ export const python: Program = async (context) => {
     if (context.files.exists(path)) return run([path, ...rest.slice(1)], path, context.files.readText(path))
     if (isStandardModule(rest[0]!) || (builtInPackages.has(rest[0]!) && locationOf(context, rest[0]!)))
       throw new NotSimulatedError(`python -m ${rest[0]}`, 'the command fails', { manual })
+    context.causes?.meet({ type: 'module', name: rest[0] ?? '' })
     await context.stderr.write(`/usr/local/bin/python3: No module named ${rest[0] ?? ''}\n`)
     return 1
   }
@@ -153,6 +154,7 @@ class Run {
     } catch (error) {
       if (!(error instanceof PythonSyntaxError)) throw error
       const line = source.split('\n')[error.line - 1]?.trim()
+      this.#context.causes?.meet({ type: 'language', name: 'python' })
       noteSyntax(this.#context, line ?? '')
       await this.#context.stderr.write(
         `  File "${this.#scope.module.file}", line ${error.line}\n${line ? `    ${line}\n` : ''}${error.kind}: ${error.message}\n`,

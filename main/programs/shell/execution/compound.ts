@@ -139,7 +139,9 @@ export async function runSelect(shell: Interpreter, node: Select): Promise<void>
 export async function runCase(shell: Interpreter, node: Case): Promise<void> {
   const { state, expansion } = shell
   await traceCompound(shell, () => `case ${node.word.text} in`)
+  shell.context.causes?.beginCommand()
   const subject = expansion.localized(await expansion.text(node.word))
+  shell.context.causes?.endCommand(false, 'test', shell.loops > 0)
   const syntax = { ignoreCase: state.options.has('nocasematch') }
   let falling = false
   let status = 0

@@ -31,6 +31,7 @@ import { Substitutions } from '../expansion/substitutions.ts'
 import { reportSyntaxError } from '../syntax/syntax-error.ts'
 import { timeReport } from './time-report.ts'
 import { Traps } from './traps.ts'
+import type { CommandRole } from '../../../node/runtime/processes/exit-causes.ts'
 
 const callDepthMax = 1000
 const commandBytes = 256
@@ -76,6 +77,7 @@ export class Interpreter {
     this.#firstInput = context.descriptors[0]
     this.held = new HeldFiles(context)
     state.shell = this
+    state.variables.causes = context.causes
   }
 
   /** Runs all that the process has to do and returns its status; `exit` ends it early. The EXIT trap runs. */
@@ -147,6 +149,7 @@ export class Interpreter {
 
   /** Prints an error with the shell's usual prefix. `builtin` names the builtin that reports it. */
   printError(text: string, builtin?: string): Promise<void> {
+    this.context.causes?.meet({ type: 'language', name: this.state.flavour })
     return this.context.stderr.write(`${this.position.prefix(this.state, builtin)}${text}\n`)
   }
 
@@ -244,6 +247,7 @@ export class Interpreter {
     const { state, context } = this
     const commands = node.commands.map((command) => this.#textOf(command))
     const lastPipe = state.options.has('lastpipe') && !state.interactive ? new Pipe(context.clock) : undefined
+    context.causes?.beginCommand()
     const children = this.#startPipeline(node, context.descriptors, state.interactive, lastPipe)
     if (lastPipe) await withChanges(this, new Map([[0, lastPipe.reader]]), () => this.#command(node.commands.at(-1)!))
     const own = lastPipe ? [state.status] : []
@@ -251,6 +255,7 @@ export class Interpreter {
     const statuses = [...(await waitForeground(this, children, commands)), ...own]
     state.status = state.options.has('pipefail') ? (statuses.findLast((status) => status !== 0) ?? 0) : statuses.at(-1)!
     state.pipeStatus = statuses
+    this.#endCommand()
   }
 
   /** With `lastPipe`, the last command is not started, and that pipe leads to it. */
@@ -376,6 +381,8 @@ export class Interpreter {
     this.position.offset = node.pos
     const { state, substitutions } = this
     const substituted = substitutions.descriptors.length
+    const isTraced = node.type !== 'Redirected' && isLeaf(node)
+    if (isTraced) this.context.causes?.beginCommand()
     try {
       await this.#dispatch(node)
     } catch (error) {
@@ -383,7 +390,13 @@ export class Interpreter {
     } finally {
       if (substitutions.descriptors.length > substituted) substitutions.closeAfter(substituted)
     }
+    if (isTraced) this.#endCommand(roleOf(node))
     if (isLeaf(node)) state.pipeStatus = [state.status]
+  }
+
+  #endCommand(role: CommandRole = this.#guarded > 0 ? 'condition' : 'statement'): void {
+    const { context, state } = this
+    if (context.causes?.endCommand(state.status !== 0, role, this.#loops > 0)) state.status = Number(state.status === 0)
   }
 
   #dispatch(node: CommandNode): Promise<void> {
@@ -538,6 +551,15 @@ export class Interpreter {
     const exits = error instanceof FatalError || state.isPosix || state.options.has('errexit')
     throw exits && !state.interactive ? new ShellExit(state.status) : new LineAbandoned()
   }
+}
+
+/** Undefined if that depends on where the command stands. */
+function roleOf(node: CommandNode): CommandRole | undefined {
+  if (node.type !== 'Command') return node.type === 'Subshell' ? undefined : 'test'
+  const name = node.name?.text
+  if (name === '[' || name === 'test') return 'test'
+  // `|| true` settles a failure.
+  return name === 'true' || name === ':' ? 'condition' : undefined
 }
 
 /** Whether a command has a status of its own. For `if`, loops and groups, `set -e` applies to the commands inside. */

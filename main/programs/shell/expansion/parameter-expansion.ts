@@ -71,6 +71,7 @@ export async function expandParameter(
     const text = await expansion.text(operation.operand, 'word', quoted)
     if (operator === '?') {
       const unset = !colon ? 'not set' : flavour === 'bash' ? 'null or not set' : 'not set or null'
+      shell.context.causes?.meet({ type: 'variable', name })
       throw new FatalError(`${shown}: ${text || `parameter ${unset}`}`, 2, 127)
     }
     if (!isName(name))

@@ -6,6 +6,7 @@ import { specialVariables, type SpecialVariable } from './special-variables.ts'
 import type { ShellState } from '../state.ts'
 import { copyOf, elementOf, elementsOf, isAll, parseReference, setAttribute } from './variable.ts'
 import type { Reference, Variable } from './variable.ts'
+import type { ExitCauses } from '../../../node/runtime/processes/exit-causes.ts'
 
 interface Scope {
   /** A function's locals, or the prefix assignments of a function `call` or of another `command`. */
@@ -25,6 +26,8 @@ export class Variables {
   /** Special variables that were unset, and so lost their meaning. */
   #ordinary: readonly string[]
   readonly #state: ShellState
+
+  causes: ExitCauses | undefined
 
   constructor(state: ShellState, parent?: Variables) {
     this.#state = state
@@ -54,6 +57,7 @@ export class Variables {
 
   /** The variable itself, even if it is a nameref. */
   find(name: string): Variable | undefined {
+    this.causes?.read(name)
     const variable = this.visible.get(name)
     if (variable) return variable
     const special = this.#special(name)
@@ -141,7 +145,9 @@ export class Variables {
 
   /** Like `declare`, but throws ReadOnlyError. */
   writable(name: string): Variable {
-    if (this.find(name)?.attributes.includes('r')) throw new ReadOnlyError(name, this.#state.flavour)
+    this.causes?.wrote(name)
+    if ((this.visible.get(name) ?? this.find(name))?.attributes.includes('r'))
+      throw new ReadOnlyError(name, this.#state.flavour)
     return this.declare(name)
   }
 

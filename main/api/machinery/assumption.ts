@@ -1,0 +1,90 @@
+/** What Orrery takes on trust because of a placeholder. Nothing is excused without one of these records. */
+export interface Assumption {
+  readonly kind: AssumptionKind
+  readonly object: { readonly group: string; readonly kind: string; readonly namespace: string; readonly name: string }
+  /** A path in the object, or in `container` if that is set. */
+  readonly field: string
+  readonly container?: string | undefined
+  /** The placeholder's image. */
+  readonly image: string
+  /** What the kind's text needs, such as a port or a program. */
+  readonly detail: string
+}
+
+/** One that a node's runtime made. */
+export type PodAssumption = Assumption & { readonly podUid: string }
+
+interface Declaration {
+  /** Completes "it runs as a placeholder, so …". */
+  readonly text: (detail: string) => string
+  /** Set if a mistake would explain it too. Completes "On a real cluster, …". */
+  readonly otherwise?: string
+}
+
+const table = {
+  image: { text: () => 'its application does not run' },
+  unread: { text: () => 'no application has tried this setting' },
+  skipped: { text: (program) => `${program} did nothing` },
+  takeover: { text: (reason) => `it goes on, although ${reason}` },
+  probe: { text: () => 'a failed probe or hook counts as passed' },
+  call: { text: () => 'a call that it failed is not reported' },
+  webhook: { text: () => 'its webhook accepts every object unchanged' },
+  'unknown-command': {
+    text: (command) => `the command “${command}” counts as found`,
+    otherwise: 'it fails unless the image has a file of exactly that name',
+  },
+  'failed-script': {
+    text: (reason) => `it goes on, although ${reason}`,
+    otherwise: 'the script fails unless the image has what it lacks here',
+  },
+  'ignored-exit': {
+    text: (exit) => `exit code ${exit} is ignored`,
+    otherwise: 'the command fails unless the application gives the answer that it expects',
+  },
+  'ended-wait': {
+    text: () => 'this step stops waiting for it',
+    otherwise: 'the pod waits until the application gives the answer that it expects',
+  },
+  'probe-port': {
+    text: (port) => `a probe passes on the undeclared port ${port}`,
+    otherwise: 'the pod stays unready or restarts, unless the application listens there',
+  },
+  'target-port': {
+    text: (port) => `it answers on the undeclared port ${port}`,
+    otherwise: 'connections are refused unless the application listens there',
+  },
+  memory: {
+    text: (limit) => `it fits in ${limit}`,
+    otherwise: 'the container is OOMKilled unless the application is that small',
+  },
+  'missing-file': {
+    text: (path) => `it runs without ${path}, which the mounted volume lacks`,
+    otherwise: 'the application fails if it needs that file',
+  },
+  'blocked-call': {
+    text: (reason) => `it does not make a call that it is set up for: ${reason}`,
+    otherwise: 'that call fails',
+  },
+  'made-up-secret': {
+    text: (name) => `Orrery made up Secret ${name}, which it may be meant to create`,
+    otherwise: 'the pod does not start until that Secret exists',
+  },
+  'missing-object': {
+    text: (what) => `Orrery takes it for what would create ${what}`,
+    otherwise: 'this is an error unless the application does so',
+  },
+  certificate: {
+    text: () => 'the API server accepts its certificate unchecked',
+    otherwise: 'every call fails until caBundle holds the CA that signed it',
+  },
+  api: {
+    text: (name) => `the API ${name} counts as available, and serves nothing`,
+    otherwise: 'it is available only if the application serves it',
+  },
+} satisfies Record<string, Declaration>
+
+export type AssumptionKind = keyof typeof table
+export const assumptionKinds: Readonly<Record<AssumptionKind, Declaration>> = table
+
+/** Holds the image for which a Secret was made up, so that the record lasts as long as the Secret. */
+export const madeUpAnnotation = 'orrery.example/placeholder-for'

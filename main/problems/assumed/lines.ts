@@ -1,0 +1,115 @@
+/** Problems' Assumed list. */
+import { assumptionKinds, type Assumption } from '../../api/machinery/assumption.ts'
+import type { Problem } from '../../diagnosis/problems.ts'
+import { maskOf } from '../../diagnosis/secret-masking.ts'
+import type { Snapshot } from '../../diagnosis/snapshot.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { keyOf } from '../../objects/object.ts'
+import { code } from '../../wording/marked-text.ts'
+import { counted } from '../../wording/number.ts'
+import { callAssumptions } from './of-calls.ts'
+import { podAssumptions, recordsOf } from './of-pods.ts'
+
+/** Released: `AssumedEntry` in main/lab/library-types.d.ts documents each field. */
+export interface AssumedEntry {
+  readonly object: Assumption['object']
+  readonly field?: string
+  readonly text: string
+  readonly onRealCluster?: string
+  readonly assumptions: readonly Assumption[]
+}
+
+export const mayBeMistake = ({ kind }: Assumption): boolean => assumptionKinds[kind].otherwise !== undefined
+
+export const assumptionText = ({ kind, detail }: Assumption): string => assumptionKinds[kind].text(detail)
+
+/** Without its registry and digest, which the inspector shows. */
+export const placeholderSentence = (record: Assumption): string =>
+  `${code(record.image.replace(/^[^/]*[.:][^/]*\/|@.*/g, ''))} runs as a placeholder, so ${assumptionText(record)}.`
+
+function ownEntry(assumptions: readonly Assumption[]): AssumedEntry {
+  const [first] = assumptions as [Assumption]
+  const more = assumptions.length > 1 ? ` The same goes for ${counted(assumptions.length - 1, 'more field')}.` : ''
+  const onRealCluster = `On a real cluster, ${assumptionKinds[first.kind].otherwise}.`
+  return {
+    object: first.object,
+    field: first.field,
+    text: placeholderSentence(first) + more,
+    onRealCluster,
+    assumptions,
+  }
+}
+
+/** Related fields share a word, so that the line stays short. */
+function shortName({ kind, field }: Assumption): string {
+  const name = kind === 'webhook' ? 'webhooks' : field.slice(field.lastIndexOf('.') + 1)
+  if (name.endsWith('Probe')) return 'probes'
+  return /serviceAccount/i.test(name) ? 'serviceAccount' : name.replace('envFrom', 'env')
+}
+
+function foldedEntry(assumptions: readonly Assumption[]): AssumedEntry {
+  return {
+    object: assumptions[0]!.object,
+    text: `Not checked: ${[...new Set(assumptions.map(shortName))].join(', ')}.`,
+    assumptions,
+  }
+}
+
+function assumptionsOf(snapshot: Snapshot, problems: readonly Problem[]): Assumption[] {
+  // Replicas with the same records have the same assumptions.
+  const alike = groupBy(snapshot.list('Pod'), (pod) => {
+    const { ownerReferences, uid, labels, deletionTimestamp } = pod.metadata
+    const records = recordsOf(pod, snapshot).map(({ kind, container, detail }) => [kind, container, detail])
+    return deletionTimestamp
+      ? []
+      : [[ownerReferences?.[0]?.uid ?? uid, labels?.['controller-revision-hash'], records].join()]
+  })
+  const ofPods = [...alike.values()].flatMap(([pod]) => podAssumptions(pod!, snapshot))
+  if (ofPods.length === 0) return []
+  const reported = new Set(
+    problems.flatMap(({ diagnosis: { suspects: [first] = [] } }) =>
+      first && 'kind' in first.target ? `${keyOf(first.target)} ${first.field}` : [],
+    ),
+  )
+  const ofCalls = callAssumptions(snapshot).filter(({ object, field }) => !reported.has(`${keyOf(object)} ${field}`))
+  const mask = maskOf(snapshot)
+  const all = [...ofPods, ...ofCalls, ...problems.flatMap(({ diagnosis }) => diagnosis.assumption ?? [])]
+  const unique = new Map(all.map((each) => [`${each.kind} ${keyOf(each.object)} ${each.field} ${each.detail}`, each]))
+  return [...unique.values()].map((each) => ({ ...each, detail: mask(each.detail) }))
+}
+
+/** An entry for each assumption that a mistake would explain too, then one for each workload. */
+export function assumedEntries(snapshot: Snapshot, problems: readonly Problem[]): AssumedEntry[] {
+  if (!snapshot.sources.lab() || snapshot.sources.hidesDiagnoses()) return []
+  const all = assumptionsOf(snapshot, problems)
+  const images = all.filter(({ kind }) => kind === 'image')
+  const workloads = groupBy(images, ({ object, image }) => [keyOf(object), `${object.namespace} ${image}`, ` ${image}`])
+  // A Service's or a webhook's stands with the workload that serves it.
+  const homeOf = ({ object, image }: Assumption): string =>
+    keyOf((workloads.get(keyOf(object)) ?? workloads.get(`${object.namespace} ${image}`))?.[0]?.object ?? object)
+  const own = groupBy(all.filter(mayBeMistake), ({ kind, object, image, detail }) => [
+    `${object.namespace} ${kind} ${image} ${detail}`,
+  ])
+  const folded = groupBy(
+    all.filter((each) => !mayBeMistake(each)),
+    (each) => [homeOf(each)],
+  )
+  const sorted = (groups: ReadonlyMap<string, Assumption[]>): Assumption[][] =>
+    [...groups.keys()].sort().map((key) => groups.get(key)!)
+  return [...sorted(own).map(ownEntry), ...sorted(folded).map(foldedEntry)]
+}
+
+/** The containers that are placeholders. Replicas count once. */
+export const placeholderCount = (entries: readonly AssumedEntry[]): number =>
+  entries.flatMap(({ assumptions }) => assumptions).filter(({ kind }) => kind === 'image').length
+
+/** Undefined if nothing was assumed. */
+export function assumedSummary(entries: readonly AssumedEntry[]): string | undefined {
+  const doubtful = entries.filter(({ onRealCluster }) => onRealCluster).length
+  const count = placeholderCount(entries)
+  const placeholders = `${counted(count, 'placeholder')}${count > 0 ? ' could not be checked' : ''}`
+  if (entries.length === 0) return undefined
+  return doubtful > 0
+    ? `${placeholders}, and ${counted(doubtful, 'assumption')} may hide a mistake.`
+    : `${placeholders}.`
+}

@@ -1,0 +1,97 @@
+/** What is assumed of the calls to placeholders, and of those that their applications would make. */
+import type { Assumption } from '../../api/machinery/assumption.ts'
+import { configuredApplicationOf } from '../../application/build.ts'
+import { workloadsOf } from '../../application/workloads.ts'
+import { isPlaceholderPort, withoutPlaceholder } from '../../diagnosis/placeholders.ts'
+import { serviceAt } from '../../diagnosis/rules/backend.ts'
+import { misses } from '../../diagnosis/rules/network.ts'
+import type { Snapshot, Stored } from '../../diagnosis/snapshot.ts'
+import { fieldOf, podField } from '../../diagnosis/suspects.ts'
+import { fieldAt, type FieldPath } from '../../objects/field-path.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import { assumed, recordsOf } from './of-pods.ts'
+
+function placeholderIn(pod: Stored<'Pod'> | undefined, snapshot: Snapshot): string | undefined {
+  const isServer = (container?: string): boolean => !!pod?.spec?.containers.some(({ name }) => name === container)
+  return pod && recordsOf(pod, snapshot).find(({ kind, container }) => kind === 'image' && isServer(container))?.image
+}
+
+function ofService(service: Stored<'Service'>, snapshot: Snapshot): Assumption[] {
+  const [pod] = snapshot.podsOf(service)
+  const image = placeholderIn(pod, snapshot)
+  if (!pod || !image) return []
+  return (service.spec?.ports ?? []).flatMap((port, index) => {
+    const { targetPort = port.port } = port
+    if (typeof targetPort !== 'number' || !isPlaceholderPort(pod, targetPort, snapshot)) return []
+    const field = fieldOf(service, ['spec', 'ports', index, 'targetPort'])
+    // Where the pod declares no ports, any number may be right.
+    if (!pod.spec?.containers.some(({ ports }) => ports?.length)) return assumed('unread', field, image)
+    return misses(pod, port) ? assumed('target-port', field, image, String(targetPort)) : []
+  })
+}
+
+/** `path` leads to the `service` and `caBundle` of a webhook or an aggregated API. */
+function ofBackend(owner: ApiObject, path: FieldPath, snapshot: Snapshot): Assumption[] {
+  const service = serviceAt(owner, [...path, 'service'], snapshot)
+  const pods = service ? snapshot.podsOf(service) : []
+  const image = placeholderIn(pods[0], snapshot)
+  if (!image) return []
+  const isUnchecked =
+    !fieldAt(owner, [...path, 'insecureSkipTLSVerify']) &&
+    (!fieldAt(owner, [...path, 'caBundle']) ||
+      pods.some((pod) => recordsOf(pod, snapshot).some(({ kind }) => kind === 'certificate')))
+  const field = fieldOf(owner, [...path, 'service'])
+  return [
+    owner.kind === 'APIService' ? assumed('api', field, image, owner.metadata.name) : assumed('webhook', field, image),
+    ...(isUnchecked ? [assumed('certificate', fieldOf(owner, [...path, 'caBundle']), image)] : []),
+  ]
+}
+
+function ofApiServer(snapshot: Snapshot): Assumption[] {
+  const ofKind = (group: string, kind: string, path: FieldPath): Assumption[] =>
+    (snapshot.listOther(group, kind) ?? []).flatMap((each) => ofBackend(each, path, snapshot))
+  return [
+    ...[...snapshot.list('MutatingWebhookConfiguration'), ...snapshot.list('ValidatingWebhookConfiguration')].flatMap(
+      (each) =>
+        (each.webhooks ?? []).flatMap((_, index) => ofBackend(each, ['webhooks', index, 'clientConfig'], snapshot)),
+    ),
+    ...ofKind('apiregistration.k8s.io', 'APIService', ['spec']),
+    ...ofKind('apiextensions.k8s.io', 'CustomResourceDefinition', ['spec', 'conversion', 'webhook', 'clientConfig']),
+  ]
+}
+
+/** The configured calls that the Application picture draws as broken. */
+function ofSettings(snapshot: Snapshot): Assumption[] {
+  return configuredApplicationOf(snapshot).calls.flatMap(({ from, settings: [setting], stop }) => {
+    const workload = workloadsOf(snapshot).byId.get(from)
+    const image = placeholderIn(workload?.pods[0], snapshot)
+    // A server that is down has a finding of its own.
+    if (!image || !setting || !stop?.reason || stop.at === 'server') return []
+    return assumed(
+      'blocked-call',
+      { target: setting.object, field: setting.place },
+      image,
+      stop.reason.replace(/\.$/, ''),
+    )
+  })
+}
+
+function ofFailedCalls(snapshot: Snapshot): Assumption[] {
+  return (snapshot.sources.evidence()?.calls ?? []).flatMap((call) => {
+    const { failure } = call
+    if (!('target' in failure) || withoutPlaceholder(call, snapshot)) return []
+    const server = (failure.type === 'http' && failure.proxied?.backend) || failure.target
+    const pod = server && snapshot.get('Pod', server.name, server.namespace)
+    const image = placeholderIn(pod, snapshot)
+    return pod && image ? assumed('call', podField(pod, 'spec.containers[0].ports', snapshot), image) : []
+  })
+}
+
+export function callAssumptions(snapshot: Snapshot): Assumption[] {
+  return [
+    ...snapshot.list('Service').flatMap((service) => ofService(service, snapshot)),
+    ...ofApiServer(snapshot),
+    ...ofSettings(snapshot),
+    ...ofFailedCalls(snapshot),
+  ]
+}

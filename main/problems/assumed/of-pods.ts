@@ -1,0 +1,121 @@
+/** What the runtime excused in a pod, and what in its spec no application has tried. */
+import type { Suspect } from '../../../preload/contract/finding.ts'
+import {
+  madeUpAnnotation,
+  type Assumption,
+  type AssumptionKind,
+  type PodAssumption,
+} from '../../api/machinery/assumption.ts'
+import { quantityValue } from '../../api/machinery/quantity.ts'
+import { containersOf } from '../../diagnosis/pod-settings.ts'
+import { commandInputs, mountedFiles, pathsIn, variablesOf } from '../../diagnosis/rules/container-inputs.ts'
+import { containerField, type PodContainer } from '../../diagnosis/rules/container-subject.ts'
+import type { Snapshot, Stored } from '../../diagnosis/snapshot.ts'
+import { podField } from '../../diagnosis/suspects.ts'
+import { fieldAt, leavesOf, parsePath } from '../../objects/field-path.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { perObject } from '../../objects/memo.ts'
+import { undeclaredProbes } from '../../objects/probe-ports.ts'
+import { dependenciesOf } from '../../objects/relations/references.ts'
+
+type Pod = Stored<'Pod'>
+
+export function assumed(kind: AssumptionKind, { target, field = '' }: Suspect, image: string, detail = ''): Assumption {
+  return { kind, object: target as Assumption['object'], field, image, detail }
+}
+
+const byPod = perObject((all: readonly PodAssumption[]) => groupBy(all, ({ podUid }) => [podUid]))
+
+export function recordsOf({ metadata }: Pod, snapshot: Snapshot): readonly PodAssumption[] {
+  const all = snapshot.sources.lab()?.assumptions
+  return (all && byPod(all).get(metadata.uid ?? '')) ?? []
+}
+
+/** Only the real application could object to these. */
+const containerSettings = [
+  ...'command args workingDir env envFrom ports volumeMounts securityContext resources.limits'.split(' '),
+  ...'startupProbe readinessProbe livenessProbe lifecycle'.split(' '),
+]
+const podSettings = [
+  'securityContext',
+  'serviceAccountName',
+  'automountServiceAccountToken',
+  'dnsPolicy',
+  'hostNetwork',
+]
+const defaults = ['{}', '[]', 'default', 'ClusterFirst']
+/** Few applications start in less. */
+const smallLimitBytes = 32 * 1_048_576
+
+function unreadSettings(subject: PodContainer, image: string): Assumption[] {
+  const { object: pod, spec, snapshot } = subject
+  const own = { ...spec, volumeMounts: spec.volumeMounts?.find(({ name }) => !name.startsWith('kube-api-access-')) }
+  const paths = containerSettings.map(parsePath).filter((path) => fieldAt(own, path) !== undefined)
+  return [
+    ...paths.map((path) => containerField(subject, path)),
+    ...podSettings.map((name) => podField(pod, ['spec', name], snapshot)),
+  ]
+    .filter(({ value }) => value !== undefined && !defaults.includes(value))
+    .map((field) => assumed('unread', field, image))
+}
+
+/** The files that its command or a variable names in a mounted ConfigMap or Secret, and that are not there. */
+function missingFiles(subject: PodContainer, image: string): Assumption[] {
+  const files = mountedFiles(subject)
+  const mounts = (subject.spec.volumeMounts ?? []).map(({ mountPath }) => mountPath.replace(/\/?$/, '/'))
+  const isMissing = (path: string): boolean => {
+    const [mount = ''] = mounts.filter((each) => `${path}/`.startsWith(each)).sort((a, b) => b.length - a.length)
+    const there = files.filter((file) => mounts[file.mount] === mount)
+    const isOpaque = there.some(
+      ({ source }) => source && ('binaryData' in source || source.metadata.annotations?.[madeUpAnnotation]),
+    )
+    return there.length > 0 && !isOpaque && !there.some((file) => `${file.path}/`.startsWith(`${path}/`))
+  }
+  // A script may test for a file, and the runtime has judged what it ran.
+  return [...commandInputs(subject), ...variablesOf(subject).flatMap(({ value }) => value ?? [])]
+    .filter(({ text, isSecret }) => !isSecret && !/[\n$*]/.test(text.trim()))
+    .flatMap(({ text, suspect }) =>
+      pathsIn(text)
+        .filter(isMissing)
+        .map((path) => assumed('missing-file', suspect(), image, path)),
+    )
+}
+
+function ofPlaceholder(subject: PodContainer, image: string): Assumption[] {
+  const all = containersOf(subject.object).map(({ container }) => container)
+  const limit = subject.spec.resources?.limits?.memory
+  const isSmall = limit !== undefined && quantityValue(limit) < smallLimitBytes
+  return [
+    ...unreadSettings(subject, image),
+    ...missingFiles(subject, image),
+    ...(isSmall
+      ? [assumed('memory', containerField(subject, ['resources', 'limits', 'memory']), image, String(limit))]
+      : []),
+    ...undeclaredProbes(subject.spec, all)
+      .filter(({ port }) => typeof port === 'number' && subject.spec.ports?.length)
+      .map(({ path, port }) => assumed('probe-port', containerField(subject, path), image, String(port))),
+  ]
+}
+
+function madeUpSecrets(pod: Pod, snapshot: Snapshot): Assumption[] {
+  return dependenciesOf(pod).flatMap(({ kind, name }) => {
+    const image =
+      kind === 'Secret' && snapshot.get(kind, name, pod.metadata.namespace)?.metadata.annotations?.[madeUpAnnotation]
+    const use =
+      image && leavesOf(pod.spec, ['spec']).find(({ path, value }) => value === name && /secret/i.test(path.join()))
+    return image && use ? assumed('made-up-secret', podField(pod, use.path, snapshot), image, name) : []
+  })
+}
+
+/** Each names its field in the pod's workload. */
+export function podAssumptions(pod: Pod, snapshot: Snapshot): Assumption[] {
+  const recorded = recordsOf(pod, snapshot).flatMap(({ kind, container, field, image, detail }) => {
+    const placed = containersOf(pod).find((each) => each.container.name === container)
+    // A certificate is listed with the object that should name its CA.
+    if (!placed || kind === 'certificate') return []
+    const subject = { object: pod, snapshot, spec: placed.container, path: placed.path }
+    const own = assumed(kind, containerField(subject, parsePath(field)), image, detail)
+    return kind === 'image' ? [own, ...ofPlaceholder(subject, image)] : own
+  })
+  return [...recorded, ...madeUpSecrets(pod, snapshot)]
+}

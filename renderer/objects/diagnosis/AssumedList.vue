@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import { ChevronRight, CircleHelp } from '@lucide/vue'
+import { reactive, ref } from 'vue'
+import { keyOf } from '../../../main/objects/object.ts'
+import { assumptionText, type AssumedEntry } from '../../../main/problems/assumed/lines.ts'
+import CauseText from './CauseText.vue'
+import SuspectText from './SuspectText.vue'
+
+defineProps<{ entries: readonly AssumedEntry[] }>()
+
+const pageSize = 50
+const limit = ref(pageSize)
+const open = reactive(new Set<string>())
+const idOf = ({ object, field, text }: AssumedEntry): string =>
+  field ? `${keyOf(object)} ${field} ${text}` : keyOf(object)
+</script>
+
+<template>
+  <section class="assumed" aria-label="Assumed">
+    <h2>Assumed <span class="second">A placeholder runs no application, so these neither passed nor failed.</span></h2>
+    <ul class="entries">
+      <li v-for="entry in entries.slice(0, limit)" :key="idOf(entry)">
+        <button
+          class="summary"
+          :aria-expanded="open.has(idOf(entry))"
+          @click="open.delete(idOf(entry)) || open.add(idOf(entry))"
+        >
+          <CircleHelp v-if="entry.onRealCluster" :size="14" class="doubt" role="img" aria-label="May hide a mistake" />
+          <span v-if="entry.onRealCluster" class="words">
+            <CauseText :text="`${entry.text} ${entry.onRealCluster}`" />
+            <SuspectText :suspect="{ target: entry.object, field: entry.field }" class="second where" />
+          </span>
+          <span v-else class="words">
+            <SuspectText :suspect="{ target: entry.object }" /> <span class="second">· {{ entry.text }}</span>
+          </span>
+          <ChevronRight :size="15" class="chevron third" aria-hidden="true" />
+        </button>
+        <ul v-if="open.has(idOf(entry))" class="records selectable">
+          <li v-for="(record, index) in entry.assumptions" :key="index">
+            <SuspectText
+              :suspect="{
+                target: record.object,
+                field: record.field,
+                value: record.kind === 'image' ? record.image : undefined,
+              }"
+              linked
+            />
+            <span v-if="!entry.onRealCluster && record.kind !== 'unread'" class="second">
+              · {{ assumptionText(record) }}</span
+            >
+          </li>
+        </ul>
+      </li>
+    </ul>
+    <button v-if="entries.length > limit" class="button" @click="limit += pageSize">
+      Show more ({{ entries.length - limit }} left)
+    </button>
+  </section>
+</template>
+
+<style scoped>
+.assumed {
+  display: grid;
+  flex: none;
+  gap: var(--space-2);
+}
+h2 {
+  font-weight: 600;
+}
+h2 span {
+  margin-left: var(--space-2);
+  font-weight: 400;
+}
+.entries {
+  border: 1px dashed var(--hairline);
+  border-radius: var(--radius-large);
+  background: var(--depth-1);
+  overflow: hidden;
+}
+.entries > li + li {
+  border-top: 1px solid var(--hairline);
+}
+.summary {
+  display: flex;
+  gap: var(--space-2);
+  width: 100%;
+  padding: 5px var(--space-3);
+  outline-offset: -2px;
+  overflow-wrap: anywhere;
+}
+.summary:hover {
+  background: var(--depth-hover);
+}
+.summary > svg {
+  flex: none;
+  margin-top: 3px;
+}
+.words {
+  flex: 1;
+}
+.where {
+  display: block;
+}
+.doubt {
+  color: var(--warning);
+}
+[aria-expanded='true'] .chevron {
+  rotate: 90deg;
+}
+.records {
+  display: grid;
+  gap: 4px;
+  padding: 0 var(--space-3) var(--space-2) 34px;
+}
+</style>

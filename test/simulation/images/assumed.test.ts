@@ -1,0 +1,135 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listProblems } from '../../../main/cluster/lab-problems.ts'
+import { runInSequence } from '../../support/sequence.ts'
+import { adminShell, apply } from '../support/admin-shell.ts'
+import { StoredLab } from '../support/stored-lab.ts'
+
+runInSequence()
+
+const stored = new StoredLab()
+const { ok, fails } = adminShell(() => stored.lab)
+const mounted = { volumeMounts: [{ name: 'config', mountPath: '/config' }] }
+const app = (fields: object) => ({ containers: [{ name: 'a', image: 'myapp', ...mounted, ...fields }] })
+const script = (text: string) => app({ command: ['sh', '-c', text], readinessProbe: { tcpSocket: { port: 80 } } })
+const init = (text: string, image = 'busybox') => ({
+  initContainers: [{ name: 'i', image, command: ['sh', '-c', text], ...mounted }],
+  containers: [{ name: 'a', image: 'nginx' }],
+})
+const get = 'wget -qO- http://server'
+const needsToken = 'if [ -z "$TOKEN" ]; then echo required; exit 1; fi'
+const [first, step] = ['spec.containers[0]', 'spec.initContainers[0].command']
+
+const failing = {
+  'after-call': init(`${get} >/dev/null; ${needsToken}`),
+  'after-answer': init(`A=$(${get}); ${needsToken}`),
+  'after-wait': init(`until ${get} | grep green; do sleep 2; done; ${needsToken}`),
+  'after-tolerated': init(`${get} | grep green || true; exit 2`),
+  overwritten: init(`A=$(${get}); A=red; [ $A = green ]`),
+  'plain-exit': init(`${get}; exit 1`),
+  'second-host': init('until nc -z server 80 && nc -z postgress 5432; do sleep 2; done'),
+  'no-folder': init('wget -qO /absent/page http://server'),
+  'own-name': init('until nc -z postgress 5432; do sleep 2; done', 'myapp'),
+  'own-curl': init('migrate; curl -s http://absent | grep up', 'myapp'),
+  'own-wait': script('until curl -s http://absent; do sleep 2; done; serve'),
+  'no-key': script('set -e; migrate; cat /config/app.yml; serve'),
+  'no-sourced-key': script('. /config/env.sh; serve'),
+  'no-script': app({ command: ['/config/start.sh'] }),
+  'log-words': script('echo "sh: 1: not found, permission denied"; exit 1'),
+  'probed-name': app({ readinessProbe: { exec: { command: ['curl', 'http://absent'] } } }),
+}
+const doubtful = {
+  piped: [init(`${get} | grep green || exit 1`), 'ignored-exit', step],
+  variable: [
+    init(`A=$(${get}); sleep 40; if [ "$A" != green ]; then echo no such file; exit 2; fi`),
+    'ignored-exit',
+    step,
+  ],
+  file: [init(`${get} >/tmp/a; grep green /tmp/a || exit 3`), 'ignored-exit', step],
+  counted: [init(`i=0; until ${get} | grep green; do i=$((i+1)); [ $i -gt 2 ] && exit 4; done`), 'ignored-exit', step],
+  waits: [init(`until ${get} | grep green; do sleep 2; done; echo went on`), 'ended-wait', step],
+  cases: [init(`while true; do case $(${get}) in green) break;; esac; sleep 2; done`), 'ended-wait', step],
+  folder: [script('cd /app 2>/dev/null && serve'), 'failed-script', `${first}.command`],
+  typo: [app({ command: ['/bin/bsah', '-c', 'serve'] }), 'unknown-command', `${first}.command`],
+  small: [app({ resources: { limits: { memory: '16Mi' } } }), 'memory', `${first}.resources.limits.memory`],
+  flag: [app({ args: ['--config=/config/app.yml'] }), 'missing-file', `${first}.args[0]`],
+  port: [app({ env: [{ name: 'API_URL', value: 'http://server:81' }] }), 'blocked-call', 'variable API_URL'],
+  probe: [
+    app({ ports: [{ containerPort: 3000 }], livenessProbe: { httpGet: { port: 8080 } } }),
+    'probe-port',
+    `${first}.livenessProbe.httpGet.port`,
+  ],
+  secret: [
+    app({ image: 'nginx', envFrom: [{ secretRef: { name: 'login' } }] }),
+    'made-up-secret',
+    `${first}.envFrom[0].secretRef.name`,
+  ],
+} as const
+
+const list = (namespace?: string) => listProblems(stored.lab.cluster, { expectedDenials: [], namespace })!
+const records = (name: string) =>
+  list().assumed.flatMap(({ assumptions }) => assumptions.filter(({ object }) => object.name === name))
+const isReady = async (name: string) =>
+  (await ok(`kubectl get pod ${name} -o jsonpath='{.status.containerStatuses[0].ready}'`)) === 'true'
+
+beforeAll(async () => {
+  await stored.create({ workers: 1, unknownImages: 'placeholder' })
+  await ok(`kubectl create configmap config --from-literal=app.yaml=a; kubectl create sa maker; kubectl create ns sound
+    kubectl create rolebinding maker --clusterrole=edit --serviceaccount=default:maker
+    kubectl create deployment shop -n sound --image=myapp --replicas=2 --port=80
+    kubectl create job once -n sound --image=myapp -- migrate
+    kubectl run server --image=myserver --port=80 --expose; sleep 15`)
+  const specs = [
+    ...Object.entries({ ...failing, maker: { ...app({}), serviceAccountName: 'maker' } }),
+    ...Object.entries(doubtful).map(([name, [spec]]) => [name, spec] as const),
+  ]
+  const volumes = [{ name: 'config', configMap: { name: 'config' } }]
+  const items = specs.map(([name, spec]) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: { ...spec, volumes },
+  }))
+  await ok(apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items })))
+  await ok('sleep 120')
+})
+afterAll(() => stored.remove())
+
+test('what no other image would change stays a failure', async () => {
+  for (const name of Object.keys(failing)) expect.soft(await isReady(name), name).toBe(false)
+})
+
+test('what is excused has a record that names its field', async () => {
+  for (const [name, [, kind, field]] of Object.entries(doubtful)) {
+    expect.soft(await isReady(name), name).toBe(true)
+    expect.soft(records(name), name).toContainEqual(expect.objectContaining({ kind, field }))
+  }
+  expect(await ok('kubectl logs waits -c i')).toContain('went on')
+})
+
+test('a sound workload has one line, and is no problem', () => {
+  const { assumed, ...counts } = list('sound')
+  expect(counts).toMatchObject({ errors: 0, warnings: 0, placeholders: 2 })
+  expect(assumed.map(({ object, onRealCluster }) => [object.name, onRealCluster])).toEqual([
+    ['shop', undefined],
+    ['once', undefined],
+  ])
+})
+
+test('an API that a placeholder serves says so, and its missing caBundle is listed', async () => {
+  await ok(
+    apply(`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.a.example}, spec: {group: a.example,
+      version: v1, groupPriorityMinimum: 1, versionPriority: 1, service: {namespace: default, name: server, port: 80}}}`),
+  )
+  expect(records('v1.a.example').map(({ kind, field }) => `${kind} ${field}`)).toEqual([
+    'api spec.service',
+    'certificate spec.caBundle',
+  ])
+  expect(await fails('sleep 10; kubectl get --raw /apis/a.example/v1/things')).toContain('myserver is not simulated')
+})
+
+test("a reopened lab has the same assumptions, a completed Job's too", async () => {
+  const before = [list('sound').assumed, records('secret'), records('waits')]
+  await stored.reopen()
+  await ok('sleep 90')
+  expect([list('sound').assumed, records('secret'), records('waits')]).toEqual(before)
+})
