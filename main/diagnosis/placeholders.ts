@@ -53,15 +53,30 @@ export function withoutPlaceholder(call: FailingCall, snapshot: Snapshot): Faili
   return { ...call, failure: { ...failure, listening: [{ ...destination, protocol }] } }
 }
 
+type Binding = Stored<'RoleBinding'> | Stored<'ClusterRoleBinding'>
+
+const byAccount = perObject((bindings: readonly Binding[]) =>
+  groupBy(bindings, ({ metadata, subjects = [] }) =>
+    subjects.map(({ namespace = metadata.namespace, name }) => `${namespace}/${name}`),
+  ),
+)
+
+/** Those that name the pod's service account, and apply in its namespace. */
+export function bindingsOf({ metadata: { namespace }, spec }: Stored<'Pod'>, snapshot: Snapshot): Binding[] {
+  return [snapshot.list('RoleBinding', namespace), snapshot.list('ClusterRoleBinding')].flatMap(
+    (list) => byAccount(list).get(`${namespace}/${spec?.serviceAccountName ?? 'default'}`) ?? [],
+  )
+}
+
 /** Whether a binding of the pod's own service account lets it create such objects in its namespace. */
 export function mayCreate(
-  { metadata: { namespace = '' }, spec }: Stored<'Pod'>,
+  pod: Stored<'Pod'>,
   type: { readonly group: string; readonly resource: string },
   snapshot: Snapshot,
 ): boolean {
-  const account = spec?.serviceAccountName ?? 'default'
-  const bindings = [...snapshot.list('RoleBinding', namespace), ...snapshot.list('ClusterRoleBinding')]
-  const own = bindings.filter(({ subjects }) => subjects?.some(({ name }) => name === account))
+  const { namespace = '' } = pod.metadata
+  const account = pod.spec?.serviceAccountName ?? 'default'
+  const own = bindingsOf(pod, snapshot)
   const request = { ...type, verb: 'create', isResource: true, subresource: '', namespace, name: '', path: '' }
   return grantsOf(own, snapshot).allows({ name: serviceAccountName(namespace, account), groups: [] }, request)
 }

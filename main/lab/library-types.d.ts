@@ -566,6 +566,8 @@ export interface Assumption {
   readonly kind: string
   readonly object: ProblemObject
   readonly field: string
+  /** The placeholder's workload, if `object` is something that it uses. */
+  readonly usedBy?: ProblemObject
   /** The placeholder's image. */
   readonly image: string
   /** A port, name, path or reason. It may be empty. */

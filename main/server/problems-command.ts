@@ -23,7 +23,7 @@ Flags:
   --context NAME         default: the current context
   -n, --namespace NAME   only this namespace, and the nodes and components (default: all namespaces)
   --bisect               find the change behind each problem, by experiments in branches of the lab
-  -v, --verbose          also print the evidence, and long commands
+  -v, --verbose          also print the evidence, long commands and every assumption
   --json                 print everything as JSON
   --show-secrets         print the values of a lab's Secrets, and the commands that hold them
   --help                 show this help

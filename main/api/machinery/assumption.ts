@@ -5,6 +5,8 @@ export interface Assumption {
   /** A path in the object, or in `container` if that is set. */
   readonly field: string
   readonly container?: string | undefined
+  /** The placeholder's workload, if `object` is something that it uses. */
+  readonly usedBy?: Assumption['object']
   /** The placeholder's image. */
   readonly image: string
   /** What the kind's text needs, such as a port or a program. */
@@ -23,7 +25,8 @@ interface Declaration {
 
 const table = {
   image: { text: () => 'its application does not run' },
-  unread: { text: () => 'no application has tried this setting' },
+  unread: { text: () => 'no application has tried this' },
+  unset: { text: () => 'no application has tried to run without this' },
   skipped: { text: (program) => `${program} did nothing` },
   takeover: { text: (reason) => `it goes on, although ${reason}` },
   probe: { text: () => 'a failed probe or hook counts as passed' },
@@ -53,6 +56,10 @@ const table = {
     text: (port) => `it answers on the undeclared port ${port}`,
     otherwise: 'connections are refused unless the application listens there',
   },
+  'other-port': {
+    text: (ports) => `it answers on the declared ports, although the real image listens on ${ports}`,
+    otherwise: 'connections are refused unless a setting moves the application there',
+  },
   memory: {
     text: (limit) => `it fits in ${limit}`,
     otherwise: 'the container is OOMKilled unless the application is that small',
@@ -64,6 +71,10 @@ const table = {
   'blocked-call': {
     text: (reason) => `it does not make a call that it is set up for: ${reason}`,
     otherwise: 'that call fails',
+  },
+  'untried-call': {
+    text: (reason) => `it looks healthy, although a call to it is set up wrongly: ${reason}`,
+    otherwise: 'that call fails, as it will here',
   },
   'made-up-secret': {
     text: (name) => `Orrery made up Secret ${name}, which it may be meant to create`,

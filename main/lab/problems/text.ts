@@ -7,10 +7,12 @@ import { groupBy } from '../../objects/group-by.ts'
 import type { ListedCommands } from '../../diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
 import { printable } from '../rehearsal/reports/printable.ts'
-import { assumedSummary, type AssumedEntry } from '../../problems/assumed/lines.ts'
+import { assumedSummary, detailsOf, type AssumedEntry } from '../../problems/assumed/lines.ts'
 
 export interface TextOptions {
   readonly isVerbose?: boolean | undefined
+  /** Even if verbose, since a chart's details take hundreds of lines. */
+  readonly foldsAssumed?: boolean
   /** A withheld command names `--show-secrets`, so that prints it whatever its length. */
   readonly showSecrets?: boolean | undefined
 }
@@ -102,10 +104,17 @@ function problemLines(problem: ListedProblem, options: TextOptions): string[] {
   ]
 }
 
-function assumedLines(entries: readonly AssumedEntry[]): string[] {
-  const lines = entries.flatMap(({ object, field, text, onRealCluster }) => {
+function assumedLines(entries: readonly AssumedEntry[], { isVerbose, foldsAssumed }: TextOptions): string[] {
+  const lines = entries.flatMap((entry) => {
+    const { object, field, text, onRealCluster, assumptions } = entry
     const subject = suspectText({ target: object, field })
-    return onRealCluster ? [`? ${subject}`, `  ${text}`, `  ${onRealCluster}`] : `- ${subject}. ${text}`
+    const details = isVerbose && !foldsAssumed && assumptions.length > 1 ? detailsOf(entry) : []
+    return [
+      ...(onRealCluster ? [`? ${subject}`, `  ${text}`, `  ${onRealCluster}`] : [`- ${subject}. ${text}`]),
+      ...details.map(
+        (each) => `    ${each.object.kind} ${each.object.name}, ${each.fields}${onRealCluster ? '' : `: ${each.text}`}`,
+      ),
+    ]
   })
   return lines.length > 0 ? ['Assumed', ...lines.map((line) => `  ${line}`), ''] : []
 }
@@ -134,7 +143,7 @@ export function problemsText(list: ProblemList, options: TextOptions = {}): stri
   const summary = assumedSummary(assumed)
   return printable([
     ...problems.flatMap((each) => problemLines(each, options)),
-    ...assumedLines(assumed),
+    ...assumedLines(assumed, options),
     ...summaryLines(list),
     ...(summary ? [summary] : []),
   ])

@@ -43,8 +43,8 @@ export function factsOf(container: Container, { namespace, name }: PodSandboxCon
     anyPortExcept: standsIn && mayBeServer ? config.reservedPorts : undefined,
     isProbed: standsIn && Boolean(config.probedPorts?.length),
     runsForever: config.runsForever === true,
-    assume: (kind, detail) =>
-      assume(container, kind, detail, kind === 'memory' ? { field: 'resources.limits.memory' } : {}),
+    isPlaceholder: isPlaceholder(container),
+    assume: (kind, detail, field) => assume(container, kind, detail, { field }),
     env: config.declared?.env ?? [],
     mounts: config.declared?.mounts ?? [],
   }

@@ -40,19 +40,27 @@ function ownEntry(assumptions: readonly Assumption[]): AssumedEntry {
   }
 }
 
-/** Related fields share a word, so that the line stays short. */
-function shortName({ kind, field }: Assumption): string {
-  const name = kind === 'webhook' ? 'webhooks' : field.slice(field.lastIndexOf('.') + 1)
-  if (name.endsWith('Probe')) return 'probes'
-  return /serviceAccount/i.test(name) ? 'serviceAccount' : name.replace('envFrom', 'env')
-}
+const namedMax = 6
 
 function foldedEntry(assumptions: readonly Assumption[]): AssumedEntry {
-  return {
-    object: assumptions[0]!.object,
-    text: `Not checked: ${[...new Set(assumptions.map(shortName))].join(', ')}.`,
-    assumptions,
-  }
+  const [{ object, usedBy = object }] = assumptions as [Assumption]
+  const set = assumptions.filter(({ kind }) => kind !== 'unset')
+  const names = [...new Set(set.map((each) => (each.usedBy ? each.object.kind : each.field.replace(/.*\./, ''))))]
+  const more = names.length > namedMax ? ` and ${names.length - namedMax} more` : ''
+  return { object: usedBy, text: `Not checked: ${names.slice(0, namedMax).join(', ')}${more}.`, assumptions }
+}
+
+/** What an entry holds, with the fields of one object and excuse together. */
+export function detailsOf({
+  assumptions,
+}: AssumedEntry): { object: Assumption['object']; fields: string; text: string }[] {
+  const parentOf = ({ field }: Assumption): string => /^.*ontainers\[\d+\]\.|^(?:\w+\.)*spec\./.exec(field)?.[0] ?? ''
+  const groups = groupBy(assumptions, (each) => [`${keyOf(each.object)} ${parentOf(each)} ${assumptionText(each)}`])
+  return [...groups.values()].map(([first, ...others]) => ({
+    object: first!.object,
+    fields: [first!.field, ...others.map((each) => each.field.slice(parentOf(each).length))].join(', '),
+    text: first!.kind === 'image' ? `${first!.image} does not run` : assumptionText(first!),
+  }))
 }
 
 function assumptionsOf(snapshot: Snapshot, problems: readonly Problem[]): Assumption[] {
@@ -74,7 +82,7 @@ function assumptionsOf(snapshot: Snapshot, problems: readonly Problem[]): Assump
   const ofCalls = callAssumptions(snapshot).filter(({ object, field }) => !reported.has(`${keyOf(object)} ${field}`))
   const mask = maskOf(snapshot)
   const all = [...ofPods, ...ofCalls, ...problems.flatMap(({ diagnosis }) => diagnosis.assumption ?? [])]
-  const unique = new Map(all.map((each) => [`${each.kind} ${keyOf(each.object)} ${each.field} ${each.detail}`, each]))
+  const unique = new Map(all.map((each) => [JSON.stringify(each), each]))
   return [...unique.values()].map((each) => ({ ...each, detail: mask(each.detail) }))
 }
 
@@ -82,17 +90,12 @@ function assumptionsOf(snapshot: Snapshot, problems: readonly Problem[]): Assump
 export function assumedEntries(snapshot: Snapshot, problems: readonly Problem[]): AssumedEntry[] {
   if (!snapshot.sources.lab() || snapshot.sources.hidesDiagnoses()) return []
   const all = assumptionsOf(snapshot, problems)
-  const images = all.filter(({ kind }) => kind === 'image')
-  const workloads = groupBy(images, ({ object, image }) => [keyOf(object), `${object.namespace} ${image}`, ` ${image}`])
-  // A Service's or a webhook's stands with the workload that serves it.
-  const homeOf = ({ object, image }: Assumption): string =>
-    keyOf((workloads.get(keyOf(object)) ?? workloads.get(`${object.namespace} ${image}`))?.[0]?.object ?? object)
   const own = groupBy(all.filter(mayBeMistake), ({ kind, object, image, detail }) => [
     `${object.namespace} ${kind} ${image} ${detail}`,
   ])
   const folded = groupBy(
     all.filter((each) => !mayBeMistake(each)),
-    (each) => [homeOf(each)],
+    (each) => [keyOf(each.usedBy ?? each.object)],
   )
   const sorted = (groups: ReadonlyMap<string, Assumption[]>): Assumption[][] =>
     [...groups.keys()].sort().map((key) => groups.get(key)!)

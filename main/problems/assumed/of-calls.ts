@@ -6,9 +6,9 @@ import { isPlaceholderPort, withoutPlaceholder } from '../../diagnosis/placehold
 import { serviceAt } from '../../diagnosis/rules/backend.ts'
 import { misses } from '../../diagnosis/rules/network.ts'
 import type { Snapshot, Stored } from '../../diagnosis/snapshot.ts'
-import { fieldOf, podField } from '../../diagnosis/suspects.ts'
+import { fieldOf, podField, workloadOf } from '../../diagnosis/suspects.ts'
 import { fieldAt, type FieldPath } from '../../objects/field-path.ts'
-import type { ApiObject } from '../../objects/object.ts'
+import { referenceTo, type ApiObject } from '../../objects/object.ts'
 import { assumed, recordsOf } from './of-pods.ts'
 
 function placeholderIn(pod: Stored<'Pod'> | undefined, snapshot: Snapshot): string | undefined {
@@ -22,11 +22,11 @@ function ofService(service: Stored<'Service'>, snapshot: Snapshot): Assumption[]
   if (!pod || !image) return []
   return (service.spec?.ports ?? []).flatMap((port, index) => {
     const { targetPort = port.port } = port
-    if (typeof targetPort !== 'number' || !isPlaceholderPort(pod, targetPort, snapshot)) return []
     const field = fieldOf(service, ['spec', 'ports', index, 'targetPort'])
-    // Where the pod declares no ports, any number may be right.
-    if (!pod.spec?.containers.some(({ ports }) => ports?.length)) return assumed('unread', field, image)
-    return misses(pod, port) ? assumed('target-port', field, image, String(targetPort)) : []
+    if (typeof targetPort === 'number' && !isPlaceholderPort(pod, targetPort, snapshot)) return []
+    if (typeof targetPort === 'number' && misses(pod, port))
+      return assumed('target-port', field, image, String(targetPort))
+    return { ...assumed('unread', field, image), usedBy: referenceTo(workloadOf(pod, snapshot)) }
   })
 }
 
@@ -34,15 +34,17 @@ function ofService(service: Stored<'Service'>, snapshot: Snapshot): Assumption[]
 function ofBackend(owner: ApiObject, path: FieldPath, snapshot: Snapshot): Assumption[] {
   const service = serviceAt(owner, [...path, 'service'], snapshot)
   const pods = service ? snapshot.podsOf(service) : []
-  const image = placeholderIn(pods[0], snapshot)
+  const accepted = pods.flatMap((pod) => recordsOf(pod, snapshot)).find(({ kind }) => kind === 'certificate')
+  const image = accepted?.image ?? placeholderIn(pods[0], snapshot)
   if (!image) return []
   const isUnchecked =
-    !fieldAt(owner, [...path, 'insecureSkipTLSVerify']) &&
-    (!fieldAt(owner, [...path, 'caBundle']) ||
-      pods.some((pod) => recordsOf(pod, snapshot).some(({ kind }) => kind === 'certificate')))
+    !fieldAt(owner, [...path, 'insecureSkipTLSVerify']) && (accepted ?? !fieldAt(owner, [...path, 'caBundle']))
+  const usedBy = referenceTo(workloadOf(pods[0]!, snapshot))
   const field = fieldOf(owner, [...path, 'service'])
   return [
-    owner.kind === 'APIService' ? assumed('api', field, image, owner.metadata.name) : assumed('webhook', field, image),
+    owner.kind === 'APIService'
+      ? assumed('api', field, image, owner.metadata.name)
+      : { ...assumed('webhook', field, image), usedBy },
     ...(isUnchecked ? [assumed('certificate', fieldOf(owner, [...path, 'caBundle']), image)] : []),
   ]
 }
@@ -62,17 +64,19 @@ function ofApiServer(snapshot: Snapshot): Assumption[] {
 
 /** The configured calls that the Application picture draws as broken. */
 function ofSettings(snapshot: Snapshot): Assumption[] {
-  return configuredApplicationOf(snapshot).calls.flatMap(({ from, settings: [setting], stop }) => {
-    const workload = workloadsOf(snapshot).byId.get(from)
-    const image = placeholderIn(workload?.pods[0], snapshot)
-    // A server that is down has a finding of its own.
+  const imageOf = (card: string): string | undefined =>
+    placeholderIn(workloadsOf(snapshot).byId.get(card)?.pods[0], snapshot)
+  const failing = new Set(
+    snapshot.sources.evidence()?.calls.map(({ caller }) => caller.type === 'pod' && caller.workload),
+  )
+  return configuredApplicationOf(snapshot).calls.flatMap(({ from, to, settings: [setting], stop }) => {
+    const image = imageOf(from) ?? (failing.has(from) ? undefined : imageOf(to))
+    // A server that is down has a finding of its own, as has a call that was made.
     if (!image || !setting || !stop?.reason || stop.at === 'server') return []
-    return assumed(
-      'blocked-call',
-      { target: setting.object, field: setting.place },
-      image,
-      stop.reason.replace(/\.$/, ''),
-    )
+    const field = { target: setting.object, field: setting.place }
+    const policy = stop.culprit?.kind === 'NetworkPolicy' ? ` (see NetworkPolicy ${stop.culprit.name})` : ''
+    const reason = stop.reason.replace(/\.$/, '') + policy
+    return assumed(imageOf(from) ? 'blocked-call' : 'untried-call', field, image, reason)
   })
 }
 

@@ -8,15 +8,18 @@ import {
 } from '../../api/machinery/assumption.ts'
 import { quantityValue } from '../../api/machinery/quantity.ts'
 import { containersOf } from '../../diagnosis/pod-settings.ts'
-import { commandInputs, mountedFiles, pathsIn, variablesOf } from '../../diagnosis/rules/container-inputs.ts'
+import { commandInputs, inputsOf, mountedFiles, pathsIn, variablesOf } from '../../diagnosis/rules/container-inputs.ts'
 import { containerField, type PodContainer } from '../../diagnosis/rules/container-subject.ts'
 import type { Snapshot, Stored } from '../../diagnosis/snapshot.ts'
-import { podField } from '../../diagnosis/suspects.ts'
-import { fieldAt, leavesOf, parsePath } from '../../objects/field-path.ts'
+import { fieldOf, podField, workloadOf } from '../../diagnosis/suspects.ts'
+import { leavesOf, parsePath } from '../../objects/field-path.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { perObject } from '../../objects/memo.ts'
 import { undeclaredProbes } from '../../objects/probe-ports.ts'
 import { dependenciesOf } from '../../objects/relations/references.ts'
+import { bindingsOf } from '../../diagnosis/placeholders.ts'
+import { referenceTo } from '../../objects/object.ts'
+import { selects } from '../../objects/workloads.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -47,16 +50,41 @@ const defaults = ['{}', '[]', 'default', 'ClusterFirst']
 /** Few applications start in less. */
 const smallLimitBytes = 32 * 1_048_576
 
+/** Applications often need these, so their absence is unchecked too. */
+const oftenNeeded = /\.(?:args|env|volumeMounts|securityContext|serviceAccountName)$/
+
 function unreadSettings(subject: PodContainer, image: string): Assumption[] {
   const { object: pod, spec, snapshot } = subject
-  const own = { ...spec, volumeMounts: spec.volumeMounts?.find(({ name }) => !name.startsWith('kube-api-access-')) }
-  const paths = containerSettings.map(parsePath).filter((path) => fieldAt(own, path) !== undefined)
+  const hasMounts = spec.volumeMounts?.some(({ name }) => !name.startsWith('kube-api-access-'))
   return [
-    ...paths.map((path) => containerField(subject, path)),
+    ...containerSettings.map((path) =>
+      containerField(subject, parsePath(path), path === 'volumeMounts' && !hasMounts ? '[]' : undefined),
+    ),
     ...podSettings.map((name) => podField(pod, ['spec', name], snapshot)),
-  ]
-    .filter(({ value }) => value !== undefined && !defaults.includes(value))
-    .map((field) => assumed('unread', field, image))
+  ].flatMap((setting) => {
+    if (setting.value !== undefined && !defaults.includes(setting.value)) return assumed('unread', setting, image)
+    return oftenNeeded.test(setting.field ?? '') ? assumed('unset', setting, image) : []
+  })
+}
+
+/** The data that it is given, and the rules under which it would make its calls. */
+function unreadObjects(subject: PodContainer, image: string): Assumption[] {
+  const { object: pod, snapshot } = subject
+  const { namespace } = pod.metadata
+  const data = inputsOf(subject).flatMap(({ source, suspect }) => (source ? suspect('') : []))
+  const roles = bindingsOf(pod, snapshot).flatMap((binding) => {
+    const { kind, name } = binding.roleRef
+    const role = kind === 'Role' ? snapshot.get(kind, name, namespace) : snapshot.get('ClusterRole', name)
+    return [fieldOf(binding, 'roleRef'), ...(role ? [fieldOf(role, 'rules', '')] : [])]
+  })
+  const policies = snapshot
+    .list('NetworkPolicy', namespace)
+    .filter((policy) => selects({ ...policy, spec: { selector: policy.spec?.podSelector ?? {} } }, pod))
+    .flatMap((policy) =>
+      (policy.spec?.policyTypes ?? []).map((type) => fieldOf(policy, ['spec', type.toLowerCase()], '')),
+    )
+  const usedBy = referenceTo(workloadOf(pod, snapshot))
+  return [...data, ...roles, ...policies].map((field) => ({ ...assumed('unread', field, image), usedBy }))
 }
 
 /** The files that its command or a variable names in a mounted ConfigMap or Secret, and that are not there. */
@@ -87,6 +115,7 @@ function ofPlaceholder(subject: PodContainer, image: string): Assumption[] {
   const isSmall = limit !== undefined && quantityValue(limit) < smallLimitBytes
   return [
     ...unreadSettings(subject, image),
+    ...unreadObjects(subject, image),
     ...missingFiles(subject, image),
     ...(isSmall
       ? [assumed('memory', containerField(subject, ['resources', 'limits', 'memory']), image, String(limit))]

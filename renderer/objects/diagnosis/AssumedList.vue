@@ -2,7 +2,7 @@
 import { ChevronRight, CircleHelp } from '@lucide/vue'
 import { reactive, ref } from 'vue'
 import { keyOf } from '../../../main/objects/object.ts'
-import { assumptionText, type AssumedEntry } from '../../../main/problems/assumed/lines.ts'
+import { detailsOf, type AssumedEntry } from '../../../main/problems/assumed/lines.ts'
 import CauseText from './CauseText.vue'
 import SuspectText from './SuspectText.vue'
 
@@ -36,18 +36,9 @@ const idOf = ({ object, field, text }: AssumedEntry): string =>
           <ChevronRight :size="15" class="chevron third" aria-hidden="true" />
         </button>
         <ul v-if="open.has(idOf(entry))" class="records selectable">
-          <li v-for="(record, index) in entry.assumptions" :key="index">
-            <SuspectText
-              :suspect="{
-                target: record.object,
-                field: record.field,
-                value: record.kind === 'image' ? record.image : undefined,
-              }"
-              linked
-            />
-            <span v-if="!entry.onRealCluster && record.kind !== 'unread'" class="second">
-              · {{ assumptionText(record) }}</span
-            >
+          <li v-for="({ object, fields, text }, index) in detailsOf(entry)" :key="index">
+            <SuspectText :suspect="{ target: object, field: fields }" linked />
+            <span v-if="!entry.onRealCluster" class="second"> · {{ text }}</span>
           </li>
         </ul>
       </li>

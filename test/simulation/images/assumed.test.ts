@@ -106,6 +106,17 @@ test('what is excused has a record that names its field', async () => {
   expect(await ok('kubectl logs waits -c i')).toContain('went on')
 })
 
+test('the data and the roles that a placeholder never uses are listed with its workload', () => {
+  const used = list()
+    .assumed.find(({ object }) => object.name === 'maker')!
+    .assumptions.filter(({ usedBy }) => usedBy)
+  expect(used.map(({ object }) => `${object.kind} ${object.name}`)).toEqual([
+    'ConfigMap config',
+    'RoleBinding maker',
+    'ClusterRole edit',
+  ])
+})
+
 test('a sound workload has one line, and is no problem', () => {
   const { assumed, ...counts } = list('sound')
   expect(counts).toMatchObject({ errors: 0, warnings: 0, placeholders: 2 })

@@ -141,11 +141,12 @@ export interface ContainerFacts extends Declared {
   readonly node: string
   /** Set if it answers on every port but these. */
   readonly anyPortExcept: readonly number[] | undefined
+  readonly isPlaceholder: boolean
   /** It is a placeholder with a probe or hook on a port. */
   readonly isProbed: boolean
   readonly runsForever: boolean
   /** Records an assumption about the container. */
-  readonly assume: (kind: AssumptionKind, detail?: string) => void
+  readonly assume: (kind: AssumptionKind, detail?: string, field?: string) => void
 }
 
 /** Namespaces that a process joined with setns(2). Its children inherit them. */
