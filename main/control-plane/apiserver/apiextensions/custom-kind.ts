@@ -36,6 +36,7 @@ import { customDefinitionName } from '../../../api/machinery/openapi/kind.ts'
 import { customColumns } from './columns.ts'
 import type { Conversion } from './conversion.ts'
 import { findJsonPath, parseJsonPath } from './json-path.ts'
+import { compareVersions } from '../discovery/discovery.ts'
 
 const preservesAll = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } as Schema
 const verbs: readonly Verb[] = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch']
@@ -46,6 +47,16 @@ type Custom = KubeObject & { status?: unknown; spec?: unknown }
 /** The etcd key prefix of a CRD's objects. */
 export function storagePrefixOf(crd: CustomResourceDefinition): string {
   return `${crd.spec.group}/${crd.spec.names.plural}`
+}
+
+/** Recommends the newest later version that is served and not deprecated. */
+function defaultWarning({ spec: { group, names, versions } }: CustomResourceDefinition, version: string): string {
+  const [successor] = versions
+    .filter(({ name, served, deprecated }) => served && !deprecated && compareVersions(name, version) < 0)
+    .map(({ name }) => name)
+    .sort(compareVersions)
+  const warning = `${group}/${version} ${names.kind} is deprecated`
+  return successor ? `${warning}; use ${group}/${successor} ${names.kind}` : warning
 }
 
 /** Builds the kind for one served version. */
@@ -89,7 +100,7 @@ export function customKind(
     selectableFields: Object.fromEntries(
       (version.selectableFields ?? []).map(({ jsonPath }) => [jsonPath.replace(/^\./, ''), textAt(jsonPath)]),
     ),
-    ...(deprecated ? { deprecation: deprecationWarning ?? `${apiVersion} ${names.kind} is deprecated` } : {}),
+    ...(deprecated ? { deprecation: deprecationWarning ?? defaultWarning(crd, version.name) } : {}),
     health(object) {
       const ready = (
         object.status as { conditions?: { type?: string; status?: string; message?: string }[] } | undefined

@@ -57,6 +57,21 @@ const caller: ConversionCaller = (_crd, { request, apiVersion }) =>
   })
 
 describe('a CRD with several versions', () => {
+  it('recommends the newest served version that is not deprecated', async () => {
+    const { call, run } = await startServer()
+    const versions = [
+      version('v1', true, {}, { deprecated: true }),
+      ...['v2', 'v10', 'v11beta1'].map((name) => version(name, false, {})),
+      version('v12', false, {}, { served: false }),
+      version('v13', false, {}, { deprecated: true }),
+    ]
+    await call('POST', definitions, hosts(versions))
+    await run(100)
+    expect((await call('GET', v1)).headers['warning']).toBe(
+      '299 - "example.com/v1 Host is deprecated; use example.com/v10 Host"',
+    )
+  })
+
   it("serves the same objects with each version's fields and defaults", async () => {
     const { call, run } = await startServer()
     await call(
