@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
 import { goJson } from '../../api/machinery/go-text.ts'
 import { compactJson } from './printing/go-json.ts'
+import { metadataMap } from './metadata-maps.ts'
 
 export const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -9,7 +10,7 @@ export const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configu
  * newline.
  */
 export function configurationOf(object: KubeObject): string {
-  const { [lastAppliedAnnotation]: _, ...annotations } = object.metadata?.annotations ?? {}
+  const { [lastAppliedAnnotation]: _, ...annotations } = metadataMap(object, 'annotations')
   return `${compactJson({ ...object, metadata: { ...object.metadata, annotations } })}\n`
 }
 
@@ -19,7 +20,7 @@ export function withLastApplied<T extends KubeObject>(object: T): T {
     ...object,
     metadata: {
       ...object.metadata,
-      annotations: { ...object.metadata?.annotations, [lastAppliedAnnotation]: configurationOf(object) },
+      annotations: { ...metadataMap(object, 'annotations'), [lastAppliedAnnotation]: configurationOf(object) },
     },
   }
 }

@@ -1,6 +1,7 @@
 import type { Flag } from '../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { CommandContext } from './command.ts'
+import { metadataMap } from './metadata-maps.ts'
 
 export const changeCauseAnnotation = 'kubernetes.io/change-cause'
 
@@ -29,6 +30,6 @@ export function recordPatch({
 export function recorded<T extends KubeObject>(context: CommandContext, object: T): T {
   const patch = recordPatch(context)
   if (!patch) return object
-  const annotations = { ...object.metadata?.annotations, ...patch.metadata.annotations }
+  const annotations = { ...metadataMap(object, 'annotations'), ...patch.metadata.annotations }
   return { ...object, metadata: { ...object.metadata, annotations } }
 }

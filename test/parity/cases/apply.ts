@@ -3,6 +3,28 @@ import { deploymentManifest, podManifest, serviceManifest } from './manifests.ts
 
 export const applyCases: readonly ParityCase[] = [
   {
+    name: 'an annotation and a label without a value',
+    files: {
+      'empty.yaml':
+        '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: c, annotations: {note: }, labels: {tier: }}}',
+    },
+    steps: [
+      'apply -f empty.yaml --dry-run=client -o json',
+      'create -f empty.yaml --dry-run=client -o json',
+      'create -f empty.yaml --save-config --dry-run=client -o json',
+      'annotate -f empty.yaml --local a=b -o json',
+      'label -f empty.yaml --local a=b -o json',
+      'apply -f empty.yaml',
+      'get configmap c -o yaml',
+      'annotate configmap c note=x --overwrite',
+      { run: 'diff -f empty.yaml', only: /^[-+] +note/ },
+      'apply -f empty.yaml',
+      'get configmap c -o yaml',
+      'apply set-last-applied -f empty.yaml',
+      'apply view-last-applied configmap c',
+    ],
+  },
+  {
     name: 'a deployment, applied repeatedly',
     files: {
       'd.yaml': deploymentManifest,

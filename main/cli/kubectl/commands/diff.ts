@@ -13,6 +13,7 @@ import { isMissing } from '../resources/watch-until.ts'
 import { fieldManagerFlag } from '../settings.ts'
 import { threeWayPatch } from './apply.ts'
 import { masked } from './mask-secrets.ts'
+import { metadataMap } from '../metadata-maps.ts'
 
 /**
  * `kubectl diff` shows what apply would change, using a server-side dry run. It exits with 1 if there are differences.
@@ -122,7 +123,7 @@ async function difference(
   if (!live) return shown(undefined, await createObject(context, info.resource, info.namespace, info.object, settings))
   const { kind, patch } = await threeWayPatch(live, {
     ...info.object,
-    metadata: { ...info.object.metadata, annotations: { ...info.object.metadata?.annotations } },
+    metadata: { ...info.object.metadata, annotations: metadataMap(info.object, 'annotations') },
   })
   const merged =
     Object.keys(patch as JsonObject).length === 0

@@ -12,6 +12,7 @@ import { checkAllAlone, filesGiven, impliesOneObject, visitInfos } from '../reso
 import { dryRunFlag, dryRunOf, fieldManagerFlag } from '../settings.ts'
 import { changeCauseAnnotation, recorded, recordFlag } from '../record.ts'
 import { withMistake, wrongArguments } from '../../common/mistake.ts'
+import { metadataMap } from '../metadata-maps.ts'
 
 const flags: readonly Flag[] = [
   ...objectOutputFlags,
@@ -145,7 +146,7 @@ async function change(context: CommandContext, what: 'label' | 'annotation'): Pr
     missing: () => withMistake(new CliError(missingTypesText), wrongArguments),
   }
   await visitInfos(context, resources, selection, async (info) => {
-    const before = (info.object.metadata?.[field] ?? {}) as Record<string, string>
+    const before = metadataMap(info.object, field)
     const taken = Object.keys(changes.set)
       .sort()
       .filter((key) => before[key] !== undefined && before[key] !== changes.set[key])
