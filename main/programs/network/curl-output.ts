@@ -11,7 +11,7 @@ import type { ParsedOptions } from '../lib/options.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { WebAddress, WebResponse } from './http-client.ts'
 
-/** The last response of a transfer. */
+/** A response of a transfer. */
 interface Received {
   readonly result: WebResponse
   /** Why the response is incomplete. */
@@ -52,14 +52,16 @@ export function isRelayable(
   return isPlain
 }
 
-/** Prints or saves a response, and returns the exit code. */
-export async function deliver(context: ProcessContext, options: ParsedOptions, received: Received): Promise<number> {
+/** Prints or saves a response's head for -v, -D, -i and -I, and returns the exit code. */
+export async function deliverHead(
+  context: ProcessContext,
+  options: ParsedOptions,
+  received: Received,
+): Promise<number> {
   const { flags, values } = options
-  const { result, error: incomplete, address, protocol, report, output } = received
-  const { response } = result
-  const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
-  const bytes = isObject ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`) : result.body
-  const head = responseHead(context, response, bytes, protocol)
+  const { result, protocol, report } = received
+  const head = responseHead(context, result.response, bodyOf(result), protocol)
+  const mode = report.redirects > 0 ? 'append' : 'write'
   if (flags.has('v'))
     await context.stderr.write(
       head
@@ -73,42 +75,75 @@ export async function deliver(context: ProcessContext, options: ParsedOptions, r
   if (dump === '-') await context.stdout.write(head)
   else if (dump !== undefined) {
     try {
-      await openPath(context, dump, 'write').write(encodeBytes(head))
+      await openPath(context, dump, mode).write(encodeBytes(head))
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       return printError(context, options, 23, `Failed to open ${dump}`)
     }
   }
+  return showsHead(options) ? writeOutput(context, options, received, new TextEncoder().encode(head), mode) : 0
+}
+
+const showsHead = ({ flags }: ParsedOptions): boolean => flags.has('i') || flags.has('I')
+
+function bodyOf({ response, body }: WebResponse): Uint8Array {
+  const isObject = response.body !== undefined && !(response.body instanceof Uint8Array)
+  return isObject ? new TextEncoder().encode(`${JSON.stringify(response.body, null, 2)}\n`) : body
+}
+
+/** Writes to the output file or standard output, and returns the exit code. */
+async function writeOutput(
+  context: ProcessContext,
+  options: ParsedOptions,
+  received: Received,
+  bytes: Uint8Array,
+  mode: 'write' | 'append',
+): Promise<number> {
+  const { flags } = options
+  const { target, suggested } = outputFile(options, received)
+  if (target === undefined || target === '-') {
+    await context.stdout.write(bytes)
+    return 0
+  }
+  try {
+    if (flags.has('create-dirs')) context.files.makeDirectory(directoryName(context.path(target)), { parents: true })
+    // A name that the server chose never replaces a file.
+    if (mode === 'write' && received.output === undefined && suggested && context.files.exists(context.path(target)))
+      throw new FileError('EEXIST', target)
+    await openPath(context, target, mode).write(bytes)
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error
+    if (!flags.has('s') && error.reason === undefined)
+      await context.stderr.write(`Warning: Failed to open the file ${target}: ${error.message}\n`)
+    await printError(context, options, 23, 'client returned ERROR on write, 0 bytes')
+    if (error.reason !== undefined) await context.stderr.write(`orrery: ${target}: ${error.message}\n`)
+    return 23
+  }
+  return 0
+}
+
+/** Prints or saves the last response, and returns the exit code. */
+export async function deliver(context: ProcessContext, options: ParsedOptions, received: Received): Promise<number> {
+  const { flags } = options
+  const { result, error: incomplete, address, report } = received
+  const { response } = result
+  const bytes = bodyOf(result)
+  const headCode = await deliverHead(context, options, received)
+  if (headCode !== 0) return headCode
   if (response.status >= 400 && flags.has('f'))
     return printError(context, options, 22, `The requested URL returned error: ${response.status}`)
   report.size = bytes.length
-  const shown =
-    flags.has('i') || flags.has('I')
-      ? [new TextEncoder().encode(head), ...(flags.has('I') ? [] : [bytes])]
-      : [bytes.subarray(received.relayedBytes)]
-  const { target, suggested } = outputFile(options, received)
+  const { target } = outputFile(options, received)
   if (!flags.has('s') && !flags.has('no-progress-meter') && (target !== undefined || !context.descriptors[1]?.terminal))
     await (flags.has('#')
       ? context.stderr.write(`${'#'.repeat(72)} 100.0%\n`)
       : progress(context, bytes.length, report.totalMs))
   // A transfer that is cut before its first byte never opens the file.
-  if (target !== undefined && target !== '-' && (!incomplete || shown.some((part) => part.length > 0))) {
-    try {
-      if (flags.has('create-dirs')) context.files.makeDirectory(directoryName(context.path(target)), { parents: true })
-      // A name that the server chose never replaces a file.
-      if (output === undefined && suggested && context.files.exists(context.path(target)))
-        throw new FileError('EEXIST', target)
-      const file = openPath(context, target, 'write')
-      for (const part of shown) await file.write(part)
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error
-      if (!flags.has('s') && error.reason === undefined)
-        await context.stderr.write(`Warning: Failed to open the file ${target}: ${error.message}\n`)
-      await printError(context, options, 23, 'client returned ERROR on write, 0 bytes')
-      if (error.reason !== undefined) await context.stderr.write(`orrery: ${target}: ${error.message}\n`)
-      return 23
-    }
-  } else for (const part of shown) await context.stdout.write(part)
+  if (!flags.has('I') && (!incomplete || bytes.length > 0)) {
+    const mode = showsHead(options) ? 'append' : 'write'
+    const code = await writeOutput(context, options, received, bytes.subarray(received.relayedBytes), mode)
+    if (code !== 0) return code
+  }
   if (flags.has('v') && !incomplete) await context.stderr.write(`* Connection #0 to host ${address.host} left intact\n`)
   if (incomplete) return printError(context, options, incomplete.code, incomplete.text)
   if (response.status >= 400 && flags.has('fail-with-body'))

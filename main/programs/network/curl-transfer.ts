@@ -13,7 +13,7 @@ import { connectionLines, handshakeLines, requestLines } from './curl-verbose.ts
 import { fetchWithin, type TimedResult } from './timed-fetch.ts'
 import type { TlsChoice } from './tls/peers.ts'
 import { parseWebAddress, redirectTarget, type WebAddress, type WebRequest } from './http-client.ts'
-import { deliver, isRelayable, printError } from './curl-output.ts'
+import { deliver, deliverHead, isRelayable, printError } from './curl-output.ts'
 import { isResolveEntry, pinnedAddress, requestHeaders } from './curl-request.ts'
 import { numericHost } from './numeric-host.ts'
 
@@ -50,7 +50,7 @@ export async function transfer(
       .split('/')
       .findLast((part) => !/^\.{0,2}$/.test(part)) ?? 'curl_response'
   const redirectsMax = Number(values.get('max-redirs') ?? 50)
-  const headers = requestHeaders(options)
+  let headers = requestHeaders(options)
   let body: Uint8Array | undefined
   const parts = await readData(context, options)
   if (parts.length > 0) {
@@ -96,8 +96,10 @@ export async function transfer(
     const isRedirect = location !== undefined && response.status >= 300 && response.status < 400
     const next: WebAddress | undefined = isRedirect ? redirectTarget(address, location) : undefined
     Object.assign(report, { response, remote: result.address, next })
-    if (!flags.has('L') || !isRedirect || timed.expired)
-      return deliver(context, options, { result, error, relayedBytes, address, protocol, report, output, remoteName })
+    const received = { result, error, relayedBytes, address, protocol, report, output, remoteName }
+    if (!flags.has('L') || !isRedirect || timed.expired) return deliver(context, options, received)
+    const headCode = await deliverHead(context, options, received)
+    if (headCode !== 0) return headCode
     if (report.redirects === redirectsMax) return reportError(47, `Maximum (${redirectsMax}) redirects followed`)
     if (!next) {
       const scheme = /^(?!https?:)([a-z][\w+.-]*):/i.exec(location)?.[1]
@@ -105,9 +107,11 @@ export async function transfer(
         ? reportError(1, `Protocol "${scheme}" not supported`)
         : reportError(3, 'The redirect target URL could not be parsed')
     }
-    if (response.status === 303 || (response.status < 303 && method === 'POST')) {
-      method = 'GET'
+    if (flags.has('v')) await context.stderr.write(`* Issue another request to this URL: '${urlOf(next)}'\n`)
+    if (body && (response.status === 303 || (response.status < 303 && upload === undefined))) {
+      method = values.get('X') ?? 'GET'
       body = undefined
+      headers = requestHeaders(options)
     }
     referrer = result.downloaded && urlOf(address)
     report.next = undefined

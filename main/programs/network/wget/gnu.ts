@@ -102,7 +102,7 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
     takesCommonName: true,
     ...(authority !== undefined && { authorities: context.files.readText(context.path(authority)) }),
   }
-  const request = requestOf(context, options, defaultHeaders)
+  let request = requestOf(context, options, defaultHeaders)
   let referrer: string | undefined
   if (flags.has('spider')) await log('Spider mode enabled. Check if remote file exists.\n')
   for (let [tries, redirects] = [1, 0]; ;) {
@@ -148,6 +148,10 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
     if (!next || redirects++ === number('max-redirect', 20)) {
       await log(next ? `${redirects - 1} redirections exceeded.\n` : `${headers.location}: Unsupported scheme.\n`, true)
       return next ? exit.server : exit.generic
+    }
+    if (status <= 303 && request.method === 'POST') {
+      const { 'content-type': _, ...kept } = request.headers
+      request = { method: 'GET', headers: kept }
     }
     referrer = outcome.downloaded && urlOf(address)
     address = next
