@@ -15,6 +15,7 @@ import { hostNamespace } from './host-namespace.ts'
 import type { Host } from './host.ts'
 import { ignoredPamFiles, pamEnvironment } from './pam-environment.ts'
 import { LineReporter } from './line-reports.ts'
+import { watchHostname } from './hostname-edits.ts'
 
 export interface LoginOptions {
   /** A command line for the shell. If absent, the shell is interactive. */
@@ -62,6 +63,7 @@ export class HostSession {
   readonly #listener: SessionListener
   readonly #lines: LineReporter | undefined
   readonly #capture: CommandCapture
+  readonly #checkHostname: (() => void) | undefined
   #inputOpen = false
   #over = false
 
@@ -95,6 +97,7 @@ export class HostSession {
       beyond: { entries: () => host.processes.entries(this.processes), find: (pid) => host.processes.find(pid) },
       onEnd: (code) => this.#end(code, false),
     })
+    if (actor === 'user') this.#checkHostname = watchHostname(host, this.processes.noteOutput)
     host.processes.sessions.add(this)
     this.process.scope.onClose(() => {
       host.processes.sessions.delete(this)
@@ -128,6 +131,7 @@ export class HostSession {
         this.#capture.begin(text)
       }
       this.terminal.onCommandLineEnd = (status, cwd) => {
+        this.#checkHostname?.()
         this.#lines?.end(status, cwd)
         if (!this.#over) this.#capture.end(status)
       }
@@ -227,6 +231,7 @@ export class HostSession {
 
   #end(exitCode: number, lost: boolean): void {
     if (this.#over) return
+    this.#checkHostname?.()
     this.#over = true
     if (!lost) this.#lines?.end(exitCode)
     this.#listener.onExit(exitCode, lost)

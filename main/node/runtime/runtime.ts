@@ -43,7 +43,7 @@ import { ContainerLauncher } from './container-launcher.ts'
 import { substitutionOf } from './substitution.ts'
 import { serveCall } from './cri-server.ts'
 import { InitError, memoryProblem } from './container-init.ts'
-import { requireProfiles } from './security/profiles.ts'
+import { profileNotes, requireProfiles } from './security/profiles.ts'
 import { withFailure, withFailureOf } from '../../api/machinery/typed-failure.ts'
 import type { PodAssumption } from '../../api/machinery/assumption.ts'
 
@@ -372,6 +372,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     await this.#spend(costs.startContainer)
     container.starting = false
     if (this.#isStopping) throw new CriError('Unavailable', 'the daemon is shutting down')
+    for (const note of profileNotes(container.config)) container.noteOutput.showNote(note)
     try {
       this.#launcher.launch(container, sandbox, sandbox.stack)
     } catch (error) {

@@ -114,6 +114,7 @@ it.each([
   await lab.eventually(`kubectl describe pod ${pod}`, /CreateContainerError[^]*profile.*mine/)
   await lab.run(install)
   await running(pod)
+  expect(await lab.run(`kubectl logs ${pod}`)).toMatch(/^orrery: the \w+ profile \S*mine is not simulated/)
 })
 
 it('the deprecated annotation names an AppArmor profile too', async () => {

@@ -173,3 +173,9 @@ test("a note from RUN reaches the user, and stays out of the build's output", as
   const script = `printf 'FROM alpine\\nRUN apk add tcpdump' | podman build - &>/tmp/log; grep -c simulated /tmp/log || true`
   expect(await ok(script)).toMatch(/^orrery: the package tcpdump is not simulated: .*\n0$/)
 })
+
+test.each(['echo other >/etc/hostname', 'sed -i s/control/other/ /etc/hostname'])('%s has a note', async (edit) => {
+  expect(await ok(edit)).toContain('orrery: renaming a preinstalled node in /etc/hostname is not simulated')
+  expect(await ok('hostname')).not.toMatch(/orrery|other/)
+  expect(await ok('hostname >/etc/hostname')).toBe('')
+})

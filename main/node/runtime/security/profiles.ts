@@ -1,4 +1,5 @@
 import { isObject } from '../../../api/machinery/json-value.ts'
+import type { Note } from '../../../kernel/not-simulated.ts'
 import { CriError, type ContainerConfig } from '../../cri.ts'
 import { readConfigFile } from '../files/config-file.ts'
 import type { RuntimeState } from '../state.ts'
@@ -14,4 +15,14 @@ export function requireProfiles({ seccompProfile, appArmorProfile }: ContainerCo
   } catch (error) {
     throw refusal(`cannot load seccomp profile "${seccompProfile}": ${(error as Error).message}`)
   }
+}
+
+/** For the container's log. The kubelet has already added the pod's fields to the lab's notes. */
+export function profileNotes({ seccompProfile, appArmorProfile }: ContainerConfig): Note[] {
+  return Object.entries({ seccomp: seccompProfile, AppArmor: appArmorProfile })
+    .filter(([, name]) => name !== undefined)
+    .map(([kind, name]) => ({
+      feature: `the ${kind} profile ${name}`,
+      instead: 'the container runs without its rules',
+    }))
 }
