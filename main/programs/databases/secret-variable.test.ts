@@ -69,7 +69,7 @@ test('after a failed first start, mysql runs on the same volume, without its dat
 })
 
 test.each([
-  ['postgres', '/var/lib/postgresql/data', 'x '],
+  ['postgres', '/var/lib/postgresql/18/docker', 'x '],
   ['bitnami/postgresql', '/bitnami/postgresql/data', 'x \r\ny'],
 ])('%s stores as much of a password with a newline as the real image', async (image, folder, password) => {
   const { exec } = await started(image, { POSTGRES_PASSWORD: 'x \r\ny' })

@@ -23,3 +23,14 @@ spec: {containers: [{name: a, image: 'registry.k8s.io/etcd:3.5.1-0', args: [${ar
     'error: health rpc probe failed: rpc error: code = NotFound desc = unknown service',
   )
 })
+
+test('a second etcd on one data directory waits until the first one ends', async () => {
+  const pod = (name: string) =>
+    apply(`apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}
+spec: {volumes: [{name: data, hostPath: {path: /srv/etcd}}], containers: [{name: a, image: 'registry.k8s.io/etcd:3.5.1-0',
+  args: [--data-dir=/data], volumeMounts: [{name: data, mountPath: /data}], readinessProbe: {grpc: {port: 2379}}}]}`)
+  await ok(`${pod('first')}\nsleep 20\n${pod('second')}\nsleep 40`)
+  expect(await ok('kubectl get pod first second')).toMatch(/first +1\/1[^]*second +0\/1 +Running +0/)
+  expect(await ok('kubectl logs second')).toContain('db file is flocked by another process')
+  expect(await ok('kubectl delete pod first; sleep 30; kubectl get pod second')).toMatch(/1\/1 +Running +0/)
+})

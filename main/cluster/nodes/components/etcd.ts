@@ -3,7 +3,7 @@ import { etcdServer } from '../../../control-plane/etcd/server.ts'
 import type { Program as Component, Process } from '../../../kernel/machine.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { podEtcd } from '../etcd/pod-etcd.ts'
+import { lockDatabase, podEtcd } from '../etcd/pod-etcd.ts'
 import { machineEtcdctl } from '../../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../../node-commands/clients/etcdutl.ts'
 import { controlPlaneProgram, podProgram } from './component-programs.ts'
@@ -78,6 +78,7 @@ export function etcdPrograms(node: NodeContext): ProgramEntry[] {
       async (context) => {
         // The cluster's etcd uses the host network. Any other etcd belongs to a user's pod.
         if (context.stack !== machine.stack) {
+          await lockDatabase(context)
           const open = (path: string): OpenDataDirectory => openData(context, path, 'workload')
           return podProgram(machine, 'etcd', (process) => podEtcd(process, context, open))(context)
         }

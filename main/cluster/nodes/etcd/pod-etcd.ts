@@ -4,6 +4,32 @@ import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { goFlagValue } from '../../../programs/lib/go-flags.ts'
 import type { OpenDataDirectory } from './data-files.ts'
+import { dataLock } from '../../../node/runtime/processes/file-lock.ts'
+import { prepareDataDirectory } from '../../../programs/databases/data-directory.ts'
+import { Journal } from '../../../kernel/journal.ts'
+import { formatLogLine, logFormatOf } from '../../../api/machinery/logs/format.ts'
+
+const slowOpenMs = 10_000
+
+function settingOf(context: ProcessContext, flag: string): string {
+  return goFlagValue(context, flag) || context.env.get(`ETCD_${flag.toUpperCase().replaceAll('-', '_')}`) || ''
+}
+
+/** Waits until no other pod's etcd has the database open. */
+export async function lockDatabase(context: ProcessContext): Promise<void> {
+  const path = settingOf(context, 'data-dir')
+  // The server itself reports a directory that it cannot use, and a second etcd in one pod.
+  if (!path || prepareDataDirectory(context, context.path(path), 0o700)) return
+  const lock = dataLock(context, context.path(path), 'member/snap/db')
+  if (lock.holder?.stack === context.stack || (await lock.acquire(context, slowOpenMs))) return
+  const journal = new Journal(() => context.clock.now())
+  journal.info('db file is flocked by another process, or taking too long', {
+    path: `${path}/member/snap/db`,
+    took: `${slowOpenMs / 1_000}s`,
+  })
+  await context.stderr.write(`${formatLogLine(logFormatOf('etcd'), journal.lines()[0]!, context.pid)}\n`)
+  await lock.acquire(context, Infinity)
+}
 
 /** An etcd in a user's pod. Its data outlasts the container if its data directory is on a volume. */
 export function podEtcd(
@@ -11,8 +37,7 @@ export function podEtcd(
   context: ProcessContext,
   openData: (path: string) => OpenDataDirectory,
 ): Program {
-  const setting = (flag: string): string =>
-    goFlagValue(context, flag) || context.env.get(`ETCD_${flag.toUpperCase().replaceAll('-', '_')}`) || ''
+  const setting = (flag: string): string => settingOf(context, flag)
   const listeners = (flag: string, usual: readonly Endpoint[]): readonly Endpoint[] => {
     const ports = new Set([...setting(flag).matchAll(/:(\d+)(?:,|$)/g)].map(([, port]) => Number(port)))
     return ports.size > 0 ? [...ports].map((port) => ({ address: '*', port })) : usual

@@ -7,7 +7,7 @@ import type { LayerEntry } from './layers.ts'
 import { executablesOf, withDependencies } from './packages.ts'
 import { withPlaceholderTools } from './placeholder-tools.ts'
 import { repositoryOf, type ImageReference } from './reference.ts'
-import { releaseInTag, releaseOf } from './systems.ts'
+import { isBefore, releaseInTag, releaseOf } from './systems.ts'
 
 export interface CatalogueData {
   readonly bases: Readonly<Record<string, BaseDeclaration>>
@@ -144,6 +144,8 @@ export class ImageCatalogue {
         .replaceAll('${release}', release?.codename ?? release?.version ?? '')
     const path = `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${built.path ? `:${built.path}` : ''}`
     const env = { PATH: path, ...built.env }
+    for (const [since, changed] of Object.entries(built.envSince ?? {}))
+      if (upstream !== '' && !isBefore(upstream, since)) Object.assign(env, changed)
     const base: ImageManifest = {
       repository: repository.name,
       tag,

@@ -67,6 +67,8 @@ export interface RepositoryDeclaration extends Omit<BaseDeclaration, 'extends' |
   readonly entrypoint?: readonly string[]
   readonly cmd?: readonly string[]
   readonly env?: Readonly<Record<string, string>>
+  /** First version → the variables that changed in it. */
+  readonly envSince?: Readonly<Record<string, Readonly<Record<string, string>>>>
   readonly workingDir?: string
   readonly user?: string
   readonly ports?: readonly number[]

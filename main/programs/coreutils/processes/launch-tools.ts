@@ -26,6 +26,8 @@ import {
   timeOptions,
   timeoutOptions,
 } from './options.ts'
+import { lockOf } from '../../../node/runtime/processes/file-lock.ts'
+import type { Inode } from '../../../node/runtime/files/inode.ts'
 
 /**
  * Programs that launch another program: env, nice, nohup, setsid, timeout, time, taskset, chrt, ionice, flock and
@@ -265,8 +267,6 @@ export const scheduling: Program = async (context) => {
   return 0
 }
 
-const locks = new WeakMap<object, Promise<void>>()
-
 /** flock: runs a command while holding a file lock. The lock is on the inode, so all paths to the file share it. */
 export const flock: Program = async (context) => {
   const options = await readOptions(context, flockOptions, { stop: true })
@@ -279,7 +279,7 @@ export const flock: Program = async (context) => {
     context.notSimulated('flock on a file descriptor', 'it succeeds at once, and holds no lock')
     return 0
   }
-  let inode: object
+  let inode: Inode
   try {
     const absolute = context.path(path)
     inode =
@@ -296,22 +296,7 @@ export const flock: Program = async (context) => {
     )
   }
   const waitMs = options.flags.has('n') ? 0 : Number(options.values.get('w') ?? Infinity) * 1000
-  const deadline = context.clock.now() + waitMs
-  for (let before = locks.get(inode); before; before = locks.get(inode)) {
-    const leftMs = deadline - context.clock.now()
-    if (!(leftMs > 0)) return Number(options.values.get('E') ?? 1)
-    await (leftMs === Infinity ? before : Promise.race([before, context.sleep(leftMs)]))
-  }
-  let release = (): void => {}
-  const held = new Promise<void>((resolve) => {
-    release = resolve
-  })
-  locks.set(inode, held)
-  const free = (): void => {
-    if (locks.get(inode) === held) locks.delete(inode)
-    release()
-  }
-  context.scope.onClose(free)
+  if (!(await lockOf(inode).acquire(context, waitMs))) return Number(options.values.get('E') ?? 1)
   try {
     return await context.spawn(shell === undefined ? command : ['sh', '-c', shell]).wait()
   } catch (error) {
@@ -323,8 +308,6 @@ export const flock: Program = async (context) => {
         : `failed to execute ${command[0]}: ${error.systemText}`,
     )
     return 69
-  } finally {
-    free()
   }
 }
 

@@ -26,6 +26,7 @@ import { prepareDataDirectory } from '../data-directory.ts'
 import { isListed, missingCommand } from '../missing-command.ts'
 import { missingCommands } from './options.ts'
 import { readOptions, type MongoOptions } from './startup.ts'
+import { dataLock } from '../../../node/runtime/processes/file-lock.ts'
 
 /** Maximum delay before a write is saved to disk, matching MongoDB's journal commit interval. */
 const journalMs = 100
@@ -50,16 +51,21 @@ export const mongod: Program = async (context) => {
   return new MongoServer(context, version, options).run()
 }
 
-function dataDirectoryProblem(context: ProcessContext, folder: string): string | undefined {
+/** Locks the data directory. Returns the error if the server cannot use it. */
+async function openDataDirectory(context: ProcessContext, folder: string): Promise<string | undefined> {
   if (context.files.find(folder)?.kind !== 'directory')
     return (
       `NonExistentPath: Data directory ${folder} not found. Create the missing directory or specify another path ` +
       "using (1) the --dbpath command line option, or (2) by adding the 'storage.dbPath' option in the " +
       'configuration file.'
     )
-  return prepareDataDirectory(context, folder)
-    ? `IllegalOperation: Attempted to create a lock file on a read-only directory: ${folder}`
-    : undefined
+  if (prepareDataDirectory(context, folder))
+    return `IllegalOperation: Attempted to create a lock file on a read-only directory: ${folder}`
+  if (await dataLock(context, folder, 'mongod.lock').acquire(context)) return undefined
+  return (
+    `DBPathInUse: Unable to lock the lock file: ${folder}/mongod.lock (Resource temporarily unavailable). ` +
+    `Another mongod instance is already running on the ${folder} directory`
+  )
 }
 
 interface Login {
@@ -145,7 +151,7 @@ class MongoServer {
       architecture: '64-bit',
       host: context.hostname,
     })
-    const error = dataDirectoryProblem(context, folder)
+    const error = await openDataDirectory(context, folder)
     if (error) {
       await this.#log('CONTROL', 20557, 'initandlisten', 'DBException in initAndListen, terminating', { error }, 'E')
       return 100

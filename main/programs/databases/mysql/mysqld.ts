@@ -22,6 +22,7 @@ import {
 import { missingCommand } from '../missing-command.ts'
 import { serversManual } from '../directive-table.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
+import { lockAria, lockInnoDb } from './data-lock.ts'
 
 interface MysqldSettings {
   readonly version: string
@@ -53,9 +54,9 @@ export const mysqld: Program = async (context) => {
   }
   // Before the password, which a replica does not have.
   const unknown = checkServerOptions(context, options)
-  const isNew = !context.files.exists(`${folder}/mysql/tables.ibd`)
-  const initial = isNew ? initialFrom(context) : undefined
-  if (isNew && !initial) {
+  const isEmpty = (): boolean => !context.files.exists(`${folder}/mysql/tables.ibd`)
+  const configured = isEmpty() ? initialFrom(context) : undefined
+  if (isEmpty() && !configured) {
     await context.stderr.write(missingPassword(context, version, isMaria))
     return 1
   }
@@ -70,15 +71,19 @@ export const mysqld: Program = async (context) => {
   if (port === undefined) return abort(`[MY-000077] [Server] Error while setting value '${portText}' to 'port'.`)
   const refusal = dataDirectoryRefusal(context, folder, { version, isMaria, options })
   if (refusal) return abort(refusal)
-  if (isNew) await entrypointNote(context, 'Initializing database files')
+  if (configured) await entrypointNote(context, 'Initializing database files')
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
   context.useMemory(380 * 1_048_576)
-  context.load(800)
   await log(
     context,
     `[System] [MY-010116] [Server] /usr/sbin/mysqld (mysqld ${version}) starting as process ${context.pid}`,
   )
-  await context.sleep(isNew ? 2_600 : 700)
+  const print = (text: string): Promise<void> => log(context, text)
+  if (!(await (isMaria ? lockAria(context, folder, print) : lockInnoDb(context, folder, version, print)))) return 1
+  // The server that had the lock may have initialized the directory.
+  const initial = isEmpty() ? configured : undefined
+  context.load(800)
+  await context.sleep(initial ? 2_600 : 700)
   context.load(6)
   const plugin = isMaria || version.startsWith('5.') ? 'mysql_native_password' : 'caching_sha2_password'
   const data = new Data(context, await loadSqlite(context), folder, plugin)
@@ -184,7 +189,7 @@ export const mysqld: Program = async (context) => {
     for (const stop of stops) stop()
     if (failed !== 0) return failed
   }
-  if (isNew) await entrypointNote(context, `${isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`)
+  if (initial) await entrypointNote(context, `${isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`)
   isInitialized = true
   const isLocalOnly = isOn(options.get('skip-networking'))
   const failure = bindAll(context, isLocalOnly ? [] : (options.get('bind-address') ?? '*').split(','), port, listen)

@@ -20,6 +20,8 @@ import {
 import { noteText, NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { serversManual, startRefused } from '../directive-table.ts'
 import { checkHbaFile, matchedRule } from './client-authentication.ts'
+import { dataLock } from '../../../node/runtime/processes/file-lock.ts'
+import { layoutRefusal } from './data-layout.ts'
 
 /**
  * The embedded engine's version. It is reported regardless of the image tag, because clients choose their catalog
@@ -96,7 +98,7 @@ class PostgresServer {
         await context.stderr.write(missingPassword)
         return 1
       }
-      const refusal = initdbRefusal(context, this.#folder)
+      const refusal = layoutRefusal(context, this.#folder) ?? initdbRefusal(context, this.#folder)
       if (refusal) {
         await context.stderr.write(refusal)
         return 1
@@ -114,6 +116,7 @@ class PostgresServer {
       ? `could not create lock file "postmaster.pid": ${failure.message}`
       : readServerOptions(context)
     if (typeof options === 'string' || !('port' in options)) return this.#abort(options)
+    if (!(await this.#lock())) return 1
     const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
     context.useMemory(45 * 1_048_576)
     context.load(800)
@@ -171,6 +174,26 @@ class PostgresServer {
     this.#engine.end()
     await this.#log('LOG:  database system is shut down')
     return 0
+  }
+
+  /** postmaster.pid holds only a PID, so a server that cannot see that process takes the file for a stale one. */
+  async #lock(): Promise<boolean> {
+    const context = this.#context
+    const lock = dataLock(context, this.#folder, 'postmaster.pid')
+    const { holder } = lock
+    if (!holder) return lock.acquire(context)
+    if (holder.stack === context.stack && holder.pid !== context.pid && context.find(holder.pid)) {
+      await this.#log('FATAL:  lock file "postmaster.pid" already exists')
+      await this.#log(`HINT:  Is another postmaster (PID ${holder.pid}) running in data directory "${this.#folder}"?`)
+      return false
+    }
+    context.notSimulated(
+      'the corruption of a data directory that two PostgreSQL servers share',
+      "both keep running, and may overwrite each other's data",
+      serversManual,
+    )
+    void lock.acquire(context, Infinity)
+    return true
   }
 
   /** Binds the listen addresses. Succeeds if at least one can be bound, or if none is configured. */
