@@ -10,19 +10,15 @@ export const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configu
  * newline.
  */
 export function configurationOf(object: KubeObject): string {
-  const { [lastAppliedAnnotation]: _, ...annotations } = metadataMap(object, 'annotations')
+  const { [lastAppliedAnnotation]: _, ...annotations } = object.metadata?.annotations ?? {}
   return `${compactJson({ ...object, metadata: { ...object.metadata, annotations } })}\n`
 }
 
 /** Returns a copy with the last-applied annotation set to the object's own configuration. */
 export function withLastApplied<T extends KubeObject>(object: T): T {
-  return {
-    ...object,
-    metadata: {
-      ...object.metadata,
-      annotations: { ...metadataMap(object, 'annotations'), [lastAppliedAnnotation]: configurationOf(object) },
-    },
-  }
+  const metadata = { ...object.metadata, annotations: metadataMap(object, 'annotations') }
+  const annotations = { ...metadata.annotations, [lastAppliedAnnotation]: configurationOf({ ...object, metadata }) }
+  return { ...object, metadata: { ...metadata, annotations } }
 }
 
 /**
