@@ -23,13 +23,11 @@ export function isOutdated({ basis, folded, places, grid, room, isTouched }: Arr
   const staying = now.cards.filter((id) => known.has(id)).length
   const gone = basis.cards.length - staying
   const changed = gone + now.cards.length - staying
-  if (isTouched) {
-    const isOutOfView = (id: string): boolean => ((places.get(id)?.y ?? 0) + grid.height) * grid.scale > room.height
-    return isLargeChange(changed, staying) || (gone > 0 && now.cards.some(isOutOfView))
-  }
+  const isOutOfView = (id: string): boolean => ((places.get(id)?.y ?? 0) + grid.height) * grid.scale > room.height
+  if (isTouched) return isLargeChange(changed, staying) || (gone > 0 && now.cards.some(isOutOfView))
   if (changed > 0 || now.drawn < basis.drawn) return true
-  // Broken cards leave their folded namespaces, and would each get a box of their own.
-  if (isLargeChange(now.drawn - basis.drawn, basis.drawn)) return true
+  // Broken cards leave their folded namespaces, whose boxes then grow.
+  if (now.drawn > basis.drawn && [...places.keys()].some(isOutOfView)) return true
   // An address in a program's code gives a line only once the pods run.
   return shape.lines.some(({ id, from, to, isFailing }) => {
     const [start, end] = [places.get(from), places.get(to)]

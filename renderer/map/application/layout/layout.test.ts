@@ -129,14 +129,26 @@ test('a card that has recovered folds away again, and moves no other', () => {
   expect(layOut({ shape: healthy, room: laptop, folded, previous: during.arrangement }).cards).toEqual(before.cards)
 })
 
-test('when a card breaks in every folded namespace, the settled picture has one box for each', () => {
+test.each([1, 2, 12])('when cards break in %i folded namespaces, each namespace keeps one box', (count) => {
   const folded = Array.from({ length: 12 }, (_, index) => `team-${index}`)
   const cards = folded.flatMap((namespace) => [...'abcde'].map((name) => card(namespace, name)))
-  const previous = layOut({ shape: { cards, lines: [] }, room: laptop, folded }).arrangement
-  const shape = { cards: cards.map((each, index) => ({ ...each, isBroken: index % 5 === 0 })), lines: [] }
-  const request = { shape, room: laptop, folded, previous }
-  expect(layOut(request).boxes.length).toBeGreaterThan(folded.length)
-  expect(layOut({ ...request, isSettled: true }).boxes).toHaveLength(folded.length)
+  const { arrangement } = layOut({ shape: { cards, lines: [] }, room: laptop, folded })
+  const broken = cards.map((each, index) => ({ ...each, isBroken: index % 5 === 0 && index < 5 * count }))
+  for (const isTouched of [false, true])
+    for (const isSettled of [false, true]) {
+      const previous = { ...arrangement, isTouched }
+      const layout = layOut({ shape: { cards: broken, lines: [] }, room: laptop, folded, previous, isSettled })
+      expect(layout.boxes).toHaveLength(folded.length)
+      expect(faultsOf(layout)).toEqual([])
+    }
+})
+
+test('a stored arrangement with two boxes for one namespace is replaced', () => {
+  const { arrangement } = layOut({ shape: { cards: [card('a', 'x'), card('b', 'y')], lines: [] }, room: laptop })
+  const places = new Map([...arrangement.places].map(([id, place]) => [id.replace('b/', 'a/'), place]))
+  const previous = { ...arrangement, places, blocks: arrangement.blocks.map((each) => ({ ...each, namespace: 'a' })) }
+  const shape = { cards: [card('a', 'x'), card('a', 'y')], lines: [] }
+  expect(layOut({ shape, room: laptop, previous }).boxes).toHaveLength(1)
 })
 
 test('among too many lines, and in the background, those of the card in focus are drawn and the rest counted', () => {

@@ -131,7 +131,9 @@ export function layOut(request: LayoutRequest): Layout {
 }
 
 function arrangementOf({ shape: whole, room, previous, isSettled, folded }: LayoutRequest): Arrangement {
-  if (!previous) return arrange(whole, room, folded)
+  // An earlier release may have stored two boxes for one namespace.
+  if (!previous || new Set(previous.blocks.map(({ namespace }) => namespace)).size < previous.blocks.length)
+    return arrange(whole, room, folded)
   // A namespace that is new to a folded view is folded too.
   const next = { ...previous, folded: folded ?? previous.folded }
   const shape = fold(whole, next.folded)
