@@ -1,7 +1,7 @@
 /** Reads the records that are one event each. */
 import { machineOf, processOf } from '../../../../preload/contract/process-id.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
+import { nameOfKey } from '../../../api/machinery/component-record.ts'
 import { factsOf, type StoredRecord } from '../../history/record-store.ts'
 import type { Selection } from '../../history/selection.ts'
 import { directPrefix } from '../../recording/etcd-history.ts'
@@ -112,16 +112,17 @@ const isAction = (record: StoredRecord): boolean =>
 
 /** Work that writes no object, and has no record of its own. */
 export function readSpans(records: readonly StoredRecord<'span'>[], selection: Selection): Observation[] {
-  const served = new Set(selection.records.filter(isAction).map(({ objects }) => objects[0]))
+  let served: ReadonlySet<ObjectKey | undefined> | undefined
   return records.flatMap((record) => {
     const span = factsOf(record)
     const { name, attributes } = span
     if (name === 'load routes') {
       const object = attribute(span, 'about').replace(' ', '/') as ObjectKey
       const act = { type: 'routes', isRemoved: attributes.removed === true } as const
+      served ??= new Set(selection.records.filter(isAction).map(({ objects }) => objects[0]))
       // A controller that serves the object says so itself, with its reason.
       if (!act.isRemoved && served.has(object)) return []
-      const subject = `${kindOfKey(object)} ${nameOfKey(object)}`
+      const subject = attribute(span, 'about')
       return observed(record, { actor: 'proxy', act, subject, about: [object], picture: noPicture })
     }
     const isMachine = name === 'machine'

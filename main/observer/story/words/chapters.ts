@@ -1,7 +1,5 @@
 import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
-import type { Chapter, StoryStep } from '../../../../preload/contract/story.ts'
-import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import { nameOfKey } from '../../../api/machinery/component-record.ts'
+import type { Chapter } from '../../../../preload/contract/story.ts'
 import { plural } from '../../../wording/plural.ts'
 import { isUsers, type StoryEvent } from '../acts/event.ts'
 import { titleOf, who } from '../acts/phrases.ts'
@@ -107,13 +105,6 @@ const textOf = (lines: readonly Line[]): string =>
     })
     .join(' ')
 
-/** A step of several objects has the picture of one, and a shortened sentence may name only another. */
-function showsAnother({ about, focus }: StoryStep, sentence: string): boolean {
-  const words = new Set(sentence.split(/[.,:]?(?: |$)/))
-  const isNamed = (object: ObjectKey): boolean => words.has(nameOfKey(object))
-  return about.some(isNamed) && !focus.objects.some(isNamed)
-}
-
 /** A chapter never begins before the one in front of it. */
 function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, hasDeltas }: ChapterOptions): Chapter {
   const { parts, isRepetition } = section
@@ -126,10 +117,9 @@ function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, 
   const sentence = textOf(lines) || main.words.sentence
   const nearestRule = shown.find(({ step }) => step.nearestRule)?.step.nearestRule
   const following = steps.filter((step) => has(step, ({ weight }) => weight === 'follows'))
-  // A decision has no picture, and the write that reports it has.
-  const pictured = heads.filter((each) => each.step.component && (each === main || each.step.type !== 'warning'))
   return {
-    ...(pictured.find(({ step }) => !showsAnother(step, sentence)) ?? pictured[0] ?? main).step,
+    // A decision has no picture, and the write that reports it has.
+    ...(heads.find((each) => each.step.component && (each === main || each.step.type !== 'warning')) ?? main).step,
     title: isRepetition ? 'The same, for the rest' : headingOf(main, heads),
     sentence,
     actor: isRepetition ? 'several components' : sentence.startsWith('You ') ? 'You' : main.step.actor,

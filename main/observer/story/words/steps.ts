@@ -25,13 +25,16 @@ export interface WordedStep {
   readonly words: Words
 }
 
+const isStart = (event: StoryEvent): boolean => event.act.type === 'called' && variantOf(event) === 'StartContainer'
+
 /** One step for the events of each key. `prefix` makes the keys unique in the story. */
 export function stepsOf(events: readonly StoryEvent[], prefix: string, options: StepOptions): WordedStep[] {
   const groups = groupBy(events, ({ weight, stepKey }) => (weight === 'link' ? [] : [stepKey]))
   const placeOf = (group: readonly StoryEvent[]): StoryEvent => (group[0]!.settles ? group.at(-1)! : group[0]!)
+  const started = new Set(events.filter(isStart).map(({ about }) => about[0]))
   return [...groups]
     .sort(([, a], [, b]) => placeOf(a).order - placeOf(b).order)
-    .map(([key, group]) => stepOf(`${prefix}/${key}`, group, placeOf(group), options))
+    .map(([key, group]) => stepOf(`${prefix}/${key}`, group, placeOf(group), started, options))
 }
 
 export function distinctHops(all: readonly Hop[]): Hop[] {
@@ -52,10 +55,18 @@ function shownOf(ordered: readonly StoryEvent[], lead: ObjectKey | undefined): S
   return named.find(isHome) ?? named[0]
 }
 
-function stepOf(key: string, events: readonly StoryEvent[], placed: StoryEvent, options: StepOptions): WordedStep {
+function stepOf(
+  key: string,
+  events: readonly StoryEvent[],
+  placed: StoryEvent,
+  started: ReadonlySet<ObjectKey | undefined>,
+  options: StepOptions,
+): WordedStep {
   const { lead, start } = options
   const ordered = placed.settles ? events.toReversed() : events
-  const shown = shownOf(ordered, lead) ?? placed
+  // A chapter that starts pods is about those, whichever others are scheduled or become Ready beside them.
+  const own = ordered.filter(({ about }) => started.has(about[0]))
+  const shown = shownOf(own.length > 0 ? own : ordered, lead) ?? own[0] ?? placed
   const { act, picture, record, time } = shown
   const isOfObject = act.type !== 'requested' && act.type !== 'committed'
   const count = new Set(events.map(({ subject, write }) => (isOfObject && write?.object) || subject)).size
