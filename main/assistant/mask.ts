@@ -9,6 +9,8 @@ import { jsonWebToken, redactSentence } from '../wording/redact-text.ts'
 /** With the further lines of a wrapped block. The lookbehind saves a scan from every letter. */
 const longBase64 = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{60,}(?:\n *[A-Za-z\d+/]{60,})*(?:\n *(?:[A-Za-z\d+/=]{4})+$)?=*/gm
 const base64Word = /[A-Za-z\d+/]{2,}={0,2}/g
+/** Up to a separator outside quotes. An apostrophe in a here-document opens no quote beyond its line. */
+const simpleCommand = /(?:'[^'\n]*'|"(?:\\.|[^"\\\n])*"|\\[^]|(?!; |&&|\|).)+/g
 
 const unquoted = (word: string): string =>
   word.replace(
@@ -17,32 +19,34 @@ const unquoted = (word: string): string =>
       single ?? escaped ?? double!.replace(/\\(["\\$`])/g, '$1'),
   )
 
+/** Matches the whole value of a manifest's entry. */
+const asEntry = (value: string): RegExp =>
+  new RegExp(String.raw`(?<=(?:: +|":|^\s*\w[\w.-]*=)["']?)${value.replace(/\W/g, '\\$&')}(?=["']? *(?:[,}]|$))`, 'gm')
+
 /** Masks what a command line gives to a Secret or as a credential. Its output may repeat those `values`. */
 export function withoutCredentials(line: string): { shown: string; values: string[] } {
-  const secrets = writtenSecrets(line)
+  const written = writtenSecrets(line).filter(Boolean)
   const credentials: string[] = []
   function maskedWords(command: string): string {
     const argv = (command.match(quotedWord) ?? []).map(unquoted)
     const { shown, typed } = credentialsIn(argv)
-    secrets.push(...typedSecrets(argv))
-    credentials.push(...typed)
+    credentials.push(...typedSecrets(argv), ...typed)
     let index = -1
     return command.replace(quotedWord, (raw) => {
-      const word = redactSentence(shown[++index]!).replaceAll('(hidden)', mask)
-      if (word !== argv[index]) return /[\s"]/.test(word) ? `'${word}'` : word
+      const word = shown[++index]!
       // A quoted word can be a whole command, as after `sh -c`.
-      return raw.replace(/(?<=^')[^']+(?='$)|(?<=^")[^"]+(?="$)/, maskedWords)
+      const inner =
+        word === argv[index] ? raw.replace(/(?<=^')[^']+(?='$)|(?<=^")[^"]+(?="$)/, maskedCommands) : undefined
+      const plain = inner === undefined ? word : unquoted(inner)
+      const redacted = redactSentence(plain).replaceAll('(hidden)', mask)
+      if (inner !== undefined && redacted === plain) return inner
+      return /[\s"]/.test(redacted) ? `'${redacted}'` : redacted
     })
   }
-  const commands = line.split(/((?<!\\)\n|; |&&| \| )/).map(maskedWords)
+  const maskedCommands = (text: string): string => text.replace(simpleCommand, maskedWords)
   // The mask passes over a short value, but here its place is known.
-  const shown = secrets
-    .filter(Boolean)
-    .reduce(
-      (text, value) => ['=', "='", '="', ': '].reduce((rest, lead) => rest.replaceAll(lead + value, lead + mask), text),
-      commands.join(''),
-    )
-  return { shown, values: [...secrets, ...credentials] }
+  const shown = written.reduce((text, value) => text.replace(asEntry(value), mask), maskedCommands(line))
+  return { shown, values: [...written, ...credentials] }
 }
 
 /** False for a word such as `postgres` that was put under `data` unencoded, and may also be a name. */

@@ -45,11 +45,14 @@ const passwordFlags: readonly (readonly [program: RegExp, flag: RegExp])[] = [
   [/^kubeadm$/, /^--certificate-key=?/],
 ]
 
+/** In `kubectl patch deployment mysql -p`, the word is an object's name and no program. */
+const isPatched = (argv: readonly string[], at: number): boolean => argv[at - 2] === 'patch'
+
 function withoutPasswords(argv: readonly string[]): string[] {
   return argv.map((each, index) => {
     const before = argv.slice(0, index)
     for (const [program, flag] of passwordFlags) {
-      if (!before.some((earlier) => program.test(earlier))) continue
+      if (!before.some((earlier, at) => program.test(earlier) && !isPatched(argv, at))) continue
       const [own] = flag.exec(each) ?? []
       if (own && own !== each) return own + mask
       if (!each.startsWith('-') && flag.exec(before.at(-1)!)?.[0] === before.at(-1)) return mask

@@ -66,16 +66,38 @@ export function typedSecrets(argv: readonly string[]): string[] {
   })
 }
 
+const dataKey = /\b(?:string)?data"?\s*:/gi
+const lineKey = /^\s*(?:- )?["']?[\w.-]+["']?\s*[:=]/
+const siblingKey = /^[\s-]*"?(?:apiVersion|kind|metadata|type|immutable)"?\s*:/
+const quotedText = String.raw`"(?:\\.|[^"\\])*"|'[^']*'`
+const flowMapping = new RegExp(String.raw`^\s*\{(?:${quotedText}|[^"'}])*\}`)
+const flowValue = new RegExp(String.raw`(?<=:\s*)(?:${quotedText}|[^\s,}][^\n,}]*)`, 'g')
+
+/** The values of the mapping at the start of `text`. `column` is that of its own key. */
+function mappingValues(text: string, column: number): string[] {
+  const [flow] = flowMapping.exec(text) ?? []
+  if (flow) return flow.match(flowValue) ?? []
+  const lines = text.split('\n')
+  // An entry may lack its indentation. The end of a here-document has no key.
+  const end = lines.findIndex((line, index) => {
+    if (index === 0 || /^\s*(#|$)/.test(line)) return false
+    return line.search(/\S/) <= column && (siblingKey.test(line) || /^\s*[A-Z_]{1,12}\s*$/.test(line))
+  })
+  return lines.slice(0, end < 0 ? undefined : end).map((line) => line.replace(lineKey, ''))
+}
+
 /** The values of the Secrets in a manifest, which need not be valid YAML. */
 export function writtenSecrets(manifest: string): string[] {
-  const documents = manifest.split(/^---/m).filter((each) => /\bkind"?\s*:\s*["']?secrets?\b/i.test(each))
-  return documents.flatMap((document) => {
-    const blocks = document.match(
-      /(?<=\b(?:string)?data"?\s*:).*(?:\n(?!\s*"?(?:apiVersion|kind|metadata|type)"?\s*:).*)*/gi,
+  const documents = manifest
+    .split(/^(?:---|- (?=apiVersion:))/m)
+    .filter((each) => /\bkind"?\s*:\s*["']?secrets?\b/i.test(each))
+  return documents
+    .flatMap((document) =>
+      [...document.matchAll(dataKey)].flatMap(({ 0: key, index }) =>
+        mappingValues(document.slice(index + key.length), index - document.lastIndexOf('\n', index) - 1),
+      ),
     )
-    const lines = (blocks ?? []).flatMap((block) => block.split('\n'))
-    return lines.map((line) => line.replace(/^\s*(?:- )?["']?[\w.-]+["']?\s*[:=]/, '').trim())
-  })
+    .map((value) => value.trim().replace(/^(["'])(.*)\1$/s, '$2'))
 }
 
 const takesNext = (word = ''): boolean => /^--?[\w-]+$/.test(word) && word !== '--' && !switches.test(word)
