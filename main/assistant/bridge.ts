@@ -10,12 +10,22 @@ export const assistantLimits = {
   logLength: 20_000,
   templateSteps: 5_000_000,
   kubectlWallMs: 15_000,
+  /** A call waits this long for its trial. */
+  trialAnswerMs: 45_000,
+  /** A cancelled trial waits this long for a retry. */
+  trialRetryMs: 15_000,
 } as const
 
 export interface TrialRequest {
   readonly commands: readonly string[]
   readonly directory: string
   readonly waitMs: number
+}
+
+export interface TrialResult {
+  readonly text: string
+  /** How many commands failed or were stopped. */
+  readonly failed: number
 }
 
 /** What the lab asks of a cluster's thread for an assistant. Every text is masked. A window cannot call these. */
@@ -29,7 +39,7 @@ export interface ClusterReads {
   find(key: string): ShownObject
   mask(text: string): string
   /** Changes the cluster, so only a sealed branch serves it. */
-  trial(request: TrialRequest): Promise<string>
+  trial(request: TrialRequest): Promise<TrialResult>
 }
 
 export type AskCluster = <N extends keyof ClusterReads>(

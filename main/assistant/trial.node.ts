@@ -3,7 +3,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { storyCommands } from '../cluster/lab-stories.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../console/console-sessions.ts'
 import { outputLengthMax } from '../node-commands/host/finished-commands.ts'
-import type { TrialRequest } from './bridge.ts'
+import type { TrialRequest, TrialResult } from './bridge.ts'
 import { commandBlock, exitText, keptOutput } from './commands.node.ts'
 import { assistantMask } from './mask.ts'
 import { storyText } from './stories.ts'
@@ -17,7 +17,7 @@ const killedCode = 137
 export type Advance = (durationMs: number) => Promise<void>
 
 /** Runs in a shell of its own, without a terminal. */
-async function run(cluster: Cluster, command: string, cwd: string, advance: Advance): Promise<string> {
+async function run(cluster: Cluster, command: string, cwd: string, advance: Advance): Promise<TrialResult> {
   const sessions = new ConsoleSessions(cluster)
   const decoder = new TextDecoder()
   let output = ''
@@ -42,7 +42,7 @@ async function run(cluster: Cluster, command: string, cwd: string, advance: Adva
     if (ending !== undefined) enter({ type: 'close', id: 0 })
     await advance(stepMs)
   }
-  return commandBlock(cluster, command, keptOutput(output), ending)
+  return { text: commandBlock(cluster, command, keptOutput(output), ending), failed: ending === '' ? 0 : 1 }
 }
 
 /** The commands' output, and the stories that began meanwhile. */
@@ -50,9 +50,9 @@ export async function runTrial(
   cluster: Cluster,
   { commands, directory, waitMs }: TrialRequest,
   advance: Advance,
-): Promise<string> {
+): Promise<TrialResult> {
   const before = new Set(storyCommands(cluster).map(({ id }) => id))
-  const blocks: string[] = []
+  const blocks: TrialResult[] = []
   for (const command of commands) blocks.push(await run(cluster, command, directory, advance))
   await advance(waitMs)
   const begun = storyCommands(cluster)
@@ -61,5 +61,8 @@ export async function runTrial(
   const masked = assistantMask(cluster)
   const stories = begun.slice(0, storiesMax).map(({ id }) => masked(storyText(cluster, id)))
   if (begun.length > storiesMax) stories.push(`[${begun.length - storiesMax} later stories left out]`)
-  return [blocks.join('\n'), ...stories].join('\n\n')
+  return {
+    text: [blocks.map(({ text }) => text).join('\n'), ...stories].join('\n\n'),
+    failed: blocks.reduce((sum, { failed }) => sum + failed, 0),
+  }
 }

@@ -57,9 +57,15 @@ export interface WindowPlace {
 
 export type WindowReply = WindowPlace | { readonly error: string }
 
+export interface AssistantConfiguration {
+  /** `text` is the JSON with which that client starts this copy of `orrery mcp`. */
+  readonly clients: readonly { readonly name: string; readonly file?: string; readonly text: string }[]
+  /** macOS runs a downloaded app that was never moved from a random path, which does not last. */
+  readonly isTranslocated: boolean
+}
+
 export interface AssistantCalls {
-  /** The JSON with which an assistant starts this copy of `orrery mcp`. */
-  'assistant.configuration': { readonly argument: null; readonly result: string }
+  'assistant.configuration': { readonly argument: null; readonly result: AssistantConfiguration }
   'assistant.reply': { readonly argument: { readonly id: number; readonly reply: WindowReply }; readonly result: null }
 }
 

@@ -365,7 +365,7 @@ export function fakeLab(
       'faults.powerOn': unsupported,
       'faults.partition': unsupported,
       'faults.heal': unsupported,
-      'assistant.configuration': () => '{}',
+      'assistant.configuration': () => ({ clients: [], isTranslocated: false }),
       'assistant.reply': unsupported,
       'faults.kill': unsupported,
       'faults.freeze': unsupported,

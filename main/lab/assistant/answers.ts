@@ -8,7 +8,7 @@ import { problemsText } from '../problems/text.ts'
 import { escapeInvisible } from '../rehearsal/reports/printable.ts'
 import { lessonText } from './lesson-text.ts'
 import { hidesCauses, refusalOf, type Situation } from './rules.ts'
-import type { ToolInputs, ToolName } from './tools.ts'
+import { defaultWaitSeconds, type ToolInputs, type ToolName } from './tools.ts'
 
 export interface ReadCluster {
   readonly ask: AskCluster
@@ -38,6 +38,9 @@ const placeLines = ({ route, object, story, pastTime, machine }: WindowPlace): (
   machine && `The terminal’s prompt is on ${machine}.`,
   pastTime !== undefined && `The window shows the past, at ${clockText(pastTime)}. The tools read the present.`,
 ]
+
+const onlyIn = (list: ProblemList, other: ProblemList): ProblemList['problems'] =>
+  list.problems.filter(({ id, cause }) => !other.problems.some((each) => each.id === id || each.cause === cause))
 
 function windowOf({ window }: ToolContext): NonNullable<ToolContext['window']> {
   if (!window) throw new Error('No window is open. Tell the user in words.')
@@ -84,22 +87,21 @@ const answers: { readonly [N in ToolName]: (input: ToolInputs[N], context: ToolC
     const prompt = machine ? `the prompt of ${await context.ask('mask', machine)}` : 'a prompt that names no machine'
     return `It is on ${prompt}, and has not run. The user decides whether to press Enter.`
   },
-  try_commands: ({ commands, wait_seconds: seconds = 90 }, { inBranch, situation }) =>
+  try_commands: ({ commands, wait_seconds: seconds = defaultWaitSeconds }, { inBranch, situation }) =>
     inBranch(async ({ ask, problems }) => {
       const before = await problems()
       const directory = situation.options.lesson ? '/root' : '/root/workspace'
       const ran = await ask('trial', { commands, directory, waitMs: seconds * 1_000 })
       const after = await problems()
-      const gone = before.problems.filter(
-        ({ id, cause }) => !after.problems.some((each) => each.id === id || each.cause === cause),
-      )
+      const [gone, added] = [onlyIn(before, after), onlyIn(after, before)]
       const listed = [...gone.map(({ cause }) => `No longer listed: ${cause}`), problemsText(after)].join('\n')
       const third = assistantLimits.answerLength / 3
       return [
-        'This ran on a copy, which is gone. The user’s lab is unchanged, and new pods there may get other names.',
-        asData(ran, 2 * third),
-        `Problems in the copy, ${seconds} s after the last command:`,
+        `Verdict: ${commands.length - ran.failed} of ${commands.length} commands succeeded. Problems ${seconds} s later: ` +
+          `${gone.length} gone, ${added.length} new, ${after.problems.length - added.length} still there.`,
         asData(await ask('mask', listed), third),
+        'This ran on a copy, which is gone. The user’s lab is unchanged, and new pods there may get other names.',
+        asData(ran.text, 2 * third),
       ].join('\n')
     }),
 }

@@ -15,7 +15,8 @@ import type { SettingsFile } from '../store/settings-file.ts'
 import type { AssistantActivity } from './activity.ts'
 import { answerTool, type ReadCluster, type ToolContext } from './answers.ts'
 import { refusalOf, type Situation } from './rules.ts'
-import { tools, type ToolName } from './tools.ts'
+import { defaultWaitSeconds, tools, type ToolInputs, type ToolName } from './tools.ts'
+import { OpenTrials } from './trials.ts'
 
 export interface AssistantHost extends Pick<BranchOptions, 'trails'> {
   readonly current: CurrentLab<Lab>
@@ -44,6 +45,7 @@ export class Assistant {
   readonly #calls = new Set<AbortController>()
   /** Trials take turns, since each needs the memory of a whole lab. */
   #trials: Promise<unknown> = Promise.resolve()
+  readonly #openTrials = new WeakMap<Lab, OpenTrials>()
 
   constructor(host: AssistantHost, activity: AssistantActivity) {
     this.#host = host
@@ -64,7 +66,8 @@ export class Assistant {
     const invalid = new Validator(tools[tool].input).validate(input).errors.map(({ error }) => error)
     if (invalid.length > 0) throw new Error(`Invalid arguments: ${invalid.join(' ').slice(0, 500)}`)
     const end = this.#activity.begin(tools[tool].title, detailOf(tool, input))
-    const answer = this.#call(tool, input, gone)
+    const answer =
+      tool === 'try_commands' ? this.#try(input as ToolInputs['try_commands'], gone) : this.#call(tool, input, gone)
     answer.then(
       () => end(),
       (error: Error) => end(error.message),
@@ -76,6 +79,17 @@ export class Assistant {
   async close(): Promise<void> {
     for (const call of this.#calls) call.abort('Orrery is shutting down.')
     await this.#trials
+  }
+
+  async #try(input: ToolInputs['try_commands'], gone: AbortSignal): Promise<string> {
+    // A result that is waiting needs the permission too.
+    const refusal = refusalOf('try_commands', this.#situation())
+    if (refusal) throw new Error(refusal)
+    const { lab } = this.#host.current
+    const trials = this.#openTrials.get(lab) ?? new OpenTrials()
+    this.#openTrials.set(lab, trials)
+    const key = JSON.stringify([input.commands, input.wait_seconds ?? defaultWaitSeconds])
+    return trials.answer(key, gone, (stopped) => this.#call('try_commands', input, stopped))
   }
 
   async #call(tool: ToolName, input: object, gone: AbortSignal): Promise<string> {

@@ -47,6 +47,8 @@ const list = (description: string, maxItems: number, maxLength: number): Schema 
   items: { type: 'string', maxLength },
 })
 
+export const defaultWaitSeconds = 90
+
 const objectKey = 'Kind/namespace/name, such as Pod/default/web or Node//worker-1'
 const storyId = text(`A story id from recent_commands, or an object as ${objectKey}`)
 
@@ -118,14 +120,20 @@ export const tools: Readonly<Record<ToolName, Tool>> = {
   try_commands: {
     title: 'Try on a hidden branch',
     description:
-      'Runs commands on a throwaway copy of the lab as it is now, and returns their output, their stories and Problems ' +
-      'afterwards. Use it to test advice before you give it, and for exec, curl, helm or "ssh NODE COMMAND". Each ' +
+      'Runs commands on a throwaway copy of the lab as it is now, and returns a verdict, Problems, their output and ' +
+      'their stories. Use it to test advice before you give it, and for exec, curl, helm or "ssh NODE COMMAND". Each ' +
       'command gets a new bash on the first machine, with no terminal and no internet, for up to ' +
-      `${trialLimits.commandMs / 1_000} s. Its background jobs end with it. Lab time runs at full speed, so sleep is cheap. Each call gets a new copy.`,
+      `${trialLimits.commandMs / 1_000} s. Its background jobs end with it. Lab time runs at full speed, so sleep is cheap. Each trial gets a new copy. ` +
+      'If it has no verdict yet, repeat the call to get the result.',
     input: input(
       {
         commands: list('Run in order, even after a failure. Here-documents work.', 10, 16_000),
-        wait_seconds: { type: 'integer', description: 'Lab time after the last. Default 90', minimum: 0, maximum: 900 },
+        wait_seconds: {
+          type: 'integer',
+          description: `Lab time after the last. Default ${defaultWaitSeconds}`,
+          minimum: 0,
+          maximum: 900,
+        },
       },
       'commands',
     ),
