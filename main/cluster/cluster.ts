@@ -261,7 +261,12 @@ export class Cluster {
       outbound: this.outsideCalls,
       history: this.#history,
       debugCommand: async () => (await import('../debugger/command.ts')).debugCommand(this.debugger),
-      gradeCommand: () => this.#history.gradeCommand(this.machines, () => this.observer.evidence.workingCalls()),
+      gradeCommand: () =>
+        this.#history.gradeCommand(
+          this.machines,
+          () => this.observer.evidence.workingCalls(),
+          () => this.images.state().placeholders,
+        ),
       uidRepair: this.#uidRepair,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       labNodes: () => [...this.nodes.values()].map((each) => each.seenFrom(machineSpec.name)),

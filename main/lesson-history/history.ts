@@ -1,3 +1,4 @@
+import type { Placeholder } from '../api/contracts/new-image.ts'
 import type { ChangeListener } from '../control-plane/apiserver/registry/store.ts'
 import type { ApiServer } from '../control-plane/apiserver/server.ts'
 import type { Machine } from '../kernel/machine.ts'
@@ -43,8 +44,13 @@ export class History {
     recordStart(this.#start, this.#objects, context, byUser, resource, change)
   }
 
-  async gradeCommand(machines: ReadonlyMap<string, Machine>, calls: WorkingCalls): Promise<Program> {
-    return (await import('./grading/command.ts')).gradeCommand(() => this.#machine()!, this.#objects, machines, calls)
+  async gradeCommand(
+    machines: ReadonlyMap<string, Machine>,
+    calls: WorkingCalls,
+    placeholders: () => readonly Placeholder[],
+  ): Promise<Program> {
+    const { gradeCommand } = await import('./grading/command.ts')
+    return gradeCommand(() => this.#machine()!, this.#objects, machines, calls, placeholders)
   }
 
   recordKubeletStart(machine: Machine): void {

@@ -110,7 +110,8 @@ async function rehearse(request: MakeRequest, onStep: (step: MakingStep) => void
         mayChange: mayChange(comparison, repair),
       }
       if (repair.script === '') return { comparison, start, repair, draft, found: [] }
-      const lesson = load(draft, folder)
+      // The repair may ask for a placeholder.
+      const lesson = load({ ...draft, solution: repair.script }, folder)
       await runner.install({ ...lesson, assets: lesson.assets.filter((asset) => !isAddonAsset(asset)) })
       const { error } = await runner.setUp(lesson.steps[0])
       if (error) throw new Error(`The start could not be set up: ${error}`)

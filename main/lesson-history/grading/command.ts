@@ -1,3 +1,4 @@
+import { newImagePrefix, type Placeholder } from '../../api/contracts/new-image.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { ProcessContext, Program } from '../../node/runtime/processes/program.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
@@ -6,6 +7,7 @@ import { kubectlDryRun } from './dry-run.ts'
 import { Harm } from './harm.ts'
 import { liftedRule } from './lifted-rules.ts'
 import { manualServer } from './manual-servers.ts'
+import { newImages } from './new-images.ts'
 import type { Objects } from './objects.ts'
 import { changedObject, remarksOn } from './other-objects.ts'
 import { withoutHarmless, type Remembered } from './remembered.ts'
@@ -18,6 +20,7 @@ const usage = `Usage: orrery-grade COMMAND
 Compare a lesson's cluster with its start. Lessons run this command, which exists only in Orrery.
 
   begin [ENTRY...]   Start to record changes; the entries say what may change
+  begin --open       The same, but anything may change, and a check only lists new placeholders
   pause, resume      Count the changes in between as part of the start
   check [--passed]   Print a "not ok" line for the first harmful difference, and remarks on harmless ones;
                      with --passed, also if the answer would not outlast its pods
@@ -31,6 +34,8 @@ Compare a lesson's cluster with its start. Lessons run this command, which exist
 const replacementText = 'The answer holds once its pods are replaced'
 /** Absent in an attempt that release 0.5.0 or an earlier one began, which must not become stricter. */
 const replacementRulesFile = '/opt/orrery/replacement-rules'
+/** Likewise absent in an attempt that began before checks looked for placeholders. */
+const imageRulesFile = '/opt/orrery/image-rules'
 
 const rules = [
   { text: 'Only what the task asks for has changed', find: changedObject },
@@ -46,6 +51,7 @@ export function gradeCommand(
   objects: () => Objects | undefined,
   machines: ReadonlyMap<string, Machine>,
   calls: WorkingCalls,
+  placeholders: () => readonly Placeholder[],
 ): Program {
   const containers: ContainersOf = ({ metadata, spec }) => {
     const node = machines.get(spec?.nodeName ?? '')
@@ -58,20 +64,24 @@ export function gradeCommand(
     const [verb, ...operands] = context.argv.slice(1)
     const state = StartState.of(machine())
     if (verb === 'begin') {
-      StartState.begin(machine(), operands)
+      StartState.begin(machine(), operands[0] === '--open' ? undefined : operands)
+      context.files.write(imageRulesFile, '')
       context.files.write(replacementRulesFile, '')
     } else if (verb === 'pause' || verb === 'resume') {
       if (state) state.isSettingUp = verb === 'pause'
     } else if (verb === 'check') {
       // Without an API server, the lesson's own checks fail.
       const present = state && objects()
+      if (present && context.files.exists(imageRulesFile))
+        for (const found of newImages(placeholders(), state, present))
+          await context.stdout.write(`${newImagePrefix}${JSON.stringify(found)}\n`)
+      if (!present || state.isOpen) return 0
       const hasPassed = operands.includes('--passed')
       const line =
-        present &&
-        (brokenGuard(state, present, containers, hasPassed) ??
-          (hasPassed ? await replacementGuard(context, state, present, containers) : undefined))
+        brokenGuard(state, present, containers, hasPassed) ??
+        (hasPassed ? await replacementGuard(context, state, present, containers) : undefined)
       if (line) await context.stdout.write(`${line}\n`)
-      for (const { text, undo } of present ? remarksOn(state.entries(), present, new Declaration(state.declared)) : [])
+      for (const { text, undo } of remarksOn(state.entries(), present, new Declaration(state.declared)))
         await context.stdout.write(`remark - ${oneLine(text)} # undo: ${undo}\n`)
     } else if (verb === 'calls') {
       const lines = calls().map(

@@ -11,6 +11,12 @@ import type { StartEntry, StartState } from './start-state.ts'
 const transient = new Set(
   'events leases certificatesigningrequests ipaddresses volumeattachments controllerrevisions csinodes'.split(' '),
 )
+/** Without a declaration, only `newImages` reads the start. */
+const serving = new Set(
+  'pods deployments replicasets statefulsets daemonsets replicationcontrollers jobs cronjobs services ingresses httproutes'.split(
+    ' ',
+  ),
+)
 
 /** Notes an object's first change, if it can matter to a grade. `start` is called only then, as most writes cannot. */
 export function recordStart(
@@ -42,7 +48,7 @@ export function recordStart(
   else return
 
   const state = start()
-  if (!state) return
+  if (!state || (state.isOpen && !serving.has(resource))) return
   const key = { group, resource, namespace: object.metadata.namespace ?? '', name: object.metadata.name! }
   const known = state.get(key)
   if (state.isSettingUp) {

@@ -41,7 +41,7 @@ export class StartState {
     this.#directory = directory
   }
 
-  /** Undefined unless the lab's lesson began with a declaration. */
+  /** Undefined unless the lab's lesson has a check or a declaration. */
   static of(machine: Machine | undefined): StartState | undefined {
     try {
       const found = machine && runtimeState(machine).files.find(root, false)
@@ -53,10 +53,15 @@ export class StartState {
     }
   }
 
-  static begin(machine: Machine, declared: readonly string[]): void {
+  static begin(machine: Machine, declared: readonly string[] | undefined): void {
     const directory = new DirectoryInode()
     runtimeState(machine).files.place(root, directory)
-    new StartState(machine, directory).#write('declared', declared.join('\n'))
+    new StartState(machine, directory).#write(declared ? 'declared' : 'open', declared?.join('\n') ?? '')
+  }
+
+  /** The lesson has no declaration, so anything may change. */
+  get isOpen(): boolean {
+    return this.#read('open') !== undefined
   }
 
   get declared(): string[] {

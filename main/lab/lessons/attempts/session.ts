@@ -57,7 +57,7 @@ export class LessonSession {
   /** With `saved`, call `resume` instead of `start`. */
   constructor(lesson: Lesson, runner: LessonRunner, listener: SessionListener, saved?: SessionSnapshot) {
     this.lesson = lesson
-    this.runner = runner
+    this.runner = runner.follow(lesson)
     this.#listener = listener
     const { intro, steps, finish = { text: '' } } = lesson
     this.#pages = [

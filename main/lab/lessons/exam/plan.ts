@@ -95,9 +95,11 @@ export function hostOf({ host, spec }: Lesson): string {
 }
 
 /** What a lab and a runner need of a task. */
-export function lessonOf({ id, spec, assets, mayChange }: PlannedTask): Lesson {
+export function lessonOf(task: PlannedTask): Lesson {
+  const { id, spec, assets, mayChange } = task
+  const steps = [{ ...task, text: task.question }]
   const files = assets.map(({ base64, ...asset }) => ({ ...asset, content: Buffer.from(base64, 'base64') }))
-  return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, mayChange, steps: [] }
+  return { id, title: '', description: '', kind: 'exam', topics: [], spec, assets: files, mayChange, steps }
 }
 
 function planTask(lesson: Lesson): Omit<PlannedTask, 'parameters' | 'domain' | 'weight'> {

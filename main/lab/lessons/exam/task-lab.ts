@@ -46,7 +46,7 @@ export class TaskLab {
     this.state = state
     this.#host = host
     this.lab = this.#labIn(folder)
-    this.runner = runnerOf(this.lab)
+    this.runner = runnerOf(this.lab).follow(lessonOf(task))
     this.lab.onChange(({ phase }) => phase === 'failed' && (this.#loading = undefined))
   }
 
@@ -197,7 +197,7 @@ export class TaskLab {
     const copy = (this.#copy = this.#labIn(folder))
     try {
       await this.#boot(copy, outages)
-      return await gradeTask(runnerOf(copy), this.task.verify)
+      return await gradeTask(runnerOf(copy).follow(lessonOf(this.task)), this.task.verify)
     } finally {
       await copy.dispose()
     }
@@ -209,8 +209,7 @@ export class TaskLab {
     const control = (this.#copy = this.#labIn(folder))
     try {
       await this.#start(control)
-      const lesson = { ...lessonOf(this.task), steps: [{ text: '', ...this.task }] }
-      return await solutionOutlastsPods(runnerOf(control), lesson)
+      return await solutionOutlastsPods(runnerOf(control), lessonOf(this.task))
     } finally {
       await control.dispose()
     }

@@ -7,6 +7,7 @@ import type { ScoreTraffic } from '../../../live-traffic/inputs.ts'
 import { installAddons, isAddonAsset } from '../format/addon-assets.ts'
 import { builtInFolder } from '../format/catalogue.ts'
 import { parseCheckOutput } from './check-lines.ts'
+import { imageGuard, type GuardedLesson } from './image-guard.ts'
 import { Incident, startTraffic } from './incident.ts'
 import type { Asset, Lesson, Step } from '../format/lesson.ts'
 
@@ -28,6 +29,7 @@ export const wasCutShort = (output: string): boolean => output.includes(timedOut
 export class LessonRunner {
   readonly #run: RunCommand
   readonly #score: ScoreTraffic
+  #lesson: GuardedLesson | undefined
   #incident: Incident | undefined
   #checking: Promise<CheckResult> | undefined
 
@@ -41,6 +43,12 @@ export class LessonRunner {
     return this.#incident
   }
 
+  /** For a cluster in which another runner installed the lesson. Checks read which images it asks for. */
+  follow(lesson: GuardedLesson): this {
+    this.#lesson = lesson
+    return this
+  }
+
   /** For a saved cluster whose lesson has changed. The learner's files stay as they are. */
   async addMissingAssets({ assets }: Lesson): Promise<void> {
     for (const asset of assets) {
@@ -50,7 +58,8 @@ export class LessonRunner {
   }
 
   /** Copies the assets and the shell helpers, and waits for the cluster's DNS and the lesson's add-ons. */
-  async install(lesson: Pick<Lesson, 'spec' | 'assets' | 'isScenario' | 'mayChange'>): Promise<void> {
+  async install(lesson: GuardedLesson & Pick<Lesson, 'spec' | 'isScenario' | 'mayChange'>): Promise<void> {
+    this.follow(lesson)
     await this.installHelpers(lesson.spec)
     for (const asset of lesson.assets) await this.#copy(asset)
     if (!lesson.spec.empty) await this.script('kubectl -n kube-system rollout status deployment/coredns --timeout=60s')
@@ -64,6 +73,7 @@ export class LessonRunner {
     }
     // The cluster keeps the declaration, so an attempt ends under the rules that it began with.
     if (lesson.mayChange) await this.#grade(['begin', ...lesson.mayChange])
+    else if (lesson.steps?.some(({ verify }) => verify)) await this.#grade(['begin', '--open'])
   }
 
   /** Also for a stored cluster: it has the helpers of the release that made it, and today's checks may need more. */
@@ -159,7 +169,9 @@ export class LessonRunner {
     // One mistake must not cost two exam points.
     if (result.checks.some(({ guard }) => guard)) return result
     const graded = await this.#grade(result.passed ? ['check', '--passed'] : ['check'], fast)
-    const { checks, remarks } = parseCheckOutput(graded.exitCode, graded.output)
+    const { checks: guards, remarks } = parseCheckOutput(graded.exitCode, graded.output)
+    const placeholder = this.#lesson && imageGuard(graded.output, this.#lesson)
+    const checks = placeholder ? [placeholder] : guards
     const remarked = remarks ? { ...result, remarks: [...(result.remarks ?? []), ...remarks] } : result
     return checks.length === 0 ? remarked : { ...remarked, passed: false, checks: [...result.checks, ...checks] }
   }
@@ -171,7 +183,7 @@ export class LessonRunner {
     return error
   }
 
-  /** Has no effect in a cluster that began without a declaration. */
+  /** Has no effect in a cluster that does not record its start. */
   #grade(args: readonly string[], fast: boolean = true): Promise<CommandResult> {
     return this.#run({ machine: '', argv: ['orrery-grade', ...args], fast })
   }
