@@ -35,7 +35,7 @@ interface Maker extends StartedPlaceholder {
 const checkMs = 5_000
 const secrets = { group: '', resource: 'secrets' }
 const madeUp = (secret: string): string =>
-  `it runs as a placeholder, so ${assumptionKinds['made-up-secret'].text(secret)}; delete it to use your own`
+  `it runs as a placeholder, so ${assumptionKinds['made-up-secret'].text(secret, 'it')}; delete it to use your own`
 
 /** Returns the function to call when a placeholder starts. */
 export function placeholderSecrets(cluster: Cluster): (started: StartedPlaceholder) => void {

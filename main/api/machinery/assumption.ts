@@ -17,8 +17,8 @@ export interface Assumption {
 export type PodAssumption = Assumption & { readonly podUid: string }
 
 interface Declaration {
-  /** Completes "it runs as a placeholder, so …". */
-  readonly text: (detail: string) => string
+  /** Completes "it runs as a placeholder, so …". `it` is how to call the placeholder. */
+  readonly text: (detail: string, it: string) => string
   /** Set if a mistake would explain it too. Completes "On a real cluster, …". */
   readonly otherwise?: string
 }
@@ -28,7 +28,7 @@ const table = {
   unread: { text: () => 'no application has tried this' },
   unset: { text: () => 'no application has tried to run without this' },
   skipped: { text: (program) => `${program} did nothing` },
-  takeover: { text: (reason) => `it goes on, although ${reason}` },
+  takeover: { text: (reason, it) => `${it} goes on, although ${reason}` },
   probe: { text: () => 'a failed probe or hook counts as passed' },
   call: { text: () => 'a call that it failed is not reported' },
   webhook: { text: () => 'its webhook accepts every object unchanged' },
@@ -37,7 +37,7 @@ const table = {
     otherwise: 'it fails unless the image has a file of exactly that name',
   },
   'failed-script': {
-    text: (reason) => `it goes on, although ${reason}`,
+    text: (reason, it) => `${it} goes on, although ${reason}`,
     otherwise: 'the script fails unless the image has what it lacks here',
   },
   'ignored-exit': {
@@ -45,7 +45,7 @@ const table = {
     otherwise: 'the command fails unless the application gives the answer that it expects',
   },
   'ended-wait': {
-    text: () => 'this step stops waiting for it',
+    text: (_, it) => `this step stops waiting for ${it}`,
     otherwise: 'the pod waits until the application gives the answer that it expects',
   },
   'probe-port': {
@@ -53,39 +53,39 @@ const table = {
     otherwise: 'the pod stays unready or restarts, unless the application listens there',
   },
   'target-port': {
-    text: (port) => `it answers on the undeclared port ${port}`,
+    text: (port, it) => `${it} answers on the undeclared port ${port}`,
     otherwise: 'connections are refused unless the application listens there',
   },
   'other-port': {
-    text: (ports) => `it answers on the declared ports, although the real image listens on ${ports}`,
+    text: (ports, it) => `${it} answers on the declared ports, although the real image exposes ${ports}`,
     otherwise: 'connections are refused unless a setting moves the application there',
   },
   memory: {
-    text: (limit) => `it fits in ${limit}`,
+    text: (limit, it) => `${it} fits in ${limit}`,
     otherwise: 'the container is OOMKilled unless the application is that small',
   },
   'missing-file': {
-    text: (path) => `it runs without ${path}, which the mounted volume lacks`,
+    text: (path, it) => `${it} runs without ${path}, which the mounted volume lacks`,
     otherwise: 'the application fails if it needs that file',
   },
   'blocked-call': {
-    text: (reason) => `it does not make a call that it is set up for: ${reason}`,
+    text: (reason, it) => `${it} does not make a call that it is set up for: ${reason}`,
     otherwise: 'that call fails',
   },
   'untried-call': {
-    text: (reason) => `it looks healthy, although a call to it is set up wrongly: ${reason}`,
+    text: (reason, it) => `${it} looks healthy, although a call to it is set up wrongly: ${reason}`,
     otherwise: 'that call fails, as it will here',
   },
   'made-up-secret': {
-    text: (name) => `Orrery made up Secret ${name}, which it may be meant to create`,
+    text: (name, it) => `Orrery made up Secret ${name}, which ${it} may be meant to create`,
     otherwise: 'the pod does not start until that Secret exists',
   },
   'missing-object': {
-    text: (what) => `Orrery takes it for what would create ${what}`,
-    otherwise: 'this is an error unless the application does so',
+    text: (what, it) => `Orrery assumes that ${it} was meant to create ${what}`,
+    otherwise: 'this is an error unless the application creates that',
   },
   certificate: {
-    text: () => 'the API server accepts its certificate unchecked',
+    text: (_, it) => `the API server trusts ${it} without checking its certificate`,
     otherwise: 'every call fails until caBundle holds the CA that signed it',
   },
   api: {

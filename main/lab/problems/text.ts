@@ -7,7 +7,7 @@ import { groupBy } from '../../objects/group-by.ts'
 import type { ListedCommands } from '../../diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
 import { printable } from '../rehearsal/reports/printable.ts'
-import { assumedSummary, detailsOf, type AssumedEntry } from '../../problems/assumed/lines.ts'
+import { assumedSummary, detailsOf, originText, type AssumedEntry } from '../../problems/assumed/lines.ts'
 
 export interface TextOptions {
   readonly isVerbose?: boolean | undefined
@@ -110,7 +110,9 @@ function assumedLines(entries: readonly AssumedEntry[], { isVerbose, foldsAssume
     const subject = suspectText({ target: object, field })
     const details = isVerbose && !foldsAssumed && assumptions.length > 1 ? detailsOf(entry) : []
     return [
-      ...(onRealCluster ? [`? ${subject}`, `  ${text}`, `  ${onRealCluster}`] : [`- ${subject}. ${text}`]),
+      ...(onRealCluster
+        ? [`? ${subject} ${originText(entry)}`, `  ${text}`, `  ${onRealCluster}`]
+        : [`- ${subject}. ${text}`]),
       ...details.map(
         (each) => `    ${each.object.kind} ${each.object.name}, ${each.fields}${onRealCluster ? '' : `: ${each.text}`}`,
       ),

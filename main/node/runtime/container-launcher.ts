@@ -261,6 +261,15 @@ export class ContainerLauncher {
       processes.get(processes.mainPid)?.clock.after(scriptMs, () => endIfStuck(container))
     if (!isPlaceholder(container) || container.substitute) return
     assume(container, 'image', '', { field: 'image', note: null })
+    const exposed = container.image.config.ports
+    const declared = expectedPorts(container)
+    if (
+      container.image.listsPorts &&
+      exposed.length > 0 &&
+      declared.length > 0 &&
+      !declared.some((port) => exposed.includes(port))
+    )
+      assume(container, 'other-port', exposed.join(', '), { field: 'ports', note: null })
     const { placeholder, onPlaceholder } = this.#options
     onPlaceholder?.({ namespace: sandbox.config.namespace, pod: sandbox.config.name, image: config.image })
     if (config.probedPorts?.length && config.command.length + config.args.length > 0)

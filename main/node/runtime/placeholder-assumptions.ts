@@ -26,7 +26,7 @@ export function assume(
   options: { readonly field?: string | undefined; readonly image?: string; readonly note?: Note | null } = {},
 ): void {
   const { field = commandField(container, detail), image = container.config.image } = options
-  const { note = placeholderNote(image, `it runs as a placeholder, so ${assumptionKinds[kind].text(detail)}`) } =
+  const { note = placeholderNote(image, `it runs as a placeholder, so ${assumptionKinds[kind].text(detail, 'it')}`) } =
     options
   const record = { kind, container: container.config.name, field, image, detail: detail.slice(0, detailMax) }
   container.assumptions ??= new Map()

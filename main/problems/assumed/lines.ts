@@ -5,10 +5,10 @@ import { maskOf } from '../../diagnosis/secret-masking.ts'
 import type { Snapshot } from '../../diagnosis/snapshot.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { keyOf } from '../../objects/object.ts'
-import { code } from '../../wording/marked-text.ts'
 import { counted } from '../../wording/number.ts'
 import { callAssumptions } from './of-calls.ts'
 import { podAssumptions, recordsOf } from './of-pods.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 
 /** Released: `AssumedEntry` in main/lab/library-types.d.ts documents each field. */
 export interface AssumedEntry {
@@ -21,21 +21,27 @@ export interface AssumedEntry {
 
 export const mayBeMistake = ({ kind }: Assumption): boolean => assumptionKinds[kind].otherwise !== undefined
 
-export const assumptionText = ({ kind, detail }: Assumption): string => assumptionKinds[kind].text(detail)
+export const assumptionText = ({ kind, detail }: Assumption): string => assumptionKinds[kind].text(detail, 'it')
 
 /** Without its registry and digest, which the inspector shows. */
+const imageName = ({ image }: Assumption): string => image.replace(/^[^/]*[.:][^/]*\/|@.*/g, '')
+
 export const placeholderSentence = (record: Assumption): string =>
-  `${code(record.image.replace(/^[^/]*[.:][^/]*\/|@.*/g, ''))} runs as a placeholder, so ${assumptionText(record)}.`
+  `${imageName(record)} runs as a placeholder, so ${assumptionText(record)}.`
+
+/** Follows the field of an entry that has one. */
+export function originText({ assumptions: [first, ...others] }: AssumedEntry): string {
+  return `${others.length > 0 ? `and ${others.length} more ` : ''}(${imageName(first!)})`
+}
 
 function ownEntry(assumptions: readonly Assumption[]): AssumedEntry {
   const [first] = assumptions as [Assumption]
-  const more = assumptions.length > 1 ? ` The same goes for ${counted(assumptions.length - 1, 'more field')}.` : ''
-  const onRealCluster = `On a real cluster, ${assumptionKinds[first.kind].otherwise}.`
+  const { text, otherwise } = assumptionKinds[first.kind]
   return {
     object: first.object,
     field: first.field,
-    text: placeholderSentence(first) + more,
-    onRealCluster,
+    text: `${capitalized(text(first.detail, 'the placeholder'))}.`,
+    onRealCluster: `On a real cluster, ${otherwise}.`,
     assumptions,
   }
 }

@@ -2,7 +2,7 @@
 import { ChevronRight, CircleHelp } from '@lucide/vue'
 import { reactive, ref } from 'vue'
 import { keyOf } from '../../../main/objects/object.ts'
-import { detailsOf, type AssumedEntry } from '../../../main/problems/assumed/lines.ts'
+import { detailsOf, originText, type AssumedEntry } from '../../../main/problems/assumed/lines.ts'
 import CauseText from './CauseText.vue'
 import SuspectText from './SuspectText.vue'
 
@@ -28,7 +28,9 @@ const idOf = ({ object, field, text }: AssumedEntry): string =>
           <CircleHelp v-if="entry.onRealCluster" :size="14" class="doubt" role="img" aria-label="May hide a mistake" />
           <span v-if="entry.onRealCluster" class="words">
             <CauseText :text="`${entry.text} ${entry.onRealCluster}`" />
-            <SuspectText :suspect="{ target: entry.object, field: entry.field }" class="second where" />
+            <span class="second where"
+              ><SuspectText :suspect="{ target: entry.object, field: entry.field }" /> {{ originText(entry) }}</span
+            >
           </span>
           <span v-else class="words">
             <SuspectText :suspect="{ target: entry.object }" /> <span class="second">· {{ entry.text }}</span>

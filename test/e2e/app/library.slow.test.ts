@@ -153,3 +153,18 @@ test('problems() says why a lab is broken', async () => {
     errors: [expect.stringContaining('no namespace "nope"'), expect.stringContaining('"all"'), 'the lab has stopped'],
   })
 })
+
+test('assumed() lists a placeholder, which is no problem', async () => {
+  const outcome = await withLab(`
+    const { execFile } = await import('node:child_process')
+    const { promisify } = await import('node:util')
+    const kubectl = [${JSON.stringify(join(root, 'out/main/orrery.js'))}, 'kubectl', '--kubeconfig', lab.kubeconfig]
+    await promisify(execFile)(process.execPath, [...kubectl, 'run', 'charts', '--image=grafana/grafana'])
+    await lab.advance('1m')
+    console.log(JSON.stringify([await lab.problems(), await lab.assumed()]))`)
+  const record = expect.objectContaining({ kind: 'image', field: 'spec.containers[0].image', image: 'grafana/grafana' })
+  expect(JSON.parse(outcome.stdout)).toMatchObject([
+    [],
+    [{ object: { name: 'charts' }, assumptions: expect.arrayContaining([record]) }],
+  ])
+})

@@ -94,6 +94,11 @@ test('Problems offers a download and a placeholder, and placeholders are marked'
   await click('myapp:v1', 'Run as a placeholder')
   await run('kubectl rollout status deployment/shop --timeout=60s')
   await notice.waitFor({ state: 'detached' })
+  const assumed = page.getByRole('region', { name: 'Assumed' })
+  await assumed.getByRole('button', { name: /Deployment shop/ }).press('Enter')
+  await assumed.getByText('spec.template.spec.containers[0].ports').waitFor()
+  expect(await page.getByText('No problems found').count()).toBe(0)
+  await expectAccessible(page, 'main')
 
   await go('map')
   const pod = page.getByRole('button', { name: /^Pod default\/shop.*It runs a placeholder/ })

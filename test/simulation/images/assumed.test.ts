@@ -50,6 +50,7 @@ const doubtful = {
   cases: [init(`while true; do case $(${get}) in green) break;; esac; sleep 2; done`), 'ended-wait', step],
   folder: [script('cd /app 2>/dev/null && serve'), 'failed-script', `${first}.command`],
   typo: [app({ command: ['/bin/bsah', '-c', 'serve'] }), 'unknown-command', `${first}.command`],
+  exposed: [app({ image: 'grafana/grafana', ports: [{ containerPort: 8080 }] }), 'other-port', `${first}.ports`],
   small: [app({ resources: { limits: { memory: '16Mi' } } }), 'memory', `${first}.resources.limits.memory`],
   flag: [app({ args: ['--config=/config/app.yml'] }), 'missing-file', `${first}.args[0]`],
   port: [app({ env: [{ name: 'API_URL', value: 'http://server:81' }] }), 'blocked-call', 'variable API_URL'],

@@ -156,7 +156,8 @@ export class Recorder {
 
   #sayProblems(always: boolean): void {
     const list = listProblems(this.#cluster, { namespace: this.#namespace, expectedDenials: [] })!
-    const gist = list.problems.map(({ id, severity, cause }) => `${severity} ${id} ${cause}`).join('\n')
+    const doubts = list.assumed.flatMap(({ text, onRealCluster }) => (onRealCluster ? text : []))
+    const gist = [...list.problems.map(({ id, severity, cause }) => `${severity} ${id} ${cause}`), ...doubts].join('\n')
     if (!always && gist === this.#problems) return
     this.#problems = gist
     const text = problemsText(list, { isVerbose: true }).trimEnd().replace(longCommand, '$1 [and so on]')

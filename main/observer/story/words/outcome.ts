@@ -33,9 +33,7 @@ function withAssumption(reasons: readonly Reason[], { assumptions, verdict, find
   const doubtful = assumptions.find(mayBeMistake)
   if (assumptions.length === 0) return reasons
   const short = 'A placeholder runs no application, so Problems lists what Orrery assumed.'
-  const reason = doubtful
-    ? { text: unmarked(placeholderSentence(doubtful)), short, isDiagnosis: true }
-    : { text: short }
+  const reason = doubtful ? { text: placeholderSentence(doubtful), short, isDiagnosis: true } : { text: short }
   if (verdict.type !== 'done' || finding) return [...reasons, reason]
   return reasons.toSpliced(doubtful ? 0 : 1, 0, reason)
 }

@@ -37,7 +37,9 @@ export const service: Program = async (context) => {
   notePlaceholder(context, ports)
   const stopping = context.untilSignal(...(settings.stopSignals ?? ['TERM', 'INT']))
   if (settings.memoryMiB !== undefined) context.useMemory(settings.memoryMiB * 1_048_576)
-  recordDifferences(context, settings)
+  const limitMiB = context.limits.memoryLimitBytes / 1_048_576
+  if (context.facts?.isPlaceholder && limitMiB > 0 && (settings.memoryMiB ?? 0) > limitMiB)
+    context.facts.assume('memory', `${Math.round(limitMiB)}Mi`, 'resources.limits.memory')
   if (settings.startMs !== undefined && !context.facts?.isProbed) {
     context.load(800)
     await context.sleep(settings.startMs)
@@ -55,19 +57,6 @@ export const service: Program = async (context) => {
   if (settings.says) await context.stdout.write(settings.says.map((line) => `${line}\n`).join(''))
   await stopping
   return settings.exitCode ?? 0
-}
-
-/** What the catalogue knows that the real server would not do. */
-function recordDifferences(
-  { facts, limits, expectedPorts }: ProcessContext,
-  { memoryMiB = 0, ports = [] }: ServiceSettings,
-): void {
-  if (!facts?.isPlaceholder) return
-  const limitMiB = limits.memoryLimitBytes / 1_048_576
-  if (limitMiB > 0 && memoryMiB > limitMiB)
-    facts.assume('memory', `${Math.round(limitMiB)}Mi`, 'resources.limits.memory')
-  if (ports.length > 0 && expectedPorts.length > 0 && !ports.some((port) => expectedPorts.includes(port)))
-    facts.assume('other-port', ports.join(', '), 'ports')
 }
 
 function responseFor(
