@@ -61,7 +61,7 @@ const answers: { readonly [N in ToolName]: (input: ToolInputs[N], context: ToolC
     asData(await ask('commands', { count, withFaults: !hidesCauses(situation) })),
   story: async (input, { ask }) => asData(await ask('story', input)),
   problems: async ({ namespace }, { ask, problems }) =>
-    asData(await ask('mask', problemsText(await problems(namespace), { isVerbose: true }))),
+    asData(await ask('mask', problemsText(await problems(namespace), { isVerbose: true, foldsAssumed: true }))),
   kubectl: async ({ args }, { ask }) => asData(await ask('kubectl', args[0] === 'kubectl' ? args.slice(1) : args)),
   lesson: async (_, { ask, situation: { lesson } }) =>
     lesson ? asData(await ask('mask', lessonText(lesson))) : 'No lesson is open.',

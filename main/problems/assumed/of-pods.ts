@@ -127,7 +127,8 @@ function ofPlaceholder(subject: PodContainer, image: string): Assumption[] {
 }
 
 function madeUpSecrets(pod: Pod, snapshot: Snapshot): Assumption[] {
-  return dependenciesOf(pod).flatMap(({ kind, name }) => {
+  return dependenciesOf(pod).flatMap(({ kind, name, optional }) => {
+    if (optional) return []
     const image =
       kind === 'Secret' && snapshot.get(kind, name, pod.metadata.namespace)?.metadata.annotations?.[madeUpAnnotation]
     const use =

@@ -30,7 +30,7 @@ const linkOf = ({ id, title }: Command): StoryLink => ({ id, title })
 
 /** A success that may hide a mistake says that first. */
 function withAssumption(reasons: readonly Reason[], { assumptions, verdict, finding }: Ending): readonly Reason[] {
-  const doubtful = assumptions.find(mayBeMistake)
+  const doubtful = assumptions.find(({ kind }) => kind === 'made-up-secret') ?? assumptions.find(mayBeMistake)
   if (assumptions.length === 0) return reasons
   const short = 'A placeholder runs no application, so Problems lists what Orrery assumed.'
   const reason = doubtful ? { text: placeholderSentence(doubtful), short, isDiagnosis: true } : { text: short }
