@@ -37,7 +37,8 @@ export async function connectMcp(server: StdioServerParameters): Promise<McpClie
     const { content, isError } = await client.callTool({ name, arguments: { ...input } }, { signal, timeout: 120_000 })
     const text = content.map((part) => (part.type === 'text' ? part.text : '')).join('')
     if (isError) throw new Error(text)
-    return text
+    // A trial on a busy machine takes several calls.
+    return text.startsWith('No verdict yet') ? call(name, input, signal) : text
   }
   return { client, call, kubectl: (words) => call('kubectl', { args: words.split(' ') }) }
 }
