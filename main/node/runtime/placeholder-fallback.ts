@@ -66,7 +66,7 @@ export function placeholderFor(container: Container, placeholder: Program): Prog
     assume(container, 'image', '', { field: 'image', note: null })
     if (context.isMain && !mustExit) return placeholder(context)
     if (!context.isMain) noteSkipped(container, context, placeholder)
-    context.causes?.meet({ type: 'skipped', name })
+    context.causes?.skipped(name)
     assume(container, 'skipped', name, { field })
     return 0
   }

@@ -1,7 +1,7 @@
 /** A step that polls a placeholder would wait forever for the real application's answer. */
 import type { Container } from './container.ts'
 import { assume } from './placeholder-assumptions.ts'
-import { isMadeUp, type Run } from './processes/exit-causes.ts'
+import { isMadeUp, type Cause, type Run } from './processes/exit-causes.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
 
 /** It polls if it has asked this often, for this long. */
@@ -9,23 +9,45 @@ const attemptsMin = 3
 const patienceMs = 30_000
 /** A loop that outlasts this many reversed answers ends with its container. */
 const reversalsMax = 8
+/** So does a script that keeps asking for this long, with no decision that can be traced to the answer. */
+const untracedMs = 60_000
 
 /** Gives a waiting command the answer that it wants, so that the rest of its script still runs. */
-export function waitEnder(container: Container, processes: PidNamespace): Pick<Run, 'onPoll' | 'onPlaceholderCall'> {
+export function waitEnder(
+  container: Container,
+  processes: PidNamespace,
+): Pick<Run, 'onPoll' | 'onAttempt' | 'onPlaceholderCall'> {
   const { config, image, substitute } = container
   if (substitute || !(config.isInit || (config.runsToCompletion && image.placeholder))) return {}
   let since = 0
   let attempts = 0
   let reversals = 0
+  let untraced: { readonly since: number; attempts: number } | undefined
+  const record = ({ type, name }: Cause): void =>
+    assume(container, 'ended-wait', '', { image: type === 'placeholder' ? name : config.image })
+  const endStep = (): void => {
+    const main = processes.get(processes.mainPid)
+    main?.clock.after(0, () => main.end(0, 0))
+  }
   return {
-    onPoll(cause) {
+    onAttempt(cause, { descriptors }) {
+      if (cause.type === 'skipped' && !config.isInit && !descriptors[1]?.writesToPipe) return
+      if (!isMadeUp(cause)) return void (untraced = undefined)
+      untraced ??= { since: processes.kernel.now(), attempts: 0 }
+      if (++untraced.attempts <= attemptsMin || processes.kernel.now() - untraced.since < untracedMs) return
+      record(cause)
+      endStep()
+    },
+    onPoll(cause, isJudged) {
+      // A Job's loop is its work, unless the script reads the program's answer.
+      if (cause.type === 'file' || (!isJudged && !config.isInit)) return false
+      untraced = undefined
       attempts = isMadeUp(cause) ? attempts + 1 : 0
       if (attempts <= 1) since = processes.kernel.now()
       if (attempts < attemptsMin || processes.kernel.now() - since < patienceMs) return false
-      assume(container, 'ended-wait', '', { image: cause.type === 'placeholder' ? cause.name : config.image })
+      record(cause)
       attempts = 1
-      const main = processes.get(processes.mainPid)
-      if (++reversals > reversalsMax) main?.clock.after(0, () => main.end(0, 0))
+      if (++reversals > reversalsMax) endStep()
       return true
     },
     // A client may retry by itself, or keep its connection open for an answer that never comes.
@@ -34,7 +56,7 @@ export function waitEnder(container: Container, processes: PidNamespace): Pick<R
         if (causes?.call?.type !== 'placeholder') return
         if (causes.placeholderCalls < attemptsMin && !(processes.stack.parent && processes.stack.connectionCount > 0))
           return void clock.after(patienceMs, check)
-        assume(container, 'ended-wait', '', { image: causes.call.name })
+        record(causes.call)
         processes.get(pid)?.end(0, 0)
       }
       clock.after(patienceMs, check)

@@ -68,6 +68,12 @@ async function startLab(): Promise<void> {
       object('monitoring.coreos.com/v1', 'Prometheus', 'first', 'spec: {}'),
       object('monitoring.coreos.com/v1', 'Prometheus', 'second', 'spec: {}'),
       object('v1', 'Service', 'first', 'spec: {selector: {prometheus: first}, ports: [{port: 9090}]}'),
+      object(
+        'policy/v1',
+        'PodDisruptionBudget',
+        'first',
+        'spec: {minAvailable: 1, selector: {matchLabels: {prometheus: first}}}',
+      ),
     )}
     kubectl create serviceaccount keeper
     kubectl create deployment keeper --image=quay.io/prometheus-operator/prometheus-operator:v0.85.0
@@ -112,11 +118,12 @@ test('a wait that runs out of time names it too', async () => {
   expect(await hintAfter(line)).toContain('orrery addon enable LAB ingress')
 })
 
-test("a placeholder's resources are one warning, with the Service that waits for its pods", () => {
+test("a placeholder's resources are one warning, with the Service and budget that wait for its pods", () => {
   const found = problems().problems.filter(({ object }) => ['first', 'second'].includes(object?.name ?? ''))
   expect(found).toMatchObject([{ severity: 'warning', cause: expect.stringContaining('prometheus-operator:v0.85.0') }])
   expect(findingOn('Prometheus', 'first')?.code).toBe('not-simulated')
   expect(found[0]!.affected.map(({ kind, name }) => `${kind} ${name}`).sort()).toEqual([
+    'PodDisruptionBudget first',
     'Prometheus second',
     'Service first',
   ])

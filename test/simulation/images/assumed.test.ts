@@ -16,6 +16,7 @@ const init = (text: string, image = 'busybox') => ({
   containers: [{ name: 'a', image: 'nginx' }],
 })
 const get = 'wget -qO- http://server'
+const green = `${get} | grep green`
 const needsToken = 'if [ -z "$TOKEN" ]; then echo required; exit 1; fi'
 const [first, step] = ['spec.containers[0]', 'spec.initContainers[0].command']
 
@@ -24,6 +25,10 @@ const failing = {
   'after-answer': init(`A=$(${get}); ${needsToken}`),
   'after-wait': init(`until ${get} | grep green; do sleep 2; done; ${needsToken}`),
   'after-tolerated': init(`${get} | grep green || true; exit 2`),
+  'after-function': init(`f() { ${green} || return 1; }; until f; do sleep 2; done; ${needsToken}`),
+  'after-short-wait': init(`while [ -z "$(${get})" ]; do sleep 2; done; ${needsToken}`),
+  'recursive-host': init('w() { nc -z server 80 && nc -z postgress 5432 || { sleep 2; w; }; }; w'),
+  'required-key': script('[ -f /config/app.yml ] || { complain; exit 1; }; serve'),
   overwritten: init(`A=$(${get}); A=red; [ $A = green ]`),
   'plain-exit': init(`${get}; exit 1`),
   'second-host': init('until nc -z server 80 && nc -z postgress 5432; do sleep 2; done'),
@@ -48,6 +53,15 @@ const doubtful = {
   counted: [init(`i=0; until ${get} | grep green; do i=$((i+1)); [ $i -gt 2 ] && exit 4; done`), 'ignored-exit', step],
   waits: [init(`until ${get} | grep green; do sleep 2; done; echo went on`), 'ended-wait', step],
   cases: [init(`while true; do case $(${get}) in green) break;; esac; sleep 2; done`), 'ended-wait', step],
+  status: [init(`${green}; code=$?; echo done; [ $code = 0 ] || exit 1`), 'ignored-exit', step],
+  'gave-up': [init(`for i in 1 2 3; do ${green} && ok=1; done; [ -n "$ok" ] || exit 1`), 'ignored-exit', step],
+  returned: [init(`f() { ${green} || return 1; }; f || exit 1`), 'ignored-exit', step],
+  logged: [init(`die() { [ -n "$QUIET" ] || echo no; exit 1; }; if ! ${green}; then die; fi`), 'ignored-exit', step],
+  trapped: [init(`trap '[ -z "$A" ] && echo bye' EXIT; ${green} || exit 1`), 'ignored-exit', step],
+  function: [init(`f() { ${green}; }; until [ -f /tmp/skip ] || f; do sleep 2; done`), 'ended-wait', step],
+  recursive: [init(`w() { ${green} || { sleep 2; w; }; }; w`), 'ended-wait', step],
+  'optional-key': [script('[ -f /config/a ] && . /config/a; serve; exit 1'), 'failed-script', `${first}.command`],
+  copy: [init('cp /opt/tmp/a /tmp/', 'myapp'), 'failed-script', step],
   folder: [script('cd /app 2>/dev/null && serve'), 'failed-script', `${first}.command`],
   typo: [app({ command: ['/bin/bsah', '-c', 'serve'] }), 'unknown-command', `${first}.command`],
   exposed: [app({ image: 'grafana/grafana', ports: [{ containerPort: 8080 }] }), 'other-port', `${first}.ports`],
@@ -78,6 +92,7 @@ beforeAll(async () => {
     kubectl create rolebinding maker --clusterrole=edit --serviceaccount=default:maker
     kubectl create deployment shop -n sound --image=myapp --replicas=2 --port=80
     kubectl create job once -n sound --image=myapp -- migrate
+    kubectl create job batch --image=myapp -- sh -c 'for i in $(seq 9); do work || exit 1; sleep 9; done; echo all done'
     kubectl run server --image=myserver --port=80 --expose; sleep 15`)
   const specs = [
     ...Object.entries({ ...failing, maker: { ...app({}), serviceAccountName: 'maker' } }),
@@ -105,6 +120,11 @@ test('what is excused has a record that names its field', async () => {
     expect.soft(records(name), name).toContainEqual(expect.objectContaining({ kind, field }))
   }
   expect(await ok('kubectl logs waits -c i')).toContain('went on')
+  expect(await ok('kubectl logs copy -c i')).toContain('without /opt/tmp/a')
+})
+
+test("a Job's loop is its work, and no wait", async () => {
+  expect(await ok('kubectl logs job/batch')).toContain('all done')
 })
 
 test('the data and the roles that a placeholder never uses are listed with its workload', () => {

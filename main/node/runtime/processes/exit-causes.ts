@@ -42,7 +42,9 @@ export interface Run {
   /** Set for a probe or hook. */
   readonly field?: string | undefined
   /** Called for each decision in a loop. Returns true to reverse it. */
-  readonly onPoll?: (cause: Cause) => boolean
+  readonly onPoll?: (cause: Cause, isJudged: boolean) => boolean
+  /** Called for each connection, failed lookup and skipped program. */
+  readonly onAttempt?: (cause: Cause, process: ProcessContext) => void
   readonly onPlaceholderCall?: (process: ProcessContext) => void
   /** The variables and files that hold a placeholder's answer. */
   tainted?: Map<string, Cause>
@@ -78,6 +80,10 @@ export class ExitCauses {
   #decision: Cause | undefined
   /** A placeholder's answer that its output may hold. */
   #answer: Cause | undefined
+  /** What is behind `$?`. */
+  #status: Cause | undefined
+  /** How often a loop has failed on a placeholder's answer. */
+  #rejections = 0
   #paths: string[] = []
   #written: string[] = []
   #isInCommand = false
@@ -108,12 +114,20 @@ export class ExitCauses {
     else if (isConnected) this.call = { type: 'server', name: address }
     else this.call = { type: isAbsent || isInternetAddress(address) ? 'absent' : 'unreachable', name: address }
     this.placeholderCalls = placeholder === undefined ? 0 : this.placeholderCalls + 1
+    this.run.onAttempt?.(this.call, this.#process)
     if (this.placeholderCalls === 1) this.run.onPlaceholderCall?.(this.#process)
   }
 
   unresolved(name: string): void {
     this.call = { type: ['public', 'private'].includes(nameKind(name)) ? 'absent' : 'unreachable', name }
     this.placeholderCalls = 0
+    this.run.onAttempt?.(this.call, this.#process)
+  }
+
+  skipped(name: string): void {
+    const cause = { type: 'skipped', name } as const
+    this.meet(cause)
+    this.run.onAttempt?.(cause, this.#process)
   }
 
   /** Only the paths that a command names count, since programs also look for optional files. */
@@ -128,6 +142,21 @@ export class ExitCauses {
     if (this.run.tainted) this.meet(this.run.tainted.get(name))
   }
 
+  readStatus(): void {
+    this.meet(this.#status)
+  }
+
+  /** What chose a branch explains a failure in it that has no cause of its own. */
+  failedInBranch(chosenBy: Cause | undefined): void {
+    this.#decision ??= chosenBy
+  }
+
+  /** Goes on with the command that a function or a trap ran within. */
+  resume(cause: Cause | undefined): void {
+    this.beginCommand()
+    this.#met = this.#decision = cause
+  }
+
   wrote(variable: string): void {
     if (this.#written.length < namesMax) this.#written.push(variable)
   }
@@ -138,21 +167,32 @@ export class ExitCauses {
     this.#isInCommand = true
   }
 
-  /** Returns true if the command's result is to be reversed. A function's result is that of its own commands. */
+  /** Returns true if the command's result is to be reversed. */
   endCommand(hasFailed: boolean, role: CommandRole, isInLoop: boolean): boolean {
     if (!this.#isInCommand) return false
-    const met = this.#settle(hasFailed || role === 'test')
+    const isJudged = hasFailed || role === 'test'
+    const met = this.#settle(isJudged)
     if (role !== 'test') this.#keepMissing(met)
     this.beginCommand()
     this.#isInCommand = false
     if (!isInLoop) this.run.awaited = undefined
-    if (!hasFailed && role === 'statement') return false
-    const cause = hasFailed || role === 'test' || met?.type === 'skipped' ? met : undefined
-    // A loop that counts its attempts gives up because of what they met.
-    if (cause || !isInLoop || !this.run.awaited) this.#decision = cause
+    const cause = (this.#status = isJudged || met?.type === 'skipped' ? met : undefined)
+    if (!hasFailed && role === 'statement') {
+      // The script has gone on to its application, so the key was optional.
+      if (cause && this.#decision?.type === 'key') this.#decision = undefined
+      return false
+    }
+    // A loop that counts its attempts gives up because of what they met, inside it or in the test that follows it.
+    const mayGiveUp = isInLoop ? this.run.awaited : this.#rejections > 1
+    if (cause || !mayGiveUp) this.#decision = cause
+    if (!isInLoop) this.#rejections = 0
     if (!cause || !isInLoop) return false
     this.run.awaited = cause
-    return this.run.onPoll?.(cause) ?? false
+    const isReversed = this.run.onPoll?.(cause, isJudged) ?? false
+    if (isReversed || !isMadeUp(cause)) this.#rejections = 0
+    else if (hasFailed) this.#rejections++
+    if (isReversed) this.#status = undefined
+    return isReversed
   }
 
   replaced(): void {
@@ -171,7 +211,8 @@ export class ExitCauses {
   }
 
   #settle(checksPaths: boolean): Cause | undefined {
-    for (const name of checksPaths ? this.#paths : [])
+    // The first path wins, since a missing source leaves its destination missing too.
+    for (const name of checksPaths ? this.#paths.toReversed() : [])
       if (this.#lacks(name)) this.meet({ type: this.run.isInConfigMap(name) ? 'key' : 'file', name })
     const met = stronger(this.call, this.#met)
     for (const name of this.#written) this.run.tainted?.delete(name)

@@ -10,9 +10,10 @@ import { isName } from '../variables/variable.ts'
 /** Compound commands: if, while, until, for, select, case and `((…))`. */
 
 export async function runIf(shell: Interpreter, node: If): Promise<void> {
-  if (await shell.condition(node.clause)) return shell.list(node.then)
-  for (const elif of node.elif) if (await shell.condition(elif.clause)) return shell.list(elif.then)
-  if (node.else) return shell.list(node.else)
+  const take = (list: If['then']): Promise<void> => shell.branch(() => shell.list(list))
+  if (await shell.condition(node.clause)) return take(node.then)
+  for (const elif of node.elif) if (await shell.condition(elif.clause)) return take(elif.then)
+  if (node.else) return take(node.else)
   shell.state.status = 0
 }
 
@@ -141,7 +142,7 @@ export async function runCase(shell: Interpreter, node: Case): Promise<void> {
   await traceCompound(shell, () => `case ${node.word.text} in`)
   shell.context.causes?.beginCommand()
   const subject = expansion.localized(await expansion.text(node.word))
-  shell.context.causes?.endCommand(false, 'test', shell.loops > 0)
+  shell.context.causes?.endCommand(false, 'test', shell.isInLoop)
   const syntax = { ignoreCase: state.options.has('nocasematch') }
   let falling = false
   let status = 0

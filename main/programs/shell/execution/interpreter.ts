@@ -62,6 +62,8 @@ export class Interpreter {
   /** Nesting depth of contexts where `set -e` is ignored, such as the condition of an `if`. */
   #guarded = 0
   #loops = 0
+  /** Unlike `#loops`, this counts the loops around a function's call too. */
+  #rounds = 0
   /** Set while starting a `&` command without job control. Such commands ignore SIGINT and SIGQUIT. */
   #startsAsynchronously = false
   /** Set when a job is stopped inside a loop, to break out of the enclosing loops. */
@@ -202,7 +204,8 @@ export class Interpreter {
       const last = index === command.commands.length - 1
       if (!last) this.#guarded++
       try {
-        await this.#pipelineNode(command.commands[index]!)
+        const run = (): Promise<void> => this.#pipelineNode(command.commands[index]!)
+        await (index === 0 ? run() : this.branch(run))
         if (!last && this.traps.hasPending) await this.traps.runPending()
       } finally {
         if (!last) this.#guarded--
@@ -301,6 +304,7 @@ export class Interpreter {
     const guarded = this.#guarded
     const { command } = this
     const loops = this.#loops
+    const rounds = this.#rounds
     const at = this.position.save()
     // A command substitution is not a job, so Ctrl-Z must not stop it.
     if (this.state.interactive && !newGroup) state.ignored.add('TSTP')
@@ -311,6 +315,7 @@ export class Interpreter {
       context.growHeap(copiedBytes)
       shell.#guarded = guarded
       shell.#loops = loops
+      shell.#rounds = rounds
       shell.command = command
       return shell.runToEnd(async () => {
         await body(shell)
@@ -396,7 +401,7 @@ export class Interpreter {
 
   #endCommand(role: CommandRole = this.#guarded > 0 ? 'condition' : 'statement'): void {
     const { context, state } = this
-    if (context.causes?.endCommand(state.status !== 0, role, this.#loops > 0)) state.status = Number(state.status === 0)
+    if (context.causes?.endCommand(state.status !== 0, role, this.isInLoop)) state.status = Number(state.status === 0)
   }
 
   #dispatch(node: CommandNode): Promise<void> {
@@ -478,6 +483,26 @@ export class Interpreter {
     return this.state.status === 0
   }
 
+  /** Runs the commands that the last decision chose. */
+  branch(body: () => Promise<void>): Promise<void> {
+    const { causes } = this.context
+    const chosenBy = causes?.cause
+    if (!chosenBy) return body()
+    return body().then(
+      () => {
+        if (this.state.status !== 0) causes.failedInBranch(chosenBy)
+      },
+      (error: unknown) => {
+        causes.failedInBranch(chosenBy)
+        throw error
+      },
+    )
+  }
+
+  get isInLoop(): boolean {
+    return this.#rounds > 0
+  }
+
   /** The number of loops that `break` can leave. */
   get loops(): number {
     return this.#loops
@@ -486,12 +511,14 @@ export class Interpreter {
   /** Runs one loop iteration. Returns false if the loop must end. */
   async round(body: () => Promise<void>): Promise<boolean> {
     this.#loops++
+    this.#rounds++
     try {
       await body()
       return true
     } catch (error) {
       return loopContinues(error)
     } finally {
+      this.#rounds--
       if (--this.#loops === 0) this.#leavingLoops = false
     }
   }
@@ -525,6 +552,7 @@ export class Interpreter {
       state.frames = frames
       state.positional = positional
     }
+    if (state.status !== 0) this.context.causes?.resume(this.context.causes.cause)
   }
 
   // ---- Errors

@@ -148,10 +148,13 @@ export class Traps {
   }
 
   async runForExit(): Promise<void> {
-    const { state } = this.#shell
+    const { state, context } = this.#shell
     const action = state.traps.get('EXIT')
     state.traps.delete('EXIT')
-    if (action) await this.#run(action)
+    if (!action) return
+    const cause = context.causes?.cause
+    await this.#run(action)
+    context.causes?.resume(cause)
   }
 
   async #run(text: string, firstLine = 1): Promise<void> {
