@@ -61,7 +61,7 @@ const doubtful = {
   function: [init(`f() { ${green}; }; until [ -f /tmp/skip ] || f; do sleep 2; done`), 'ended-wait', step],
   recursive: [init(`w() { ${green} || { sleep 2; w; }; }; w`), 'ended-wait', step],
   'optional-key': [script('[ -f /config/a ] && . /config/a; serve; exit 1'), 'failed-script', `${first}.command`],
-  copy: [init('cp /opt/tmp/a /tmp/', 'myapp'), 'failed-script', step],
+  copy: [init('cp /opt/tmp/a /tmp/b', 'myapp'), 'failed-script', step],
   folder: [script('cd /app 2>/dev/null && serve'), 'failed-script', `${first}.command`],
   typo: [app({ command: ['/bin/bsah', '-c', 'serve'] }), 'unknown-command', `${first}.command`],
   exposed: [app({ image: 'grafana/grafana', ports: [{ containerPort: 8080 }] }), 'other-port', `${first}.ports`],

@@ -133,8 +133,11 @@ export class ExitCauses {
   /** Only the paths that a command names count, since programs also look for optional files. */
   lookedUp(given: string, path: string): void {
     if (this.#paths.length >= pathsMax || path.startsWith('/dev/')) return
-    if (!this.#isInCommand && !this.#process.argv.slice(0, 32).some((word) => word.endsWith(given))) return
-    this.#paths.push(path)
+    const words = this.#process.argv.slice(0, 32)
+    if (!this.#isInCommand && !words.some((word) => word.endsWith(given))) return
+    // The last path gets the blame, and a destination is missing only because its source is.
+    if (words.slice(0, -1).includes(given)) this.#paths.push(path)
+    else this.#paths.unshift(path)
     this.read(path)
   }
 
@@ -211,8 +214,7 @@ export class ExitCauses {
   }
 
   #settle(checksPaths: boolean): Cause | undefined {
-    // The first path wins, since a missing source leaves its destination missing too.
-    for (const name of checksPaths ? this.#paths.toReversed() : [])
+    for (const name of checksPaths ? this.#paths : [])
       if (this.#lacks(name)) this.meet({ type: this.run.isInConfigMap(name) ? 'key' : 'file', name })
     const met = stronger(this.call, this.#met)
     for (const name of this.#written) this.run.tainted?.delete(name)
