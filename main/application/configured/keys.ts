@@ -53,7 +53,7 @@ export const isTelemetry = (words: string): boolean =>
 
 /** The members of the workload's own cluster. */
 export const isPeerList = (words: string): boolean =>
-  /\b(?:seeds?|peers?|join|gossip|voters|initial cluster)\b/.test(words)
+  /\b(?:seeds?|peers?|join|gossip|voters|initial cluster|cluster master hosts|initial master nodes)\b/.test(words)
 
 /** A page that people open, or the address under which the workload itself is published. */
 export const isLink = (words: string): boolean =>

@@ -31,8 +31,9 @@ export function waitEnder(
   }
   return {
     onAttempt(cause, { descriptors }) {
-      if (cause.type === 'skipped' && !config.isInit && !descriptors[1]?.writesToPipe) return
       if (!isMadeUp(cause)) return void (untraced = undefined)
+      // A script that does not read the answer waits for something else.
+      if (!descriptors[1]?.writesToPipe && !(cause.type === 'skipped' && config.isInit)) return
       untraced ??= { since: processes.kernel.now(), attempts: 0 }
       if (++untraced.attempts <= attemptsMin || processes.kernel.now() - untraced.since < untracedMs) return
       record(cause)

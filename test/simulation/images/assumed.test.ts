@@ -32,6 +32,8 @@ const failing = {
   overwritten: init(`A=$(${get}); A=red; [ $A = green ]`),
   'plain-exit': init(`${get}; exit 1`),
   'second-host': init('until nc -z server 80 && nc -z postgress 5432; do sleep 2; done'),
+  'second-file': init('until nc -z server 80 && [ -f /tmp/ready ]; do sleep 2; done'),
+  'second-variable': init(`until ${get} >/dev/null && [ -n "$TOKEN" ]; do sleep 2; done`),
   'no-folder': init('wget -qO /absent/page http://server'),
   'own-name': init('until nc -z postgress 5432; do sleep 2; done', 'myapp'),
   'own-curl': init('migrate; curl -s http://absent | grep up', 'myapp'),

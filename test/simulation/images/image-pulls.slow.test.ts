@@ -221,6 +221,14 @@ describe('an image that cannot run', () => {
     expect(await fails('kubectl exec static -- sh -c true')).toContain('executable file not found')
   })
 
+  test("a crash after the port has opened is the application's own", async () => {
+    const source = "require('http').createServer().listen(3000); setTimeout(() => misspelt(), 2000)"
+    await registry.push('course/late:v1', [...node, copy({ 'app.js': source }), command('node', 'app.js')])
+    await ok('kubectl run late --image=course/late:v1 --restart=Never')
+    await eventually(`kubectl get pod late -o yaml | grep 'exitCode: 1'`)
+    expect(placeholderReason('late')).toBeUndefined()
+  })
+
   test('errors in the application or the pod spec still fail the container', async () => {
     await registry.push('course/crash:v1', [...alpineSteps, command('sh', '-c', 'echo no DB_HOST; exit 3')])
     await ok('kubectl run crash --image=course/crash:v1 --restart=Never')

@@ -48,6 +48,7 @@ export interface Run {
   readonly onPlaceholderCall?: (process: ProcessContext) => void
   /** The variables and files that hold a placeholder's answer. */
   tainted?: Map<string, Cause>
+  hasListened?: boolean
   /** What the running loop last failed on. */
   awaited?: Cause | undefined
   /** The features that it has had notes for. */

@@ -732,6 +732,7 @@ export class ContainerProcess implements ProcessContext {
   }
 
   checkBind(port: number): void {
+    if (this.causes) this.causes.run.hasListened = true
     if (!this.boundPorts?.includes(port)) this.boundPorts = [...(this.boundPorts ?? []), port]
     if (needsBindCapability(this.files, port))
       this.notSimulated('the NET_BIND_SERVICE check', `port ${port} is bound, which a real node may refuse`, {
