@@ -30,6 +30,7 @@ const table = {
   skipped: { text: (program) => `${program} did nothing` },
   takeover: { text: (reason, it) => `${it} goes on, although ${reason}` },
   probe: { text: () => 'a failed probe or hook counts as passed' },
+  answer: { text: () => 'a placeholder accepted its requests, whatever they asked' },
   call: { text: () => 'a call that it failed is not reported' },
   webhook: { text: () => 'its webhook accepts every object unchanged' },
   'unknown-command': {

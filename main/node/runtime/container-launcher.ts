@@ -33,7 +33,7 @@ import { PodMemory } from './processes/pod-memory.ts'
 import { Tmpfs } from './files/tmpfs.ts'
 import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 import { withFields } from '../../kernel/with-fields.ts'
-import { waitEnder } from './placeholder-waits.ts'
+import { placeholderCalls } from './placeholder-waits.ts'
 import { assume, assumptionsOf } from './placeholder-assumptions.ts'
 import { ExitCauses } from './processes/exit-causes.ts'
 
@@ -247,7 +247,7 @@ export class ContainerLauncher {
         const main = processes.launch(argv, { ...execOptions, files })
         container.causes = main.causes = new ExitCauses(main, {
           isInConfigMap: (path) => isInConfigMap(container, path),
-          ...waitEnder(container, processes),
+          ...placeholderCalls(container, processes),
         })
       }
       if (container.terminal) container.terminal.foreground = processes.mainPid

@@ -74,10 +74,10 @@ export function placeholderFor(container: Container, placeholder: Program): Prog
 
 const interpreters = ['ash', 'bash', 'dash', 'java', 'node', 'python', 'python3', 'sh', 'sleep', 'zsh']
 
-/** A command line in one word, or nearly the name of a common program. */
+/** A flag, a command line in one word, or nearly the name of a common program. */
 function looksMistyped(command: string): boolean {
   const name = command.split('/').at(-1)!
-  return /\s/.test(command) || (name.length > 3 && !interpreters.includes(name) && !!nearestName(name, interpreters))
+  return /^-|\s/.test(command) || (name.length > 3 && !interpreters.includes(name) && !!nearestName(name, interpreters))
 }
 
 function noteSkipped(container: Container, context: ProcessContext, placeholder: Program): void {

@@ -3,6 +3,7 @@ import type { Container } from './container.ts'
 import { assume } from './placeholder-assumptions.ts'
 import { isMadeUp, type Cause, type Run } from './processes/exit-causes.ts'
 import type { PidNamespace } from './processes/pid-namespace.ts'
+import type { ProcessContext } from './processes/program.ts'
 
 /** It polls if it has asked this often, for this long. */
 const attemptsMin = 3
@@ -12,13 +13,19 @@ const reversalsMax = 8
 /** So does a script that keeps asking for this long, with no decision that can be traced to the answer. */
 const untracedMs = 60_000
 
-/** Gives a waiting command the answer that it wants, so that the rest of its script still runs. */
-export function waitEnder(
+/** Records the calls to placeholders, and gives a waiting command the answer that it wants, so that the rest of its script still runs. */
+export function placeholderCalls(
   container: Container,
   processes: PidNamespace,
 ): Pick<Run, 'onPoll' | 'onAttempt' | 'onPlaceholderCall'> {
   const { config, image, substitute } = container
-  if (substitute || !(config.isInit || (config.runsToCompletion && image.placeholder))) return {}
+  if (substitute) return {}
+  const recordAnswer = ({ causes }: ProcessContext): void => {
+    // A proxy only passes on its clients' requests.
+    if (config.command.length > 0 || !config.runsForever)
+      assume(container, 'answer', '', { image: causes?.call?.name, note: null })
+  }
+  if (!config.isInit && !(config.runsToCompletion && image.placeholder)) return { onPlaceholderCall: recordAnswer }
   let since = 0
   let attempts = 0
   let reversals = 0
@@ -52,7 +59,9 @@ export function waitEnder(
       return true
     },
     // A client may retry by itself, or keep its connection open for an answer that never comes.
-    onPlaceholderCall({ causes, clock, pid }) {
+    onPlaceholderCall(process) {
+      const { causes, clock, pid } = process
+      recordAnswer(process)
       const check = (): void => {
         if (causes?.call?.type !== 'placeholder') return
         if (causes.placeholderCalls < attemptsMin && !(processes.stack.parent && processes.stack.connectionCount > 0))

@@ -8,7 +8,15 @@ import {
 } from '../../api/machinery/assumption.ts'
 import { quantityValue } from '../../api/machinery/quantity.ts'
 import { containersOf } from '../../diagnosis/pod-settings.ts'
-import { commandInputs, inputsOf, mountedFiles, pathsIn, variablesOf } from '../../diagnosis/rules/container-inputs.ts'
+import {
+  commandInputs,
+  inputsOf,
+  mountedFiles,
+  pathsIn,
+  variablesOf,
+  volumeFiles,
+  type Input,
+} from '../../diagnosis/rules/container-inputs.ts'
 import { containerField, type PodContainer } from '../../diagnosis/rules/container-subject.ts'
 import type { Snapshot, Stored } from '../../diagnosis/snapshot.ts'
 import { fieldOf, podField, workloadOf } from '../../diagnosis/suspects.ts'
@@ -87,6 +95,10 @@ function unreadObjects(subject: PodContainer, image: string): Assumption[] {
   return [...data, ...roles, ...policies].map((field) => ({ ...assumed('unread', field, image), usedBy }))
 }
 
+/** Binary keys are not read here, and a made-up Secret has only the keys that pods name. */
+const mayHaveMore = ({ source }: Input): boolean =>
+  !!source && ('binaryData' in source || source.metadata.annotations?.[madeUpAnnotation] !== undefined)
+
 /** The files that its command or a variable names in a mounted ConfigMap or Secret, and that are not there. */
 function missingFiles(subject: PodContainer, image: string): Assumption[] {
   const files = mountedFiles(subject)
@@ -94,10 +106,7 @@ function missingFiles(subject: PodContainer, image: string): Assumption[] {
   const isMissing = (path: string): boolean => {
     const [mount = ''] = mounts.filter((each) => `${path}/`.startsWith(each)).sort((a, b) => b.length - a.length)
     const there = files.filter((file) => mounts[file.mount] === mount)
-    const isOpaque = there.some(
-      ({ source }) => source && ('binaryData' in source || source.metadata.annotations?.[madeUpAnnotation]),
-    )
-    return there.length > 0 && !isOpaque && !there.some((file) => `${file.path}/`.startsWith(`${path}/`))
+    return there.length > 0 && !there.some(mayHaveMore) && !there.some((file) => `${file.path}/`.startsWith(`${path}/`))
   }
   // A script may test for a file, and the runtime has judged what it ran.
   return [...commandInputs(subject), ...variablesOf(subject).flatMap(({ value }) => value ?? [])]
@@ -109,6 +118,32 @@ function missingFiles(subject: PodContainer, image: string): Assumption[] {
     )
 }
 
+/** The kubelet mounts an empty folder for a subPath that names no key. */
+function missingSubPaths(subject: PodContainer, image: string): Assumption[] {
+  return (subject.spec.volumeMounts ?? []).flatMap(({ name, subPath }, index) => {
+    const volume = subject.object.spec?.volumes?.find((each) => each.name === name)
+    const files = subPath && volume ? volumeFiles(subject, volume) : []
+    if (files.length === 0 || files.some(([path, file]) => `${path}/`.startsWith(`${subPath}/`) || mayHaveMore(file)))
+      return []
+    return assumed('missing-file', containerField(subject, ['volumeMounts', index, 'subPath']), image, subPath)
+  })
+}
+
+/** What the pod's other containers prepare for it, or expect of it. */
+function unreadNeighbours({ object: pod, spec, snapshot }: PodContainer, image: string): Assumption[] {
+  const placeholders = recordsOf(pod, snapshot).flatMap(({ kind, container }) => (kind === 'image' ? [container] : []))
+  if (placeholders[0] !== spec.name) return []
+  return containersOf(pod)
+    .filter(({ container }) => !placeholders.includes(container.name))
+    .flatMap(({ container, path }) => {
+      const neighbour = { object: pod, snapshot, spec: container, path }
+      const settings = unreadSettings(neighbour, image).filter(({ field }) =>
+        /\.(?:command|args|env|volumeMounts)$/.test(field),
+      )
+      return [...settings, ...unreadObjects(neighbour, image)]
+    })
+}
+
 function ofPlaceholder(subject: PodContainer, image: string): Assumption[] {
   const all = containersOf(subject.object).map(({ container }) => container)
   const limit = subject.spec.resources?.limits?.memory
@@ -116,7 +151,9 @@ function ofPlaceholder(subject: PodContainer, image: string): Assumption[] {
   return [
     ...unreadSettings(subject, image),
     ...unreadObjects(subject, image),
+    ...unreadNeighbours(subject, image),
     ...missingFiles(subject, image),
+    ...missingSubPaths(subject, image),
     ...(isSmall
       ? [assumed('memory', containerField(subject, ['resources', 'limits', 'memory']), image, String(limit))]
       : []),
