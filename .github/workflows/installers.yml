@@ -15,7 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-latest, windows-latest]
+        # npm installs node-pty's binary only for the runner's own processor, so each kind of Mac builds its own dmg.
+        os: [ubuntu-24.04, macos-latest, macos-15-intel, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -67,9 +68,9 @@ jobs:
           if ($LASTEXITCODE -ne 0) { exit 1 }
           npx vitest run --project e2e packaged-app
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
-          name: orrery-${{ runner.os }}
+          name: orrery-${{ runner.os }}-${{ runner.arch }}
           if-no-files-found: error
           path: |
             dist/*.AppImage
@@ -85,7 +86,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: orrery-*
           merge-multiple: true

@@ -40,6 +40,15 @@ test("the workflow's jobs run every suite, and every shard of it", () => {
   }
 })
 
+test('both kinds of Mac get an installer, under names that differ', () => {
+  const read = (path: string) => parse(readFileSync(join(root, path), 'utf8'))
+  const { strategy, steps } = read('.github/workflows/installers.yml').jobs.installer
+  const macs = strategy.matrix.os.filter((os) => os.startsWith('macos'))
+  expect(macs.map((os) => os.endsWith('-intel'))).toEqual([false, true])
+  expect(steps.find(({ uses }) => uses?.includes('upload-artifact')).with.name).toContain('runner.arch')
+  expect(read('electron-builder.yml').artifactName).toContain('${arch}')
+})
+
 test.skipIf(spawnSync('actionlint', ['-version']).error)('actionlint accepts the workflows', () => {
   const workflows = ['installers', 'site', 'tests'].map((name) => `.github/workflows/${name}.yml`)
   expect(spawnSync('actionlint', workflows, { cwd: root, encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
