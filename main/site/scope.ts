@@ -9,7 +9,6 @@ export interface WebErrorEvent {
   readonly message?: string
   readonly error?: unknown
   readonly reason?: unknown
-  readonly payload?: unknown
   preventDefault(): void
 }
 
@@ -27,10 +26,7 @@ interface WorkerScope extends WebPort {
   }
   readonly Worker: new (url: string, options: { type: 'module'; name: string }) => WebWorker
   readonly MessageChannel: new () => { readonly port1: WebPort; readonly port2: WebPort }
-  addEventListener(
-    type: 'error' | 'unhandledrejection' | 'vite:preloadError',
-    listener: (event: WebErrorEvent) => void,
-  ): void
+  addEventListener(type: 'error' | 'unhandledrejection', listener: (event: WebErrorEvent) => void): void
 }
 
 export const scope = globalThis as unknown as WorkerScope

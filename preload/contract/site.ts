@@ -19,8 +19,13 @@ export type ToLabWorker =
   /** Stops every lab and stores it. */
   | { readonly type: 'stop' }
 
+/** Why one of the site's files is not here yet. With `missing`, the host answers, but a reload is likely needed. */
+export type FileWait = 'loading' | 'unreachable' | 'missing'
+
 /** Any worker's news of the site's own files. Each parent passes it on to the page. */
-export type FileReport = { readonly type: 'loaded'; readonly url: string } | { readonly type: 'missing' }
+export type FileReport =
+  | { readonly type: 'loaded'; readonly url: string }
+  | { readonly type: 'file-wait'; readonly wait: FileWait | undefined }
 
 /** Whether an import failed because its file did not arrive, and not in its code. Browsers tell that only in words. */
 export const isMissingFile = (error: unknown): boolean =>
@@ -30,7 +35,7 @@ export const isMissingFile = (error: unknown): boolean =>
 export const supersededProblem = 'Orrery has moved to another tab.'
 
 export type FromLabWorker =
-  | FileReport
+  | Extract<FileReport, { type: 'loaded' }>
   | { readonly type: 'frame'; readonly text: string }
   /** Why the browser does not store progress. Undefined once it does again. */
   | { readonly type: 'storage'; readonly problem: string | undefined }

@@ -8,9 +8,21 @@ const missedPingsMax = 2
 const actions = { Reload: (): void => location.reload() }
 const afterReload = 'A reload continues from what this browser has stored.'
 
+export const lostConnection: Message = {
+  title: 'Orrery is waiting for its site',
+  lines: [
+    'A part of Orrery has to load, and the site does not answer. Check your connection, and keep this page open.',
+    'This is no fault in your cluster. It may stand still, and carries on when the site is back.',
+  ],
+}
+
 export const missingFile: Message = {
   title: 'A part of Orrery did not load',
-  lines: ['The connection failed, or the site has changed since this page opened.', afterReload],
+  lines: [
+    'One of Orrery’s own files is missing, as when the site has changed since this page opened.',
+    'This is no fault in your cluster, but it may stand still until you reload.',
+    afterReload,
+  ],
   actions,
 }
 

@@ -1,6 +1,7 @@
 import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
 import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
 import { jsonPort, parseFrame } from '../../preload/contract/json-frames.ts'
+import { SiteWorker } from '../../preload/contract/site-worker.ts'
 import type { FromLabWorker, ToLabWorker } from '../../preload/contract/site.ts'
 
 export type LabReport = Exclude<FromLabWorker, { type: 'frame' | 'stopped' }>
@@ -11,21 +12,19 @@ const stopMsMax = 30_000
 export class LabWorker {
   readonly bridge: Bridge
   onSend: (frame: WindowFrame) => void = () => {}
-  readonly #worker = new Worker(SITE_FILES.labWorker, { type: 'module' })
+  readonly #worker = new SiteWorker(new URL(SITE_FILES.labWorker, location.href))
   #onFrame: (frame: LabFrame) => void = () => {}
   #onStopped: () => void = () => {}
   #stopping: Promise<void> | undefined
 
   constructor(hasLink: boolean, report: (report: LabReport) => void) {
-    this.#worker.addEventListener('message', ({ data }: MessageEvent<FromLabWorker>) => {
+    this.#worker.onmessage = (event) => {
+      const data = event.data as FromLabWorker
       if (data.type === 'stopped') this.#onStopped()
       else if (data.type !== 'frame') report(data)
       else if (this.isRunning) this.#onFrame(parseFrame(data.text))
-    })
-    // The event has no message if the worker's script did not load.
-    this.#worker.addEventListener('error', ({ message }) =>
-      report(message ? { type: 'failed', message } : { type: 'missing' }),
-    )
+    }
+    this.#worker.onerror = ({ message = 'The browser ended a worker.' }) => report({ type: 'failed', message })
     this.post({ type: 'start', launchedAt: Date.now(), hasLink })
     this.bridge = bridgeOver(
       jsonPort({

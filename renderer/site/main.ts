@@ -3,7 +3,7 @@ import '../shared/design/tokens.css'
 import '../shared/design/base.css'
 import './page.css'
 import { askToStart, fitSmallScreen } from './ask-to-start.ts'
-import { confineWorkers } from './confine-workers.ts'
+import { SiteWorker } from '../../preload/contract/site-worker.ts'
 import { failure } from './failures.ts'
 import { becomeOnlyTab } from './one-tab.ts'
 import { runLab } from './run-lab.ts'
@@ -15,7 +15,7 @@ async function start(): Promise<void> {
   if (takesOver) setFlag('takesOver', false)
   else await askToStart()
   showLoading()
-  confineWorkers()
+  Object.assign(globalThis, { Worker: SiteWorker })
   await runLab(await becomeOnlyTab(takesOver))
   fitSmallScreen()
 }

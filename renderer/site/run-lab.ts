@@ -1,5 +1,6 @@
-import { isMissingFile, supersededProblem } from '../../preload/contract/site.ts'
-import { failure, missingFile, reportSilence, storageProblem } from './failures.ts'
+import { fileWaits } from '../../preload/contract/site-files.ts'
+import { supersededProblem } from '../../preload/contract/site.ts'
+import { failure, lostConnection, missingFile, reportSilence, storageProblem } from './failures.ts'
 import { LabWorker, type LabReport } from './lab-worker.ts'
 import { followLesson, linkInAddress, openLink } from './link.ts'
 import { yieldOnDemand } from './one-tab.ts'
@@ -29,8 +30,7 @@ export async function runLab(lock: TabLock): Promise<void> {
       if (report.problem === supersededProblem) return void lock.onDemand('force')
       isStoring = report.problem === undefined
       setNotice('storage', report.problem === undefined ? undefined : storageProblem(report.problem))
-    } else if (report.type === 'missing') fail('files', missingFile)
-    else fail('error', failure(report.message))
+    } else fail('error', failure(report.message))
   }
 
   /** A window that is in use stays, so that its work can be finished or copied. */
@@ -40,7 +40,10 @@ export async function runLab(lock: TabLock): Promise<void> {
     void lab.stop(0).then(() => lock.release())
   }
 
-  addEventListener('vite:preloadError', ({ payload }) => isMissingFile(payload) && fail('files', missingFile))
+  fileWaits.onChange = (wait) => {
+    setNotice('files', wait === 'unreachable' && lab.isRunning ? lostConnection : undefined)
+    if (wait === 'missing') fail('files', missingFile)
+  }
   yieldOnDemand(
     lock,
     () => !isStoring || hasUnstoredDrafts(),

@@ -8,6 +8,7 @@ import type { BisectBridge } from '../../bisect/bridge.ts'
 import type { ConsoleBridge } from '../../console/console-services.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { branchLab, type BranchOptions } from './branch.ts'
+import { limitWork } from '../host/work-limit.ts'
 
 const commandStepMs = 1_000
 const outputMax = 600
@@ -108,13 +109,13 @@ export async function orRefusal<T>(
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T | Refusal> {
   const late = new AbortController()
-  const timer = setTimeout(() => late.abort(`It did not finish in ${wallMs / 60_000} minutes.`), wallMs).unref()
+  const cancelLimit = limitWork(wallMs, () => late.abort(`It did not finish in ${wallMs / 60_000} minutes.`))
   const either = AbortSignal.any([signal, late.signal])
   try {
     return await work(either)
   } catch (error) {
     return { state: 'refused', message: either.aborted ? String(either.reason) : sentenceOf(error as Error) }
   } finally {
-    clearTimeout(timer)
+    cancelLimit()
   }
 }

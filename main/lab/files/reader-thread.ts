@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { fileLimits } from '../../../preload/contract/files.ts'
+import { limitWork } from '../host/work-limit.ts'
 import { refused, type FileContents, type ReadRequest } from './contents.ts'
 
 /** Reads in a thread, so that a huge file or an endless template cannot freeze or crash the app. */
@@ -9,10 +10,12 @@ export function readInThread(product: string, request: ReadRequest, signal: Abor
     workerData: request,
     resourceLimits: { maxOldGenerationSizeMb: fileLimits.heapMiB },
   })
-  let timer: NodeJS.Timeout
+  let cancelLimit: () => void
   return new Promise<FileContents>((resolve) => {
     const fail = (reason: string): void => resolve(refused(reason))
-    timer = setTimeout(fail, fileLimits.readMs, `Reading it takes more than ${fileLimits.readMs / 1_000} seconds`)
+    cancelLimit = limitWork(fileLimits.readMs, () =>
+      fail(`Reading it takes more than ${fileLimits.readMs / 1_000} seconds`),
+    )
     signal.addEventListener('abort', () => fail('It was closed'))
     worker.once('message', resolve)
     worker.on('error', ({ code, message }: NodeJS.ErrnoException) =>
@@ -23,7 +26,7 @@ export function readInThread(product: string, request: ReadRequest, signal: Abor
       ),
     )
   }).finally(() => {
-    clearTimeout(timer)
+    cancelLimit()
     void worker.terminate()
   })
 }

@@ -1,3 +1,5 @@
+import { isLoadingParts } from '../host/loading.ts'
+
 const unresponsiveAfterSeconds = 10
 const hungAfterSeconds = 60
 
@@ -26,6 +28,7 @@ export class Watchdog {
   }
 
   #tick(): void {
+    if (isLoadingParts()) return
     if (++this.#missed === unresponsiveAfterSeconds) this.#listener.onUnresponsive(true)
     if (this.#missed < hungAfterSeconds) return
     this.stop()

@@ -7,6 +7,7 @@ import { build, preview } from 'vite'
 import { windowBuild } from '../../loader/window-build.ts'
 import { browsers, buildWorkers } from './workers.ts'
 import { startupChunks, type StartupParts } from './startup-chunks.ts'
+import { waitingImports } from './waiting-imports.ts'
 
 const usage = `Write Orrery's site to out/site: static files for any host, under any path.
 
@@ -35,7 +36,7 @@ async function buildSite(): Promise<void> {
     root: page,
     base: './',
     logLevel: 'warn',
-    plugins: [vue()],
+    plugins: [vue(), waitingImports(root, 'page')],
     worker: { rolldownOptions: { checks: { bundlerTimings: false } } },
     define: { SITE_FILES: JSON.stringify(files) },
     build: {

@@ -7,5 +7,6 @@ export const replacements: Readonly<Record<string, string>> = {
   'kernel/host-advice.ts': 'site/replacements/host-advice.ts',
   'lab/assistant/services.ts': 'site/replacements/assistant.ts',
   'lab/checkpoints/control.ts': 'site/replacements/control.ts',
+  'lab/host/loading.ts': 'site/replacements/loading.ts',
   'kernel/host.node.ts': 'site/engines/host.ts',
 }

@@ -8,6 +8,7 @@ import { nodeModules } from './node-modules.ts'
 import { packResources } from './resources.ts'
 import { startupChunks, type StartupParts } from './startup-chunks.ts'
 import { staticImports } from './static-imports.ts'
+import { waitingImports } from './waiting-imports.ts'
 
 export const browsers = ['chrome120', 'firefox128', 'safari17.4']
 const folder = 'lab'
@@ -45,13 +46,11 @@ export async function bundleWorker(
     base: './',
     logLevel: 'warn',
     publicDir: false,
-    plugins: [nodeModules(join(root, 'main')), staticImports()],
+    plugins: [nodeModules(join(root, 'main')), staticImports(), waitingImports(root, 'worker')],
     define: {
       ...define,
       // Helm's schema validator builds an address from the worker's own, and throws as it loads if that is a blob's.
       'self.location.origin': '"null"',
-      // Vite announces a failed import there, which would replace the error with a ReferenceError.
-      'window.dispatchEvent': 'globalThis.dispatchEvent',
     },
     // The engines' threads. jq's system calls are found by their function names.
     worker: {
@@ -59,7 +58,8 @@ export async function bundleWorker(
       rolldownOptions: {
         external: builtinModules.filter((name) => name !== 'buffer'),
         checks: { eval: false, bundlerTimings: false },
-        output: { keepNames: true },
+        // One file each, which `engines/thread.ts` waits for.
+        output: { keepNames: true, codeSplitting: false },
       },
     },
     environments: { client: { keepProcessEnv: true } },
@@ -68,7 +68,6 @@ export async function bundleWorker(
       emptyOutDir: false,
       assetsDir: '',
       target: browsers,
-      modulePreload: false,
       reportCompressedSize: false,
       chunkSizeWarningLimit: Infinity,
       license: { fileName: 'LICENSES.md' },

@@ -1,9 +1,16 @@
 /** What a program of `Host.thread` expects of Node, in a Web Worker. */
 import { Buffer } from 'buffer'
+import { fetchSiteFile, fileWaits } from '../../../preload/contract/site-files.ts'
+import type { FileWait } from '../../../preload/contract/site.ts'
 import { scope } from '../scope.ts'
 
 /** `progress` restarts the time limit of the pending request. */
-export type EngineMessage = 'ready' | 'unavailable' | 'progress' | { readonly value?: unknown; readonly error?: string }
+export type EngineMessage =
+  | 'ready'
+  | 'unavailable'
+  | 'progress'
+  | { readonly fileWait: FileWait | undefined }
+  | { readonly value?: unknown; readonly error?: string }
 
 type Modules = Readonly<Record<string, unknown>>
 
@@ -19,9 +26,8 @@ export function provideNode(builtIn: Modules, packages: Modules): void {
 }
 
 export async function download(url: string): Promise<Blob> {
-  const response = await fetch(url)
-  if (!response.ok) throw new Error(`${url}: status ${response.status}`)
-  return response.blob()
+  fileWaits.onChange = (fileWait) => scope.postMessage({ fileWait } satisfies EngineMessage)
+  return (await fetchSiteFile(url)).blob()
 }
 
 declare const WebAssembly: { compile(bytes: ArrayBuffer): Promise<object> }

@@ -1,14 +1,13 @@
+import { fetchSiteFile, fileWaits } from '../../../preload/contract/site-files.ts'
 import type { HostThread } from '../../kernel/host.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
-import { scope } from '../scope.ts'
+import { scope, type WebWorker } from '../scope.ts'
 import type { EngineMessage } from './environment.ts'
 import jq from './jq.ts?worker&url'
 import postgres from './postgres.ts?worker&url'
 
 /** By thread name: the module that downloads the program's packages, and gives it the parts of Node that it uses. */
 const environments: Readonly<Record<string, string>> = { jq, PostgreSQL: postgres }
-/** The simulation stands still while an engine downloads. */
-const downloadLimitMs = 180_000
 
 interface Pending {
   readonly message: unknown
@@ -25,28 +24,31 @@ export function startThread(source: string, name = 'this program'): HostThread {
   const program = `import(${JSON.stringify(environment)}).then(() => {\n${source}\n})
     .then(() => postMessage('ready'), (error) => { console.error(error); postMessage('unavailable') })`
   const script = URL.createObjectURL(new Blob([program], { type: 'text/javascript' }))
-  const worker = new scope.Worker(script, { type: 'module', name })
+  let worker: WebWorker | undefined
   let pending: Pending | undefined
   let isReady = false
   let ended: Error | undefined
-  let timer = setTimeout(failToLoad, downloadLimitMs)
+  let timer: NodeJS.Timeout | undefined
 
   function end(reason: Error): void {
     ended ??= reason
     clearTimeout(timer)
-    worker.terminate()
+    worker?.terminate()
+    if (worker) fileWaits.set(worker, undefined)
     URL.revokeObjectURL(script)
     pending?.reject(ended)
     pending = undefined
   }
   function failToLoad(): void {
-    end(refusal('this page could not load it. Check the connection and try again, or use the desktop app'))
+    end(refusal('this page could not start it. Try again, or use the desktop app'))
   }
   function restartTimer(): void {
     clearTimeout(timer)
     if (pending) timer = setTimeout(() => end(new Error('it took too long')), pending.limitMs)
   }
   function receive(message: EngineMessage): void {
+    if (ended || !worker) return
+    if (typeof message === 'object' && 'fileWait' in message) return fileWaits.set(worker, message.fileWait)
     if (message === 'unavailable') return failToLoad()
     if (message === 'ready') {
       isReady = true
@@ -59,12 +61,17 @@ export function startThread(source: string, name = 'this program'): HostThread {
     restartTimer()
   }
 
-  worker.onmessage = ({ data }) => receive(data as EngineMessage)
-  worker.onerror = (event) => {
-    event.preventDefault()
-    if (isReady) end(new Error(event.message))
-    else failToLoad()
-  }
+  // The simulation stands still while an engine downloads.
+  void fetchSiteFile(environment).then(() => {
+    if (ended) return
+    worker = new scope.Worker(script, { type: 'module', name })
+    worker.onmessage = ({ data }) => receive(data as EngineMessage)
+    worker.onerror = (event) => {
+      event.preventDefault()
+      if (isReady) end(new Error(event.message))
+      else failToLoad()
+    }
+  })
   return {
     request: (message, limitMs) =>
       new Promise((resolve, reject) => {
@@ -72,7 +79,7 @@ export function startThread(source: string, name = 'this program'): HostThread {
         pending = { message, limitMs, resolve, reject }
         if (!isReady) return
         restartTimer()
-        worker.postMessage(message)
+        worker?.postMessage(message)
       }),
     end: () => end(new Error('the thread was ended')),
   }

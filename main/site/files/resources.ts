@@ -1,10 +1,10 @@
+import { fetchSiteFile } from '../../../preload/contract/site-files.ts'
 import { productFolder } from '../folders.ts'
 import { files } from './memory-files.ts'
 
 /** Unpacks the product's lessons, cards and manifests, which the lab reads synchronously. */
 export async function fetchResources(url: URL): Promise<void> {
-  const response = await fetch(url)
-  if (!response.ok) throw new Error(`${url.href} did not load (status ${response.status})`)
+  const response = await fetchSiteFile(url)
   const unpacked = new Response(response.body!.pipeThrough(new DecompressionStream('gzip')))
   const encoder = new TextEncoder()
   for (const [name, text] of Object.entries((await unpacked.json()) as Record<string, string>)) {

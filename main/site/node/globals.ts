@@ -1,5 +1,6 @@
 import { Buffer } from 'buffer'
 import { EventEmitter } from 'events'
+import { fetchSiteFile } from '../../../preload/contract/site-files.ts'
 import { homeFolder } from '../folders.ts'
 import { scope } from '../scope.ts'
 
@@ -39,6 +40,11 @@ function immediates(): (run: (...values: unknown[]) => void, ...values: unknown[
   }
 }
 
+/** A library such as SQLite fetches its own WebAssembly. */
+function waitingForWasm(native: typeof fetch): (url: string | URL, options?: RequestInit) => Promise<Response> {
+  return (url, options) => (String(url).endsWith('.wasm') ? fetchSiteFile(url) : native(url, options))
+}
+
 function newProcess(): EventEmitter {
   // The locks of an earlier page load then belong to a process that has ended.
   const pid = Date.now()
@@ -70,6 +76,7 @@ function newProcess(): EventEmitter {
 export function installGlobals(): void {
   Object.assign(globalThis, {
     Buffer,
+    fetch: waitingForWasm(fetch),
     process: newProcess(),
     setImmediate: immediates(),
     setTimeout: withTimerObject(setTimeout),

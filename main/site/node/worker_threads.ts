@@ -1,9 +1,10 @@
 /** Node's threads as Web Workers. Each message carries the changes to the files that both ends use. */
 import { EventEmitter } from 'events'
+import { SiteWorker } from '../../../preload/contract/site-worker.ts'
 import type { FileReport } from '../../../preload/contract/site.ts'
 import { ChangeLog } from '../files/change-log.ts'
 import { files, type FileChange } from '../files/memory-files.ts'
-import { scope, type WebWorker } from '../scope.ts'
+import { scope } from '../scope.ts'
 import { pathsUsedBy } from '../threads.ts'
 import { basename } from './path.ts'
 
@@ -11,27 +12,27 @@ export type ThreadPacket =
   | { readonly type: 'start' | 'message' | 'exit'; readonly value: unknown; readonly changes: readonly FileChange[] }
   | { readonly type: 'failed'; readonly message: string }
 
-let script = ''
+type Received = ThreadPacket | Extract<FileReport, { type: 'loaded' }>
 
-/** A worker that starts from a blob inherits the page's content security policy. One from an address has none. */
+let entryUrl = ''
+
 export function setThreadEntry(url: string): void {
-  script = URL.createObjectURL(new Blob([`import ${JSON.stringify(url)}`], { type: 'text/javascript' }))
+  entryUrl = url
 }
 
 export class Worker extends EventEmitter {
   readonly #name: string
   readonly #log = new ChangeLog(files)
-  #worker: WebWorker | undefined
+  #worker: SiteWorker | undefined
 
   constructor(file: string, { workerData }: { workerData?: unknown } = {}) {
     super()
     this.#name = basename(file, '.cjs')
-    this.#worker = new scope.Worker(script, { type: 'module', name: this.#name })
-    this.#worker.onmessage = ({ data }) => this.#receive(data as ThreadPacket | FileReport)
+    this.#worker = new SiteWorker(entryUrl, { name: this.#name })
+    this.#worker.onmessage = ({ data }) => this.#receive(data as Received)
     this.#worker.onerror = (event) => {
       event.preventDefault()
-      if (!event.message) this.#receive({ type: 'missing' })
-      this.#receive({ type: 'failed', message: event.message ?? 'a part of the site did not load; reload the page' })
+      this.#receive({ type: 'failed', message: event.message ?? 'the browser ended a worker' })
     }
     this.#send('start', workerData)
   }
@@ -53,9 +54,9 @@ export class Worker extends EventEmitter {
     this.#worker?.postMessage({ type, value, changes: this.#log.take() } satisfies ThreadPacket)
   }
 
-  #receive(packet: ThreadPacket | FileReport): void {
+  #receive(packet: Received): void {
     if (!this.#worker) return
-    if (packet.type === 'loaded' || packet.type === 'missing') return scope.postMessage(packet)
+    if (packet.type === 'loaded') return scope.postMessage(packet)
     if (packet.type === 'failed') {
       void this.#end(1)
       return void this.emit('error', new Error(packet.message))

@@ -6,6 +6,17 @@
   function has(owner, member) {
     return window[owner] && window[owner][member]
   }
+  // A browser does not say why it refused a module.
+  function explain(url) {
+    var request = new window.XMLHttpRequest()
+    request.open('GET', url)
+    request.onloadend = function () {
+      var isScript = request.status === 200 && !/^\s*</.test(request.responseText)
+      var hasType = /(java|ecma)script/i.test(request.getResponseHeader('content-type'))
+      report(isScript && !hasType ? 'type' : 'missing')
+    }
+    request.send()
+  }
 
   // In order, these arrived in Chrome 120, Firefox 128 and Safari 17.4, which the build targets.
   if (!has('URL', 'canParse') || !has('CSS', 'registerProperty') || !has('Promise', 'withResolvers')) report('old')
@@ -15,7 +26,8 @@
     'error',
     function (event) {
       // A browser extension's script may fail too.
-      if (event.target.type === 'module' && event.target.src.indexOf(window.location.origin) === 0) report('missing')
+      if (event.target.type === 'module' && event.target.src.indexOf(window.location.origin) === 0)
+        explain(event.target.src)
     },
     true
   )

@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { chromiumPath } from '../support/browser.ts'
 import { serveSite, siteFolder } from './support/static-server.ts'
-import { button, drop, lessonFile, run, sees, useVisitor } from './support/visitor.ts'
+import { button, run, sees, useVisitor } from './support/visitor.ts'
 
 describe.runIf(chromiumPath)('the page around the window', { timeout: 240_000 }, () => {
   const visit = useVisitor()
@@ -38,13 +38,19 @@ describe.runIf(chromiumPath)('the page around the window', { timeout: 240_000 },
       ['**/assets/*.js', 'Orrery did not load'],
       ['**/assets/start-window-*.js', 'A part of Orrery did not load'],
       ['**/lab/*.js', 'A part of Orrery did not load'],
-      ['**/lab/resources-*.bin', 'Orrery ran into an error'],
+      ['**/lab/resources-*.bin', 'A part of Orrery did not load'],
     ] as const) {
       await page.route(files, (route) => route.fulfill({ status: 404 }))
       await page.goto(site.url)
       await says(title)
       await page.unroute(files)
     }
+    await page.route('**/*.js', async (route) =>
+      route.fulfill({ response: await route.fetch(), contentType: 'text/plain' }),
+    )
+    await page.goto(site.url)
+    await says('This server sends scripts with the wrong type')
+    await page.unroute('**/*.js')
     await page.addInitScript('delete Promise.withResolvers')
     await page.goto(site.url)
     await says('Orrery needs a newer browser')
@@ -76,12 +82,9 @@ describe.runIf(chromiumPath)('the page around the window', { timeout: 240_000 },
     await page.goto(`${site.url}?lesson=tasks/first-pod`)
     await run(page, 'kubectl get nodes', 'Ready')
     await page.route('**/lab/*', (route) => route.fulfill({ status: 404 }))
-    await run(page, 'git --version; echo end$(echo ed)', 'ended')
+    await run(page, 'git --version; echo status-$?', 'git --version')
     await sees(page, 'A part of Orrery did not load')
-    await page.locator('#notices').getByText('Dismiss').click()
-    await drop(page, 'a.orrery-lesson', lessonFile('Week 1'))
-    await sees(page, 'the site has changed')
-    await page.keyboard.press('Escape')
+    expect(await page.locator('.xterm-rows').innerText()).not.toMatch(/Segmentation|status-\d/)
 
     await page.workers()[0]!.evaluate(() => void setTimeout(() => self.close(), 100))
     await sees(page, 'Orrery is not responding')

@@ -21,8 +21,13 @@ function tapLabWorker(idMin: number): void {
     if (data.type === 'frame' && Number(/"id":(\d+)/.exec(data.text)![1]) >= idMin) tap.toTest(data.text)
   }
   Worker.prototype.postMessage = function (message: ToLabWorker, ...rest: unknown[]): void {
-    if (message.type === 'frame') {
-      this.addEventListener('message', receive)
+    if (message.type === 'frame' && !('toLab' in globalThis)) {
+      // Once the page has started, this is its `SiteWorker`, which has no listeners.
+      const toWindow = this.onmessage
+      this.onmessage = (event: MessageEvent<FromLabWorker>) => {
+        receive(event)
+        toWindow?.call(this, event)
+      }
       tap.toLab = (frame) => post.call(this, { type: 'frame', frame } satisfies ToLabWorker)
     }
     post.call(this, message, ...rest)

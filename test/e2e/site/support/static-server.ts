@@ -27,6 +27,8 @@ export interface StaticServer {
   readonly requests: readonly { readonly path: string; readonly status: number }[]
   readonly connections: number
   stop(): Promise<void>
+  /** After `stop`, serves at the same address again. */
+  resume(): Promise<void>
 }
 
 /** Serves the built site under a sub-path, with no special headers. `beside` adds files by their relative paths. */
@@ -49,11 +51,15 @@ export async function serveSite(beside: Readonly<Record<string, string | Uint8Ar
   let connections = 0
   server.on('connection', () => connections++)
   await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { port } = server.address() as AddressInfo
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${subPath}`,
+    url: `http://127.0.0.1:${port}${subPath}`,
     requests,
     get connections() {
       return connections
+    },
+    async resume() {
+      await once(server.listen(port, '127.0.0.1'), 'listening')
     },
     async stop() {
       server.close().closeAllConnections()

@@ -1,0 +1,3 @@
+import { fileWaits } from '../../../preload/contract/site-files.ts'
+
+export const isLoadingParts = (): boolean => fileWaits.worst !== undefined

@@ -1,0 +1,74 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { chromiumPath } from '../support/browser.ts'
+import type { StaticServer } from './support/static-server.ts'
+import { drop, lessonFile, run, sees, useVisitor } from './support/visitor.ts'
+
+const notice = 'Orrery is waiting for its site'
+
+async function whileAway(page: Page, site: StaticServer, act: () => Promise<unknown>, awayMs = 0): Promise<void> {
+  await site.stop()
+  await act()
+  await sees(page, notice)
+  await page.waitForTimeout(awayMs)
+  await page.screenshot({ path: `/tmp/site-away-${awayMs}.png` })
+  expect(await page.locator('body').innerText()).not.toMatch(/Segmentation|code 139|not be loaded|not respond/)
+  await site.resume()
+  await page.getByText(notice).waitFor({ state: 'detached' })
+}
+
+describe.runIf(chromiumPath)('when the site’s host is away', { timeout: 300_000 }, () => {
+  const visit = useVisitor()
+
+  async function openLesson(): ReturnType<typeof visit> {
+    const { page, site } = await visit()
+    await page.goto(`${site.url}?lesson=tasks/first-pod`)
+    await run(page, 'kubectl get nodes', 'Ready')
+    return { page, site }
+  }
+
+  test('commands and views wait, and carry on', async () => {
+    const { page, site } = await openLesson()
+    for (const [index, line] of ['helm version --short', 'kubectl explain pod.kind', 'jq -n 1'].entries()) {
+      // The first outlasts the watchdog's warning.
+      const awayMs = index === 0 ? 12_000 : 0
+      await whileAway(page, site, () => run(page, `${line}; echo status-${index}-$?`, 'controlplane'), awayMs)
+      await sees(page, `status-${index}-0`)
+    }
+    await whileAway(page, site, () => page.getByText('Problems', { exact: true }).first().click())
+    await sees(page, 'No problems found')
+  })
+
+  test('pods wait for their engines, and never restart', async () => {
+    const { page } = await openLesson()
+    const pods = [
+      ['postgres:17 --env POSTGRES_PASSWORD=x', 'psql -h 127.0.0.1 -U postgres -c "select 1"'],
+      ['mysql:8 --env MYSQL_ROOT_PASSWORD=x', 'mysql -px -e "select 1"'],
+    ]
+    for (const [index, [image, query]] of pods.entries()) {
+      const name = `db${index}`
+      await page.context().route('**/*.wasm', (route) => route.abort())
+      const restarts = `kubectl get pod ${name} -o jsonpath='${name}-restarts-{..restartCount}'`
+      const wait = `until kubectl exec ${name} -- ${query} &>/dev/null; do sleep 1; done`
+      await run(page, `kubectl run ${name} --image ${image}; ${wait}; ${restarts}; echo`, `${name} created`)
+      await sees(page, notice)
+      await page.context().unroute('**/*.wasm')
+      await sees(page, `${name}-restarts-0`)
+    }
+  })
+
+  test('a start and a new thread wait too', async () => {
+    const { page, site } = await visit()
+    async function withoutFiles(files: string, act: () => Promise<unknown>): Promise<void> {
+      await page.context().route(files, (route) => route.abort())
+      await act()
+      // A click proves that nothing covers it.
+      await page.getByText(notice).click({ trial: true })
+      await page.context().unroute(files)
+    }
+    await withoutFiles('**/lab/*', () => page.goto(`${site.url}?lesson=tasks/first-pod`))
+    await run(page, 'kubectl get nodes', 'Ready')
+    await withoutFiles('**/lab/start-globals-*', () => drop(page, 'a.orrery-lesson', lessonFile('Week 1')))
+    await sees(page, 'Week 1')
+  })
+})
