@@ -231,6 +231,7 @@ export class Cluster {
     this.traffic = new ExternalTraffic(hostStack, this.machines)
     this.load = new LiveTraffic(this, hostStack)
     this.observer = new Observer(this.kernel, this.network, this.machines, settingWarnings, this.load.objects)
+    this.observer.evidence.interruptedPods.keepOn(notesDisk)
     this.inputs = new ExternalInputs(this.kernel, this.pacer, this.observer.messages, this.apiServers)
     this.timeline = new Timeline(this.network, this.machines, () => this.apiServers.machineFor(windowSource))
     this.debugger = new Debugger(this)

@@ -37,6 +37,10 @@ export function listProblems(
   { expectedDenials, ...options }: Parameters<ProblemsBridge['call']>[1],
 ): ProblemList | null {
   const { report, snapshot, isRead } = labReport(cluster, expectedDenials)
+  if (observedCluster(cluster).isStarting()) {
+    const gap = { plural: 'objects', message: 'the lab is starting', isFailure: true }
+    return problemList({ ...report, others: [], problems: [] }, options, [gap])
+  }
   if (isRead && options.namespace && snapshot.lacks('Namespace', options.namespace)) return null
   const gaps = isRead ? [] : [{ plural: 'objects', message: 'no API server is serving', isFailure: true }]
   return problemList(report, options, gaps)

@@ -28,6 +28,7 @@ type ObjectCause =
   | 'hook'
   | 'probe'
   | 'ended-by-kubelet'
+  | 'lab-restart'
   | 'not-ready'
   | 'stalled'
   | 'resize'

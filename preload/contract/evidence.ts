@@ -321,7 +321,7 @@ export interface ClosedEndpoint extends Address {
 }
 
 export interface LabEvidence {
-  /** When the records begin. They do not survive a restart. */
+  /** When the lab started, and the records begin. They do not survive a restart. */
   readonly since: number
   readonly calls: readonly FailingCall[]
   readonly failures: readonly ObjectFailure[]
@@ -329,6 +329,8 @@ export interface LabEvidence {
   readonly mutations: readonly PodMutation[]
   readonly refusedWrites: readonly RefusedWrite[]
   readonly overwrites: readonly Overwrite[]
+  /** The UIDs of the pods that a restart of the lab failed. This record survives later restarts. */
+  readonly interruptedPods?: readonly string[]
   /** Only runs that have ended, by `workloadKey`. */
   readonly goodRuns: Readonly<Record<string, GoodRun>>
 }

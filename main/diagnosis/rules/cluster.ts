@@ -13,6 +13,7 @@ import {
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { nodeLackIn } from './failure-messages.ts'
 import { isComingOrGoing } from './conventions.ts'
+import { isResuming, precedesStart } from './lab-start.ts'
 
 const pressures = { MemoryPressure: 'memory', DiskPressure: 'disk space', PIDPressure: 'process IDs' }
 
@@ -38,6 +39,9 @@ export function diagnoseNode(node: Stored<'Node'>, { snapshot }: Context): RuleR
         'systemctl status kubelet',
       )
     const lack = nodeLackIn(notReady.message)
+    // It was Ready when the lab stopped, and its network add-on starts after its kubelet.
+    const isBack = lack === 'network' && !precedesStart(notReady.lastTransitionTime, snapshot)
+    if (isBack && isResuming(node.metadata.creationTimestamp, snapshot)) return undefined
     if (lack === 'network')
       return finding('has no working CNI plugin', 'Check the CNI configuration', 'ls /etc/cni/net.d')
     if (lack === 'runtime') {
@@ -79,6 +83,8 @@ export function diagnoseLease(lease: Stored<'Lease'>, context: Context): RuleRes
   if (namespace !== 'kube-system' || !outageEffects.has(name) || !renewTime) return undefined
   const expiry = Date.parse(renewTime) + Math.max(leaseDurationSeconds, 15) * 1_000
   if (lastHeartbeat(snapshot) <= expiry || snapshot.now() <= expiry) return undefined
+  const isBroken = snapshot.sources.componentProblems().some(({ objects }) => objects.includes(`Lease/${name}`))
+  if (!isBroken && isResuming(renewTime, snapshot)) return undefined
   const pods = snapshot.list('Pod', namespace).filter(({ metadata }) => metadata.labels?.['component'] === name)
   const node = snapshot
     .list('Node')

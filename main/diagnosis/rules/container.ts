@@ -23,6 +23,7 @@ import { oversizedInput } from './exec-size.ts'
 import { failureEvidence, fetchedLog } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { imageFailure } from './image.ts'
+import { restartsWithLab } from './lab-start.ts'
 import { isExecTooLong, leadInLog } from './log-causes.ts'
 import { missingData } from './missing-data.ts'
 import { tinyMemoryLimit } from './pod-resources.ts'
@@ -174,7 +175,7 @@ function crash(subject: ContainerSubject): Finding | undefined {
   const { running, terminated } = status.state ?? {}
   const exit = terminated ?? status.lastState?.terminated
   const end = exit && runEnd(exit, killsDuring(subject, exit))
-  if (!exit || !end || end === 'restart-all') return undefined
+  if (!exit || !end || end === 'restart-all' || restartsWithLab(pod, status, snapshot)) return undefined
   if (running && (status.restartCount < 2 || snapshot.secondsSince(running.startedAt) > stableAfter(subject, exit)))
     return undefined
   if (terminated?.exitCode === 0 && finalReason(pod, spec, 0)) return undefined

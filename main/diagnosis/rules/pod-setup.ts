@@ -44,7 +44,11 @@ export function setupFailure(pod: Pod, snapshot: Snapshot): Finding | undefined 
   const facts = failureEvidence(subject, 'setup')
   // The node has got its network since, and the pod now waits for something else.
   const node = snapshot.get('Node', pod.spec?.nodeName ?? '')
-  if (facts[0]?.source === 'Event NetworkNotReady' && node && !lacksNetwork(node)) return undefined
+  // A lab knows of the failure before its Event is stored.
+  const lackedNetwork = facts[0]
+    ? facts[0].source === 'Event NetworkNotReady'
+    : failure.reason === 'network' && !failure.error
+  if (lackedNetwork && node && !lacksNetwork(node)) return undefined
   const advice = adviceFor(pod, failure, snapshot)
   const isVague =
     ['mount', 'attach', 'devices', 'network', 'sandbox'].includes(failure.reason) && !advice.suspects?.[0]?.value

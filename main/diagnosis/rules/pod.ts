@@ -17,6 +17,7 @@ import type { Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
 import { namesOf, nearestText } from './advice.ts'
 import { diagnoseContainers } from './container.ts'
+import { endedByLabRestart } from './lab-start.ts'
 import { missingObject } from './missing-data.ts'
 import { endedByKubelet } from './pod-ending.ts'
 import { setupFailure } from './pod-setup.ts'
@@ -36,7 +37,8 @@ export function diagnosePod(pod: Pod, context: Context): RuleResult {
   if (pod.status?.phase === 'Failed') {
     const recovery = recoveryOf(pod, snapshot)
     if (pod.metadata.deletionTimestamp || recovery === 'finished') return undefined
-    const ending = endedByKubelet(pod, snapshot) ?? diagnoseContainers(pod, snapshot)
+    const ending =
+      endedByKubelet(pod, snapshot) ?? endedByLabRestart(pod, snapshot) ?? diagnoseContainers(pod, snapshot)
     return ending && recovery ? { ...ending, isSymptom: false, warning: true } : ending
   }
   const nodeName = pod.spec?.nodeName

@@ -8,6 +8,7 @@ import { CallLedger } from './call-ledger.ts'
 import { CallRoutes } from './call-routes.ts'
 import { ClosedEndpoints } from './closed-endpoints.ts'
 import { GoodRuns } from './good-runs.ts'
+import { InterruptedPods } from './interrupted-pods.ts'
 import { NetworkCalls } from './network-calls.ts'
 import type { ServedObjects } from '../../api/kinds/object-cache.ts'
 import { Overwrites } from './overwrites.ts'
@@ -25,6 +26,7 @@ export class Evidence {
   readonly listeners = new Set<() => void>()
   /** Called when a route gets its first call, or its first after a silence. */
   readonly routeListeners = new Set<() => void>()
+  readonly interruptedPods: InterruptedPods
   readonly #network: Network
   readonly #objects: ServedObjects
   readonly #since: number
@@ -46,6 +48,7 @@ export class Evidence {
     this.#refused = new RefusedWrites(objects)
     this.#overwrites = new Overwrites(pods)
     this.#since = kernel.now()
+    this.interruptedPods = new InterruptedPods(this.#since)
     this.#calls = new CallLedger(
       () => kernel.now(),
       () => notify(this.listeners),
@@ -78,6 +81,7 @@ export class Evidence {
       mutations: this.#mutations.list(),
       refusedWrites: this.#refused.list(),
       overwrites: this.#overwrites.list(),
+      interruptedPods: this.interruptedPods.list(),
       goodRuns: this.#goodRuns.list(),
     }
   }
@@ -122,6 +126,7 @@ export class Evidence {
     // Nothing reads the failures of a deleted object, so their removal need not be sent.
     if (event?.type === 'DELETED' && !this.#failures.isEmpty) this.#failures.forget(event.object.metadata.uid ?? '')
     if (event && kind.kind === 'EndpointSlice' && kind.group === 'discovery.k8s.io') this.#endpoints.sliceChanged(event)
+    if (event && kind.kind === 'Pod' && this.interruptedPods.podChanged(event)) notify(this.listeners)
     if (event && kind.kind === 'Pod' && this.#goodRuns.podChanged(event, this.#network.kernel.now()))
       notify(this.listeners)
   }

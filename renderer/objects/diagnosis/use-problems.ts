@@ -45,7 +45,9 @@ export const useProblems = defineStore('problems', () => {
     cluster.pods.length <= backgroundPodsMax
 
   watch(
-    () => visibility.visible && (viewers.value > 0 || (!hidden.value && isAffordable())),
+    // A start that stalls ends as `degraded`, and is checked then.
+    () =>
+      visibility.visible && lab.state?.phase !== 'starting' && (viewers.value > 0 || (!hidden.value && isAffordable())),
     (isActive, _, onCleanup) => {
       running.value = undefined
       if (!isActive) return

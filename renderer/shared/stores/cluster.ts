@@ -10,6 +10,7 @@ import { cachedHealth } from '../api/kinds.ts'
 import type { ApiObject } from '../../../main/objects/object.ts'
 import { selects } from '../../../main/objects/workloads.ts'
 import { useFindings } from './findings.ts'
+import { useLab } from './lab.ts'
 import { useTime } from './time.ts'
 import { isOffered } from '../bridge/availability.ts'
 
@@ -23,6 +24,7 @@ export const isCordoned = (object: ApiObject | undefined): boolean =>
 /** The watched nodes and pods, shared by the top bar, the map and other views. */
 export const useCluster = defineStore('cluster', () => {
   const time = useTime()
+  const lab = useLab()
   const findings = useFindings()
   const nodes = useCore('nodes')
   const pods = useCore('pods')
@@ -59,6 +61,7 @@ export const useCluster = defineStore('cluster', () => {
    * changes, not when the clock ticks.
    */
   const health = (object: ApiObject, own: Health = cachedHealth(object, time.moment())): Health => {
+    if (own.mark === 'failed' && lab.state?.phase === 'starting') return { ...own, mark: 'pending' }
     const isIdle =
       object.kind === 'Service' && object.apiVersion === 'v1' && own.mark === 'running' && lacksEndpoints(object)
     if (own.mark === 'running' && isCordoned(object))

@@ -26,8 +26,9 @@ const health = computed(() => {
   if (!lab.connected) return { mark: 'unknown', text: '–', description: 'The lab cannot be reached' } as const
   if (all === 0) return { mark: 'pending', text: '0/0', description: 'No node has registered yet' } as const
   const ready = cluster.readyNodes
+  const shortfall = ready === 0 && !lab.isStarting ? 'failed' : 'pending'
   return {
-    mark: ready === all ? 'running' : ready === 0 ? 'failed' : 'pending',
+    mark: ready === all ? 'running' : shortfall,
     text: `${ready}/${all}`,
     description: `${ready} of ${all} nodes are Ready`,
   } as const

@@ -11,7 +11,6 @@ async function whileAway(page: Page, site: StaticServer, act: () => Promise<unkn
   await act()
   await sees(page, notice)
   await page.waitForTimeout(awayMs)
-  await page.screenshot({ path: `/tmp/site-away-${awayMs}.png` })
   expect(await page.locator('body').innerText()).not.toMatch(/Segmentation|code 139|not be loaded|not respond/)
   await site.resume()
   await page.getByText(notice).waitFor({ state: 'detached' })

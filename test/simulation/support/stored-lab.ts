@@ -12,6 +12,10 @@ interface ReopenOptions {
   readonly asVersion?: 2 | 3 | undefined
   /** The containers lose their power, as in a checkpoint. */
   readonly withoutSignals?: boolean
+  /** How long the lab stays closed. */
+  readonly closedMs?: number
+  /** Takes the place of `bootedLab`. */
+  readonly boot?: typeof bootedLab
 }
 
 /** A lab whose disks are in a temporary folder. */
@@ -30,9 +34,15 @@ export class StoredLab {
     this.lab = await bootedLab(this.#options)
   }
 
-  async reopen({ asVersion, withoutSignals, ...changed }: Options & ReopenOptions = {}): Promise<void> {
+  async reopen({
+    asVersion,
+    withoutSignals,
+    closedMs = 1_000,
+    boot = bootedLab,
+    ...changed
+  }: Options & ReopenOptions = {}): Promise<void> {
     await (withoutSignals ? this.lab.cluster.stop() : this.lab.cluster.shutDown())
-    const epoch = this.lab.cluster.kernel.now() + 1_000
+    const epoch = this.lab.cluster.kernel.now() + closedMs
     const disks = asVersion ? readdirSync(this.#folder) : []
     const archives = disks.flatMap((disk) => ['0', '1'].map((slot) => join(this.#folder, disk, 'files', slot)))
     for (const path of archives.filter((each) => existsSync(each))) {
@@ -41,7 +51,7 @@ export class StoredLab {
       bytes.writeUInt32BE(checksumOf(bytes.subarray(0, -4)), bytes.length - 4)
       writeFileSync(path, bytes)
     }
-    this.lab = await bootedLab({ ...(this.#options = { ...this.#options, ...changed }), epoch })
+    this.lab = await boot({ ...(this.#options = { ...this.#options, ...changed }), epoch })
   }
 
   async remove(): Promise<void> {
