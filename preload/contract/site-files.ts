@@ -35,7 +35,11 @@ const nativeFetch = fetch
 
 export const retryDelay = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, retryMs))
 
-async function tryFetch(url: string, isRetry: boolean, report: (wait: FileWait) => void): Promise<Response | FileWait> {
+async function tryFetch(
+  url: string,
+  skipsCache: boolean,
+  report: (wait: FileWait) => void,
+): Promise<Response | FileWait> {
   const request = new AbortController()
   let timers: ReturnType<typeof setTimeout>[] = []
   function expectBytes(): void {
@@ -47,8 +51,7 @@ async function tryFetch(url: string, isRetry: boolean, report: (wait: FileWait) 
   }
   try {
     expectBytes()
-    // The cache may hold the wrong answer.
-    const options = { signal: request.signal, cache: isRetry ? 'reload' : 'default' } as const
+    const options = { signal: request.signal, cache: skipsCache ? 'reload' : 'default' } as const
     const { ok, status, headers, body } = await nativeFetch(url, options)
     if (status >= 500 || status === 408 || status === 429) return 'unreachable'
     if (!ok || !body) return 'missing'
@@ -70,13 +73,17 @@ async function tryFetch(url: string, isRetry: boolean, report: (wait: FileWait) 
 }
 
 /** Resolves once the whole file has arrived. Even a missing one may return, as at the end of an upload. */
-export async function fetchSiteFile(url: string | URL): Promise<Response> {
+export async function fetchSiteFile(
+  url: string | URL,
+  { skipsCache = false }: { skipsCache?: boolean } = {},
+): Promise<Response> {
   const report = (wait: FileWait | undefined): void => fileWaits.set(report, wait)
   report('loading')
-  let result = await tryFetch(String(url), false, report)
+  let result = await tryFetch(String(url), skipsCache, report)
   while (typeof result === 'string') {
     report(result)
     await retryDelay()
+    // The cache may hold the wrong answer.
     result = await tryFetch(String(url), true, report)
   }
   report(undefined)

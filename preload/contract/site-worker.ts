@@ -80,7 +80,8 @@ export class SiteWorker implements BrowserWorker {
 
   async #retry(): Promise<void> {
     if (++this.#failures > quietFailuresMax) fileWaits.set(this, 'missing')
-    await Promise.all([fetchSiteFile(this.#url), retryDelay()])
+    // A cached copy would not tell whether the host is back.
+    await Promise.all([fetchSiteFile(this.#url, { skipsCache: true }), retryDelay()])
     if (this.#worker) this.#start()
   }
 }

@@ -9,8 +9,8 @@ import { scenario, type ScenarioName } from './scenarios.ts'
 let stores: Pinia | undefined
 
 /** Gives stores and components a fresh fake lab. */
-export function withLab(name: ScenarioName = 'standard'): FakeLab {
-  const lab = fakeLab(scenario(name))
+export function withLab(name: ScenarioName = 'standard', options?: Parameters<typeof fakeLab>[1]): FakeLab {
+  const lab = fakeLab(scenario(name), options)
   useBridge(bridgeOver(lab.port))
   disposeLab()
   setActivePinia((stores = createPinia()))

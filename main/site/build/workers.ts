@@ -56,7 +56,8 @@ export async function bundleWorker(
     worker: {
       format: 'es',
       rolldownOptions: {
-        external: builtinModules.filter((name) => name !== 'buffer'),
+        // PGlite's file system for Node is never used, and would bring static imports of Node's modules.
+        external: [...builtinModules.filter((name) => name !== 'buffer'), /\/fs\/nodefs\.js$/],
         checks: { eval: false, bundlerTimings: false },
         // One file each, which `engines/thread.ts` waits for.
         output: { keepNames: true, codeSplitting: false },

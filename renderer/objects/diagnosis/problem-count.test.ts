@@ -36,6 +36,23 @@ test('counts the entries in Problems, and none while a lesson hides diagnoses', 
   list.unmount()
 })
 
+test.each([
+  ['starting', false],
+  ['degraded', true],
+] as const)('a lab that is %s shows errors: %s', async (phase, hasErrors) => {
+  vi.useFakeTimers()
+  withLab('broken', { phase })
+  const [badge, list] = [show(ProblemCount), show(Problems)]
+  const cluster = useCluster()
+  await pass()
+  expect(badge.find('.errors').exists()).toBe(hasErrors)
+  expect(list.find('[aria-label="Root causes"]').exists()).toBe(hasErrors)
+  expect(list.text()).not.toContain('No problems')
+  expect([...cluster.nodes, ...cluster.pods].some((each) => cluster.health(each).mark === 'failed')).toBe(hasErrors)
+  badge.unmount()
+  list.unmount()
+})
+
 test('every object in Problems has a status mark that says so, until it is repaired', async () => {
   vi.useFakeTimers()
   const lab = withLab('broken')

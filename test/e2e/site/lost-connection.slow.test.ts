@@ -1,7 +1,9 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { chromiumPath } from '../support/browser.ts'
-import type { StaticServer } from './support/static-server.ts'
+import { siteFolder, type StaticServer } from './support/static-server.ts'
 import { drop, lessonFile, run, sees, useVisitor } from './support/visitor.ts'
 
 const notice = 'Orrery is waiting for its site'
@@ -39,35 +41,37 @@ describe.runIf(chromiumPath)('when the site’s host is away', { timeout: 300_00
   })
 
   test('pods wait for their engines, and never restart', async () => {
-    const { page } = await openLesson()
+    const { page, site } = await openLesson()
     const pods = [
       ['postgres:17 --env POSTGRES_PASSWORD=x', 'psql -h 127.0.0.1 -U postgres -c "select 1"'],
       ['mysql:8 --env MYSQL_ROOT_PASSWORD=x', 'mysql -px -e "select 1"'],
     ]
     for (const [index, [image, query]] of pods.entries()) {
       const name = `db${index}`
-      await page.context().route('**/*.wasm', (route) => route.abort())
+      site.cutOff(/\.wasm$/)
       const restarts = `kubectl get pod ${name} -o jsonpath='${name}-restarts-{..restartCount}'`
       const wait = `until kubectl exec ${name} -- ${query} &>/dev/null; do sleep 1; done`
       await run(page, `kubectl run ${name} --image ${image}; ${wait}; ${restarts}; echo`, `${name} created`)
       await sees(page, notice)
-      await page.context().unroute('**/*.wasm')
+      site.cutOff(undefined)
       await sees(page, `${name}-restarts-0`)
     }
   })
 
   test('a start and a new thread wait too', async () => {
-    const { page, site } = await visit()
-    async function withoutFiles(files: string, act: () => Promise<unknown>): Promise<void> {
-      await page.context().route(files, (route) => route.abort())
+    // Served beside the site, it is not cached, so each new thread asks for it.
+    const entry = `lab/${readdirSync(join(siteFolder, 'lab')).find((name) => name.startsWith('worker-'))}`
+    const { page, site } = await visit({ [entry]: readFileSync(join(siteFolder, entry)) })
+    async function withoutFiles(files: RegExp, act: () => Promise<unknown>): Promise<void> {
+      site.cutOff(files)
       await act()
       // A click proves that nothing covers it.
       await page.getByText(notice).click({ trial: true })
-      await page.context().unroute(files)
+      site.cutOff(undefined)
     }
-    await withoutFiles('**/lab/*', () => page.goto(`${site.url}?lesson=tasks/first-pod`))
+    await withoutFiles(/^lab/, () => page.goto(`${site.url}?lesson=tasks/first-pod`))
     await run(page, 'kubectl get nodes', 'Ready')
-    await withoutFiles('**/lab/start-globals-*', () => drop(page, 'a.orrery-lesson', lessonFile('Week 1')))
+    await withoutFiles(/^lab\/worker-/, () => drop(page, 'a.orrery-lesson', lessonFile('Week 1')))
     await sees(page, 'Week 1')
   })
 })

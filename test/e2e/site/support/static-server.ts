@@ -26,6 +26,8 @@ export interface StaticServer {
   /** Every request so far. A path below the page is relative to it. */
   readonly requests: readonly { readonly path: string; readonly status: number }[]
   readonly connections: number
+  /** Ends the connection of each request for these paths. Playwright's routes miss some workers. */
+  cutOff(paths: RegExp | undefined): void
   stop(): Promise<void>
   /** After `stop`, serves at the same address again. */
   resume(): Promise<void>
@@ -37,9 +39,11 @@ export async function serveSite(beside: Readonly<Record<string, string | Uint8Ar
   const requests: { path: string; status: number }[] = []
   const read = async (path: string): Promise<string | Uint8Array | undefined> =>
     path.startsWith('/') ? undefined : (beside[path] ?? readFile(join(siteFolder, path)).catch(() => undefined))
+  let cutOff: RegExp | undefined
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url!, 'http://localhost')
     const path = pathname.startsWith(subPath) ? decodeURI(pathname.slice(subPath.length)) || 'index.html' : pathname
+    if (cutOff?.test(path)) return void response.destroy()
     void read(path).then((body) => {
       // Like any static host's date, this lets the browser cache a file.
       if (body !== undefined && !(path in beside)) response.setHeader('last-modified', publishedAt)
@@ -58,6 +62,7 @@ export async function serveSite(beside: Readonly<Record<string, string | Uint8Ar
     get connections() {
       return connections
     },
+    cutOff: (paths) => void (cutOff = paths),
     async resume() {
       await once(server.listen(port, '127.0.0.1'), 'listening')
     },
