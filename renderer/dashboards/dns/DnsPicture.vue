@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useComponents } from '../../shared/stores/components.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { attemptText, decisiveAttempt, namesake, replyText } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsServer } from '../../../preload/contract/topics/node-network.ts'
@@ -87,6 +88,13 @@ function choose(name: string): void {
   if (lookup.value) choice.value = choice.value === name ? undefined : name
   else navigation.selectObject(coreReference('Service', attemptOf(name)!.service!))
 }
+
+const components = useComponents()
+const isStarting = computed(
+  () =>
+    components.stateOf('dns') === 'running' &&
+    components.instancesOf('dns').some(({ summary }) => summary === 'starting'),
+)
 </script>
 
 <template>
@@ -130,10 +138,11 @@ function choose(name: string): void {
           </button>
         </div>
         <i class="post" />
-        <div class="server" :class="{ down: !server?.running }" data-part="plugins" />
+        <div class="server" :class="{ down: !server?.running && !isStarting }" data-part="plugins" />
         <div class="title">
           <span class="heading">CoreDNS<span class="wide"> plugins</span></span>
-          <b v-if="!server?.running" class="error">not running</b>
+          <span v-if="!server?.running && isStarting" class="third">starting</span>
+          <b v-else-if="!server?.running" class="error">not running</b>
           <PodChip v-else-if="serverPod" :pod="serverPod" />
           <span v-else class="third">not reached</span>
         </div>

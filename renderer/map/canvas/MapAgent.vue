@@ -3,6 +3,7 @@ import { Container, Hand, Shuffle } from '@lucide/vue'
 import { computed } from 'vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
 import { componentTitles } from './model.ts'
 import { openDashboard } from './open-dashboard.ts'
 import ProcessMark from './ProcessMark.vue'
@@ -12,11 +13,12 @@ import { useHold } from './use-hold.ts'
 const props = defineProps<{ name: string; machine: string; down: boolean; narrow: boolean }>()
 const components = useComponents()
 const lab = useLab()
+const lesson = useLesson()
 const instance = computed(() =>
   components.assembly?.byHand ? components.ofProcess(`${props.name}@${props.machine}`)?.instance : undefined,
 )
 const hold = useHold(props)
-const isStarting = computed(() => props.down && lab.isStarting)
+const isStarting = computed(() => props.down && (lab.isStarting || lesson.isStarting))
 const problem = computed(() => {
   if (props.down) return isStarting.value ? undefined : 'not running'
   return instance.value?.state === 'running' ? undefined : instance.value?.summary

@@ -97,6 +97,7 @@ watchEffect((onCleanup) => {
         v-show="terminalPlace !== 'maximised' && !isFilled"
         id="main"
         ref="main"
+        :class="{ starting: lab.state?.phase === 'starting' && view.destination === 'components' }"
         tabindex="-1"
         :aria-label="view.title"
         :translate="['lessons', 'manual', 'settings'].includes(view.name) ? undefined : 'no'"
@@ -185,6 +186,11 @@ main {
   min-height: 0;
   outline: none !important;
   container: main / size;
+}
+/* A dashboard still says what a starting component lacks, but that is no error yet. */
+main.starting {
+  --danger: var(--text-second);
+  --danger-quiet: var(--depth-hover);
 }
 main:has(> .present-notice) {
   --notice-height: 24px;
