@@ -69,6 +69,7 @@ export function setNotice(topic: 'storage' | 'files' | 'error' | 'silence' | 'si
   if (!message) return
   const actions = { ...message.actions, Dismiss: () => setNotice(topic) }
   const card = element('div', { role: 'alert' }, ...render({ ...message, actions }, 'h2'))
+  card.dataset['topic'] = topic
   notices.set(topic, card)
   document.querySelector('#notices')!.append(card)
 }

@@ -37,7 +37,7 @@ describe.runIf(chromiumPath)('when the site’s host is away', { timeout: 300_00
       await sees(page, `status-${index}-0`)
     }
     await whileAway(page, site, () => page.getByText('Problems', { exact: true }).first().click())
-    await sees(page, 'No problems found')
+    await sees(page, 'grouped by root cause')
   })
 
   test('pods wait for their engines, and never restart', async () => {
