@@ -17,6 +17,7 @@ export interface CommandResult {
 
 export type RunCommand = (command: NodeCommand) => Promise<CommandResult>
 
+/** Only the end of longer output is kept, as of the shell history in an exam's review. */
 const outputMax = 16_000
 
 /** Runs commands on nodes without a terminal, as recorded inputs. */

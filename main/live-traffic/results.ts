@@ -4,6 +4,7 @@ import { routeKey, shares, summarize, type Outcome, type Tally } from './summary
 
 /** The most distinct paths and causes that a run tracks. Further ones are counted without their pod. */
 const outcomesMax = 5_000
+/** A second in which more pods took part has no results for each pod. */
 const podsPerSecondMax = 20
 
 type Counts = Map<number, number>

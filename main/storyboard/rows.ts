@@ -35,7 +35,7 @@ export interface Rows {
   isRead(key: ObjectKey): boolean
 }
 
-/** More do not fit a laptop's window. */
+/** More do not fit a laptop's window, so like objects fold into a row with a count. */
 export const rowsMax = 12
 /** The states of more things are not read one by one. An owner's status counts its own, so it takes over sooner. */
 const talliedMax = { owned: 40, unowned: 200 }

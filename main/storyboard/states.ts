@@ -25,6 +25,7 @@ export interface Change {
   readonly status: Status | undefined
 }
 
+/** In a row with more, a run of short states is drawn as one. */
 const statesMax = 7
 
 /** What users edit. Where the cluster writes the rest of the spec, the status says the same. */

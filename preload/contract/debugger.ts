@@ -25,6 +25,7 @@ export function targetId(component: TargetComponent, name = ''): TargetId {
 }
 
 export const watchDelayMaxMs = 3_600_000
+/** A lab refuses further breakpoints. */
 export const breakpointsMax = 50
 
 export interface ObjectRef {

@@ -7,7 +7,7 @@ export const examLevels = ['standard', 'hard'] as const
 export type ExamLevel = (typeof examLevels)[number]
 /** In percent. */
 export const passMark = 66
-/** In characters. */
+/** In characters. Longer notes are not saved. */
 export const notesMax = 100_000
 /** The machine on which an exam's terminals start. It has no kubectl. */
 export const jumpHost = 'base'

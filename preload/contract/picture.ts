@@ -1,6 +1,6 @@
 /** What a lab keeps of its Application picture. */
 
-/** Stated in docs/limits.md. */
+/** A lab refuses further corrections. */
 export const correctionsMax = 500
 export const arrangementsMax = 3
 

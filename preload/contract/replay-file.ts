@@ -3,6 +3,7 @@ import type { FindingKind, ObjectId, RehearsalRun } from './rehearsal.ts'
 export const replayFormat = 1
 export const replayExtension = '.orrery-replay'
 
+/** A file past a limit is refused. */
 export const replayLimits = {
   bytesMax: 16 * 1_048_576,
   /** The nesting of JSON values. */

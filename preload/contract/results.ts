@@ -11,7 +11,7 @@ export interface ResultCalls {
   }
 }
 
-/** Limits on the results that open as one table. */
+/** Limits on the results that open as one table. More is refused. */
 export const classLimits = { files: 500, fileBytes: 2 * 1024 ** 2, rows: 50_000 } as const
 
 /** One learner's result in one lesson or exam. */

@@ -62,7 +62,7 @@ export function forward(
   }
 }
 
-/** Ends a forwarding loop that no loop plugin detects. */
+/** Further queries are REFUSED, which ends a forwarding loop that no loop plugin detects. */
 const concurrentLimit = 1_000
 
 function upstreamsOf(target: string, readText: ForwardParts['readText']): Endpoint[] {

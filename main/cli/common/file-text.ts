@@ -29,6 +29,7 @@ export function envFileLines(bytes: Uint8Array, name: string): { readonly line: 
     .filter(({ line }) => line !== '' && !line.startsWith('#'))
 }
 
+/** A larger `.helmignore` or `.dockerignore` is refused. */
 const ignoreFileKiBMax = 64
 
 /** Decodes a .helmignore or .dockerignore, with LF line ends. Its size is limited, as each path meets every pattern. */

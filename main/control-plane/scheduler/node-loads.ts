@@ -5,7 +5,7 @@ import type { SchedulerCache } from './cache/cache.ts'
 import type { Selection } from './cycle.ts'
 import type { PodInfo } from './framework/pod-info.ts'
 
-/** Of the feasible nodes, and again of the rejected ones. */
+/** The best of the feasible nodes are kept, and as many of the rejected ones. */
 export const nodesMax = 12
 
 export const computeOf = ({ milliCpu, memory }: ComputeResources): ComputeResources => ({ milliCpu, memory })

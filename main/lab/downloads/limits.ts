@@ -6,6 +6,7 @@ export const defaultLimits = {
   responseMs: 20_000,
   totalMs: 120_000,
   redirects: 10,
+  /** Further requests wait, and fail once the queue is full. */
   concurrent: 6,
   queued: 200,
   /** A pod that polls in a fast lab must not flood a real server. */

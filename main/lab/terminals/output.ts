@@ -1,6 +1,7 @@
 import type { TerminalEvent } from '../../../preload/contract/terminal.ts'
 import { notice } from './backend.ts'
 
+/** A window that reloads gets this much of the latest output. */
 const scrollbackMax = 256 * 1024
 /** How many characters a viewer may have left to draw. Ctrl-C shows only after these, so it is small. */
 const undrawnMax = 8 * 1024

@@ -6,6 +6,7 @@ import type { OpenFile } from '../../node/runtime/processes/open-file.ts'
 import { batchedWork } from '../../programs/lib/batched-work.ts'
 import { outcomeOf } from '../host/line-reports.ts'
 
+/** Reading more from a pipe fails. */
 const pipeMiBMax = 64
 /** Estimates of host time. Ordinary input stays below `yieldAfterMs`, and is free. */
 const parseCost = { characterMs: 1 / 5_000, stepMs: 0.1, yieldAfterMs: 20 }

@@ -30,6 +30,7 @@ export interface SystemdHost {
 export const bootLinkPath = (name: string): string => `${adminFolder}/multi-user.target.wants/${name}.service`
 
 const bootTargets = /^(?:sysinit|basic|network(?:-online)?|multi-user|graphical|default)\.target\.(?:wants|requires)$/
+/** A further unit replaces an unused one and its journal, or else is refused. */
 const unitsMax = 256
 
 const loadErrors = {

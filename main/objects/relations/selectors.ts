@@ -80,7 +80,7 @@ export interface NearMiss {
 }
 
 const nearMissesMax = 3
-/** Stated in docs/limits.md. */
+/** Among more candidates, only those with a wanted value or a typo of one are compared. */
 const comparedMax = 100
 
 interface LabelIndex {

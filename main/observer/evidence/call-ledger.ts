@@ -3,11 +3,12 @@ import { CallTally } from './call-tally.ts'
 import { FailureShare } from './failure-share.ts'
 import { CallEnds, type CallPods } from './call-ends.ts'
 
-// These limits are stated in docs/limits.md.
+/** Failing calls. At this limit or a caller's, an abandoned or the least repeated one is dropped. */
 const callsMax = 200
 const callsPerCallerMax = 16
 const callersMax = 1_000
 const successesPerCallerMax = 64
+/** Seen routes. At this limit or a workload's, the one of least weight is dropped. */
 const routesMax = 2_000
 const routesPerWorkloadMax = 64
 /** A caller has stopped once it has been silent for this many of its own intervals, within the two bounds. */

@@ -1,11 +1,11 @@
 import type { SeenCall, SeenFailure, SeenRoute } from '../../../preload/contract/evidence.ts'
 import type { Connection } from '../../kernel/network/connection.ts'
 
-// These limits are stated in docs/limits.md.
+/** A route's rate and share of failures cover these buckets, or a slow caller's last interval. */
 const bucketMs = 5_000
 const buckets = 6
 const windowMs = bucketMs * buckets
-/** A route expires after this many of its caller's pauses, within the two bounds. */
+/** A route expires after this many of its caller's pauses, within the two bounds. See docs/limits.md. */
 const silentPauses = 2.5
 const silenceMinMs = 2 * 60_000
 const silenceMaxMs = 60 * 60_000

@@ -7,7 +7,7 @@ import { fieldAt, pathText } from '../../objects/field-path.ts'
 import { isRecordable, isSystemWrite, programOf, type WatchedRequest } from './api-calls.ts'
 import type { PodIdentities } from './pod-identities.ts'
 
-// This limit is stated in docs/limits.md.
+/** Beyond this, the oldest is forgotten. */
 const overwritesMax = 20
 const objectsMax = 100
 const objectBytesMax = 128 * 1024

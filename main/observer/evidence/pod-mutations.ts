@@ -4,7 +4,7 @@ import { byIndex, changesBetween, pairItems, type Pairing } from '../../api/mach
 import { workloadKey } from '../../api/machinery/workloads.ts'
 import { shortText } from '../../kernel/short-text.ts'
 
-// These limits are stated in docs/limits.md.
+/** Pairs of a workload and a webhook or policy. The oldest goes first, and each keeps only its first fields. */
 const mutationsMax = 200
 const fieldsMax = 60
 const valueMax = 120

@@ -4,7 +4,7 @@ import type { ServedObjects } from '../../api/kinds/object-cache.ts'
 import { shortText } from '../../kernel/short-text.ts'
 import { programOf, type WatchedRequest } from './api-calls.ts'
 
-// This limit is stated in docs/limits.md.
+/** Beyond this, the oldest is forgotten. */
 const writesMax = 20
 const textMax = 400
 

@@ -31,6 +31,7 @@ import { withHistory } from './history/file-history.ts'
 import { injectedHistory } from './history/injected-history.ts'
 import { idleEdit } from './faults/idle-edits.ts'
 
+/** Further component faults are not reported. */
 const problemsMax = 20
 const objectsMax = 50
 const lineMax = 2_000

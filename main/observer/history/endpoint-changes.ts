@@ -2,7 +2,7 @@ import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import type { Endpoint, EndpointSlice } from '../../api/generated/types.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 
-/** By default, a Service with more endpoints has a second slice. */
+/** By default, a Service with more endpoints has a second slice, so a story counts them only below this. */
 const sliceSize = 100
 
 /** What a write did to an EndpointSlice. */

@@ -6,9 +6,10 @@ import { Queue } from '../../kernel/queue.ts'
 import { isRecordable, isSystemWrite, programOf, type WatchedRequest } from '../evidence/api-calls.ts'
 import type { Sender } from '../../kernel/sender.ts'
 
-// These limits are stated in docs/limits.md.
+/** Stated in docs/limits.md. Past either count or `bytesMax`, the oldest writes go first. */
 const editsMax = 200
 const creationsMax = 500
+/** Of both versions together. A larger edit is kept without them, so Problems cannot show it. */
 const editBytesMax = 128 * 1024
 const bytesMax = 2 * 1024 * 1024
 

@@ -7,8 +7,10 @@ import { Queue } from '../../kernel/queue.ts'
 import { Coalescer } from '../polling/coalesce.node.ts'
 import { isWrite, requestDetail, type ObservedRequest } from './request-stages.ts'
 
+/** For each pool of requests. The oldest go first. */
 const requestsMax = 1_000
 const bytesMax = 8 * 1024 * 1024
+/** A request's further changes and watchers are only counted. */
 const listMax = 30
 
 interface Entry extends ObservedRequest {

@@ -10,7 +10,7 @@ import type { Command } from '../history/command.ts'
 import type { History } from '../history/history.ts'
 import { factsOf } from '../history/record-store.ts'
 
-/** Every node repeats each change. Further nodes record only those that concern their own pods. See docs/limits.md. */
+/** Every node repeats each change. Further nodes record only those that concern their own pods. */
 const nodesMax = 64
 const portsMax = 10
 const changedMax = 300

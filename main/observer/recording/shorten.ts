@@ -1,5 +1,6 @@
 import { shortText } from '../../kernel/short-text.ts'
 
+/** A longer string is cut, and followed by its length. */
 const stringMax = 1_000
 
 /** A copy for display, with long strings shortened and without managedFields. */

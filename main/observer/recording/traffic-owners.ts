@@ -11,7 +11,9 @@ const sessionCommand = /^kubectl (exec|attach|run|debug)\b/
 const activeMs = 60_000
 /** An application's outcome that comes and goes is recorded again only after this long. */
 const flapMs = 60_000
+/** Further different connections and lookups are left out, and the story is marked as partial. */
 const perCommandMax = 60
+/** An application's calls to further addresses and names are not recorded. */
 const perClientMax = 50
 
 interface Outcomes {

@@ -14,6 +14,7 @@ import { wordCount, type Room } from './words/fit.ts'
 import { outcomeOf } from './words/outcome.ts'
 import { nameShortener } from './words/short-names.ts'
 
+/** A longer story tells only its last chapters, and is marked as partial. */
 const sectionsMax = 60
 const podsMax = 300
 /** What the panel shows at once, with the heading and the outcome. */

@@ -2,6 +2,7 @@ import { checkItemCount, LimitExceeded } from '../../node/runtime/processes/budg
 import { spend } from '../../node/runtime/processes/budget/operation.ts'
 import { bigintBytes } from '../../node/runtime/processes/budget/reachable-size.ts'
 
+/** About a million digits. An operation that needs a larger number fails. */
 const numberBytesMax = 512 * 1_024
 
 /** Joins strings. V8 keeps a 32-byte node per join, so a growing string is flattened now and then. */

@@ -24,7 +24,7 @@ const ownedTypes: Readonly<Partial<Record<TypeName, readonly TypeName[]>>> = {
 }
 /** What an operator's custom resource usually owns. */
 const operandTypes = ['Deployment.apps', 'StatefulSet.apps', 'DaemonSet.apps', 'Job.batch', 'Pod', 'Service']
-/** Of a node's pods, and of one owner's deleted objects. */
+/** Of a node's pods, and of one owner's deleted objects. The last changed are drawn. */
 const recentMax = 30
 
 const isCustom = ({ apiVersion }: ApiObject): boolean => /\./.test(groupOf(apiVersion).replace(/.*\.k8s\.io$/, ''))

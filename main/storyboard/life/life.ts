@@ -19,6 +19,7 @@ import type { LifeSource, SeenVersion, Trail } from './source.ts'
 
 /** A creationTimestamp has whole seconds. A first version that is later than this is not the creation. */
 const creationLagMs = 2_000
+/** Older edits are not listed. */
 const editsMax = 10
 /** A long row keeps this many of its last states. */
 const keptMax = 4

@@ -9,6 +9,7 @@ import LogLines from './LogLines.vue'
 
 /** An instance's newest log lines, read from its node, so they are there while the API is down. */
 const props = defineProps<{ component: ComponentName; instance: ComponentInstance }>()
+/** Earlier lines are not shown. */
 const tail = 400
 const { value: report } = useLatest('observe.instance', () => ({
   component: props.component,

@@ -15,6 +15,7 @@ const namespaces = useCore('namespaces')
 const policies = usePath(() => '/apis/networking.k8s.io/v1/networkpolicies')
 const sources = [pods, namespaces, policies]
 const error = computed(() => sources.find((source) => source.error.value)?.error.value)
+/** Further workloads are found by searching. */
 const groupsMax = 20
 
 const scopeOf = ({ pod }: PeerGroup): string => pod?.metadata.namespace ?? 'external'

@@ -5,6 +5,7 @@ const gap = { x: 8, y: 6 }
 /** Between the nodes and the Services, for the pod network and the Services' lines. */
 export const linesHeight = 24
 const chipWidthMin = 184
+/** Services that do not fit in the rows are shown as a count. */
 const rowsMost = 4
 /** No layout tells larger numbers apart. */
 export const servicesMax = 200

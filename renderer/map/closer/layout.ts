@@ -3,6 +3,7 @@ import { linkKey, type Graph, type GraphNode } from './model.ts'
 
 const cardHeight = 62
 const cardGap = 12
+/** A card has one more row, for the last pod or the count of the rest. */
 export const podRowsMax = 8
 /** Caps the cards, because layout time grows faster than linearly. */
 const cardsMax = 150

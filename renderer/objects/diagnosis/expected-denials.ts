@@ -2,6 +2,7 @@ import { expectedDenialEntry } from '../../../preload/contract/settings.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 
+/** Beyond this, the oldest denial loses its mark. */
 const expectedMax = 200
 
 export interface ExpectedDenials {

@@ -5,6 +5,7 @@ export interface DiffLine {
   readonly text: string
 }
 
+/** With more changed lines, the diff replaces the whole text. */
 const editsMax = 1_000
 const lineLengthMax = 500
 

@@ -2,7 +2,7 @@ import { Lexer } from 'yaml'
 import { DecodeError } from './json.ts'
 
 /**
- * The maximum YAML nesting depth. go-yaml allows 10,000, but real documents are far shallower. The parser recurses, and
+ * Deeper YAML nesting is refused. go-yaml allows 10,000, but real documents are far shallower. The parser recurses, and
  * a stack overflow inside the engine can kill the process without raising an exception.
  */
 export const yamlDepthMax = 250

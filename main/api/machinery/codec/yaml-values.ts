@@ -15,6 +15,7 @@ export interface ValueOptions {
 
 type Scalar = string | number | boolean | null
 
+/** A document whose aliases expand to more values is refused. */
 const aliasedNodesMax = 100_000
 /** An aliased string counts as one more node for each this many characters. */
 const charactersPerNode = 256

@@ -18,7 +18,7 @@ import type { Values } from '../values.ts'
 import { capabilitiesObject, chartObject, filesObject, type Capabilities } from './built-in-objects.ts'
 import type { Chart } from './chart.ts'
 
-/** Rendering cannot yield to the event loop, so its work is limited. A step takes about a microsecond. */
+/** Rendering cannot yield to the event loop, so it fails past these limits. A step takes about a microsecond. */
 const stepsMax = 4_000_000
 const stepsPerAction = 5
 const depthMax = 100

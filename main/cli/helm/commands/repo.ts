@@ -11,6 +11,7 @@ import { refusedCommand } from '../unsimulated.ts'
 import { toYaml } from '../values.ts'
 
 const hint = `\norrery: the built-in repository works offline: helm repo add orrery ${builtInUrl}`
+/** A search with more results fails. */
 const searchRowsMax = 2_000
 
 async function add(helm: Helm): Promise<void> {

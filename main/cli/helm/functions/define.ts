@@ -4,6 +4,7 @@ import type { Values } from '../values.ts'
 
 export type Functions = Record<string, TemplateFunction>
 
+/** A longer text or list fails the rendering. */
 const textLengthMax = 32 * 2 ** 20
 const listLengthMax = 1_000_000
 

@@ -16,7 +16,7 @@ export interface Refusal {
 
 type Mismatch = Exclude<DeviceShortage, { reason: 'held' }>
 
-/** Nodes that have no devices do not count. */
+/** Further nodes are left out of the explanation. Nodes that have no devices do not count. */
 const examinedNodesMax = 40
 const steps: readonly Mismatch['reason'][] = ['class', 'selectors', 'count', 'taints']
 

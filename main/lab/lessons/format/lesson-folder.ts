@@ -6,6 +6,7 @@ import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 
 const mebibyte = 2 ** 20
+/** A lesson with more is refused. */
 const assetsMax = 1_000
 
 function namesIn(folder: string): string[] {

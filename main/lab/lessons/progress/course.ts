@@ -9,7 +9,7 @@ import { asOnDisk, hasFile, LessonFolder } from '../format/lesson-folder.ts'
 import type { Progress } from './progress-file.ts'
 import { brokenSummary, summarize } from './summaries.ts'
 
-/** In a course and the courses inside it. */
+/** In a course and the courses inside it. A larger course is refused. */
 const itemsMax = 1_000
 const text = v.optional(v.string('must be a string'))
 const structure = v.object({

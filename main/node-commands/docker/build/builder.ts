@@ -52,6 +52,7 @@ interface Step {
 }
 
 const defaultPath = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+/** A step that would add another layer fails the build. */
 const layersMax = 127
 const platformArgs = ['BUILD', 'TARGET'].flatMap((side) =>
   ['PLATFORM=linux/amd64', 'OS=linux', 'ARCH=amd64', 'VARIANT='].map((pair) => side + pair),

@@ -32,6 +32,7 @@ export interface LocalContainer {
   readonly container: Container
 }
 
+/** For each engine on a node. A further container is refused. */
 const containersMax = 100
 
 /** The containers of docker or podman on one node. The kubelet does not see them. */

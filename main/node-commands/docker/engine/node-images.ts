@@ -4,7 +4,7 @@ import { DockerError } from '../errors/docker-error.ts'
 import type { LocalImages } from '../images/local-images.ts'
 import { onHost, type Invocation } from './invocation.ts'
 
-/** Each node stores its own copy of an image. */
+/** Loading an image onto more nodes is refused, since each stores its own copy. */
 export const imageNodesMax = 100
 export const dockerEnvVariable = 'MINIKUBE_ACTIVE_DOCKERD'
 

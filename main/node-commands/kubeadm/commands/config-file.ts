@@ -7,6 +7,7 @@ import { readKubeletArguments, readOverrides } from '../read-overrides.ts'
 import { defaultDocuments } from './config.ts'
 import { Run } from '../run.ts'
 
+/** A larger `--config` file is refused. */
 const fileBytesMax = 64 * 1_024
 
 /** The fields of kubeadm's configuration that take effect, with their flags. */

@@ -9,6 +9,7 @@ interface Entry extends ContainerHistory {
 }
 
 const reasons = new Set(['Unhealthy', 'Killing', 'SandboxChanged'])
+/** A container's older restarts are no longer explained. */
 const exitsMax = 8
 const eventsMax = 16
 const timesMax = 40

@@ -1,6 +1,7 @@
 import { FileError } from '../../file-error.ts'
 import type { FileSystem } from './file-system.ts'
 
+/** Reading a larger configuration file or security profile fails with EFBIG. */
 export const configBytesMax = 1_048_576
 
 /** Reads a node's configuration file. Throws FileError. */

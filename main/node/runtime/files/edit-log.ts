@@ -18,8 +18,9 @@ export interface FileEdited {
   readonly edit: FileEdit
 }
 
-// These limits are stated in docs/limits.md.
+/** Stated in docs/limits.md. Past this or `charactersMax`, older edits are forgotten. */
 const editsMax = 100
+/** An edit of a larger file is not remembered. */
 const fileBytesMax = 65_536
 const charactersMax = 1_048_576
 const folderFilesMax = 40

@@ -23,6 +23,7 @@ export class LayerError extends Error {}
 /** The program name for native binaries, which the simulation cannot run. */
 export const nativeProgram = 'native'
 
+/** A layer with a deeper path fails the pull. */
 const depthMax = 128
 /** Path components that one lookup may visit, symbolic links included. */
 const stepsMax = 512

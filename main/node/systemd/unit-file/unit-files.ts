@@ -12,6 +12,7 @@ export const unitFolders = [
   '/usr/local/lib/systemd/system',
   '/usr/lib/systemd/system',
 ]
+/** A larger unit file counts as unreadable. */
 const fileBytesMax = 262_144
 
 export interface LoadedUnit {

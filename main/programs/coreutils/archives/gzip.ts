@@ -67,7 +67,7 @@ export interface Expanded<Problem = GzipProblem> {
   readonly problem?: Problem
 }
 
-/** Each member costs a new decompressor, however short it is. */
+/** A file with more is refused, since each member costs a new decompressor, however short it is. */
 export const membersMax = 10_000
 const trailerBytes = 8
 

@@ -11,6 +11,7 @@ const optionFiles = [
   '/opt/bitnami/mysql/conf/my.cnf',
   '/opt/bitnami/mariadb/conf/my.cnf',
 ]
+/** Further option files are ignored. */
 const filesMax = 100
 const optionFolders = ['/etc/mysql/mariadb.conf.d', '/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d']
 const serverGroup = /^(?:mysqld|server|mariadbd?)$/

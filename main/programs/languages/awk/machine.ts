@@ -30,6 +30,7 @@ import type { Pattern } from '../../lib/regexp/pattern.ts'
 import { patternCompiler } from './patterns.ts'
 import { unescape } from './tokenize.ts'
 
+/** Deeper calls end the program with an error. */
 const callDepthMax = 900
 const elementBytes = 192
 

@@ -14,7 +14,7 @@ const loadLimitMs = 30_000
 const stepMs = 5
 const stepHostMs = 2
 const loadHostMs = 40
-/** The maximum number of concurrent jq processes, since each uses a host thread. */
+/** A further concurrent jq process on a node fails, since each uses a host thread. */
 const processLimit = 16
 const errorStatus = 5
 const headBytes = 400

@@ -34,6 +34,7 @@ import { spendOnBytes } from '../../lib/metered-values.ts'
 import { isConstantTime, shallowBytes, spendOnCall } from './costs.ts'
 
 const none: Named = new Map()
+/** Deeper calls raise RecursionError. */
 const depthMax = 990
 /** Statements, calls and iterations are charged in batches. */
 const batch = { steps: 500, cpuMs: 0.05, hostMs: 0.4, bytes: 128_000 }

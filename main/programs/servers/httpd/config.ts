@@ -30,6 +30,7 @@ export interface Configuration {
 /** The modules that the image's own file loads, which count as loaded unless a file loads its own MPM. */
 const usualModules =
   'access_compat alias auth_basic authn_core authn_file authz_core authz_groupfile authz_host authz_user autoindex dir env filter headers log_config mime mpm_event unixd'
+/** A configuration with more files, or deeper sections than `depthMax`, is refused. */
 const includesMax = 100
 const depthMax = 100
 export const formatField = /%[<>]?(?:\{([^}]*)\})?(.)/g

@@ -28,6 +28,7 @@ export function configError(text: string, { file, line }: Pick<Directive, 'file'
 
 /** The file name of the directives of `nginx -g`. */
 const commandLine = 'command line'
+/** A configuration with deeper includes or blocks is refused. */
 const includeDepthMax = 10
 const blockDepthMax = 100
 const refused = 'the configuration is refused'

@@ -33,6 +33,7 @@ import { timeReport } from './time-report.ts'
 import { Traps } from './traps.ts'
 import type { CommandRole } from '../../../node/runtime/processes/exit-causes.ts'
 
+/** Deeper nesting of functions or scripts is an error. */
 const callDepthMax = 1000
 const commandBytes = 256
 

@@ -3,6 +3,7 @@ import type { Interpreter } from '../execution/interpreter.ts'
 
 /** History in $HISTFILE. As in bash, a `#seconds` line starts each entry, which keeps multi-line commands whole. */
 
+/** Older commands are forgotten. */
 export const historyLimit = 500
 
 /** Splits a command line into words with their quotes intact, for `!$` and the Alt-. key. */

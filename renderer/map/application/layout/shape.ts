@@ -42,7 +42,7 @@ export interface Arrangement extends Omit<StoredArrangement, 'places'> {
   readonly places: ReadonlyMap<string, Point>
 }
 
-/** More cannot be followed by eye. Stated in docs/limits.md. */
+/** More cannot be followed by eye, so only the failing lines and those of the card pointed at are drawn. */
 export const linesMax = 60
 export const margin = 16
 export const padding = { side: 14, top: 38, bottom: 18 }

@@ -16,6 +16,7 @@ export interface FoundCertificate {
   readonly certificate: Certificate | undefined
 }
 
+/** An object's further certificates are not shown. */
 export const certificatesMax = 20
 const blockLengthMax = 65_536
 

@@ -40,7 +40,7 @@ export interface Cascade {
   readonly kept: readonly Consequence[]
 }
 
-/** A real cluster can have hundreds of custom kinds, and each takes a watch. */
+/** Further custom kinds are skipped: a real cluster can have hundreds, and each takes a watch. */
 const customTypesMax = 40
 
 /** The kinds that may hold an object's dependents, and how many were left out. */

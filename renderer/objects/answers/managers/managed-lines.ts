@@ -30,6 +30,7 @@ interface Parent {
 }
 
 const valueLengthMax = 60
+/** Further lines are not shown. */
 export const managedLinesMax = 5_000
 
 export const managedFieldsOf = (object: ApiObject): readonly ManagedFieldsEntry[] =>

@@ -18,6 +18,7 @@ import { revisionsOf } from './revisions.ts'
 const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
 const time = useTime()
 
+/** Older revisions are not listed. */
 const versionsMax = 40
 const readEveryMs = 700
 const history = shallowRef<EtcdHistory>()

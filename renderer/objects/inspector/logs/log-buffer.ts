@@ -8,6 +8,7 @@ export interface LogLine {
 }
 
 export const linesMax = 5_000
+/** A longer line is cut. */
 const lineLengthMax = 4_000
 
 /** The newest lines of several containers, in timestamp order. */

@@ -9,6 +9,7 @@ export interface YamlLine {
   readonly path: string
 }
 
+/** Further lines are not shown. */
 export const yamlLinesMax = 1_500
 export const valueLengthMax = 120
 const bookkeeping = new Set([

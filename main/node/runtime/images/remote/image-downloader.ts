@@ -23,7 +23,7 @@ const pullLimits = {
   entries: 50_000,
   /** The total for all layers that a running lab keeps in memory, packed and unpacked. */
   labBytes: 512 * mebibyte,
-  /** A layer that exceeds `unpackedBytes` at this compression ratio is a decompression bomb. */
+  /** A layer that exceeds `unpackedBytes` at this compression ratio is a decompression bomb, and fails the pull. */
   bombRatio: 100,
 } as const
 

@@ -33,6 +33,7 @@ export const manifestMediaTypes = [
   'application/vnd.docker.distribution.manifest.v2+json',
 ]
 
+/** A pull fails if its manifest is larger, or lists more layers or bytes than below. */
 export const documentBytesMax = 4 * 1024 ** 2
 const layersMax = 128
 const imageBytesMax = 64 * 1024 ** 3

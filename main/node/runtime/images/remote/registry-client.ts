@@ -22,6 +22,7 @@ export type Fetch = (request: DownloadRequest) => Promise<DownloadResult>
 
 const redirectStatuses = [301, 302, 303, 307, 308]
 const redirectsMax = 10
+/** A longer tag list fails, and the error asks for a version. */
 const tagPagesMax = 200
 const errorBytesMax = 65_536
 

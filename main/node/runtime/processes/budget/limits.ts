@@ -15,10 +15,12 @@ export const caps = {
   textLength: 16 * mebibyte,
   /** Input that a tool reads whole. */
   inputBytes: 128 * mebibyte,
-  /** Items that one operation produces. */
+  /** Items that one operation produces. More is an OOM kill. */
   items: 2_000_000,
+  /** A TCP connection with more unread data is reset. */
   unreadSocketBytes: 32 * mebibyte,
   containerProcesses: 512,
+  /** Processes beyond those reserved for each container. Past this, `fork` fails. */
   labProcesses: 4_096,
   containerFileBytes: 128 * mebibyte,
   labFileBytes: 384 * mebibyte,
