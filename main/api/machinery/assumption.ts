@@ -25,8 +25,8 @@ interface Declaration {
 
 const table = {
   image: { text: () => 'its application does not run' },
-  unread: { text: () => 'no application has tried this' },
-  unset: { text: () => 'no application has tried to run without this' },
+  unread: { text: () => 'the application has not tried this' },
+  unset: { text: () => 'the application has not tried to run without this' },
   skipped: { text: (program) => `${program} did nothing` },
   takeover: { text: (reason, it) => `${it} goes on, although ${reason}` },
   probe: { text: () => 'a failed probe or hook counts as passed' },

@@ -9,7 +9,8 @@ import type { Snapshot, Stored } from '../../diagnosis/snapshot.ts'
 import { fieldOf, podField, workloadOf } from '../../diagnosis/suspects.ts'
 import { fieldAt, type FieldPath } from '../../objects/field-path.ts'
 import { referenceTo, type ApiObject } from '../../objects/object.ts'
-import { assumed, recordsOf } from './of-pods.ts'
+import { assumed, recordsOf, unreadNeighbours } from './of-pods.ts'
+import type { Call } from '../../application/application.ts'
 
 function placeholderIn(pod: Stored<'Pod'> | undefined, snapshot: Snapshot): string | undefined {
   const isServer = (container?: string): boolean => !!pod?.spec?.containers.some(({ name }) => name === container)
@@ -63,13 +64,13 @@ function ofApiServer(snapshot: Snapshot): Assumption[] {
 }
 
 /** The configured calls that the Application picture draws as broken. */
-function ofSettings(snapshot: Snapshot): Assumption[] {
+function ofSettings(calls: readonly Call[], snapshot: Snapshot): Assumption[] {
   const imageOf = (card: string): string | undefined =>
     placeholderIn(workloadsOf(snapshot).byId.get(card)?.pods[0], snapshot)
   const failing = new Set(
     snapshot.sources.evidence()?.calls.map(({ caller }) => caller.type === 'pod' && caller.workload),
   )
-  return configuredApplicationOf(snapshot).calls.flatMap(({ from, to, settings: [setting], stop }) => {
+  return calls.flatMap(({ from, to, settings: [setting], stop }) => {
     const image = imageOf(from) ?? (failing.has(from) ? undefined : imageOf(to))
     // A server that is down has a finding of its own, as has a call that was made.
     if (!image || !setting || !stop?.reason || stop.at === 'server') return []
@@ -78,6 +79,15 @@ function ofSettings(snapshot: Snapshot): Assumption[] {
     const reason = stop.reason.replace(/\.$/, '') + policy
     return assumed(imageOf(from) ? 'blocked-call' : 'untried-call', field, image, reason)
   })
+}
+
+/** The settings of a simulated server that a placeholder never calls. */
+function ofServer({ from, to }: Call, snapshot: Snapshot): Assumption[] {
+  const [caller, server] = [from, to].map((card) => workloadsOf(snapshot).byId.get(card)?.pods[0])
+  const image = placeholderIn(caller, snapshot)
+  if (!caller || !server || !image) return []
+  const usedBy = referenceTo(workloadOf(caller, snapshot))
+  return unreadNeighbours(server, image, snapshot).map((each) => ({ ...each, usedBy }))
 }
 
 function ofFailedCalls(snapshot: Snapshot): Assumption[] {
@@ -92,10 +102,12 @@ function ofFailedCalls(snapshot: Snapshot): Assumption[] {
 }
 
 export function callAssumptions(snapshot: Snapshot): Assumption[] {
+  const { calls } = configuredApplicationOf(snapshot)
   return [
     ...snapshot.list('Service').flatMap((service) => ofService(service, snapshot)),
     ...ofApiServer(snapshot),
-    ...ofSettings(snapshot),
+    ...ofSettings(calls, snapshot),
+    ...calls.flatMap((call) => ofServer(call, snapshot)),
     ...ofFailedCalls(snapshot),
   ]
 }

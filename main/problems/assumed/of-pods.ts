@@ -129,10 +129,9 @@ function missingSubPaths(subject: PodContainer, image: string): Assumption[] {
   })
 }
 
-/** What the pod's other containers prepare for it, or expect of it. */
-function unreadNeighbours({ object: pod, spec, snapshot }: PodContainer, image: string): Assumption[] {
+/** What a pod's simulated containers prepare for a placeholder, or would serve it with. */
+export function unreadNeighbours(pod: Pod, image: string, snapshot: Snapshot): Assumption[] {
   const placeholders = recordsOf(pod, snapshot).flatMap(({ kind, container }) => (kind === 'image' ? [container] : []))
-  if (placeholders[0] !== spec.name) return []
   return containersOf(pod)
     .filter(({ container }) => !placeholders.includes(container.name))
     .flatMap(({ container, path }) => {
@@ -151,7 +150,6 @@ function ofPlaceholder(subject: PodContainer, image: string): Assumption[] {
   return [
     ...unreadSettings(subject, image),
     ...unreadObjects(subject, image),
-    ...unreadNeighbours(subject, image),
     ...missingFiles(subject, image),
     ...missingSubPaths(subject, image),
     ...(isSmall
@@ -184,5 +182,6 @@ export function podAssumptions(pod: Pod, snapshot: Snapshot): Assumption[] {
     const own = assumed(kind, containerField(subject, parsePath(field)), image, detail)
     return kind === 'image' ? [own, ...ofPlaceholder(subject, image)] : own
   })
-  return [...recorded, ...madeUpSecrets(pod, snapshot)]
+  const first = recorded.find(({ kind }) => kind === 'image')
+  return [...recorded, ...(first ? unreadNeighbours(pod, first.image, snapshot) : []), ...madeUpSecrets(pod, snapshot)]
 }

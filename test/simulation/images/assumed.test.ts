@@ -103,6 +103,7 @@ beforeAll(async () => {
     kubectl create deployment shop -n sound --image=myapp --replicas=2 --port=80
     kubectl create job once -n sound --image=myapp -- migrate
     kubectl create job batch --image=myapp -- sh -c 'for i in $(seq 9); do work || exit 1; sleep 9; done; echo all done'
+    kubectl run cache --image=redis --port=6379 --expose -- --bind 127.0.0.1; kubectl run cart --image=myapp --env=REDIS_HOST=cache
     kubectl run server --image=myserver --port=80 --expose; sleep 15`)
   const specs = [
     ...Object.entries({ ...failing, maker: { ...app({}), serviceAccountName: 'maker' } }),
@@ -146,6 +147,11 @@ test('the data and the roles that a placeholder never uses are listed with its w
     'RoleBinding maker',
     'ClusterRole edit',
   ])
+})
+
+test('so are the settings of a server that it would call', () => {
+  const usedBy = expect.objectContaining({ name: 'cart' })
+  expect(records('cache')).toContainEqual(expect.objectContaining({ kind: 'unread', field: `${first}.args`, usedBy }))
 })
 
 test('a sound workload has one line, and is no problem', () => {
