@@ -32,8 +32,8 @@ export default defineConfig({
           'file-reader': at('main/lab/files/reader-entry.ts'),
           library: at('main/lab/library.ts'),
           loader: at('main/loader/loader.ts'),
-          rehearsal: at('main/rehearsal/run/worker.node.ts'),
-          'rehearsal-process': at('main/rehearsal/run/process.node.ts'),
+          rehearsal: at('main/experiments/rehearsal/run/worker.node.ts'),
+          'rehearsal-process': at('main/experiments/rehearsal/run/process.node.ts'),
           worker: at('main/cluster-thread/worker.node.ts'),
         },
         output: {

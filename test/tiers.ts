@@ -10,10 +10,13 @@ export const quickTests: readonly string[] = [
   ...tests('main/control-plane', 'apiserver/integration/pods controllers/deployment/plan'),
   ...tests('main/node', 'kubelet/kubelet proxy/kube-proxy runtime/runtime systemd/systemd'),
   ...tests('main', 'programs/shell/shell addons/coredns/dns node-commands/kubeadm/bootstrap-token'),
-  ...tests('main', 'cli/common/tab-writer cluster/spec/spec cluster-thread/compact-list disk-storage/file-change'),
   ...tests(
     'main',
-    'external-input/api-servers observer/feeds/feeds live-traffic/results rehearsal/run/setup/hook-time',
+    'cli/common/tab-writer cluster/spec/spec cluster-thread/compact-list cluster-thread/disk-storage/file-change',
+  ),
+  ...tests(
+    'main',
+    'cluster/external-input/api-servers explain/observer/feeds/feeds cluster/live-traffic/results experiments/rehearsal/run/setup/hook-time',
   ),
   ...tests('main', 'lab/branches/compare lab/lessons/runner/check-lines lab/lessons/exam/grade desktop/menus'),
   ...tests('preload/contract', 'bridge json-frames'),

@@ -1,9 +1,9 @@
 import type { DebuggerCalls, DebuggerState, DebuggerStreams, StepReport } from '../../preload/contract/debugger.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { onlyChanges } from '../observer/polling/only-changes.ts'
-import { debuggerLabel, type DebuggerInput } from '../debugger/debugger.ts'
-import { stepWaitMs, type Step } from '../debugger/step.ts'
+import { onlyChanges } from '../explain/observer/polling/only-changes.ts'
+import { debuggerLabel, type DebuggerInput } from '../cluster/debugger/debugger.ts'
+import { stepWaitMs, type Step } from '../cluster/debugger/step.ts'
 
 /** While something is held, delayed or has a breakpoint. */
 const inUsePollMs = 150

@@ -2,8 +2,8 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { EtcdCalls, EtcdHistory, EtcdRange } from '../../preload/contract/etcd.ts'
 import type { ArgumentOf } from '../../preload/contract/services.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { rangeOfPrefix } from '../external-input/etcd-client.ts'
-import { versionsOf } from '../external-input/key-history.ts'
+import { rangeOfPrefix } from '../cluster/external-input/etcd-client.ts'
+import { versionsOf } from '../cluster/external-input/key-history.ts'
 import { bounded } from './bounded.node.ts'
 
 const etcdValueBytesMax = 256 * 1024

@@ -1,5 +1,5 @@
 import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
-import type { StoredDisks } from '../disk-storage/stored-disks.node.ts'
+import type { StoredDisks } from './disk-storage/stored-disks.node.ts'
 
 /** These services wait for the disk themselves, so that they can report a full one. */
 const selfGated: ReadonlySet<string> = new Set(['console.login', 'console.run', 'storage.copyDisks'])

@@ -1,7 +1,7 @@
 import type { WatchEvent } from '../../preload/contract/watch-event.ts'
 import { periodicStreams } from '../../preload/contract/periodic-streams.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Poller } from '../observer/polling/poller.node.ts'
+import type { Poller } from '../explain/observer/polling/poller.node.ts'
 import { IdleMonitor } from './idle-monitor.node.ts'
 import { StreamBatcher } from './stream-batcher.node.ts'
 import type { ThreadServices } from './thread-services.node.ts'

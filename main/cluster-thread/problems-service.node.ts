@@ -1,6 +1,6 @@
-import type { BisectCalls } from '../bisect/bridge.ts'
+import type { BisectCalls } from '../experiments/bisect/bridge.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { ProblemsBridge } from '../problems/problem-list.ts'
+import type { ProblemsBridge } from '../explain/problems/problem-list.ts'
 
 const bisectNames = [
   'bisect.symptom',
@@ -16,7 +16,7 @@ export function withProblemsCall<T extends { readonly calls: object }>(cluster: 
   const list = async (request: Parameters<ProblemsBridge['call']>[1]): ReturnType<ProblemsBridge['call']> =>
     (await import('../cluster/lab-problems.ts')).listProblems(cluster, request)
   const bisect = (name: keyof BisectCalls) => async (request: never) =>
-    (await import('../bisect/calls.ts')).bisectCalls(cluster)[name](request)
+    (await import('../experiments/bisect/calls.ts')).bisectCalls(cluster)[name](request)
   const stories = () => import('../cluster/lab-stories.ts')
   const calls = {
     'stories.list': async () => (await stories()).listStories(cluster),

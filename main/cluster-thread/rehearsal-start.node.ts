@@ -1,11 +1,11 @@
 import type { ExactMoment } from '../../preload/contract/moment.ts'
 import type { RehearsalRun } from '../../preload/contract/rehearsal.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { epochOf } from '../rehearsal/input/cluster-spec.ts'
-import { keysOf } from '../rehearsal/run/keys.node.ts'
-import { performRun, rehearsalLabel } from '../rehearsal/run/run.ts'
-import type { ReplayRefusal, RunStart } from '../replay/recording.ts'
-import type { InputHandlers } from '../replay/replay.ts'
+import { epochOf } from '../experiments/rehearsal/input/cluster-spec.ts'
+import { keysOf } from '../experiments/rehearsal/run/keys.node.ts'
+import { performRun, rehearsalLabel } from '../experiments/rehearsal/run/run.ts'
+import type { ReplayRefusal, RunStart } from '../experiments/replay/recording.ts'
+import type { InputHandlers } from '../experiments/replay/replay.ts'
 import type { FromThread, RehearsalStart } from './thread.ts'
 
 const sliceEvents = 2_000

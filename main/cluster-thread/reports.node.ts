@@ -2,7 +2,7 @@ import { getHeapStatistics } from 'node:v8'
 import { stackText } from '../kernel/engine-errors.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { startupStatus } from '../cluster/startup/status.ts'
-import { onlyChanges } from '../observer/polling/only-changes.ts'
+import { onlyChanges } from '../explain/observer/polling/only-changes.ts'
 import type { FromThread } from './thread.ts'
 
 /** Reports progress until the cluster is ready. */

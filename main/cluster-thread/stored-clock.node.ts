@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { renamePathSync } from '../kernel/busy-files.node.ts'
 import { decodeText } from '../kernel/text-file.ts'
-import { clockDisk, clockPath, isLabTime } from '../disk-storage/redo-log.node.ts'
+import { clockDisk, clockPath, isLabTime } from './disk-storage/redo-log.node.ts'
 
 /** An upper bound of lab time on disk. It is written ahead of the clock, so that it holds after a crash too. */
 export class StoredClock {

@@ -5,7 +5,7 @@ import type { Pki } from '../control-plane/apiserver/pki/pki.node.ts'
 import type { DownloadRequest, DownloadResult } from '../kernel/downloads.ts'
 import type { SlotAccess } from '../kernel/memory-slots.node.ts'
 import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
-import type { ReplayPlan, ReplayRefusal } from '../replay/recording.ts'
+import type { ReplayPlan, ReplayRefusal } from '../experiments/replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
 import type { HostAccess } from './listeners/host-sockets.node.ts'
 

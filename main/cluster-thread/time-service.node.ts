@@ -10,10 +10,10 @@ import {
   type TimeState,
 } from '../../preload/contract/time.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { pastLife } from '../observer/timeline/past-life.ts'
-import { pastList } from '../observer/timeline/past-list.ts'
-import { workloadHistory } from '../observer/timeline/workload-history.ts'
-import { isRequest } from '../observer/recording/request-stages.ts'
+import { pastLife } from '../explain/story/past-life.ts'
+import { pastList } from '../explain/observer/timeline/past-list.ts'
+import { workloadHistory } from '../explain/observer/timeline/workload-history.ts'
+import { isRequest } from '../explain/observer/recording/request-stages.ts'
 import { bounded } from './bounded.node.ts'
 import type { IdleMonitor } from './idle-monitor.node.ts'
 

@@ -11,14 +11,14 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { TimeState } from '../../preload/contract/time.ts'
 import { bootstrapObjects } from '../addons/table.ts'
 import { CloudSite, type CloudFault } from './cloud/cloud-site.ts'
-import { ApiServers } from '../external-input/api-servers.ts'
+import { ApiServers } from './external-input/api-servers.ts'
 import { ClusterNode } from './nodes/cluster-node.ts'
 import { etcdDataFiles, reconcileDataFiles } from './nodes/etcd/data-files.ts'
 import { nodeAuthority } from './nodes/components/node-authority.ts'
 import { settingWarnings } from './nodes/components/setting-warnings.ts'
 import type { ClusterOptions } from './spec/cluster-options.ts'
-import { ExternalInputs, windowSource } from '../external-input/external-inputs.ts'
-import { History } from '../lesson-history/history.ts'
+import { ExternalInputs, windowSource } from './external-input/external-inputs.ts'
+import { History } from './lesson-history/history.ts'
 import type { Host } from '../node-commands/host/host.ts'
 import { kubeadmConfigMaps } from '../node-commands/kubeadm/config-maps.ts'
 import { diskArray, keepDiskArray } from '../node/runtime/network-disks.ts'
@@ -27,12 +27,12 @@ import { runtimeState } from '../node/runtime/state.ts'
 import { awaitApiServer, bootstrapCluster, type InitProgress } from './startup/bootstrap.ts'
 import { randomToken, tokenText } from '../node-commands/kubeadm/bootstrap-token.ts'
 import { LoadBalancer } from '../control-plane/load-balancer/load-balancer.ts'
-import { Debugger } from '../debugger/debugger.ts'
-import { Observer } from '../observer/observer.ts'
+import { Debugger } from './debugger/debugger.ts'
+import { Observer } from '../explain/observer/observer.ts'
 import { causeOfFault, faultText, injectedFault, recoveryOf } from './fault-text.ts'
-import { Timeline } from '../observer/timeline/timeline.ts'
-import { LiveTraffic } from '../live-traffic/live-traffic.ts'
-import { ExternalTraffic } from '../external-input/external-traffic.ts'
+import { Timeline } from '../explain/observer/timeline/timeline.ts'
+import { LiveTraffic } from './live-traffic/live-traffic.ts'
+import { ExternalTraffic } from './external-input/external-traffic.ts'
 import { addressesOfMachine, addressOfMachine, type MachineSpec } from './spec/spec.ts'
 import { preJoin } from './pre-join/pre-join.ts'
 import { preJoinTemplates } from './pre-join/templates.ts'
@@ -261,7 +261,7 @@ export class Cluster {
       stored: this.#stored,
       outbound: this.outsideCalls,
       history: this.#history,
-      debugCommand: async () => (await import('../debugger/command.ts')).debugCommand(this.debugger),
+      debugCommand: async () => (await import('./debugger/command.ts')).debugCommand(this.debugger),
       gradeCommand: () =>
         this.#history.gradeCommand(
           this.machines,

@@ -1,4 +1,4 @@
-import { systemNamespace, type ObservedCluster } from '../observer/health/facts/cluster.ts'
+import { systemNamespace, type ObservedCluster } from '../explain/observer/health/facts/cluster.ts'
 import type { Cluster } from './cluster.ts'
 import { observedManifests } from './observed-manifests.ts'
 import { startupStatus } from './startup/status.ts'

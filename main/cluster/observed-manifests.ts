@@ -1,8 +1,8 @@
 import type { Pod } from '../api/generated/types.ts'
-import type { ObservedCluster, ObservedNode } from '../observer/health/facts/cluster.ts'
-import { findFile, listFolder, readFile } from '../observer/health/facts/files.ts'
-import { kubeletInstance } from '../observer/health/facts/instances.ts'
-import { staticPodPathOf } from '../observer/health/facts/settings.ts'
+import type { ObservedCluster, ObservedNode } from '../explain/observer/health/facts/cluster.ts'
+import { findFile, listFolder, readFile } from '../explain/observer/health/facts/files.ts'
+import { kubeletInstance } from '../explain/observer/health/facts/instances.ts'
+import { staticPodPathOf } from '../explain/observer/health/facts/settings.ts'
 import { readPod } from './nodes/components/manifest-folder.ts'
 
 /** The static pods of a machine that started empty, from whichever folder its kubelet reads. */

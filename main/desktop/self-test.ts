@@ -1,6 +1,6 @@
 import { app, BrowserWindow, clipboard, dialog } from 'electron'
 import { createTemporaryFolder } from '../lab/store/temporary-folder.ts'
-import type { SelfTestOptions, SelfTestOutcome } from '../self-test/self-test.ts'
+import type { SelfTestOptions, SelfTestOutcome } from '../lab/self-test/self-test.ts'
 import { relaunchArguments } from './arguments.ts'
 import { useScratchProfile } from './profile.ts'
 
@@ -22,7 +22,7 @@ export async function printSelfTest(onReady: () => void): Promise<void> {
 /** The checks run in a main process of their own, because Electron as Node is a different runtime. */
 export async function runChecks(folder: string): Promise<void> {
   useScratchProfile(folder)
-  const [{ runCheckProcess }] = await Promise.all([import('../self-test/check-process.ts'), app.whenReady()])
+  const [{ runCheckProcess }] = await Promise.all([import('../lab/self-test/check-process.ts'), app.whenReady()])
   app.dock?.hide()
   await runCheckProcess(folder, 'desktop').finally(() => app.exit(0))
 }
@@ -75,7 +75,7 @@ function dialogText(report: string): string {
 }
 
 async function run(options: Pick<SelfTestOptions, 'signal' | 'onProgress'>): Promise<SelfTestOutcome> {
-  const { selfTest } = await import('../self-test/self-test.ts')
+  const { selfTest } = await import('../lab/self-test/self-test.ts')
   const relaunch = [...process.execArgv, ...relaunchArguments(process.argv, app.isPackaged)]
   return selfTest({ ...options, host: 'desktop', relaunchArguments: relaunch })
 }

@@ -1,6 +1,6 @@
 import { BridgeError, type Bridge } from '../../preload/contract/bridge.ts'
 import type { ForwardTarget, PortForward } from '../../preload/contract/port-forward.ts'
-import type { ConsoleBridge, LoginEvent } from '../console/console-services.ts'
+import type { ConsoleBridge, LoginEvent } from '../cluster/console/console-services.ts'
 
 const forwardsMax = 32
 

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { WorkspaceCalls } from '../../preload/contract/workspace.ts'
-import { WorkspaceFolder, workspaceLimits } from '../console/workspace-folder.node.ts'
+import { WorkspaceFolder, workspaceLimits } from '../cluster/console/workspace-folder.node.ts'
 import { editableText, type EditableText } from './host/editable-text.ts'
 
 const bytesMax = 3 * 1_048_576

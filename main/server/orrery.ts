@@ -1,6 +1,6 @@
 import { productFolder } from '../lab/host/paths.ts'
 import type { Subcommand } from '../lab/subcommands.ts'
-import { checkProcessFolder, selfTestFlag } from '../self-test/command-line.ts'
+import { checkProcessFolder, selfTestFlag } from '../lab/self-test/command-line.ts'
 
 /** `orrery`: the Node shell and the terminal's commands in one entry. Each command loads only what it needs. */
 const usage = `orrery hosts a working model of a Kubernetes cluster.
@@ -85,7 +85,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const [name = 'help', ...rest] = argv
   const checksFolder = checkProcessFolder(argv)
   if (checksFolder) {
-    const { runCheckProcess } = await import('../self-test/check-process.ts')
+    const { runCheckProcess } = await import('../lab/self-test/check-process.ts')
     await runCheckProcess(checksFolder, 'server').finally(() => process.exit())
   }
   const command = commands.get(name)

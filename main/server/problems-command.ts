@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { BridgeError } from '../../preload/contract/bridge.ts'
-import type { ListOptions, ProblemList } from '../problems/problem-list.ts'
+import type { ListOptions, ProblemList } from '../explain/problems/problem-list.ts'
 import { askHolder, type ReadAnswer } from '../lab/checkpoints/control.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { problemsText } from '../lab/problems/text.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { productFolder } from '../lab/host/paths.ts'
-import { selfTestFlag, selfTestUsageError } from '../self-test/command-line.ts'
-import { selfTest } from '../self-test/self-test.ts'
+import { selfTestFlag, selfTestUsageError } from '../lab/self-test/command-line.ts'
+import { selfTest } from '../lab/self-test/self-test.ts'
 
 /** `orrery --self-test`. Exit codes: 0 every check passed, 1 one failed or did not run, 2 wrong usage. */
 export async function selfTestCommand(argv: readonly string[]): Promise<number> {

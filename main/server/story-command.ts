@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util'
 import { askHolder, type StoryRequest } from '../lab/checkpoints/control.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { printable } from '../lab/rehearsal/reports/printable.ts'
-import { clockText } from '../wording/time.ts'
+import { clockText } from '../text/time.ts'
 import { answerTimeoutMs, runningLab } from './running-lab.ts'
 import { formatTable } from './table.ts'
 

@@ -1,5 +1,5 @@
-import { Checker } from '../../main/problems/worker/checker.ts'
-import type { Answer, Update } from '../../main/problems/worker/messages.ts'
+import { Checker } from '../../main/explain/problems/worker/checker.ts'
+import type { Answer, Update } from '../../main/explain/problems/worker/messages.ts'
 
 export class FakeWorker {
   onmessage: ((event: { data: Answer }) => void) | undefined

@@ -5,8 +5,8 @@ import {
   typeOf,
   type ObjectReader,
   type TypeName,
-} from '../../main/objects/relations/object-reader.ts'
-import type { ApiObject } from '../../main/objects/object.ts'
+} from '../../main/explain/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../main/explain/objects/object.ts'
 
 const isNamespaced = (type: TypeName): boolean => kindFor(typeFrom(type).group, typeFrom(type).kind)?.namespaced ?? true
 

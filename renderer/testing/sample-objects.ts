@@ -2,8 +2,8 @@ import { apiVersionOf, type Kind } from '../../main/api/kinds/kind.ts'
 import { builtInKinds } from '../../main/api/kinds/registry.ts'
 import { decodeTyped } from '../../main/api/machinery/codec/typed.ts'
 import { mustSchemaOf, type Definition, type SchemaType } from '../../main/api/machinery/schema.ts'
-import { typeName } from '../../main/objects/relations/object-reader.ts'
-import type { ApiObject } from '../../main/objects/object.ts'
+import { typeName } from '../../main/explain/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../main/explain/objects/object.ts'
 import { objectOf } from './object-reader.ts'
 
 const listable = builtInKinds.filter(({ verbs }) => verbs.includes('watch'))

@@ -1,5 +1,5 @@
-import { bestFirst, SearchIndex, type Match, type SearchDocument } from '../../main/search/search.ts'
-import { parseWish } from '../../main/search/wish.ts'
+import { bestFirst, SearchIndex, type Match, type SearchDocument } from '../../main/explain/search/search.ts'
+import { parseWish } from '../../main/explain/search/wish.ts'
 
 /** Searches an index that has only these items. */
 export function searchOver<T>(

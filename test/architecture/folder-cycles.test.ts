@@ -10,17 +10,12 @@ const checked = [
   'main/addons',
   'main/cluster',
   'main/cluster-thread',
-  'main/console',
-  'main/disk-storage',
-  'main/external-input',
+  'main/experiments',
+  'main/explain/hints',
+  'main/explain/observer',
+  'main/explain/story',
   'main/lab',
-  'main/lesson-history',
-  'main/live-traffic',
-  'main/rehearsal',
   'main/node-commands',
-  'main/hints',
-  'main/observer',
-  'main/replay',
 ]
 
 /** The two sibling folders that an import connects. A folder's own files count as its subfolder `*`. */

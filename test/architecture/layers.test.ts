@@ -18,7 +18,10 @@ describe('layers', () => {
     ['main/node/kubelet/x.ts', `import { y } from '../runtime/runtime.ts'`],
     ['renderer/x.ts', `const y = await import('../main/lab/open-lab.ts')`],
     ['main/desktop/x.ts', `import {\n  y,\n} from '../cluster/cluster.ts'`],
-    ['main/observer/x.ts', `import type { Cluster } from '../cluster/cluster.ts'`],
+    ['main/explain/observer/x.ts', `import type { Cluster } from '../../cluster/cluster.ts'`],
+    ['main/cluster/x.ts', `import { y } from './console/y.ts'`],
+    ['main/cluster-thread/disk-storage/x.ts', `import { y } from '../thread.ts'`],
+    ['renderer/x.ts', `import { y } from '../main/explain/story/story.ts'`],
     ['main/cluster/x.ts', `import { y } from '../cluster-thread/thread.ts'`],
     ['main/lab/x.ts', `import { Cluster } from '../cluster/cluster.ts'`],
     ['main/addons/metallb/x.ts', `import { y } from '../gateway-api/y.ts'`],
@@ -45,7 +48,7 @@ describe('layers', () => {
 
   test('wall clocks are banned in simulation code, except in comments and *.node.ts files', () => {
     expect(bannedNamesIn('main/kernel/x.ts', 'const t = Date.now()')).toHaveLength(1)
-    expect(bannedNamesIn('main/replay/x.ts', 'const t = Date.now()')).toHaveLength(1)
+    expect(bannedNamesIn('main/experiments/replay/x.ts', 'const t = Date.now()')).toHaveLength(1)
     expect(bannedNamesIn('main/node/x.ts', '// Date.now() is the wall')).toEqual([])
     expect(bannedNamesIn('main/kernel/x.node.ts', 'const t = Date.now()')).toEqual([])
   })

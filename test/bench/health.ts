@@ -1,6 +1,6 @@
 /** The cost of one survey of the components' health, against simulating one idle second of the same lab. */
 import { observedCluster } from '../../main/cluster/observed-cluster.ts'
-import { Survey } from '../../main/observer/health/survey.ts'
+import { Survey } from '../../main/explain/observer/health/survey.ts'
 import { bootBenchCluster } from './bench-cluster.ts'
 import { median } from './median.ts'
 

@@ -1,8 +1,8 @@
 /** The memory that the history holds after a day with a rollout of 30 pods, and some other commands, every ten minutes. */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { ConsoleSessions, consoleLabel, type ConsoleOpen } from '../../main/console/console-sessions.ts'
-import { RecordStore } from '../../main/observer/history/record-store.ts'
+import { ConsoleSessions, consoleLabel, type ConsoleOpen } from '../../main/cluster/console/console-sessions.ts'
+import { RecordStore } from '../../main/explain/observer/history/record-store.ts'
 import { bootBenchCluster } from './bench-cluster.ts'
 
 const hours = Number(process.argv[2] ?? 24)

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { rehearse } from '../../main/lab/rehearsal/rehearse.ts'
-import { bareApp, soundApp } from '../../main/rehearsal/testing/app.ts'
+import { bareApp, soundApp } from '../../main/experiments/rehearsal/testing/app.ts'
 import { median } from './median.ts'
 
 /** Linux counts a process's CPU time in ticks of this length. */

@@ -1,8 +1,8 @@
 /** The time from a story's records to its laid-out picture, beside that of the story alone. */
 import { storySnapshots } from '../../main/cluster/lab-snapshot.ts'
-import { ConsoleSessions, consoleLabel, type ConsoleOpen } from '../../main/console/console-sessions.ts'
-import { tellStory } from '../../main/observer/story/story.ts'
-import { layOut } from '../../main/storyboard/layout.ts'
+import { ConsoleSessions, consoleLabel, type ConsoleOpen } from '../../main/cluster/console/console-sessions.ts'
+import { tellStory } from '../../main/explain/story/story.ts'
+import { layOut } from '../../main/explain/story/storyboard/layout.ts'
 import { bootBenchCluster } from './bench-cluster.ts'
 
 const pods = Number(process.argv[2] ?? 1_000)

@@ -5,7 +5,7 @@
 import { parseAllDocuments } from 'yaml'
 import { serviceKind } from '../../main/api/kinds/core/service/service.ts'
 import type { KubeObject } from '../../main/api/machinery/object.ts'
-import { adminCertificate } from '../../main/external-input/external-inputs.ts'
+import { adminCertificate } from '../../main/cluster/external-input/external-inputs.ts'
 import { HttpClient } from '../../main/kernel/http.ts'
 import { trafficKinds } from '../../preload/contract/traffic.ts'
 import gatewayApi from '../../resources/manifests/gateway-api.yaml?raw'

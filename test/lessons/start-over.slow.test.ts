@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withHeadlessCluster } from '../../main/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../main/cluster/console/headless-cluster.node.ts'
 import { builtInIds, builtInLesson } from '../../main/lab/lessons/format/catalogue.ts'
 import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 import { sampleLessons } from './sample.ts'

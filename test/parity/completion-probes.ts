@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { read, takesValue, type CommandNode, type Reading } from '../../main/api/machinery/flags/reading.ts'
-import { commandsIn } from '../../main/hints/base/typed-line.ts'
+import { commandsIn } from '../../main/explain/hints/base/typed-line.ts'
 
 const resources = join(import.meta.dirname, '../../resources')
 

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { expect, it } from 'vitest'
 import { read } from '../../main/api/machinery/flags/reading.ts'
-import { kubectlTree } from '../../main/hints/kubectl/run.ts'
+import { kubectlTree } from '../../main/explain/hints/kubectl/run.ts'
 import { runOurs, runReal, wordsOf } from './tools.ts'
 
 /**

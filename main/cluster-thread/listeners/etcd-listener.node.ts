@@ -1,7 +1,7 @@
 import { listenEtcd, type EtcdListener } from '../../control-plane/etcd/grpc/listener.node.ts'
 import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { externalEtcdClient } from '../../external-input/etcd-client.ts'
+import { externalEtcdClient } from '../../cluster/external-input/etcd-client.ts'
 
 /** The endpoint and credentials (PEM) for reaching the cluster's etcd from the host. */
 export interface EtcdAccess {

@@ -1,6 +1,6 @@
 /** All of a cluster's real sockets. A host without any replaces this module. */
 import type { Cluster } from '../../cluster/cluster.ts'
-import { openConsole } from '../../console/console.node.ts'
+import { openConsole } from '../../cluster/console/console.node.ts'
 import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import { openApiListener } from './api-listener.node.ts'
 import type { EtcdAccess, EtcdEndpoints } from './etcd-listener.node.ts'

@@ -5,7 +5,7 @@ import type { Endpoint } from '../../kernel/network/connection.ts'
 import { openGate } from '../../kernel/output-gate.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { PublishPort } from '../../node-commands/clients/listening.ts'
-import { trafficLabel, type TrafficInput, type TrafficListener } from '../../external-input/external-traffic.ts'
+import { trafficLabel, type TrafficInput, type TrafficListener } from '../../cluster/external-input/external-traffic.ts'
 
 /** Forwards a port on the host's 127.0.0.1 to an address in the simulated network. */
 export interface PortForwarder {

@@ -1,9 +1,9 @@
 /** What each tool answers. */
 import type { WindowPlace, WindowRequest } from '../../../preload/contract/assistant.ts'
 import { viewDeclarations, viewOfRoute } from '../../../preload/contract/views.ts'
-import { assistantLimits, shortened, type AskCluster } from '../../assistant/bridge.ts'
-import type { ProblemList } from '../../problems/problem-list.ts'
-import { clockText } from '../../wording/time.ts'
+import { assistantLimits, shortened, type AskCluster } from '../../experiments/assistant/bridge.ts'
+import type { ProblemList } from '../../explain/problems/problem-list.ts'
+import { clockText } from '../../text/time.ts'
 import { problemsText } from '../problems/text.ts'
 import { escapeInvisible } from '../rehearsal/reports/printable.ts'
 import { lessonText } from './lesson-text.ts'

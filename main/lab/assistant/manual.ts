@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Lexer, type Tokens } from 'marked'
-import { lazy } from '../../diagnosis/lazy.ts'
-import { bestFirst, SearchIndex, type SearchDocument } from '../../search/search.ts'
-import { parseWish } from '../../search/wish.ts'
+import { lazy } from '../../explain/diagnosis/lazy.ts'
+import { bestFirst, SearchIndex, type SearchDocument } from '../../explain/search/search.ts'
+import { parseWish } from '../../explain/search/wish.ts'
 import { productFolder } from '../host/paths.ts'
 
 const wholeMax = 2

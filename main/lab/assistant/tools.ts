@@ -2,7 +2,7 @@
 import type { Schema } from '@cfworker/json-schema'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
-import { assistantLimits } from '../../assistant/bridge.ts'
+import { assistantLimits } from '../../experiments/assistant/bridge.ts'
 
 export interface ToolInputs {
   window: object

@@ -1,5 +1,5 @@
 import { trialLimits } from '../../../preload/contract/fixes.ts'
-import { assistantLimits } from '../../assistant/bridge.ts'
+import { assistantLimits } from '../../experiments/assistant/bridge.ts'
 
 interface Trial {
   readonly answer: Promise<string>

@@ -1,8 +1,8 @@
 /** The two experiments of a search. Each has a hidden branch to itself. */
 import type { Undo } from '../../../preload/contract/bisect.ts'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
-import type { Reading, Symptom } from '../../bisect/bridge.ts'
-import { commandText } from '../../wording/shell-command.ts'
+import type { Reading, Symptom } from '../../experiments/bisect/bridge.ts'
+import { commandText } from '../../text/shell-command.ts'
 import type { HiddenBranch } from '../branches/hidden-branch.ts'
 import { SymptomWatch } from './symptom-watch.ts'
 

@@ -1,5 +1,5 @@
 import { bisectWallMs, type BisectProgress, type BisectResult } from '../../../preload/contract/bisect.ts'
-import type { BisectBridge } from '../../bisect/bridge.ts'
+import type { BisectBridge } from '../../experiments/bisect/bridge.ts'
 import { currentMoment } from '../branches/branch.ts'
 import { inHiddenBranch, orRefusal, type HiddenBranchOptions } from '../branches/hidden-branch.ts'
 import type { Lab } from '../lifecycle/lab.ts'

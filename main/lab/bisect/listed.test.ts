@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { BisectResult } from '../../../preload/contract/bisect.ts'
-import type { ListedProblem } from '../../problems/problem-list.ts'
+import type { ListedProblem } from '../../explain/problems/problem-list.ts'
 import { problemsText } from '../problems/text.ts'
 import { withSearch } from './listed.ts'
 

@@ -1,9 +1,9 @@
 /** `orrery problems --bisect` and `problems({ bisect: true })`. */
 import type { BisectProgress, BisectResult } from '../../../preload/contract/bisect.ts'
-import { bisectText, progressText, testedUndo } from '../../diagnosis/bisect-text.ts'
-import { listedCommands, offered } from '../../diagnosis/offered-commands.ts'
-import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
-import { provenCause } from '../../diagnosis/proven-cause.ts'
+import { bisectText, progressText, testedUndo } from '../../explain/diagnosis/bisect-text.ts'
+import { listedCommands, offered } from '../../explain/diagnosis/offered-commands.ts'
+import type { ListedProblem, ListedSearch, ProblemList } from '../../explain/problems/problem-list.ts'
+import { provenCause } from '../../explain/diagnosis/proven-cause.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'
 

@@ -1,7 +1,7 @@
 /** Finds the change after which a symptom began, and then tests by undoing it whether it is the cause. */
 import type { BisectAnswer, BisectProgress, OtherChange, UserChange } from '../../../preload/contract/bisect.ts'
 import type { ExactMoment } from '../../../preload/contract/moment.ts'
-import type { Candidate, SearchStart } from '../../bisect/bridge.ts'
+import type { Candidate, SearchStart } from '../../experiments/bisect/bridge.ts'
 import type { HiddenBranch } from '../branches/hidden-branch.ts'
 import { boundary } from './boundary.ts'
 import { leftAlone, undone, type Outcome, type UndoTrial, type Verdict } from './experiments.ts'

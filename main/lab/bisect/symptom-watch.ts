@@ -1,4 +1,4 @@
-import type { Reading, Symptom } from '../../bisect/bridge.ts'
+import type { Reading, Symptom } from '../../experiments/bisect/bridge.ts'
 import type { HiddenBranch } from '../branches/hidden-branch.ts'
 
 const stepMs = 15_000

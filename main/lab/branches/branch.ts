@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { BranchProgress, ExactMoment, Moment, TypedCommand } from '../../../preload/contract/moment.ts'
-import type { RecordingBridge } from '../../replay/recording.ts'
+import type { RecordingBridge } from '../../experiments/replay/recording.ts'
 import { copyPortAccess } from '../../cluster-thread/port-access-file.node.ts'
 import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { Checkpoints } from '../checkpoints/checkpoints.ts'

@@ -1,4 +1,4 @@
-import type { RecordingBridge, ReplayPlan, TrailPlan } from '../../replay/recording.ts'
+import type { RecordingBridge, ReplayPlan, TrailPlan } from '../../experiments/replay/recording.ts'
 import { BranchError } from '../errors/branch-error.ts'
 import { spareMiBMax } from '../lifecycle/heap-budget.ts'
 import type { Lab } from '../lifecycle/lab.ts'

@@ -1,6 +1,6 @@
 import type { BranchProgress } from '../../../preload/contract/moment.ts'
 import type { LiveStart } from '../../cluster-thread/thread.ts'
-import type { ReplayPlan, TrailPlan } from '../../replay/recording.ts'
+import type { ReplayPlan, TrailPlan } from '../../experiments/replay/recording.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { discardLab, labLike, type BranchIdentity } from './branch-lab.ts'
 

@@ -12,8 +12,8 @@ import { LabUsageError } from '../errors/usage-error.ts'
 import { performOnCurrent, type CheckpointRequest } from './requests.ts'
 import type { AddonState } from '../../../preload/contract/addons.ts'
 import { performAddonRequest, type AddonRequest } from '../addons/requests.ts'
-import type { ListOptions, ProblemList } from '../../problems/problem-list.ts'
-import type { ListedStory } from '../../story-text/bridge.ts'
+import type { ListOptions, ProblemList } from '../../explain/problems/problem-list.ts'
+import type { ListedStory } from '../../explain/story/share/bridge.ts'
 
 const controlFile = 'control.json'
 

@@ -1,5 +1,5 @@
 import type { Omission } from '../../../preload/contract/exercise.ts'
-import type { LabCapture, MachineCapture } from '../../console/lab-capture.ts'
+import type { LabCapture, MachineCapture } from '../../cluster/console/lab-capture.ts'
 import { LabKeys } from './lab-keys.ts'
 import { changedKeyFiles, completed, withoutPodCidrs } from './node-files.ts'
 import { writtenObjects, type Objects } from './objects.ts'

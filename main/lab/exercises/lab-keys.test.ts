@@ -2,7 +2,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { singleSpec } from '../../cluster/spec/spec.ts'
-import type { MachineCapture } from '../../console/lab-capture.ts'
+import type { MachineCapture } from '../../cluster/console/lab-capture.ts'
 import { LabKeys } from './lab-keys.ts'
 import { machineChanges } from './node-files.ts'
 

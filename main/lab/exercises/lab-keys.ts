@@ -1,5 +1,5 @@
 import { constants, gunzipSync } from 'node:zlib'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 
 /** The files of a node that hold its keys. */
 export const keyFile =

@@ -1,7 +1,7 @@
 /** A marked start in a stored lab's folder, which also holds the lab's keys and Secrets. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import { removePathSync } from '../../kernel/busy-files.node.ts'
 import { exerciseFiles, writePrivate } from '../store/lab-file.ts'
 import type { TypedCommand } from './typed-commands.ts'

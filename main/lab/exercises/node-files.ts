@@ -2,7 +2,7 @@ import { posix } from 'node:path'
 import { diffArrays } from 'diff'
 import type { Omission } from '../../../preload/contract/exercise.ts'
 import type { Node } from '../../api/generated/types.ts'
-import type { LabCapture, MachineCapture } from '../../console/lab-capture.ts'
+import type { LabCapture, MachineCapture } from '../../cluster/console/lab-capture.ts'
 import { keyFile, type LabKeys } from './lab-keys.ts'
 import { quoted, withInput } from './shell-text.ts'
 

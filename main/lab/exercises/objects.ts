@@ -4,7 +4,7 @@ import { kindFor } from '../../api/kinds/registry.ts'
 import { formatYaml } from '../../api/machinery/codec/yaml-format.ts'
 import { isObject } from '../../api/machinery/json-value.ts'
 import { controllerOf, isBeingDeleted, parseGroupVersion, type Unstructured } from '../../api/machinery/object.ts'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import { withoutServerFields } from '../rehearsal/collect/server-fields.ts'
 import { quoted } from './shell-text.ts'
 

@@ -1,5 +1,5 @@
 import type { MakingStep } from '../../../preload/contract/exercise.ts'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import type { LessonRunner } from '../lessons/runner/runner.ts'
 import { callCandidates, parseCalls, type Calls } from './call-candidates.ts'
 import { candidatesOf, isOwn, type Candidate } from './candidates.ts'

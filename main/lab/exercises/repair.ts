@@ -1,7 +1,7 @@
 import type { Deployment } from '../../api/generated/types.ts'
 import { formatSelector, selectorOf } from '../../api/machinery/labels.ts'
 import type { Unstructured } from '../../api/machinery/object.ts'
-import { changeCommands, onObject, scriptLine } from '../../objects/change-commands.ts'
+import { changeCommands, onObject, scriptLine } from '../../explain/objects/change-commands.ts'
 import type { Comparison } from './comparison.ts'
 import { machineChanges } from './node-files.ts'
 import { idOf, portable, referenceOf, scopeOf, subjectOf, yamlOf } from './objects.ts'

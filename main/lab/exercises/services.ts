@@ -7,8 +7,8 @@ import {
   type ExerciseStreams,
 } from '../../../preload/contract/exercise.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import type { ConsoleBridge } from '../../console/console-services.ts'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import { fileErrorReason } from '../errors/file-error.ts'
 import { rethrow } from '../errors/rethrow.ts'
 import { LabUsageError } from '../errors/usage-error.ts'

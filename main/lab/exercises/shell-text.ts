@@ -1,4 +1,4 @@
-import { quoteWord } from '../../wording/quote.ts'
+import { quoteWord } from '../../text/quote.ts'
 
 export const quoted = (word: string): string => quoteWord(word, 'posix')
 

@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import { catalogue } from '../../addons/table.ts'
 
 interface Size {

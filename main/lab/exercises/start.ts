@@ -1,7 +1,7 @@
 import { exerciseLimits } from '../../../preload/contract/exercise.ts'
 import { jsonEqual } from '../../api/machinery/equality.ts'
 import type { Unstructured } from '../../api/machinery/object.ts'
-import { changeCommands, onObject, scriptLine } from '../../objects/change-commands.ts'
+import { changeCommands, onObject, scriptLine } from '../../explain/objects/change-commands.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { Comparison } from './comparison.ts'
 import { manifestFolder } from './lesson-files.ts'

@@ -1,4 +1,4 @@
-import type { FinishedCommand } from '../../console/console-services.ts'
+import type { FinishedCommand } from '../../cluster/console/console-services.ts'
 import { onMachine } from './shell-text.ts'
 
 export type TypedCommand = Pick<FinishedCommand, 'text' | 'machine'>

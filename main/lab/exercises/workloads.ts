@@ -4,7 +4,7 @@ import { cloneJson } from '../../api/machinery/json-value.ts'
 import { controllerOf, isBeingDeleted, type Unstructured } from '../../api/machinery/object.ts'
 import { isPodReady } from '../../api/machinery/pod.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
-import type { LabCapture } from '../../console/lab-capture.ts'
+import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import { groupOf, portable } from './objects.ts'
 
 const rollingKinds = ['Deployment', 'StatefulSet', 'DaemonSet']

@@ -1,5 +1,5 @@
 import { chunkBytes } from '../../../preload/contract/files.ts'
-import type { ConsoleBridge } from '../../console/console-services.ts'
+import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 

@@ -2,7 +2,7 @@ import { availableParallelism, homedir, release, totalmem } from 'node:os'
 import { stripVTControlCharacters } from 'node:util'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import { hostTitles } from '../../../preload/contract/hosts.ts'
-import { redactText } from '../../wording/redact-text.ts'
+import { redactText } from '../../text/redact-text.ts'
 
 const logLines = 100
 const lineLengthMax = 500

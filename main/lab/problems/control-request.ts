@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { awaitsPrediction, hidesDiagnosis, type LessonState } from '../../../preload/contract/lessons.ts'
 import type { Settings } from '../../../preload/contract/settings.ts'
-import type { StoriesBridge } from '../../story-text/bridge.ts'
+import type { StoriesBridge } from '../../explain/story/share/bridge.ts'
 import { withSearches } from '../bisect/listed.ts'
 import type { ControlClient, ReadAnswer, ReadRequest, StoryRequest } from '../checkpoints/control.ts'
 import { LabUsageError } from '../errors/usage-error.ts'

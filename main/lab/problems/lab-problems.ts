@@ -1,5 +1,5 @@
 import { expectedDenialEntry, type Settings } from '../../../preload/contract/settings.ts'
-import type { ListOptions, ProblemList, ProblemsBridge } from '../../problems/problem-list.ts'
+import type { ListOptions, ProblemList, ProblemsBridge } from '../../explain/problems/problem-list.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { unlessBlocked } from '../lifecycle/unless-blocked.ts'

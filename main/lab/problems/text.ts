@@ -1,13 +1,13 @@
 import type { Change, Suspect } from '../../../preload/contract/finding.ts'
 import { readableCommandMax } from '../../../preload/contract/fixes.ts'
-import { counted } from '../../wording/number.ts'
-import { chained } from '../../wording/shell-command.ts'
-import { clockText } from '../../wording/time.ts'
-import { groupBy } from '../../objects/group-by.ts'
-import type { ListedCommands } from '../../diagnosis/offered-commands.ts'
-import type { ListedProblem, ListedSearch, ProblemList } from '../../problems/problem-list.ts'
+import { counted } from '../../text/number.ts'
+import { chained } from '../../text/shell-command.ts'
+import { clockText } from '../../text/time.ts'
+import { groupBy } from '../../explain/objects/group-by.ts'
+import type { ListedCommands } from '../../explain/diagnosis/offered-commands.ts'
+import type { ListedProblem, ListedSearch, ProblemList } from '../../explain/problems/problem-list.ts'
 import { printable } from '../rehearsal/reports/printable.ts'
-import { assumedSummary, detailsOf, originText, type AssumedEntry } from '../../problems/assumed/lines.ts'
+import { assumedSummary, detailsOf, originText, type AssumedEntry } from '../../explain/problems/assumed/lines.ts'
 
 export interface TextOptions {
   readonly isVerbose?: boolean | undefined

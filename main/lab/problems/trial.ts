@@ -1,7 +1,7 @@
 /** Try the fix: runs commands in a hidden branch, and watches what the problem breaks until that has settled. */
 import { trialLimits, type TrialProgress, type TrialResult } from '../../../preload/contract/fixes.ts'
-import type { Symptom } from '../../bisect/bridge.ts'
-import type { ListedProblem } from '../../problems/problem-list.ts'
+import type { Symptom } from '../../experiments/bisect/bridge.ts'
+import type { ListedProblem } from '../../explain/problems/problem-list.ts'
 import { currentMoment, type BranchOptions } from '../branches/branch.ts'
 import { inHiddenBranch, type HiddenBranch } from '../branches/hidden-branch.ts'
 import type { Lab } from '../lifecycle/lab.ts'

@@ -1,6 +1,6 @@
 import type { RehearsalInput, RehearsalProgress, RehearsalReport } from '../../../preload/contract/rehearsal.ts'
-import { checkInput, RehearsalError } from '../../rehearsal/input/input.ts'
-import { rehearseWith } from '../../rehearsal/report/rehearsal.ts'
+import { checkInput, RehearsalError } from '../../experiments/rehearsal/input/input.ts'
+import { rehearseWith } from '../../experiments/rehearsal/report/rehearsal.ts'
 import { defaultWorkers, WorkerPool } from './worker-pool.ts'
 
 export interface RehearseOptions {

@@ -17,8 +17,8 @@ import {
   type ReplayFile,
 } from '../../../preload/contract/replay-file.ts'
 import { decodeTextStrictly } from '../../kernel/text-file.ts'
-import { checkRun, describeRun } from '../../rehearsal/input/input.ts'
-import { idOf, isWorkload, keyOfId } from '../../rehearsal/input/objects.ts'
+import { checkRun, describeRun } from '../../experiments/rehearsal/input/input.ts'
+import { idOf, isWorkload, keyOfId } from '../../experiments/rehearsal/input/objects.ts'
 import { fileErrorReason } from '../errors/file-error.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { saveFile } from '../host/save-file.ts'

@@ -1,6 +1,6 @@
 import type { Finding, RehearsalCell } from '../../../preload/contract/rehearsal.ts'
 import type { ReplayFile } from '../../../preload/contract/replay-file.ts'
-import { specOf } from '../../rehearsal/input/cluster-spec.ts'
+import { specOf } from '../../experiments/rehearsal/input/cluster-spec.ts'
 import { Lab, type LabOptions } from '../lifecycle/lab.ts'
 import { rehearse } from './rehearse.ts'
 

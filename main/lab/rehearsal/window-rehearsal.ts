@@ -7,8 +7,8 @@ import type {
   ReplayChoice,
 } from '../../../preload/contract/rehearsal-window.ts'
 import { secretsOf } from '../../../preload/contract/replay-file.ts'
-import { checkInput } from '../../rehearsal/input/input.ts'
-import { idOf, isWorkload } from '../../rehearsal/input/objects.ts'
+import { checkInput } from '../../experiments/rehearsal/input/input.ts'
+import { idOf, isWorkload } from '../../experiments/rehearsal/input/objects.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { collectObjects } from './collect/collect.ts'

@@ -2,7 +2,7 @@ import { fork, type ChildProcess } from 'node:child_process'
 import { availableParallelism, totalmem } from 'node:os'
 import { join } from 'node:path'
 import type { RehearsalRun } from '../../../preload/contract/rehearsal.ts'
-import type { RunResult, WorkerAnswer } from '../../rehearsal/report/run-result.ts'
+import type { RunResult, WorkerAnswer } from '../../experiments/rehearsal/report/run-result.ts'
 
 interface Job {
   readonly run: RehearsalRun

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import type { ConsoleBridge, LoginEvent } from '../../console/console-services.ts'
-import { jumpHostLogin } from '../../console/jump-host-login.ts'
+import type { ConsoleBridge, LoginEvent } from '../../cluster/console/console-services.ts'
+import { jumpHostLogin } from '../../cluster/console/jump-host-login.ts'
 import { SimulatedLogin } from './simulated-login.ts'
 
 afterEach(() => vi.useRealTimers())

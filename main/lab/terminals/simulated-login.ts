@@ -1,8 +1,8 @@
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { TerminalTarget } from '../../../preload/contract/terminal.ts'
-import type { ConsoleBridge, LoginEvent, LoginInput } from '../../console/console-services.ts'
-import type { ConsoleOpen } from '../../console/console-sessions.ts'
-import { jumpHostLogin } from '../../console/jump-host-login.ts'
+import type { ConsoleBridge, LoginEvent, LoginInput } from '../../cluster/console/console-services.ts'
+import type { ConsoleOpen } from '../../cluster/console/console-sessions.ts'
+import { jumpHostLogin } from '../../cluster/console/jump-host-login.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
 
 type SimulatedTarget = Exclude<TerminalTarget, { kind: 'shell' }>

@@ -1,7 +1,7 @@
 /** The modules that the site's workers use in place of others. Paths are relative to `main/`. */
 export const replacements: Readonly<Record<string, string>> = {
   'api/machinery/x509/native-crypto.node.ts': 'site/replacements/native-crypto.ts',
-  'assistant/service.node.ts': 'site/replacements/assistant.ts',
+  'experiments/assistant/service.node.ts': 'site/replacements/assistant.ts',
   'cluster-thread/listeners/host-sockets.node.ts': 'site/replacements/host-sockets.ts',
   'control-plane/apiserver/pki/host-keys.node.ts': 'site/pki/host-keys.ts',
   'kernel/host-advice.ts': 'site/replacements/host-advice.ts',

@@ -25,7 +25,7 @@ const startupParts: StartupParts = {
     'main/addons/local-path-provisioner/programs.ts',
     'main/addons/metrics-server/programs.ts',
     'main/cli/kubectl/whole.ts',
-    'main/lesson-history/grading/command.ts',
+    'main/cluster/lesson-history/grading/command.ts',
     'main/programs/network/curl.ts',
     'main/programs/servers/nginx/entrypoint.ts',
     'main/programs/servers/nginx/nginx.ts',

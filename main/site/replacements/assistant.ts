@@ -1,6 +1,6 @@
 /** No assistant can reach the site, so its workers leave out the tools and keep no commands' output. */
 import { missingOn } from '../../../preload/contract/hosts.ts'
-import type * as thread from '../../assistant/service.node.ts'
+import type * as thread from '../../experiments/assistant/service.node.ts'
 import type * as lab from '../../lab/assistant/services.ts'
 
 function refuse(): never {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import VitalRow from '../../shared/design/VitalRow.vue'
-import { countText, rateText } from '../../../main/wording/number.ts'
-import { durationText } from '../../../main/wording/time.ts'
+import { countText, rateText } from '../../../main/text/number.ts'
+import { durationText } from '../../../main/text/time.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ChartGrid from '../charts/ChartGrid.vue'

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { PriorityLevelView } from '../../../preload/contract/topics/api-server.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { counted, countText } from '../../../main/wording/number.ts'
+import { counted, countText } from '../../../main/text/number.ts'
 
 /** The API Priority and Fairness levels, busiest first. Each links to its PriorityLevelConfiguration. */
 const props = defineProps<{ levels: readonly PriorityLevelView[] }>()

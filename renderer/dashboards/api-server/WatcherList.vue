@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { RequestDetail } from '../../../preload/contract/dashboards.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 
 /** The clients that got a write as a watch event or, for a watch, the events that it sent. */
 const props = defineProps<{ detail: RequestDetail | undefined; isReached: boolean; rows: number }>()

@@ -1,4 +1,4 @@
-import { durationText } from '../../../main/wording/time.ts'
+import { durationText } from '../../../main/text/time.ts'
 import type { Chart } from '../charts/series.ts'
 
 export const charts: readonly Chart[] = [

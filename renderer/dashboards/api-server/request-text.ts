@@ -1,7 +1,7 @@
 import type { RequestDetail, RequestStage, RequestSummary } from '../../../preload/contract/dashboards.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { lowerFirst } from '../../../preload/contract/letter-case.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { listText } from '../picture/words.ts'
 import { hasFailed } from './shown-requests.ts'
 import { stages } from './stages.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { MetricSample } from '../../../preload/contract/dashboards.ts'
 import VitalRow from '../../shared/design/VitalRow.vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import type { Chart } from './series.ts'
 import TimeChart from './TimeChart.vue'
 import { useMetrics } from './use-samples.ts'

@@ -5,8 +5,8 @@ import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import type { MetricSample } from '../../../preload/contract/dashboards.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
-import { bytesText, rateText, shortCount } from '../../../main/wording/number.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { bytesText, rateText, shortCount } from '../../../main/text/number.ts'
+import { clockText } from '../../../main/text/time.ts'
 import { pointsOf, type Chart } from './series.ts'
 
 const props = defineProps<{ chart: Chart; samples: readonly MetricSample[] }>()

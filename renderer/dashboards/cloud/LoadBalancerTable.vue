@@ -3,7 +3,7 @@ import type { CloudView, LoadBalancerRow } from '../../../preload/contract/topic
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { whyMissing } from '../../shared/bridge/host.ts'

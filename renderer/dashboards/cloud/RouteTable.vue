@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import type { CloudView, RouteRow } from '../../../preload/contract/topics/cloud.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 
 defineProps<{ view: CloudView }>()

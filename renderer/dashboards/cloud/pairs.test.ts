@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { CloudAction, CloudView } from '../../../preload/contract/topics/cloud.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { mainCall } from './call-text.ts'
 import { isUnpaired, pairsOf, shareColumns, shownPairs } from './pairs.ts'
 

@@ -1,6 +1,6 @@
 import type { NodeSpec, ServiceSpec, ServiceStatus } from '../../../main/api/generated/types.ts'
 import type { CloudAction, CloudPairKind, CloudView } from '../../../preload/contract/topics/cloud.ts'
-import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
+import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 
 export interface Half {
   readonly name: string

@@ -3,8 +3,8 @@ import { computed, watch } from 'vue'
 import type { ControllerTopic } from '../../../preload/contract/topics/topics.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { shortCount } from '../../../main/wording/number.ts'
-import { durationText } from '../../../main/wording/time.ts'
+import { shortCount } from '../../../main/text/number.ts'
+import { durationText } from '../../../main/text/time.ts'
 import { controllerTopic, meanMs, type ControllerActivity } from './controller-view.ts'
 
 const props = defineProps<{ processId: string; topic: ControllerTopic; chosen: boolean }>()

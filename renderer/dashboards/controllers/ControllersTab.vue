@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { ControllerTopic } from '../../../preload/contract/topics/topics.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import ControllerDetail from './ControllerDetail.vue'
 import ControllerRow from './ControllerRow.vue'
 import { comparisonOf } from './desired-state.ts'

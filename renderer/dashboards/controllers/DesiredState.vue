@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
 import { usePath } from '../../shared/api/collection.ts'
-import { identityOf, referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { identityOf, referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'

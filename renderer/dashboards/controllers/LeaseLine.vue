@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import { machineOfIdentity } from '../../shared/stores/leader.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
-import { counted } from '../../../main/wording/number.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { counted } from '../../../main/text/number.ts'
+import { clockText } from '../../../main/text/time.ts'
 
 /** The holder of the controller manager's leader election Lease. Renders nothing without leader election. */
 const props = defineProps<{ processId: string }>()

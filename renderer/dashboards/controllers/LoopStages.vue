@@ -6,7 +6,7 @@ import type { ControllerView } from '../../../preload/contract/topics/controller
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import QueueTray from '../picture/QueueTray.vue'
 import ShortName from '../picture/ShortName.vue'

@@ -7,7 +7,7 @@ import { useEvents } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { clockText, durationText } from '../../../main/wording/time.ts'
+import { clockText, durationText } from '../../../main/text/time.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
 
 const props = defineProps<{ reconciles: readonly Reconcile[] }>()

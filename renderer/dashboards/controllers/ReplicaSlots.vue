@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Comparison } from '../../../preload/contract/topics/controllers.ts'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import MeterBar from '../picture/MeterBar.vue'
 

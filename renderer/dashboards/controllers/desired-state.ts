@@ -1,4 +1,4 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** The desired and actual fields that a controller reconciles. */
 export interface Comparison {

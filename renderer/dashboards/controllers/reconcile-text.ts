@@ -1,6 +1,6 @@
 import type { ObservedReconcile, ObservedWrite, WokenLoop, WriteGroup } from '../../../preload/contract/dashboards.ts'
 import type { Comparison } from '../../../preload/contract/topics/controllers.ts'
-import { counted, countText, kindCount } from '../../../main/wording/number.ts'
+import { counted, countText, kindCount } from '../../../main/text/number.ts'
 import { listText } from '../picture/words.ts'
 
 /** The reconciles of one command that made the same correction for the same key. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { CircleDot, Hand } from '@lucide/vue'
 import { computed } from 'vue'
-import { counted, countText } from '../../../main/wording/number.ts'
-import { ageText } from '../../../main/wording/time.ts'
+import { counted, countText } from '../../../main/text/number.ts'
+import { ageText } from '../../../main/text/time.ts'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Hourglass } from '@lucide/vue'
 import type { WatchDelay } from '../../../preload/contract/debugger.ts'
-import { counted } from '../../../main/wording/number.ts'
-import { ageText } from '../../../main/wording/time.ts'
+import { counted } from '../../../main/text/number.ts'
+import { ageText } from '../../../main/text/time.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 
 /** A delayed watch, as a wire with the events that are still on it. */

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { StepRead, StepReport, WorkItem } from '../../../preload/contract/debugger.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
-import { ageText } from '../../../main/wording/time.ts'
+import { ageText } from '../../../main/text/time.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import FieldChanges from './FieldChanges.vue'
 import ReportColumn from './ReportColumn.vue'

@@ -3,7 +3,7 @@ import { ArrowRight, ChevronsDownUp, ChevronsUpDown, Hand, RedoDot } from '@luci
 import { computed, ref, watch, watchEffect } from 'vue'
 import type { TargetId } from '../../../preload/contract/debugger.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from '../picture/ShortName.vue'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseField } from '../../../main/debugger/fields.ts'
+import { parseField } from '../../../main/cluster/debugger/fields.ts'
 import type { Hold, StepReport } from '../../../preload/contract/debugger.ts'
 import { fieldPaths } from './field-paths.ts'
 import { writeSummary } from './step-text.ts'

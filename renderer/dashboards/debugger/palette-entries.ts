@@ -3,7 +3,7 @@ import { computed, type ComputedRef } from 'vue'
 import { targetId, type TargetComponent } from '../../../preload/contract/debugger.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { phrased } from '../../shared/search/phrasings.ts'
-import { termsOf } from '../../../main/search/terms.ts'
+import { termsOf } from '../../../main/explain/search/terms.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 
 export function useDebuggerEntries(): ComputedRef<readonly PaletteEntry[]> {

@@ -1,5 +1,5 @@
 import type { StepRead, StepReport, StepWrite, WorkItem } from '../../../preload/contract/debugger.ts'
-import { countText, kindCount } from '../../../main/wording/number.ts'
+import { countText, kindCount } from '../../../main/text/number.ts'
 
 const pastTense: Readonly<Record<string, string>> = {
   create: 'Created',

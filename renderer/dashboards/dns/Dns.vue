@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'

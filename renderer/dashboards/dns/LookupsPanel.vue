@@ -5,7 +5,7 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import { useRecords, type RecordOf } from '../../shared/stores/part.ts'
 
 type Lookup = RecordOf<'lookup'>

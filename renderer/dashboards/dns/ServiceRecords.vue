@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
 import type { DnsServer, DnsServiceRecord } from '../../../preload/contract/topics/node-network.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { coreReference } from '../node/story.ts'
 import { useRows } from '../node/use-rows.ts'

@@ -1,7 +1,7 @@
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { attemptText, lookupOutcome, partyName, replyText } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsLookup, DnsServer } from '../../../preload/contract/topics/node-network.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import type { Story } from '../node/story.ts'
 
 /** Without a lookup, a few of the server's records, in the form of answered queries. */

@@ -5,11 +5,11 @@ import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { EtcdKeyView, EtcdRange } from '../../../preload/contract/etcd.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { bytesText, counted } from '../../../main/wording/number.ts'
+import { bytesText, counted } from '../../../main/text/number.ts'
 import { breadcrumbs, foldersOf, formatValue } from './etcd-view.ts'
 
 /** Browses etcd's keys as folders. Reloads when the revision changes. */

@@ -7,8 +7,8 @@ import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
 import Sparkline from '../../shared/design/Sparkline.vue'
 import VitalRow from '../../shared/design/VitalRow.vue'
-import { bytesText, counted, countText } from '../../../main/wording/number.ts'
-import { clockText, durationText } from '../../../main/wording/time.ts'
+import { bytesText, counted, countText } from '../../../main/text/number.ts'
+import { clockText, durationText } from '../../../main/text/time.ts'
 import KeyBrowser from './KeyBrowser.vue'
 
 const props = defineProps<{ view: EtcdView }>()

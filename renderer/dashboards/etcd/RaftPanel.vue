@@ -6,7 +6,7 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import MemberCard from './MemberCard.vue'
 import { logRows, messageRows, type MemberColumn, type MessageRow } from './members.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTemplateRef, watchPostEffect } from 'vue'
 import type { JournalLine } from '../../../preload/contract/journal-line.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 
 /** A log that follows its newest line until the user scrolls up. */
 const props = defineProps<{ lines: readonly JournalLine[]; note?: string | undefined }>()

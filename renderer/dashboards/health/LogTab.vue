@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { ComponentName } from '../../../preload/contract/components.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
-import { commandText } from '../../../main/wording/shell-command.ts'
+import { commandText } from '../../../main/text/shell-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import LogLines from './LogLines.vue'

@@ -1,5 +1,5 @@
 import type { ComponentName } from '../../../preload/contract/components.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 
 type Suggestions = readonly { readonly label: string; readonly command: string }[]
 

@@ -9,8 +9,8 @@ import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import NotRunning from '../../shared/components/NotRunning.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { counted } from '../../../main/wording/number.ts'
-import { ageText } from '../../../main/wording/time.ts'
+import { counted } from '../../../main/text/number.ts'
+import { ageText } from '../../../main/text/time.ts'
 import { ruleKey } from './proxy-story.ts'
 
 /** kube-proxy's forwarding rules on this node, by Service. */

@@ -14,7 +14,7 @@ import type {
   ServiceConnection,
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import type { Story } from '../node/story.ts'
 
 export type ProxyRecord = HistoryRecord<'rule-change'> | HistoryRecord<'connection'>

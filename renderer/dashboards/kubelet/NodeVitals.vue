@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import type { HeartbeatView } from '../../../preload/contract/topics/pod-lanes.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ComponentTile from '../node/ComponentTile.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HeartbeatView, PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import DependencyFault from '../picture/DependencyFault.vue'

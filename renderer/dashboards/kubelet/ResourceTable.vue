@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { bytesOf, cpuMillis, type ResourceList } from '../../../main/api/machinery/quantity.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { cpuText, memoryText } from '../../shared/format/resources.ts'
 import { allocatedBy } from './resources.ts'
 

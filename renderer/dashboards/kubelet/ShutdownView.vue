@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { PodLane, PodShutdown } from '../../../preload/contract/topics/pod-lanes.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import PodChip from '../picture/PodChip.vue'
 import type { Playback } from '../picture/use-playback.ts'
 import {

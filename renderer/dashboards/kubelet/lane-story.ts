@@ -2,9 +2,9 @@ import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
-import { counted } from '../../../main/wording/number.ts'
-import { durationText } from '../../../main/wording/time.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { counted } from '../../../main/text/number.ts'
+import { durationText } from '../../../main/text/time.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 
 export const stageTitles: Readonly<Record<PodStageName, readonly [short: string, long: string]>> = {

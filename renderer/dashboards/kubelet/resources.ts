@@ -1,7 +1,7 @@
 import type { Pod } from '../../../main/api/generated/types.ts'
 import { podLimits, podRequests } from '../../../main/api/machinery/pod-resources.ts'
 import { addResourceLists, type ResourceList } from '../../../main/api/machinery/quantity.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** The totals of `kubectl describe node`. */
 export function allocatedBy(pods: readonly ApiObject[]): { requests: ResourceList; limits: ResourceList } {

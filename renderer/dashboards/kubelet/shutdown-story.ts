@@ -8,7 +8,7 @@ import {
   type PodLane,
   type PodShutdown,
 } from '../../../preload/contract/topics/pod-lanes.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 import { listText } from '../picture/words.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useCore } from '../../shared/api/collection.ts'
-import { nameKey } from '../../../main/objects/object.ts'
+import { nameKey } from '../../../main/explain/objects/object.ts'
 import { isAvailable, isOffered } from '../../shared/bridge/availability.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import TabRow from '../../shared/design/TabRow.vue'

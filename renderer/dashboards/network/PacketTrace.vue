@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { PacketRequest, PacketTrace } from '../../../preload/contract/packet.ts'
-import { nodeReference, type ApiObject } from '../../../main/objects/object.ts'
+import { nodeReference, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTime } from '../../shared/stores/time.ts'

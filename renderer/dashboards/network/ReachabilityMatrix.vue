@@ -5,8 +5,8 @@ import { compilePolicy } from '../../../main/api/kinds/networking/policy-rules.t
 import { useCore, usePath } from '../../shared/api/collection.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { counted } from '../../../main/wording/number.ts'
-import type { PeerGroup } from '../../../main/diagnosis/judges/policies.ts'
+import { counted } from '../../../main/text/number.ts'
+import type { PeerGroup } from '../../../main/explain/diagnosis/judges/policies.ts'
 import { external, peerGroups, reach, type Reach } from './reachability.ts'
 
 const props = defineProps<{ search: string }>()

@@ -1,7 +1,7 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { PacketPart, PacketRequest, PacketTrace } from '../../../preload/contract/packet.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 
 /** A packet's source, labelled with a node name or `namespace/pod`. */
 export interface PacketSource {

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { settle, show, withLab } from '../../testing/mount.ts'
 import Network from './Network.vue'

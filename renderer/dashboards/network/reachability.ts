@@ -2,7 +2,7 @@ import type { Namespace, Pod } from '../../../main/api/generated/types.ts'
 import { type CompiledPolicy, type Direction } from '../../../main/api/kinds/networking/policy-rules.ts'
 import { matchesSelector } from '../../../main/api/machinery/labels.ts'
 import { controllerOf, keyOf } from '../../../main/api/machinery/object.ts'
-import { decide, type PeerGroup } from '../../../main/diagnosis/judges/policies.ts'
+import { decide, type PeerGroup } from '../../../main/explain/diagnosis/judges/policies.ts'
 
 export interface Reach {
   readonly allowed: 'all' | 'some' | 'none'

@@ -1,9 +1,9 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { RouteEntry, RouteTestRequest, RouteTestResult, RoutingState } from '../../../preload/contract/routing.ts'
 import type { RouteSource } from '../../../preload/contract/topics/routing.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
+import { counted } from '../../../main/text/number.ts'
 
 const namedMax = 3
 const gatewayGroup = 'gateway.networking.k8s.io'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { serviceRows } from './services.ts'
 
 const service = (name: string, spec: object): ApiObject => ({

@@ -1,6 +1,6 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 
 /** The words for a picture: what happened, why, and a sentence for each step of its replay. */
 export interface Story {

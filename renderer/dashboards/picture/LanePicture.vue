@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="Lane">
 import { computed, ref, useTemplateRef, watch } from 'vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import PictureCard from './PictureCard.vue'
 import type { Wire } from './wire.ts'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Server } from '@lucide/vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from './ShortName.vue'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { CriImage } from '../../../preload/contract/topics/node.ts'
-import { bytesText, counted } from '../../../main/wording/number.ts'
+import { bytesText, counted } from '../../../main/text/number.ts'
 import { shortImage } from './runtime-story.ts'
 
 /** An image as a pile of layers, with its base at the bottom. Layers that other images share are grey. */

@@ -4,7 +4,7 @@ import type { CriImage, CriLayer } from '../../../preload/contract/topics/node.t
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { bytesText, counted } from '../../../main/wording/number.ts'
+import { bytesText, counted } from '../../../main/text/number.ts'
 
 /** A node's images; choosing one shows its layers. */
 const props = defineProps<{ images: readonly CriImage[] }>()

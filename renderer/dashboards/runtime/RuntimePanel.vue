@@ -5,8 +5,8 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { bytesText, countText, counted } from '../../../main/wording/number.ts'
-import { clockText, durationText } from '../../../main/wording/time.ts'
+import { bytesText, countText, counted } from '../../../main/text/number.ts'
+import { clockText, durationText } from '../../../main/text/time.ts'
 import { containerMark } from './runtime-story.ts'
 
 /** The table of the runtime's containers, or of the calls that it received. */

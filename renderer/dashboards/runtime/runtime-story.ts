@@ -1,8 +1,8 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
-import { isSystemNamespace } from '../../../main/objects/workloads.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 
 const isSystemPod = (key: string): boolean => isSystemNamespace(key)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { healthOf } from '../../shared/api/kinds.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import Panel from '../../shared/design/Panel.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { durationText } from '../../../main/wording/time.ts'
+import { durationText } from '../../../main/text/time.ts'
 import FilterMatrix from './FilterMatrix.vue'
 import { outcomeMark, outcomeText, scoringPlugins, shortPluginName, requeueText } from './scheduler-views.ts'
 

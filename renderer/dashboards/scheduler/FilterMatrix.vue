@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import type { NodeExplanation } from '../../../preload/contract/topics/scheduler.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import StateMark from '../../shared/design/StateMark.vue'

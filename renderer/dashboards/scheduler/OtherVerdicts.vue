@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { counted, countText } from '../../../main/wording/number.ts'
+import { counted, countText } from '../../../main/text/number.ts'
 import NodeName from '../picture/NodeName.vue'
 import { nodeRows, type NodeRow } from './node-rows.ts'
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { unsetRequestNote } from '../../../main/api/machinery/decision-reason.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { memoryText } from '../../shared/format/resources.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import HoldControls from '../debugger/HoldControls.vue'

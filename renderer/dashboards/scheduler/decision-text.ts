@@ -3,7 +3,7 @@ import { filterResults } from '../../../main/api/machinery/scheduler-message.ts'
 import { allChapters, type Story } from '../../../preload/contract/story.ts'
 import type { Subject } from '../../../preload/contract/history.ts'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { listText } from '../picture/words.ts'
 import { reasonText } from './node-rows.ts'
 

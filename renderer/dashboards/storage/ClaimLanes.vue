@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { Database, FileText } from '@lucide/vue'
 import { computed } from 'vue'
-import { nameKey, referenceTo } from '../../../main/objects/object.ts'
+import { nameKey, referenceTo } from '../../../main/explain/objects/object.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import LanePicture from '../picture/LanePicture.vue'
 import PodChip from '../picture/PodChip.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import { useCore } from '../../shared/api/collection.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
@@ -8,7 +8,7 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { deviceRows, type DeviceRow } from './devices.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 

@@ -1,4 +1,4 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** One device from a ResourceSlice, or all devices of one device plugin resource on a node. */
 export interface DeviceRow {

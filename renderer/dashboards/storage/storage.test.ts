@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { claimRows, volumeLocation, type StorageObjects } from './claims.ts'
 import { deviceRows } from './devices.ts'
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue'
-import { keyOf } from '../../../main/objects/object.ts'
+import { keyOf } from '../../../main/explain/objects/object.ts'
 import type { ObjectComparison, ObjectDifference } from '../../../preload/contract/comparison.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import DeltaDiff from '../../shared/components/DeltaDiff.vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { foldedText } from './comparison-text.ts'
 
 /** `side`: the lab that the window shows, and so the one whose objects the inspector can open. */

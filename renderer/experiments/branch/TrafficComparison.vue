@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { TrafficComparison, TrafficSide } from '../../../preload/contract/comparison.ts'
-import { countText } from '../../../main/wording/number.ts'
-import { durationText } from '../../../main/wording/time.ts'
+import { countText } from '../../../main/text/number.ts'
+import { durationText } from '../../../main/text/time.ts'
 import FailureList from '../traffic/FailureList.vue'
 import { successText } from '../traffic/format.ts'
 import { buckets, unequalLoadText } from './comparison-text.ts'

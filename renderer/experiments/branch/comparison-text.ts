@@ -1,7 +1,7 @@
 import type { Comparison, ObjectComparison, TrafficComparison } from '../../../preload/contract/comparison.ts'
 import type { TrafficCounts, TrafficSecond } from '../../../preload/contract/traffic.ts'
-import { countText } from '../../../main/wording/number.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { countText } from '../../../main/text/number.ts'
+import { clockText } from '../../../main/text/time.ts'
 
 export function countsText({ changed, added, removed }: ObjectComparison['counts']): string {
   return `${countText(changed)} changed, ${countText(added)} added, ${countText(removed)} removed in the branch`

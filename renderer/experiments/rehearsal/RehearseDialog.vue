@@ -15,7 +15,7 @@ import type { RehearsalPreview, RehearsalRequest } from '../../../preload/contra
 import { call } from '../../shared/bridge/bridge.ts'
 import OverlayDialog from '../../shared/components/OverlayDialog.vue'
 import { useAction } from '../../shared/components/use-action.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { draftTarget, targetText } from '../../shared/stores/rehearsal.ts'

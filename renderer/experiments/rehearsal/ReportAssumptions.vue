@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { targetResultText, type RehearsalReport } from '../../../preload/contract/rehearsal.ts'
 import Panel from '../../shared/design/Panel.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { applicationText } from './assumptions.ts'
 
 defineProps<{ report: RehearsalReport }>()

@@ -1,6 +1,6 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { Finding, FindingKind, RehearsalCell, RehearsalReport } from '../../../preload/contract/rehearsal.ts'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 
 /** A cell's result in a mark and in words, so that it needs no colour. */
 export interface CellLook {

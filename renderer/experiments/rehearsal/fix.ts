@@ -5,7 +5,7 @@ import { applyStrategicMergePatch } from '../../../main/api/machinery/strategic-
 import type { ObjectPatch, RehearsalFix } from '../../../preload/contract/rehearsal.ts'
 import { readJson } from '../../shared/api/client.ts'
 import { resourcePath } from '../../shared/api/discovery.ts'
-import { groupOf } from '../../../main/objects/object.ts'
+import { groupOf } from '../../../main/explain/objects/object.ts'
 import { draftKey, drafts, objectSource, setDraft, type DraftSource } from '../../objects/editor/drafts.ts'
 import { parseManifests, yamlOf, type Manifest } from '../../objects/editor/manifest.ts'
 import { freeName } from '../../shell/labs/labs.ts'

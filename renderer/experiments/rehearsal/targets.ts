@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import type { RehearsalTarget } from '../../../preload/contract/rehearsal-window.ts'
 import { usePath } from '../../shared/api/collection.ts'
-import { referenceTo } from '../../../main/objects/object.ts'
+import { referenceTo } from '../../../main/explain/objects/object.ts'
 import { canRehearse, rehearsalTargetOf } from '../../shared/stores/rehearsal.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 

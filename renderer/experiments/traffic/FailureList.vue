@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ChevronDown, ChevronRight } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import type { TrafficFailure } from '../../../preload/contract/traffic.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import PodLink from './PodLink.vue'
-import { problemOfTraffic } from '../../../main/diagnosis/traffic-problems.ts'
+import { problemOfTraffic } from '../../../main/explain/diagnosis/traffic-problems.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import { countedProblems } from '../../objects/diagnosis/counted-problems.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Send } from '@lucide/vue'
 import { computed } from 'vue'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { sendTraffic, targetOf } from './actions.ts'
 

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { TimelineMark } from '../../../preload/contract/time.ts'
 import type { TrafficSecond } from '../../../preload/contract/traffic.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import LaneLabel from './LaneLabel.vue'
 import { lanesOf, type Split } from './lanes.ts'
 

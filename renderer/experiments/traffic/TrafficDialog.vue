@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { trafficLimits, type TrafficRequest } from '../../../preload/contract/traffic.ts'
-import { referenceTo, keyOf } from '../../../main/objects/object.ts'
+import { referenceTo, keyOf } from '../../../main/explain/objects/object.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
-import { isKind } from '../../../main/diagnosis/snapshot.ts'
+import { isKind } from '../../../main/explain/diagnosis/snapshot.ts'
 import OverlayDialog from '../../shared/components/OverlayDialog.vue'
 import { referenceOf, startTraffic, targetOf } from './actions.ts'
 import { useTraffic } from './store.ts'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { TrafficSummary } from '../../../preload/contract/traffic.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { countText } from '../../../main/wording/number.ts'
-import { durationText } from '../../../main/wording/time.ts'
+import { countText } from '../../../main/text/number.ts'
+import { durationText } from '../../../main/text/time.ts'
 import { successText } from './format.ts'
 
 defineProps<{ summary: TrafficSummary }>()

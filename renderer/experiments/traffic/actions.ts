@@ -4,7 +4,7 @@ import {
   type TrafficRun,
   type TrafficTarget,
 } from '../../../preload/contract/traffic.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'

@@ -1,5 +1,5 @@
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
-import { shortCount } from '../../../main/wording/number.ts'
+import { shortCount } from '../../../main/text/number.ts'
 
 /** Rounds down, so that a loss never reads as 100 %. */
 export function successText({ ok, failed }: TrafficCounts): string {

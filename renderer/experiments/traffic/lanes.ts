@@ -1,5 +1,5 @@
 import type { TrafficCounts, TrafficSecond } from '../../../preload/contract/traffic.ts'
-import { durationText } from '../../../main/wording/time.ts'
+import { durationText } from '../../../main/text/time.ts'
 import { perSecondText, successText } from './format.ts'
 
 export type Split = 'versions' | 'pods'

@@ -1,8 +1,8 @@
 import { computed, type ComputedRef } from 'vue'
 import { useCollection } from '../../shared/api/collection.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { targetGroups } from './actions.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 

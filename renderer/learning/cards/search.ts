@@ -1,6 +1,6 @@
 import type { CardSummary } from '../../../preload/contract/cards.ts'
 import { phrasings } from '../../shared/search/phrasings.ts'
-import type { SearchDocument } from '../../../main/search/search.ts'
+import type { SearchDocument } from '../../../main/explain/search/search.ts'
 
 const withoutPlaceholders = (text: string): string => text.replace(/<\w+>/g, ' ')
 

@@ -4,7 +4,7 @@ import { useIntervalFn } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
 import type { ExamSession } from '../../../preload/contract/exam.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { minutesText } from './text.ts'
 
 const props = defineProps<{ session: ExamSession }>()

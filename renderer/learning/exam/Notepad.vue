@@ -2,7 +2,7 @@
 import { ChevronDown, ChevronRight } from '@lucide/vue'
 import { nextTick, useTemplateRef } from 'vue'
 import { notesMax } from '../../../preload/contract/exam.ts'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { notepadOpen, notesError, saveNotes } from './notes.ts'
 
 const text = defineModel<string>({ required: true })

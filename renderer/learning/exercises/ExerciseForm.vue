@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { decodeBase64 } from '../../../main/api/machinery/codec/base64.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { exerciseLimits, type ExerciseProposal } from '../../../preload/contract/exercise.ts'
 import { lessonExtension } from '../../../preload/contract/files.ts'
 import { call } from '../../shared/bridge/bridge.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { IncidentState, LessonState } from '../../../preload/contract/lessons.ts'
 import { referenceDelaySeconds } from '../../../preload/contract/traffic.ts'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 
 const props = defineProps<{ incident: IncidentState; best: LessonState['bestScore']; briefing: boolean }>()

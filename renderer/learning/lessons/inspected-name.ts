@@ -1,5 +1,5 @@
-import { typeFrom } from '../../../main/objects/relations/object-reader.ts'
-import type { ApiObject, ObjectReference } from '../../../main/objects/object.ts'
+import { typeFrom } from '../../../main/explain/objects/relations/object-reader.ts'
+import type { ApiObject, ObjectReference } from '../../../main/explain/objects/object.ts'
 
 /** Reads `Kind[.group]/[namespace/]name`. */
 export function parseInspected(text: string): ObjectReference {

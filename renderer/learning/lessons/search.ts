@@ -1,7 +1,7 @@
 import type { LessonSummary } from '../../../preload/contract/lesson-summary.ts'
 import { guideId } from '../../../preload/contract/lessons.ts'
 import { phrasings } from '../../shared/search/phrasings.ts'
-import type { SearchDocument } from '../../../main/search/search.ts'
+import type { SearchDocument } from '../../../main/explain/search/search.ts'
 
 export const isQuestion = ({ id }: LessonSummary): boolean => id.startsWith('questions/')
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, reactive, ref, useTemplateRef, watch } from 'vue'
-import type { Application, Call } from '../../../main/application/application.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { Application, Call } from '../../../main/explain/application/application.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
+import { counted } from '../../../main/text/number.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'

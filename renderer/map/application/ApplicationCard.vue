@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Database, Maximize2 } from '@lucide/vue'
 import { computed } from 'vue'
-import type { Call, Card } from '../../../main/application/application.ts'
-import { textWidth } from '../../../main/storyboard/text-width.ts'
+import type { Call, Card } from '../../../main/explain/application/application.ts'
+import { textWidth } from '../../../main/explain/story/storyboard/text-width.ts'
 import FittedName from '../../shared/design/FittedName.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Globe } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import type { Call, Card } from '../../../main/application/application.ts'
+import type { Call, Card } from '../../../main/explain/application/application.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { place, type Rect } from '../canvas/geometry.ts'
 import ApplicationCard from './ApplicationCard.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import type { Application } from '../../../main/application/application.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { Application } from '../../../main/explain/application/application.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { cardColour } from './card-colour.ts'
 import CorrectionMark from './CorrectionMark.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Call } from '../../../main/application/application.ts'
+import type { Call } from '../../../main/explain/application/application.ts'
 import { isFailing, isStopped } from './call-words.ts'
 import CorrectionMark from './CorrectionMark.vue'
 import type { PlacedLine } from './layout/layout.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Card } from '../../../main/application/application.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { Card } from '../../../main/explain/application/application.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { place, type Rect } from '../canvas/geometry.ts'
 import { placeholderCount, podsText } from './card-words.ts'

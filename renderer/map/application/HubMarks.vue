@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Call, Card } from '../../../main/application/application.ts'
+import type { Call, Card } from '../../../main/explain/application/application.ts'
 import { callText, isFailing } from './call-words.ts'
 import { cardColour } from './card-colour.ts'
 import type { Hub } from './hubs.ts'

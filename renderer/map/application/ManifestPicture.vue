@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import type { Application } from '../../../main/application/application.ts'
-import { applicationKinds } from '../../../main/application/build.ts'
-import { reviewedApplicationOf } from '../../../main/application/reviewed.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { Application } from '../../../main/explain/application/application.ts'
+import { applicationKinds } from '../../../main/explain/application/build.ts'
+import { reviewedApplicationOf } from '../../../main/explain/application/reviewed.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { paced } from '../../objects/diagnosis/paced.ts'
 import { useSnapshot } from '../../objects/diagnosis/use-snapshot.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'

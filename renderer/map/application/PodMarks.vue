@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CardPod } from '../../../main/application/application.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
+import type { CardPod } from '../../../main/explain/application/application.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 
 /** A mark for each pod, or for each state with its count if there are more than `max`. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import type { Application, Call } from '../../../main/application/application.ts'
-import { textWidth } from '../../../main/storyboard/text-width.ts'
-import { countText } from '../../../main/wording/number.ts'
+import type { Application, Call } from '../../../main/explain/application/application.ts'
+import { textWidth } from '../../../main/explain/story/storyboard/text-width.ts'
+import { countText } from '../../../main/text/number.ts'
 import { useSize } from '../../dashboards/picture/use-size.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Call } from '../../../main/application/application.ts'
+import type { Call } from '../../../main/explain/application/application.ts'
 import { isFailing, isStopped, labelForms } from './call-words.ts'
 
 const stop = { at: 'way', label: 'dropped by closed', reason: undefined, culprit: undefined } as const

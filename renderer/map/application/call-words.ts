@@ -1,5 +1,5 @@
-import type { Call, Card, SeenCalls } from '../../../main/application/application.ts'
-import { partialPercent, rateText } from '../../../main/wording/number.ts'
+import type { Call, Card, SeenCalls } from '../../../main/explain/application/application.ts'
+import { partialPercent, rateText } from '../../../main/text/number.ts'
 import { correctionTexts } from '../calls/call-text.ts'
 
 /** A label's lines. */

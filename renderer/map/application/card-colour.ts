@@ -1,4 +1,4 @@
-import type { Card } from '../../../main/application/application.ts'
+import type { Card } from '../../../main/explain/application/application.ts'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
 
 /** A workload has the colour of its pods in the cluster's picture. */

@@ -1,5 +1,5 @@
-import type { Card } from '../../../main/application/application.ts'
-import { sameReference, type ObjectReference } from '../../../main/objects/object.ts'
+import type { Card } from '../../../main/explain/application/application.ts'
+import { sameReference, type ObjectReference } from '../../../main/explain/objects/object.ts'
 
 /** Whether a card draws an object: itself, or one of its Services, pods, claims or its configuration. */
 export function draws(card: Card, reference: ObjectReference): boolean {

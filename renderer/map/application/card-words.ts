@@ -1,6 +1,6 @@
-import type { Card } from '../../../main/application/application.ts'
-import { bytesText, counted, kindCount } from '../../../main/wording/number.ts'
-import { placeholdersSuffix } from '../../../main/wording/placeholders.ts'
+import type { Card } from '../../../main/explain/application/application.ts'
+import { bytesText, counted, kindCount } from '../../../main/text/number.ts'
+import { placeholdersSuffix } from '../../../main/text/placeholders.ts'
 
 export const isBroken = ({ mark, trouble }: Card): boolean => mark === 'failed' || trouble !== undefined
 

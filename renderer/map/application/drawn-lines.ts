@@ -1,4 +1,4 @@
-import type { Application, Call, Card } from '../../../main/application/application.ts'
+import type { Application, Call, Card } from '../../../main/explain/application/application.ts'
 import { callText, labelForms, summed, type LabelForm } from './call-words.ts'
 import { cardColour } from './card-colour.ts'
 import type { Layout, PlacedLine } from './layout/layout.ts'

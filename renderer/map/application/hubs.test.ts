@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { applicationOf } from '../../../main/application/build.ts'
+import { applicationOf } from '../../../main/explain/application/build.ts'
 import { runningObjects, snapshotOf, type Manifest } from '../../../test/support/application/manifest-snapshot.ts'
 import { policy, server, workload } from '../../../test/support/application/manifests.ts'
 import { hubsOf } from './hubs.ts'

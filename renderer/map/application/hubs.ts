@@ -1,6 +1,6 @@
 /** A hub is a card that many others call. Each caller gets a mark in place of a line. */
-import type { Application, Call, Card } from '../../../main/application/application.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
+import type { Application, Call, Card } from '../../../main/explain/application/application.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 
 export interface Hub {
   readonly card: Card

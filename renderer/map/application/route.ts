@@ -1,5 +1,5 @@
-import type { ObjectReference } from '../../../main/objects/object.ts'
-import { typeFrom, typeName } from '../../../main/objects/relations/object-reader.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
+import { typeFrom, typeName } from '../../../main/explain/objects/relations/object-reader.ts'
 import type { Place } from '../../shared/stores/navigation.ts'
 
 /** What follows `map/application` in a route. */

@@ -1,5 +1,5 @@
-import type { Application, Card } from '../../../main/application/application.ts'
-import { textWidth } from '../../../main/storyboard/text-width.ts'
+import type { Application, Card } from '../../../main/explain/application/application.ts'
+import { textWidth } from '../../../main/explain/story/storyboard/text-width.ts'
 import { isFailing, labelForms } from './call-words.ts'
 import { isBroken, keepsData, serviceText, serviceWidthOf } from './card-words.ts'
 import { isMarked, marksWidthOf, type Hub } from './hubs.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
-import { externalPrefix, outsideId, type Card } from '../../../main/application/application.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
+import { externalPrefix, outsideId, type Card } from '../../../main/explain/application/application.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
 
 const props = defineProps<{ cards: readonly Card[] }>()

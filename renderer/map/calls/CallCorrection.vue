@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Call } from '../../../main/application/application.ts'
-import { hasDeniedPort } from '../../../main/application/policies-calls.ts'
+import type { Call } from '../../../main/explain/application/application.ts'
+import { hasDeniedPort } from '../../../main/explain/application/policies-calls.ts'
 import type { Correction } from '../../../preload/contract/picture.ts'
 import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'

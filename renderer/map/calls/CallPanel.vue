@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Send } from '@lucide/vue'
 import { computed } from 'vue'
-import type { Application, Call, CallStop, Card } from '../../../main/application/application.ts'
-import { placeSeenCalls } from '../../../main/application/seen.ts'
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
+import type { Application, Call, CallStop, Card } from '../../../main/explain/application/application.ts'
+import { placeSeenCalls } from '../../../main/explain/application/seen.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { openTrafficDialog } from '../../experiments/traffic/actions.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import { callId, nameIn, type Application } from '../../../main/application/application.ts'
+import { callId, nameIn, type Application } from '../../../main/explain/application/application.ts'
 import type { Correction } from '../../../preload/contract/picture.ts'
 import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { PathEnd, Paths } from '../../../main/application/policies-effect.ts'
+import type { PathEnd, Paths } from '../../../main/explain/application/policies-effect.ts'
 
 /** Ports with their callers. Names outside `namespace` carry theirs. */
 const props = defineProps<{ paths: readonly Paths[]; namespace: string | undefined }>()

@@ -1,6 +1,6 @@
-import type { SeenCalls } from '../../../main/application/application.ts'
-import { partialPercent } from '../../../main/wording/number.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import type { SeenCalls } from '../../../main/explain/application/application.ts'
+import { partialPercent } from '../../../main/text/number.ts'
+import { clockText } from '../../../main/text/time.ts'
 import type { Correction } from '../../../preload/contract/picture.ts'
 
 export const correctionTexts: Readonly<Record<Correction['type'], string>> = {

@@ -1,8 +1,8 @@
 import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
-import type { Call, Card } from '../../../main/application/application.ts'
-import { lastingLabels } from '../../../main/application/policies-selector.ts'
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import { gatewayGroup } from '../../../main/objects/object.ts'
+import type { Call, Card } from '../../../main/explain/application/application.ts'
+import { lastingLabels } from '../../../main/explain/application/policies-selector.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import { gatewayGroup } from '../../../main/explain/objects/object.ts'
 import { targetOf } from '../../experiments/traffic/actions.ts'
 
 type Draft = Omit<TrafficRequest, 'rate'>

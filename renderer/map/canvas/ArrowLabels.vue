@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
-import { textWidth } from '../../../main/storyboard/text-width.ts'
+import { textWidth } from '../../../main/explain/story/storyboard/text-width.ts'
 import { placeLabels, type ArrowLabel } from './arrow-labels.ts'
 import { place, squareAround, type Rect } from './geometry.ts'
 import type { MapLayout } from './layout.ts'

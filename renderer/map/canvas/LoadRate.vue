@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { rateText } from '../../../main/wording/number.ts'
+import { rateText } from '../../../main/text/number.ts'
 import { loadText } from './load.ts'
 
 /** Successful and failed requests per second. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import MapNodeName from './MapNodeName.vue'

@@ -2,7 +2,7 @@
 import { Zap } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import type { MachineView } from '../../../preload/contract/observe.ts'
-import { nameKey, nodeReference, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
+import { nameKey, nodeReference, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { isCordoned, useCluster } from '../../shared/stores/cluster.ts'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { counted, countText } from '../../../main/wording/number.ts'
+import { counted, countText } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { rangeName } from './close-up.ts'
 import { place } from './geometry.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Server } from '@lucide/vue'
 import { computed } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useVersions } from '../../shared/stores/versions.ts'
 import { goCloser, useNodeHealth } from './use-node-health.ts'

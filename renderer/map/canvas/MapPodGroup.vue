@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import PodChip from '../../dashboards/picture/PodChip.vue'
-import { nameKey } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { nameKey } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
+import { counted } from '../../../main/text/number.ts'
 import PopoverButton from '../../shared/design/PopoverButton.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { workloadOfPod } from '../../shared/design/workload-colour.ts'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { healthMarks } from '../../../main/objects/health.ts'
+import { healthMarks } from '../../../main/explain/objects/health.ts'
 import PopoverButton from '../../shared/design/PopoverButton.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 
 /** Finds one of many nodes, by name or by state. */
 const props = defineProps<{ marks: ReadonlyMap<string, HealthMark> }>()

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Ban, HardDrive, SprayCan, Tag } from '@lucide/vue'
 import { computed } from 'vue'
-import { keyOf, referenceTo, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { keyOf, referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
+import { counted } from '../../../main/text/number.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import PopoverButton from '../../shared/design/PopoverButton.vue'
 import { isCordoned } from '../../shared/stores/cluster.ts'

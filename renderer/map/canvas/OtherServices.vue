@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { referenceOf } from '../../experiments/traffic/actions.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import PopoverButton from '../../shared/design/PopoverButton.vue'

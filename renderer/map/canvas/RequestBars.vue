@@ -4,7 +4,7 @@ import type { NodeStatus } from '../../../main/api/generated/types.ts'
 import { bytesOf, cpuMillis } from '../../../main/api/machinery/quantity.ts'
 import { cpuText, memoryText } from '../../shared/format/resources.ts'
 import { allocatedBy } from '../../dashboards/kubelet/resources.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** The share of a node's allocatable CPU and memory that its pods request, as in `kubectl describe node`. */
 const props = defineProps<{ node: ApiObject; pods: readonly ApiObject[] }>()

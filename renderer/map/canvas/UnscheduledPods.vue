@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import PodChip from '../../dashboards/picture/PodChip.vue'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { podColour } from './pod-colour.ts'
 
 /** Unscheduled pods, drawn outside the machines. */

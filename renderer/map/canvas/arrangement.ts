@@ -1,4 +1,4 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import type { MapLayout } from './layout.ts'
 import { namedPodsMax } from './pod-layout.ts'
 

@@ -1,6 +1,6 @@
 import type { Assembly } from '../../../preload/contract/component-health.ts'
 import type { MachineView } from '../../../preload/contract/observe.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import type { MachineInput } from './node-layout.ts'
 import { componentOrder, runtimes } from './model.ts'
 

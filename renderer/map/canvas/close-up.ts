@@ -1,4 +1,4 @@
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 
 /** What the map shows alone: `node/NAME`, `nodes/FIRST/COUNT` or `pod/NAMESPACE/NAME` in its route. */

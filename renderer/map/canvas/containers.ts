@@ -1,6 +1,6 @@
 import type { ContainerStatus, PodSpec, PodStatus } from '../../../main/api/generated/types.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export interface MapContainer {
   readonly key: string

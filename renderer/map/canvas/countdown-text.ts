@@ -1,4 +1,4 @@
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import type { Countdown } from '../../../preload/contract/topics/countdown.ts'
 
 /** The px that a countdown's time takes alone. */

@@ -1,5 +1,5 @@
 import type { TrafficCounts, TrafficPath, TrafficTarget } from '../../../preload/contract/traffic.ts'
-import { rateText } from '../../../main/wording/number.ts'
+import { rateText } from '../../../main/text/number.ts'
 import type { Route } from './route.ts'
 
 /** Live traffic in requests per second, summed by destination. */

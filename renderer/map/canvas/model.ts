@@ -1,7 +1,7 @@
 import type { MachineView } from '../../../preload/contract/observe.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import type { MachineInput } from './node-layout.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 
 /** Control-plane processes in display order. */
 export const componentOrder = [

@@ -1,7 +1,7 @@
 import type { Node, PersistentVolume, Pod, Taint } from '../../../main/api/generated/types.ts'
 import { matchesNodeSelector } from '../../../main/api/machinery/node-selector.ts'
-import type { ApiObject, ObjectReference } from '../../../main/objects/object.ts'
-import { dependenciesOf } from '../../../main/objects/relations/references.ts'
+import type { ApiObject, ObjectReference } from '../../../main/explain/objects/object.ts'
+import { dependenciesOf } from '../../../main/explain/objects/relations/references.ts'
 
 /** The node's mark and its cordon already say what these do. */
 const stateTaints = new Set(['not-ready', 'unreachable', 'unschedulable'].map((key) => `node.kubernetes.io/${key}`))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { readyInPast } from './past-counts.ts'
 
 const web = { kind: 'Deployment', metadata: { name: 'web', namespace: 'default' }, status: { readyReplicas: 2 } }

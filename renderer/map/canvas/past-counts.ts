@@ -1,6 +1,6 @@
 /** A status is written after the pods that it counts, so a picture of one past instant can contradict itself. */
-import { conditionsOf } from '../../../main/objects/health.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import { conditionsOf } from '../../../main/explain/objects/health.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export const behindText = 'not caught up yet'
 

@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
 
 /** The colour of a pod's workload. System pods are grey. */

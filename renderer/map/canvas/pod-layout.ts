@@ -1,5 +1,5 @@
-import { groupBy } from '../../../main/objects/group-by.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { workloadOfPod } from '../../shared/design/workload-colour.ts'
 import { cellOf, clamp, type Rect } from './geometry.ts'
 

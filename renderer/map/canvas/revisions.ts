@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { usePath } from '../../shared/api/collection.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export interface PodRevision {
   readonly age: 'old' | 'new'

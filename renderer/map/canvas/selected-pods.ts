@@ -1,6 +1,6 @@
 import type { Pod } from '../../../main/api/generated/types.ts'
-import type { ApiObject, ObjectReference } from '../../../main/objects/object.ts'
-import { dependenciesOf } from '../../../main/objects/relations/references.ts'
+import type { ApiObject, ObjectReference } from '../../../main/explain/objects/object.ts'
+import { dependenciesOf } from '../../../main/explain/objects/relations/references.ts'
 
 /**
  * Whether a pod belongs to a workload, or uses a claim, ConfigMap or Secret. Controllers name a ReplicaSet or Job after

@@ -1,5 +1,5 @@
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
-import { nameKey } from '../../../main/objects/object.ts'
+import { nameKey } from '../../../main/explain/objects/object.ts'
 import type { MapLayout } from './layout.ts'
 import type { Load } from './load.ts'
 import type { PodCell } from './pod-layout.ts'

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { arrangements, chooseArrangement, chooseSqueeze, namesAll } from './arrangement.ts'
 import type { Arrangement, Demand, Squeeze } from './arrangement.ts'
 import { fitScale, layOut, type MapInput, type MapLayout } from './layout.ts'

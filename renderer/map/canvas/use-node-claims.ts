@@ -1,5 +1,5 @@
 import { computed } from 'vue'
-import { keyOf, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
+import { keyOf, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'

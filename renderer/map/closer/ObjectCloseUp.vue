@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { keyOf, type ObjectReference } from '../../../main/objects/object.ts'
+import { keyOf, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { targetOf } from '../../experiments/traffic/actions.ts'
 import SendTraffic from '../../experiments/traffic/SendTraffic.vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'

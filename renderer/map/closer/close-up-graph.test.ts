@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
-import { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { loadKinds } from '../../shared/api/kinds.ts'
 import { objectOf, readerOf } from '../../testing/object-reader.ts'
 import { closeUpGraph } from './close-up-graph.ts'

@@ -1,7 +1,7 @@
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
-import { identityOf, keyOf, referenceTo, type ApiObject } from '../../../main/objects/object.ts'
-import type { ObjectReader } from '../../../main/objects/relations/object-reader.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
+import { identityOf, keyOf, referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import type { ObjectReader } from '../../../main/explain/objects/relations/object-reader.ts'
 import { buildGraph, isRolloutHistory, type Graph, type GraphEdge, type GraphNode } from './model.ts'
 import { withAttachments, withNeighbours } from './related.ts'
 

@@ -1,5 +1,5 @@
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
-import { keyOf } from '../../../main/objects/object.ts'
+import { keyOf } from '../../../main/explain/objects/object.ts'
 import { referenceOf } from '../../experiments/traffic/actions.ts'
 import type { TrafficFlow } from '../../experiments/traffic/flows.ts'
 import type { Graph } from './model.ts'

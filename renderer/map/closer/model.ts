@@ -1,16 +1,22 @@
 import type { IngressServiceBackend } from '../../../main/api/generated/types.ts'
 import { hasSelector } from '../../../main/api/kinds/discovery/service-endpoints.ts'
-import { groupOf, referenceTo, type ApiObject, type ObjectReference, keyOf } from '../../../main/objects/object.ts'
-import { condition, labelText } from '../../../main/diagnosis/diagnosis.ts'
+import {
+  groupOf,
+  referenceTo,
+  type ApiObject,
+  type ObjectReference,
+  keyOf,
+} from '../../../main/explain/objects/object.ts'
+import { condition, labelText } from '../../../main/explain/diagnosis/diagnosis.ts'
 import {
   backendsOf,
   dependenciesOf,
   routeBackendsOf,
   servesBackend,
-} from '../../../main/objects/relations/references.ts'
-import { targetPortMismatch } from '../../../main/diagnosis/rules/network.ts'
-import { isKind, snapshotKinds, type KindName, type Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
+} from '../../../main/explain/objects/relations/references.ts'
+import { targetPortMismatch } from '../../../main/explain/diagnosis/rules/network.ts'
+import { isKind, snapshotKinds, type KindName, type Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 
 export interface GraphNode {
   readonly id: string

@@ -1,9 +1,9 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
-import type { RouteSpec } from '../../../main/objects/relations/references.ts'
-import { isReplicated, replicasOf, revisionOf } from '../../../main/diagnosis/rules/workload.ts'
-import { isKind } from '../../../main/diagnosis/snapshot.ts'
-import { valueAt } from '../../../main/objects/field-path.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import type { RouteSpec } from '../../../main/explain/objects/relations/references.ts'
+import { isReplicated, replicasOf, revisionOf } from '../../../main/explain/diagnosis/rules/workload.ts'
+import { isKind } from '../../../main/explain/diagnosis/snapshot.ts'
+import { valueAt } from '../../../main/explain/objects/field-path.ts'
+import { counted } from '../../../main/text/number.ts'
 
 /** The line under a card's name, for kinds that have a shorter one than their status. */
 export function summaryOf(object: ApiObject): string | undefined {

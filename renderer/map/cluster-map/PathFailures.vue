@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import type { PathId } from '../canvas/paths.ts'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import SidePanel from '../canvas/SidePanel.vue'
 import VersionTag from '../canvas/VersionTag.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'

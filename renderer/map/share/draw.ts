@@ -1,8 +1,8 @@
 import { h, render } from 'vue'
-import type { Drawing } from '../../../main/storyboard/drawing.ts'
-import { layOut } from '../../../main/storyboard/layout.ts'
+import type { Drawing } from '../../../main/explain/story/storyboard/drawing.ts'
+import { layOut } from '../../../main/explain/story/storyboard/layout.ts'
 import StoryboardDrawing from '../../shared/components/storyboard/StoryboardDrawing.vue'
-import type { SharedStory } from '../../../main/story-text/shared-story.ts'
+import type { SharedStory } from '../../../main/explain/story/share/shared-story.ts'
 
 /** A file looks the same whatever the size of the window that made it. */
 const room = { width: 940, height: 440 }

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import type { Chapter, Story } from '../../../preload/contract/story.ts'
 import type { Storyboard } from '../../../preload/contract/storyboard.ts'
 import { htmlOf } from './html.ts'
-import { markdownOf } from '../../../main/story-text/markdown.ts'
-import { sharedStory } from '../../../main/story-text/shared-story.ts'
+import { markdownOf } from '../../../main/explain/story/share/markdown.ts'
+import { sharedStory } from '../../../main/explain/story/share/shared-story.ts'
 import { wrap } from './wrap.ts'
 
 /** Every text of it is `words`, and each chapter changes one of 14 rows. */

@@ -7,7 +7,7 @@ import tokens from '../../shared/design/tokens.css?raw'
 import { drawFrames } from './draw.ts'
 import { escaped, fontFace } from './markup.ts'
 import pageStyle from './page.css?raw'
-import { credit, type SharedStory } from '../../../main/story-text/shared-story.ts'
+import { credit, type SharedStory } from '../../../main/explain/story/share/shared-story.ts'
 
 const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:; base-uri 'none'; form-action 'none'"
 /** Adds clicks on the picture's numbers, and keys that need no focus. Safari does not scroll to a label's input. */

@@ -4,9 +4,9 @@ import { useCommands } from '../../shared/stores/commands.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { withLab } from '../../testing/mount.ts'
-import { markdownOf } from '../../../main/story-text/markdown.ts'
+import { markdownOf } from '../../../main/explain/story/share/markdown.ts'
 import { maskedStory } from './masked-story.ts'
-import { sharedStory } from '../../../main/story-text/shared-story.ts'
+import { sharedStory } from '../../../main/explain/story/share/shared-story.ts'
 
 const sentence = 'The tag has a typo.'
 const told = {

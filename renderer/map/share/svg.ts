@@ -1,9 +1,9 @@
 /** A story as one still image in the window's theme: its heading, its picture and its numbered captions. */
-import { markRadius } from '../../../main/storyboard/drawing.ts'
+import { markRadius } from '../../../main/explain/story/storyboard/drawing.ts'
 import { drawFrames } from './draw.ts'
 import { escaped, fontFace } from './markup.ts'
 import { colourReader, factsFamily, resolveStyles, wordsFamily } from './resolve-styles.ts'
-import { credit, type SharedStory } from '../../../main/story-text/shared-story.ts'
+import { credit, type SharedStory } from '../../../main/explain/story/share/shared-story.ts'
 import { wrap } from './wrap.ts'
 
 interface Type {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import { actorParts } from '../../../main/story-text/actor-parts.ts'
+import { actorParts } from '../../../main/explain/story/share/actor-parts.ts'
 import type { Chapter } from '../../../preload/contract/story.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue'
 import type { CommandPart } from '../../../preload/contract/anatomy.ts'
-import { wordsText } from '../../../main/story-text/command-text.ts'
+import { wordsText } from '../../../main/explain/story/share/command-text.ts'
 
 const props = defineProps<{ parts: readonly CommandPart[]; showsSecrets: boolean }>()
 

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import { mask } from '../../../preload/contract/secret-values.ts'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import { useSubject } from '../../shared/stores/subject.ts'

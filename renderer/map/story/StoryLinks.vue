@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { linksOf } from '../../../main/story-text/story-links.ts'
+import { linksOf } from '../../../main/explain/story/share/story-links.ts'
 import type { Outcome } from '../../../preload/contract/story.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 

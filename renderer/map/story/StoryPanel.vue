@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Pause, Play } from '@lucide/vue'
 import { computed, onScopeDispose, watchEffect } from 'vue'
-import { countdownSentence, outcomeText } from '../../../main/story-text/caption.ts'
+import { countdownSentence, outcomeText } from '../../../main/explain/story/share/caption.ts'
 import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'

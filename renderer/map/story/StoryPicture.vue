@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import { upcomingOf } from '../../../main/story-text/caption.ts'
+import { upcomingOf } from '../../../main/explain/story/share/caption.ts'
 import StoryboardPicture from '../../shared/components/storyboard/StoryboardPicture.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'

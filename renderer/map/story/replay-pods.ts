@@ -1,5 +1,5 @@
 import type { StoryStep } from '../../../preload/contract/story.ts'
-import { identityOf, type ApiObject } from '../../../main/objects/object.ts'
+import { identityOf, type ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** Steps overlap in time, so this puts the pods that the story changed into their state after step `index`. */
 export function podsAtStep(live: readonly ApiObject[], steps: readonly StoryStep[], index: number): ApiObject[] {

@@ -5,9 +5,9 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { componentTitles } from '../canvas/model.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { requestText } from '../../shared/format/request.ts'
-import { clockText, durationText } from '../../../main/wording/time.ts'
+import { clockText, durationText } from '../../../main/text/time.ts'
 import { processOf, rangeOf, spanRows, timeScale, withoutRoutine, type TimeRange } from './span-tree.ts'
 
 /** Shows a trace as a span tree beside a waterfall chart. */

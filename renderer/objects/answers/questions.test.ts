@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { Certificate } from '../../../main/api/machinery/x509/certificate.ts'
 import { loadKinds } from '../../shared/api/kinds.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { objectOf, ownedBy, readerOf } from '../../testing/object-reader.ts'
 import { findCertificates, validityOf } from './certificate/certificates.ts'
 import { pemHeader } from './certificate/sources.ts'

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { keyOf } from '../../../main/objects/object.ts'
+import { keyOf } from '../../../main/explain/objects/object.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { groupCandidates, type Candidate, type Outcome } from './candidate.ts'
 
 /** "Why not this one?": each candidate of a selection, with the reason for its result. Equal ones share a row. */

@@ -14,7 +14,7 @@ import {
 import { matchesNodeSelector } from '../../../main/api/machinery/node-selector.ts'
 import { compareQuantities } from '../../../main/api/machinery/quantity.ts'
 import { listText } from '../../dashboards/picture/words.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import type { Candidate } from './candidate.ts'
 import { describeObstacles } from './volume-obstacles.ts'
 

@@ -1,5 +1,5 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { keyOf, type ObjectReference } from '../../../main/objects/object.ts'
+import { keyOf, type ObjectReference } from '../../../main/explain/objects/object.ts'
 
 /** `held`: it qualifies, but something keeps it out for now, as with a selected pod that is not ready. */
 export type Outcome = 'chosen' | 'held' | 'rejected'

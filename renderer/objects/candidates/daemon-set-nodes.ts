@@ -3,10 +3,10 @@ import { isPodActive } from '../../../main/api/machinery/pod.ts'
 import { missText, nodeMisses } from '../../../main/api/machinery/selector-misses.ts'
 import { taintText } from '../../../main/api/machinery/taints.ts'
 import { daemonFits, podsByNode, type DaemonFit } from '../../../main/api/workloads/daemon-set/daemon-pods.ts'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import { listText } from '../../dashboards/picture/words.ts'
-import type { FieldPath } from '../../../main/objects/field-path.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { FieldPath } from '../../../main/explain/objects/field-path.ts'
+import { counted } from '../../../main/text/number.ts'
 import type { Candidate } from './candidate.ts'
 
 export interface DaemonNode extends Candidate {

@@ -9,8 +9,8 @@ import {
 import { conditionOf } from '../../../main/api/machinery/conditions.ts'
 import { cloneJson } from '../../../main/api/machinery/json-value.ts'
 import { StatusError } from '../../../main/api/machinery/status-error.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { counted } from '../../../main/text/number.ts'
 
 export type Budget = ApiObject & PodDisruptionBudget
 

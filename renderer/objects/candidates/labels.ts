@@ -1,6 +1,6 @@
 import type { Selector } from '../../../main/api/machinery/labels.ts'
 import { labelMisses, missDistance, type LabelMiss } from '../../../main/api/machinery/selector-misses.ts'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import type { Candidate } from './candidate.ts'
 
 /** How labels miss a selector, as a sentence. */

@@ -1,6 +1,6 @@
 import { lossReason } from '../../../main/api/machinery/decision-reason.ts'
 import { rejectedNodes, remedyText } from '../../../main/api/machinery/node-fit.ts'
-import { nodeReference } from '../../../main/objects/object.ts'
+import { nodeReference } from '../../../main/explain/objects/object.ts'
 import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { ComputeResources, Decision, NodeTrial, Ranking } from '../../../preload/contract/topics/scheduler.ts'
 import { millicoreText, reasonText } from '../../dashboards/scheduler/node-rows.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import { loadKinds } from '../../shared/api/kinds.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { objectOf, readerOf } from '../../testing/object-reader.ts'
 import { show, withLab } from '../../testing/mount.ts'
 import CandidateTable from './CandidateTable.vue'

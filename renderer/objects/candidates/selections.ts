@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { typeOf, type ObjectReader, type TypeName } from '../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { typeOf, type ObjectReader, type TypeName } from '../../../main/explain/objects/relations/object-reader.ts'
 import { budgetPods } from './budget-pods.ts'
 import { aggregatedRoles, policyPods } from './by-label.ts'
 import { claimVolumes, volumeClaims } from './claim-volumes.ts'

@@ -6,9 +6,9 @@ import {
   type CandidateEndpoint,
 } from '../../../main/api/kinds/discovery/usable-endpoints.ts'
 import { isPodTerminal } from '../../../main/api/machinery/pod.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { indexBy, type ObjectReader } from '../../../main/objects/relations/object-reader.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { indexBy, type ObjectReader } from '../../../main/explain/objects/relations/object-reader.ts'
 import { slicesOf } from './service-pods.ts'
 
 /** An endpoint of one Service port. */

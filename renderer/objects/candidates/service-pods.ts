@@ -4,16 +4,16 @@ import { selectorFromSet } from '../../../main/api/machinery/labels.ts'
 import { containersOf, isPodTerminal } from '../../../main/api/machinery/pod.ts'
 import { labelMisses, missText } from '../../../main/api/machinery/selector-misses.ts'
 import { listText } from '../../dashboards/picture/words.ts'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { counted } from '../../../main/text/number.ts'
 import {
   endpointState,
   isSelected,
   lacksPort,
   publishedState,
   type EndpointState,
-} from '../../../main/diagnosis/judges/connection.ts'
-import { indexBy, type ObjectReader } from '../../../main/objects/relations/object-reader.ts'
+} from '../../../main/explain/diagnosis/judges/connection.ts'
+import { indexBy, type ObjectReader } from '../../../main/explain/objects/relations/object-reader.ts'
 import type { Candidate } from './candidate.ts'
 
 const byService = indexBy(({ metadata }) => [metadata.labels?.['kubernetes.io/service-name'] ?? ''])

@@ -4,7 +4,7 @@ import { coalesce } from '../../shared/api/shared.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import type { ObjectReader } from '../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../main/explain/objects/relations/object-reader.ts'
 
 const periodMs = 1_000
 /** The scheduler's informers may get a change after the window does. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ChevronRight, CircleHelp } from '@lucide/vue'
 import { reactive, ref } from 'vue'
-import { keyOf } from '../../../main/objects/object.ts'
-import { detailsOf, originText, type AssumedEntry } from '../../../main/problems/assumed/lines.ts'
+import { keyOf } from '../../../main/explain/objects/object.ts'
+import { detailsOf, originText, type AssumedEntry } from '../../../main/explain/problems/assumed/lines.ts'
 import CauseText from './CauseText.vue'
 import SuspectText from './SuspectText.vue'
 

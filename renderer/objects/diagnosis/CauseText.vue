@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { markedParts } from '../../../main/wording/marked-text.ts'
+import { markedParts } from '../../../main/text/marked-text.ts'
 
 /** Renders a sentence, with backticked names and values as code. */
 defineProps<{ text: string }>()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { bisectText, progressText, testedUndo } from '../../../main/diagnosis/bisect-text.ts'
-import { offered } from '../../../main/diagnosis/offered-commands.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { bisectText, progressText, testedUndo } from '../../../main/explain/diagnosis/bisect-text.ts'
+import { offered } from '../../../main/explain/diagnosis/offered-commands.ts'
+import { clockText } from '../../../main/text/time.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'

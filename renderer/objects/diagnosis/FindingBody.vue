@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import { fixOf, subjectOf } from '../../../main/diagnosis/brief.ts'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import { fixOf, subjectOf } from '../../../main/explain/diagnosis/brief.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import CauseText from './CauseText.vue'
 import { useChangeSearches } from './change-searches.ts'
 import FindingEvidence from './FindingEvidence.vue'

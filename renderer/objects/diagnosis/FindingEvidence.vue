@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { mask } from '../../../preload/contract/secret-values.ts'
-import { adviceOf } from '../../../main/diagnosis/brief.ts'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
-import { identityOf, referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { adviceOf } from '../../../main/explain/diagnosis/brief.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
+import { identityOf, referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import DashboardLink from '../../shared/components/DashboardLink.vue'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'

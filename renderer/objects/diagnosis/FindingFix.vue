@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { findingId, fixOf, remedyText } from '../../../main/diagnosis/brief.ts'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
+import { findingId, fixOf, remedyText } from '../../../main/explain/diagnosis/brief.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import AddonRemedy from '../../shell/addons/AddonRemedy.vue'
 import CauseText from './CauseText.vue'

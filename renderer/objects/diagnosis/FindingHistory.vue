@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { History } from '../../../preload/contract/finding.ts'
-import { historyText } from '../../../main/diagnosis/brief.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { historyText } from '../../../main/explain/diagnosis/brief.ts'
+import { clockText } from '../../../main/text/time.ts'
 import ChangeDiff from './ChangeDiff.vue'
 import SuspectText from './SuspectText.vue'
 

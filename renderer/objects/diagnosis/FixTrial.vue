@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { Fix } from '../../../main/diagnosis/brief.ts'
-import { counted } from '../../../main/wording/number.ts'
+import type { Fix } from '../../../main/explain/diagnosis/brief.ts'
+import { counted } from '../../../main/text/number.ts'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import CauseText from './CauseText.vue'

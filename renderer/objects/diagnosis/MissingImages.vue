@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useImages } from '../../shared/stores/images.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
 
 /** `isVictim`: the label is for an object that suffers from the finding, and is not its culprit. */
 defineProps<{ finding: Finding; isVictim?: boolean | undefined }>()

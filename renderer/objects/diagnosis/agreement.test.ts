@@ -3,10 +3,10 @@ import { loadKinds } from '../../shared/api/kinds.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { show, withLab } from '../../testing/mount.ts'
 import ProblemCount from './ProblemCount.vue'
-import { findProblems } from '../../../main/diagnosis/problems.ts'
+import { findProblems } from '../../../main/explain/diagnosis/problems.ts'
 import Problems from './Problems.vue'
 
-vi.mock('../../../main/diagnosis/problems.ts', { spy: true })
+vi.mock('../../../main/explain/diagnosis/problems.ts', { spy: true })
 beforeAll(loadKinds)
 afterEach(() => vi.useRealTimers())
 const pass = () => vi.advanceTimersByTimeAsync(2_500)

@@ -2,10 +2,10 @@ import { computed, shallowRef, watch, type ShallowRef } from 'vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { apiOutageOf } from '../../../main/diagnosis/api-outage.ts'
+import { apiOutageOf } from '../../../main/explain/diagnosis/api-outage.ts'
 import { isPast } from '../../shared/bridge/past.ts'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
-import { lastHeartbeat } from '../../../main/diagnosis/rules/cluster.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
+import { lastHeartbeat } from '../../../main/explain/diagnosis/rules/cluster.ts'
 import type { LiveSnapshot } from './use-snapshot.ts'
 
 const silenceMs = 20_000

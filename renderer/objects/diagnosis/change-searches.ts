@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia'
 import type { BisectProgress, BisectResult } from '../../../preload/contract/bisect.ts'
 import type { Finding } from '../../../preload/contract/finding.ts'
-import { findingId } from '../../../main/diagnosis/brief.ts'
-import { withProvenCause } from '../../../main/diagnosis/proven-cause.ts'
+import { findingId } from '../../../main/explain/diagnosis/brief.ts'
+import { withProvenCause } from '../../../main/explain/diagnosis/proven-cause.ts'
 import { useLatestExperiment } from './latest-experiment.ts'
 
 export type Search = BisectProgress | BisectResult

@@ -1,5 +1,5 @@
-import { Checker } from '../../../main/problems/worker/checker.ts'
-import type { Update } from '../../../main/problems/worker/messages.ts'
+import { Checker } from '../../../main/explain/problems/worker/checker.ts'
+import type { Update } from '../../../main/explain/problems/worker/messages.ts'
 
 const checker = new Checker(() => performance.now())
 addEventListener('message', ({ data }: MessageEvent<Update>) => postMessage(checker.receive(data)))

@@ -5,11 +5,11 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { show, withLab } from '../../testing/mount.ts'
 import ProblemCount from './ProblemCount.vue'
-import { findProblems } from '../../../main/diagnosis/problems.ts'
+import { findProblems } from '../../../main/explain/diagnosis/problems.ts'
 import Problems from './Problems.vue'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 
-vi.mock('../../../main/diagnosis/problems.ts', { spy: true })
+vi.mock('../../../main/explain/diagnosis/problems.ts', { spy: true })
 afterEach(() => vi.useRealTimers())
 const pass = (): Promise<unknown> => vi.advanceTimersByTimeAsync(2_500)
 

@@ -1,9 +1,9 @@
 /** Turns a command of an undo into a draft. Nothing changes until the user applies or saves that. */
 import type { LineEdit, ShellCommand } from '../../../preload/contract/finding.ts'
 import { applyJsonPatch, type JsonPatchOperation } from '../../../main/api/machinery/json-patch.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
-import { chained } from '../../../main/wording/shell-command.ts'
-import { resourcePath } from '../../../main/objects/resources.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
+import { chained } from '../../../main/text/shell-command.ts'
+import { resourcePath } from '../../../main/explain/objects/resources.ts'
 import { readJson } from '../../shared/api/client.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import { call } from '../../shared/bridge/bridge.ts'
@@ -12,7 +12,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { freeName } from '../../shell/labs/labs.ts'
 import { draftKey, drafts, nodeFileSource, objectSource, setDraft, type DraftSource } from '../editor/drafts.ts'
 import { yamlOf, type Manifest } from '../editor/manifest.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 
 export interface UndoEdit {
   readonly title: string

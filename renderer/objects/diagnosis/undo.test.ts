@@ -7,8 +7,8 @@ import { drafts } from '../editor/drafts.ts'
 import { parseManifests } from '../editor/manifest.ts'
 import FindingFix from './FindingFix.vue'
 import ProblemCard from './ProblemCard.vue'
-import { revisionsOf } from '../../../main/diagnosis/history/revisions.ts'
-import { undoOf } from '../../../main/diagnosis/history/undo.ts'
+import { revisionsOf } from '../../../main/explain/diagnosis/history/revisions.ts'
+import { undoOf } from '../../../main/explain/diagnosis/history/undo.ts'
 
 /** The commands that undo a change, or without `after` a deletion. */
 function undo(before, after?) {

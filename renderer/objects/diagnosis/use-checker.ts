@@ -1,7 +1,7 @@
 import { onScopeDispose, ReactiveEffect, shallowRef, type ShallowRef } from 'vue'
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import type { Feed } from '../../../main/problems/worker/feed.ts'
-import type { Answer, Update, Values } from '../../../main/problems/worker/messages.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import type { Feed } from '../../../main/explain/problems/worker/feed.ts'
+import type { Answer, Update, Values } from '../../../main/explain/problems/worker/messages.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 
 /** A slow pass runs less often, so that it takes about this share of a core from the simulation. */

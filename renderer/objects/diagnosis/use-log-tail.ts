@@ -1,6 +1,6 @@
 import { ref, watch, type Ref } from 'vue'
-import type { LogSource } from '../../../main/diagnosis/diagnosis.ts'
-import { logPath } from '../../../main/diagnosis/log-path.ts'
+import type { LogSource } from '../../../main/explain/diagnosis/diagnosis.ts'
+import { logPath } from '../../../main/explain/diagnosis/log-path.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 

@@ -2,12 +2,12 @@ import { computed, watch, type ComputedRef } from 'vue'
 import type { CustomResourceDefinition } from '../../../main/api/generated/types.ts'
 import { useCollection, usePaths } from '../../shared/api/collection.ts'
 import { resourcePath, useDiscovery, type Resource } from '../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import type { ListFailure } from '../../shared/api/watched-lists.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { condition } from '../../../main/diagnosis/diagnosis.ts'
-import { definitionResource, isChecked } from '../../../main/diagnosis/read/other-kinds.ts'
-import type { OtherKinds } from '../../../main/diagnosis/snapshot.ts'
+import { condition } from '../../../main/explain/diagnosis/diagnosis.ts'
+import { definitionResource, isChecked } from '../../../main/explain/diagnosis/read/other-kinds.ts'
+import type { OtherKinds } from '../../../main/explain/diagnosis/snapshot.ts'
 
 type Listed = Pick<Resource, 'group' | 'version' | 'kind' | 'plural' | 'namespaced'>
 

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import type { TextMask } from '../../../main/api/machinery/masking/text-mask.ts'
-import { maskOf } from '../../../main/diagnosis/secret-masking.ts'
+import { maskOf } from '../../../main/explain/diagnosis/secret-masking.ts'
 import { mask } from '../../../preload/contract/secret-values.ts'
 import { useSnapshot } from './use-snapshot.ts'
 

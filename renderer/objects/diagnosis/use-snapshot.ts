@@ -11,7 +11,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useRouting } from '../../shared/stores/routing.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useExpectedDenials } from './expected-denials.ts'
-import { Snapshot, snapshotKinds, type KindName } from '../../../main/diagnosis/snapshot.ts'
+import { Snapshot, snapshotKinds, type KindName } from '../../../main/explain/diagnosis/snapshot.ts'
 import { useOtherKinds } from './use-other-kinds.ts'
 
 export interface LiveSnapshot {

@@ -8,7 +8,7 @@ import {
 } from '../../../main/api/machinery/strategic-merge-diff.ts'
 import { ApiError, readJson, sendBody } from '../../shared/api/client.ts'
 import { resourcePath } from '../../shared/api/discovery.ts'
-import { groupOf, referenceTo, sameReference } from '../../../main/objects/object.ts'
+import { groupOf, referenceTo, sameReference } from '../../../main/explain/objects/object.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { diffLines, type DiffLine } from './diff-lines.ts'
 import { lastApplied, parseManifests, userFields, yamlOf, type Manifest } from './manifest.ts'

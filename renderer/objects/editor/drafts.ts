@@ -1,6 +1,6 @@
 import { computed, ref, shallowReactive, type WritableComputedRef } from 'vue'
 import type { NodeFile } from '../../../preload/contract/finding.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 
 /** The object, file or new manifest that a draft edits. */
 export interface DraftSource {

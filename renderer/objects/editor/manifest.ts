@@ -1,7 +1,7 @@
 import { formatYaml } from '../../../main/api/machinery/codec/yaml-format.ts'
 import { parseYaml } from '../../../main/api/machinery/codec/yaml.ts'
 import { isObject, type JsonObject } from '../../../main/api/machinery/json-value.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export type Manifest = ApiObject & JsonObject
 

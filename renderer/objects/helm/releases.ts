@@ -1,7 +1,7 @@
 import { gunzipSync, strFromU8 } from 'fflate'
 import { decodeBase64 } from '../../../main/api/machinery/codec/base64.ts'
 import { parseYaml, splitYamlDocuments } from '../../../main/api/machinery/codec/yaml.ts'
-import { groupOf, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
+import { groupOf, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 
 const bytesMax = 64 * 2 ** 20
 

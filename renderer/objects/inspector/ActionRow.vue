@@ -2,7 +2,7 @@
 import { ChevronUp } from '@lucide/vue'
 import { computed, nextTick, shallowRef, useTemplateRef } from 'vue'
 import type { Resource } from '../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
 import type { MenuAction } from '../../shared/design/menu-action.ts'

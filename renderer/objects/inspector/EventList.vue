@@ -2,14 +2,14 @@
 import { computed } from 'vue'
 import { usePath } from '../../shared/api/collection.ts'
 import { fieldSelector, withFieldSelector } from '../../shared/api/field-selector.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { ageSince } from '../../../main/wording/time.ts'
-import { lastSeen, sortEvents } from '../../../main/objects/events.ts'
+import { ageSince } from '../../../main/text/time.ts'
+import { lastSeen, sortEvents } from '../../../main/explain/objects/events.ts'
 
 /** An object's Events, newest first. */
 const props = defineProps<{ reference: ObjectReference }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 

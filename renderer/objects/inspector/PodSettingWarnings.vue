@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { notSimulatedInPod } from '../../../main/api/machinery/settings/pod-settings.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 const props = defineProps<{ pod: ApiObject }>()
 const settings = computed(() => notSimulatedInPod(props.pod.spec as Parameters<typeof notSimulatedInPod>[0]))

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef } from 'vue'
 import type { Resource } from '../../shared/api/discovery.ts'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import DraftEditor from '../editor/DraftEditor.vue'
 import { draftKey, drafts, objectSource } from '../editor/drafts.ts'
 import { yamlOf } from '../editor/manifest.ts'

@@ -1,7 +1,7 @@
 import type { Resource } from '../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { wordFor } from '../../shared/api/resource-word.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import { containersOf } from './containers.ts'
 
 /** An object's main action is the first of these that it has. */

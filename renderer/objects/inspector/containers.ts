@@ -1,4 +1,4 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** An object's container names, with init containers last. Empty if it has none. */
 export function containersOf(object: ApiObject): readonly string[] {

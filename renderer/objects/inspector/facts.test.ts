@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { actionsFor } from './actions.ts'
 import { containerStatesOf, selectedBy } from './facts.ts'
 

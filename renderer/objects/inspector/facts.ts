@@ -1,5 +1,5 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export interface ContainerFact {
   readonly name: string

@@ -1,5 +1,5 @@
 import type { Resource } from '../../shared/api/discovery.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import { apiVersionOf } from '../editor/new-manifest.ts'
 import { SchemaReader } from '../editor/schema.ts'
 import type { FieldHelpSource } from '../parts/context.ts'

@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 
 /** The systemd services that have no dashboard, by process name. A kubelet has none until its node is set up. */
 const services = new Map([

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { clockText, dateText } from '../../../main/wording/time.ts'
+import { clockText, dateText } from '../../../main/text/time.ts'
 import type { Storyboard } from '../../../preload/contract/storyboard.ts'
 import StoryboardPicture from '../../shared/components/storyboard/StoryboardPicture.vue'
 import { useTime } from '../../shared/stores/time.ts'

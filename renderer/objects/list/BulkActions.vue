@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { resourcePath, type Resource } from '../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useLabSignal } from '../../shared/stores/lab-signal.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { bulkActions, bulkCommands, type BulkAction } from './bulk-actions.ts'
 
 const props = defineProps<{ resource: Resource; objects: readonly ApiObject[] }>()

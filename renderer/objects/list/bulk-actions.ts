@@ -1,7 +1,7 @@
 import { deleteObject, sendBody } from '../../shared/api/client.ts'
 import type { Resource } from '../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { buildCommand, type Flags } from '../../../main/wording/build-command.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { buildCommand, type Flags } from '../../../main/text/build-command.ts'
 import { wordFor } from '../../shared/api/resource-word.ts'
 import { restartable } from '../inspector/actions.ts'
 

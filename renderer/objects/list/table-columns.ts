@@ -1,7 +1,7 @@
 import type { Health } from '../../../main/api/kinds/kind.ts'
 import type { TableColumn, TableRow } from '../../shared/api/table.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
-import { ageSince } from '../../../main/wording/time.ts'
+import { ageSince } from '../../../main/text/time.ts'
 
 export interface TableView {
   /** Shows the namespace as a column of its own. */

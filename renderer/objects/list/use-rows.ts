@@ -3,10 +3,10 @@ import { usePath } from '../../shared/api/collection.ts'
 import { resourcePath, type Resource } from '../../shared/api/discovery.ts'
 import { withFieldSelector } from '../../shared/api/field-selector.ts'
 import { cellPrinter, kindsLoading } from '../../shared/api/kinds.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useTable, type TableRow } from '../../shared/api/table.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import { isSystem } from '../../../main/objects/workloads.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 
 /** A resource's table. The window already watches every pod, so for pods only the columns come from the server. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import BreakableText from './BreakableText.vue'
 
 /** Shows the start of a long text, and more of it on request. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import FieldHelp from './FieldHelp.vue'
 import FieldLabel from './FieldLabel.vue'
 import LabelledMeter from './LabelledMeter.vue'

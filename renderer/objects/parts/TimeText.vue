@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { ageText, clockText, dateText } from '../../../main/wording/time.ts'
+import { ageText, clockText, dateText } from '../../../main/text/time.ts'
 import { useTime } from '../../shared/stores/time.ts'
 
 const props = defineProps<{ timestamp: string; brief?: boolean | undefined }>()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, inject, ref } from 'vue'
-import { referenceTo } from '../../../main/objects/object.ts'
+import { referenceTo } from '../../../main/explain/objects/object.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import BreakableText from './BreakableText.vue'
 import { absenceKey } from './context.ts'

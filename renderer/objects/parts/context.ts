@@ -1,5 +1,5 @@
 import type { InjectionKey } from 'vue'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 
 export interface FieldHelpSource {
   describe(field: string): Promise<string>

@@ -1,4 +1,4 @@
-import { valueAt } from '../../../main/objects/field-path.ts'
+import { valueAt } from '../../../main/explain/objects/field-path.ts'
 import { fromJson, isPresent, type Value } from './value.ts'
 
 export interface Label {

@@ -1,10 +1,15 @@
 import { computed, shallowReactive, type ComputedRef } from 'vue'
 import { resourcePath, useDiscovery, type Resource } from '../../shared/api/discovery.ts'
 import { withFieldSelector } from '../../shared/api/field-selector.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { describeFailures, useWatchedLists } from '../../shared/api/watched-lists.ts'
-import { indexBy, typeFrom, typeName, type ObjectReader } from '../../../main/objects/relations/object-reader.ts'
+import {
+  indexBy,
+  typeFrom,
+  typeName,
+  type ObjectReader,
+} from '../../../main/explain/objects/relations/object-reader.ts'
 
 export interface LiveLists {
   /** Reactive. A list is watched from its first read until the calling scope is disposed. */

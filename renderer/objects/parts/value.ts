@@ -1,8 +1,8 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { formatYaml } from '../../../main/api/machinery/codec/yaml-format.ts'
 import { isObject } from '../../../main/api/machinery/json-value.ts'
-import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
-import { typeFrom, type TypeName } from '../../../main/objects/relations/object-reader.ts'
+import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
+import { typeFrom, type TypeName } from '../../../main/explain/objects/relations/object-reader.ts'
 
 export type RichValue =
   | { readonly type: 'link'; readonly reference: ObjectReference; readonly text?: string | undefined }

@@ -1,4 +1,4 @@
-import type { FieldPath } from '../../../main/objects/field-path.ts'
+import type { FieldPath } from '../../../main/explain/objects/field-path.ts'
 import { scalarText } from './scalar-text.ts'
 
 export interface YamlField {

@@ -1,5 +1,5 @@
 import type { Component } from 'vue'
-import type { TypeName } from '../../../main/objects/relations/object-reader.ts'
+import type { TypeName } from '../../../main/explain/objects/relations/object-reader.ts'
 
 /** What a folder's `picture.ts` exports as `picture`. The file loads with the inspector, so it should import little. */
 export interface Picture {

@@ -1,6 +1,6 @@
 import type { Component } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { typeOf } from '../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { typeOf } from '../../../main/explain/objects/relations/object-reader.ts'
 import type { Picture } from './picture.ts'
 
 const declared = import.meta.glob<Picture | readonly Picture[]>('./*/picture.ts', { eager: true, import: 'picture' })

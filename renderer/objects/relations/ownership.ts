@@ -1,15 +1,15 @@
 import type { Pod } from '../../../main/api/generated/types.ts'
 import { declaredKinds } from '../../shared/api/kinds.ts'
-import { groupOf, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
+import { groupOf, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import {
   indexBy,
   typeName,
   typeOf,
   type ObjectReader,
   type TypeName,
-} from '../../../main/objects/relations/object-reader.ts'
-import { workloadTypes } from '../../../main/objects/relations/pod-template.ts'
-import { inScope } from '../../../main/objects/relations/uses.ts'
+} from '../../../main/explain/objects/relations/object-reader.ts'
+import { workloadTypes } from '../../../main/explain/objects/relations/pod-template.ts'
+import { inScope } from '../../../main/explain/objects/relations/uses.ts'
 
 const revision = 'ControllerRevision.apps'
 const controlledTypes: Readonly<Record<TypeName, readonly TypeName[]>> = {

@@ -1,8 +1,13 @@
 import { declaredKinds } from '../../shared/api/kinds.ts'
-import { referenceTo, sameReference, type ApiObject, type ObjectReference } from '../../../main/objects/object.ts'
-import { typeOf, type ObjectReader } from '../../../main/objects/relations/object-reader.ts'
+import {
+  referenceTo,
+  sameReference,
+  type ApiObject,
+  type ObjectReference,
+} from '../../../main/explain/objects/object.ts'
+import { typeOf, type ObjectReader } from '../../../main/explain/objects/relations/object-reader.ts'
 import { dependentsOf, findOwner, ownedTypesOf, ownersOf } from './ownership.ts'
-import { podOf, templatePathOf } from '../../../main/objects/relations/pod-template.ts'
+import { podOf, templatePathOf } from '../../../main/explain/objects/relations/pod-template.ts'
 import {
   labelQueryOf,
   matchesQuery,
@@ -10,8 +15,8 @@ import {
   selectorTypesOf,
   type LabelQuery,
   type NearMiss,
-} from '../../../main/objects/relations/selectors.ts'
-import { crossesNamespaces, userTypesOf, usesOf, type Use } from '../../../main/objects/relations/uses.ts'
+} from '../../../main/explain/objects/relations/selectors.ts'
+import { crossesNamespaces, userTypesOf, usesOf, type Use } from '../../../main/explain/objects/relations/uses.ts'
 
 export interface Related {
   readonly reference: ObjectReference

@@ -2,16 +2,16 @@ import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
 import { bridge } from '../bridge/bridge.ts'
 import { readJson } from './client.ts'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import {
   discoveryType,
   resourceName,
   resourcesOf,
   type DiscoveryList,
   type Resource,
-} from '../../../main/objects/resources.ts'
+} from '../../../main/explain/objects/resources.ts'
 
-export { resourceName, resourcePath, type Resource } from '../../../main/objects/resources.ts'
+export { resourceName, resourcePath, type Resource } from '../../../main/explain/objects/resources.ts'
 
 /** The API server's discovery data. Loaded when the lab becomes reachable, and on `refresh`. */
 export const useDiscovery = defineStore('discovery', () => {

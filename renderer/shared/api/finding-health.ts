@@ -1,5 +1,5 @@
 import type { Health } from '../../../main/api/kinds/kind.ts'
-import type { FindingSummary } from '../../../main/diagnosis/marks.ts'
+import type { FindingSummary } from '../../../main/explain/diagnosis/marks.ts'
 
 /** An object's own health, corrected by what Problems lists for it: an error's culprit is failed, and the rest pending. */
 export function withFinding(own: Health, finding: FindingSummary | undefined): Health {

@@ -1,4 +1,4 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 const changesWithHeartbeat = new Set(['resourceVersion', 'managedFields', 'lastHeartbeatTime'])
 const textOf = (node: ApiObject): string =>

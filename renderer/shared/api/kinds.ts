@@ -1,8 +1,8 @@
 import { shallowRef } from 'vue'
 import type { Cell, Health, Kind } from '../../../main/api/kinds/kind.ts'
-import { commonHealth } from '../../../main/objects/health.ts'
+import { commonHealth } from '../../../main/explain/objects/health.ts'
 import type { Resource } from './discovery.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 interface Registry {
   readonly builtInKinds: readonly Kind[]
@@ -22,7 +22,7 @@ export async function loadKinds(): Promise<void> {
   try {
     const [{ builtInKinds, kindFor }, { healthOf }] = await Promise.all([
       import('../../../main/api/kinds/registry.ts'),
-      import('../../../main/objects/kinds.ts'),
+      import('../../../main/explain/objects/kinds.ts'),
     ])
     registry.value = { builtInKinds, kindFor, healthOf }
   } finally {

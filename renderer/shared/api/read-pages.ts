@@ -1,4 +1,4 @@
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import { ApiError, readList } from './client.ts'
 
 export interface ListPage {

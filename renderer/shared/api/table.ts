@@ -2,7 +2,7 @@ import { computed, shallowRef, type ComputedRef } from 'vue'
 import type { WatchEvent } from '../../../preload/contract/watch-event.ts'
 import type { CollectionState } from './collection.ts'
 import { tableType } from './client.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { reflect } from './reflector.ts'
 import { coalesce, SharedLive, type Live } from './shared.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
-import { lifeOf } from '../../../main/storyboard/life/life.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { lifeOf } from '../../../main/explain/story/storyboard/life/life.ts'
 import type { Life } from '../../../preload/contract/life.ts'
 import { WatchLog } from './watch-log.ts'
 

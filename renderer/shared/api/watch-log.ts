@@ -1,8 +1,8 @@
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { typeOf, type TypeName } from '../../../main/objects/relations/object-reader.ts'
-import { VersionStore, type Retention } from '../../../main/objects/version-store.ts'
-import { essenceOf } from '../../../main/storyboard/life/essence.ts'
-import { trailKey, trailsIn, type LifeSource } from '../../../main/storyboard/life/source.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { typeOf, type TypeName } from '../../../main/explain/objects/relations/object-reader.ts'
+import { VersionStore, type Retention } from '../../../main/explain/objects/version-store.ts'
+import { essenceOf } from '../../../main/explain/story/storyboard/life/essence.ts'
+import { trailKey, trailsIn, type LifeSource } from '../../../main/explain/story/storyboard/life/source.ts'
 
 // These limits are stated in docs/limits.md.
 const retention: Retention = { ageMs: 12 * 3_600_000, bytes: 16 * 1_048_576 }

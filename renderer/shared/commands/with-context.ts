@@ -1,5 +1,5 @@
 import type { LabState } from '../../../preload/contract/lab.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 
 /** `buildCommand` never puts a quote inside a quoted word. */
 const replaceKubectl = (line: string, program: string): string =>

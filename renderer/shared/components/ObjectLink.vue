@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import FittedName from '../design/FittedName.vue'
 import { useNavigation } from '../stores/navigation.ts'
 

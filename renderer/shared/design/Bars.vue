@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 
 /** A bar chart, sorted by descending value. */
 const props = defineProps<{ items: readonly { readonly label: string; readonly value: number }[]; most?: number }>()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { countText } from '../../../main/wording/number.ts'
+import { countText } from '../../../main/text/number.ts'
 import PopoverButton from './PopoverButton.vue'
 
 /** "and N more", which opens the rest over the view, so that no layout needs room for it. The slot is a column. */

@@ -1,6 +1,6 @@
 import type { Component } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { Match, SearchDocument } from '../../../main/search/search.ts'
+import type { Match, SearchDocument } from '../../../main/explain/search/search.ts'
 
 export interface PaletteEntry {
   readonly id: string

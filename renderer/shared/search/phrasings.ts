@@ -4,7 +4,7 @@ import lessons from './phrasings/lessons.yaml?raw'
 import objects from './phrasings/objects.yaml?raw'
 import problems from './phrasings/problems.yaml?raw'
 import views from './phrasings/views.yaml?raw'
-import type { SearchDocument } from '../../../main/search/search.ts'
+import type { SearchDocument } from '../../../main/explain/search/search.ts'
 
 /** What users might type for each action, view, answer and main lesson, by its id. */
 export const phrasings: ReadonlyMap<string, readonly string[]> = new Map(

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, ref } from 'vue'
-import { countdownText } from '../../../main/wording/time.ts'
+import { countdownText } from '../../../main/text/time.ts'
 import { skipMaxMs, type Countdown } from '../../../preload/contract/topics/countdown.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { isAvailable } from '../bridge/availability.ts'

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
-import type { FindingSummary } from '../../../main/diagnosis/marks.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { FindingSummary } from '../../../main/explain/diagnosis/marks.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 /** What Problems lists, for the status marks. The problem count fills it, so it is empty while nothing is counted. */
 export const useFindings = defineStore('findings', () => {

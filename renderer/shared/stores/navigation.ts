@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import { currentRoute, viewDeclarations, type ViewName } from '../../../preload/contract/views.ts'
-import { sameReference, type ObjectReference } from '../../../main/objects/object.ts'
+import { sameReference, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { usePanel, type Selection } from './panel.ts'
 
 /** A route: a view and a path within it (`objects/deployments.apps`, `nodes/worker-1/runtime`). */

@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import { nextEventOf } from '../../../main/story-text/caption.ts'
+import { nextEventOf } from '../../../main/explain/story/share/caption.ts'
 import type { Countdown } from '../../../preload/contract/topics/countdown.ts'
 import { useCountdowns } from './countdowns.ts'
 import { useSubject } from './subject.ts'

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
-import type { ObjectReference } from '../../../main/objects/object.ts'
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 
 /** `map` is what the map's route names: a story, a connection, the faults or the versions. */
 export type PanelPart = 'inspector' | 'map' | 'traffic' | 'fields' | 'breakpoint' | 'exercise' | 'manual'

@@ -5,7 +5,7 @@ import { componentDeclarations, viewOfComponent, type ComponentName } from '../.
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { useCommands } from './commands.ts'
-import { latestStory } from '../../../main/story-text/latest-story.ts'
+import { latestStory } from '../../../main/explain/story/share/latest-story.ts'
 import { useLesson } from './lessons.ts'
 import { useNavigation } from './navigation.ts'
 import { usePanel } from './panel.ts'

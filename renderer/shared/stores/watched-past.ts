@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { ref, shallowRef, watch } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { usePaths } from '../api/collection.ts'
 import { loggedPaths, WatchLog } from '../api/watch-log.ts'
 import { isOffered } from '../bridge/availability.ts'

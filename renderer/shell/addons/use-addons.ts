@@ -4,7 +4,7 @@ import { usePath } from '../../shared/api/collection.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { buildCommand } from '../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../main/text/build-command.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
 
 type Verb = 'enable' | 'disable'

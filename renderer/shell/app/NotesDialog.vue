@@ -10,8 +10,8 @@ import {
   DialogTitle,
 } from 'reka-ui'
 import { computed } from 'vue'
-import { counted } from '../../../main/wording/number.ts'
-import { clockText, dateText } from '../../../main/wording/time.ts'
+import { counted } from '../../../main/text/number.ts'
+import { clockText, dateText } from '../../../main/text/time.ts'
 import { hashOf } from '../../shared/stores/navigation.ts'
 import { useNotes } from '../../shared/stores/notes.ts'
 import SettingWarnings from './SettingWarnings.vue'

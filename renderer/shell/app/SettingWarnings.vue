@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNotes } from '../../shared/stores/notes.ts'
 
 /** Lists the components' settings that are set but not simulated. */

@@ -3,7 +3,7 @@ import { Bot, ChevronDown, CircleSlash, Search, SquareTerminal } from '@lucide/v
 import { computed, defineAsyncComponent } from 'vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useLab } from '../../shared/stores/lab.ts'

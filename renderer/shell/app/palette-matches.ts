@@ -1,6 +1,6 @@
 import type { FoundEntry, PaletteEntry } from '../../shared/design/palette-entry.ts'
-import { moodOf } from '../../../main/search/mood.ts'
-import { bestFirst, byTier, fits, type Match, type Search } from '../../../main/search/search.ts'
+import { moodOf } from '../../../main/explain/search/mood.ts'
+import { bestFirst, byTier, fits, type Match, type Search } from '../../../main/explain/search/search.ts'
 
 const shownMax = 60
 /** Of the results that lack some of the words. */

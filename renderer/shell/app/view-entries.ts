@@ -5,7 +5,7 @@ import { numberedPaths, paths } from '../../map/canvas/paths.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { phrased, phrasings } from '../../shared/search/phrasings.ts'
-import { termsOf } from '../../../main/search/terms.ts'
+import { termsOf } from '../../../main/explain/search/terms.ts'
 import { useNavigation, type Place } from '../../shared/stores/navigation.ts'
 import { availableViews, componentOfView, type View } from './views.ts'
 

@@ -4,7 +4,7 @@ import type { DownloadRule } from '../../../preload/contract/downloads.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import Panel from '../../shared/design/Panel.vue'
-import { bytesText } from '../../../main/wording/number.ts'
+import { bytesText } from '../../../main/text/number.ts'
 import { useDownloads } from './downloads.ts'
 
 const downloads = useDownloads()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
-import { counted } from '../../../main/wording/number.ts'
-import { lengthText } from '../../../main/wording/time.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
+import { counted } from '../../../main/text/number.ts'
+import { lengthText } from '../../../main/text/time.ts'
 import type { OpenedFile } from '../../../preload/contract/files.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { ClassRow } from '../../../preload/contract/results.ts'

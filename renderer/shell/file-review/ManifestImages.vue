@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onMounted, shallowRef } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { imagesOf } from '../../../main/objects/relations/pod-template.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { imagesOf } from '../../../main/explain/objects/relations/pod-template.ts'
 import MissingImages from '../../objects/diagnosis/MissingImages.vue'
 import { call } from '../../shared/bridge/bridge.ts'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue'
 import { computed } from 'vue'
-import type { ApiObject } from '../../../main/objects/object.ts'
-import { previewWarnings, type Warning } from '../../../main/diagnosis/preview.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { previewWarnings, type Warning } from '../../../main/explain/diagnosis/preview.ts'
 import type { TextMask } from '../../../main/api/machinery/masking/text-mask.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import { useSnapshot } from '../../objects/diagnosis/use-snapshot.ts'

@@ -6,7 +6,7 @@ import { diffLines } from '../../objects/editor/diff-lines.ts'
 import DiffLines from '../../objects/editor/DiffLines.vue'
 import { userFields, yamlOf, type Manifest } from '../../objects/editor/manifest.ts'
 import type { TextMask } from '../../../main/api/machinery/masking/text-mask.ts'
-import { maskedData } from '../../../main/objects/secret-mask.ts'
+import { maskedData } from '../../../main/explain/objects/secret-mask.ts'
 import SecretsButton from '../../shared/components/SecretsButton.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 

@@ -1,6 +1,6 @@
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import { secretMask } from '../../../main/objects/secret-mask.ts'
+import { secretMask } from '../../../main/explain/objects/secret-mask.ts'
 import ObjectRow from './ObjectRow.vue'
 
 const metadata = { name: 'db' }

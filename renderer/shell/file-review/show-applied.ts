@@ -1,6 +1,6 @@
 import { useDiscovery } from '../../shared/api/discovery.ts'
-import { referenceTo, type ApiObject } from '../../../main/objects/object.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'

@@ -1,8 +1,8 @@
 import { Lexer } from 'marked'
-import { lazy } from '../../../main/diagnosis/lazy.ts'
-import { bestFirst, windowIndex, type Match, type SearchDocument } from '../../../main/search/search.ts'
-import { isDropped } from '../../../main/search/terms.ts'
-import { parseWish } from '../../../main/search/wish.ts'
+import { lazy } from '../../../main/explain/diagnosis/lazy.ts'
+import { bestFirst, windowIndex, type Match, type SearchDocument } from '../../../main/explain/search/search.ts'
+import { isDropped } from '../../../main/explain/search/terms.ts'
+import { parseWish } from '../../../main/explain/search/wish.ts'
 import { listedPages, type ManualPage } from './pages.ts'
 import { anchorMaker, manualLink, plainText } from './render.ts'
 

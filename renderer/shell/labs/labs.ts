@@ -1,7 +1,7 @@
 import { ref } from 'vue'
 import type { LabSummary, NewLab } from '../../../preload/contract/lab.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
-import { counted } from '../../../main/wording/number.ts'
+import { counted } from '../../../main/text/number.ts'
 
 /** The template that the dialog's form starts with; undefined shows the list. */
 export const creating = ref<NewLab['template']>()

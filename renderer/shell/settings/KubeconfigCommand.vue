@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { exportKubeconfig } from '../../../main/wording/build-command.ts'
-import type { Shell } from '../../../main/wording/quote.ts'
+import { exportKubeconfig } from '../../../main/text/build-command.ts'
+import type { Shell } from '../../../main/text/quote.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 
 /** The command that points a shell on this computer at the lab. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import { outcomeText } from '../../../main/story-text/caption.ts'
+import { outcomeText } from '../../../main/explain/story/share/caption.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight, Pause, Play, X } from '@lucide/vue'
 import { computed, useTemplateRef } from 'vue'
-import { captionText } from '../../../main/story-text/caption.ts'
+import { captionText } from '../../../main/explain/story/share/caption.ts'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
 import StateMark from '../../shared/design/StateMark.vue'
@@ -12,7 +12,7 @@ import { useSubject } from '../../shared/stores/subject.ts'
 import ChapterTrack from './ChapterTrack.vue'
 import SubjectMenu from './SubjectMenu.vue'
 import { useWholeSentences } from './whole-sentences.ts'
-import { sentencesOf } from '../../../main/wording/sentences.ts'
+import { sentencesOf } from '../../../main/text/sentences.ts'
 
 /** A story's outcome, in up to two lines. While the story is open outside the panel, it has the chapter and the controls. */
 const countdowns = useCountdowns()

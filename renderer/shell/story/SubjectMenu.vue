@@ -7,8 +7,8 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui'
-import { clockText } from '../../../main/wording/time.ts'
-import { commandText } from '../../../main/story-text/command-text.ts'
+import { clockText } from '../../../main/text/time.ts'
+import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 

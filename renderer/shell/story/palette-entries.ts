@@ -1,8 +1,8 @@
 import { Footprints } from '@lucide/vue'
 import { computed, type ComputedRef } from 'vue'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
-import { clockText } from '../../../main/wording/time.ts'
-import { commandText } from '../../../main/story-text/command-text.ts'
+import { clockText } from '../../../main/text/time.ts'
+import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 

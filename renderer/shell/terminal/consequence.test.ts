@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { ObjectWrite } from '../../../preload/contract/evidence.ts'
 import type { History } from '../../../preload/contract/finding.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
-import type { Problem } from '../../../main/diagnosis/problems.ts'
+import type { Problem } from '../../../main/explain/diagnosis/problems.ts'
 import { consequenceOf } from './consequence.ts'
 
 const command = { startedAt: 100, failed: false } as CommandSummary

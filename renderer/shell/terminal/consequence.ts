@@ -1,7 +1,7 @@
 import type { ObjectWrite } from '../../../preload/contract/evidence.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
-import type { Problem } from '../../../main/diagnosis/problems.ts'
-import { code, firstSentence } from '../../../main/wording/marked-text.ts'
+import type { Problem } from '../../../main/explain/diagnosis/problems.ts'
+import { code, firstSentence } from '../../../main/text/marked-text.ts'
 
 /** When the user made the change that a finding blames, or else last wrote the object to edit. */
 function changedAt({ diagnosis, culprit: blamed }: Problem, writes: () => readonly ObjectWrite[]): number | undefined {

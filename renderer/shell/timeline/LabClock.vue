@@ -2,7 +2,7 @@
 import { History, Hourglass } from '@lucide/vue'
 import { computed } from 'vue'
 import { isPast } from '../../shared/bridge/past.ts'
-import { clockText, dateText, elapsedText } from '../../../main/wording/time.ts'
+import { clockText, dateText, elapsedText } from '../../../main/text/time.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useTimeline } from './store.ts'

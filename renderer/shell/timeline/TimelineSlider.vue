@@ -4,7 +4,7 @@ import { idleRefreshMs } from '../../../preload/contract/time.ts'
 import { pressesKeyOf } from '../../shared/design/keys.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import { clockText } from '../../../main/wording/time.ts'
+import { clockText } from '../../../main/text/time.ts'
 import { isPast, viewedAt } from '../../shared/bridge/past.ts'
 import { useTimeline } from './store.ts'
 

@@ -4,7 +4,7 @@ import { desktopMemoriesMax } from '../../../main/kernel/wasm-memory.ts'
 import { currentMoment } from '../../../main/lab/branches/branch.ts'
 import { TrailingReplay } from '../../../main/lab/branches/trailing-replay.ts'
 import { desktopBudget } from '../../../main/lab/lifecycle/heap-budget.ts'
-import type { RecordingBridge, ReplayPlan } from '../../../main/replay/recording.ts'
+import type { RecordingBridge, ReplayPlan } from '../../../main/experiments/replay/recording.ts'
 import { until } from '../../support/until.ts'
 import { output, testBranch, testLab } from '../branches/branching.ts'
 

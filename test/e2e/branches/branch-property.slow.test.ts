@@ -6,7 +6,7 @@ import { standardSpec } from '../../../main/cluster/spec/spec.ts'
 import { Random } from '../../../main/kernel/random.ts'
 import { currentMoment } from '../../../main/lab/branches/branch.ts'
 import { TrailingReplay } from '../../../main/lab/branches/trailing-replay.ts'
-import type { RecordingBridge, ReplayPlan } from '../../../main/replay/recording.ts'
+import type { RecordingBridge, ReplayPlan } from '../../../main/experiments/replay/recording.ts'
 import type { Lab } from '../../../main/lab/lifecycle/lab.ts'
 import { advance, kubectl, mirror, output, shell, testBranch, testLab, workspaceFiles } from './branching.ts'
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { afterAll, expect, test, vi } from 'vitest'
-import { StoredDisks } from '../../../main/disk-storage/stored-disks.node.ts'
+import { StoredDisks } from '../../../main/cluster-thread/disk-storage/stored-disks.node.ts'
 import { RandomSource } from '../../../main/kernel/random.ts'
 import { powerLoss, type PowerLoss } from '../../support/power-loss.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { bareApp } from '../../../main/rehearsal/testing/app.ts'
+import { bareApp } from '../../../main/experiments/rehearsal/testing/app.ts'
 import { root, run } from '../support/lab-process.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-rehearse-'))

@@ -9,7 +9,7 @@ import { builtInFile, builtInUrl } from '../../../main/cli/helm/repository/built
 import type { Cluster } from '../../../main/cluster/cluster.ts'
 import { listenHttps, type HttpsListener } from '../../../main/control-plane/apiserver/listener/listener.node.ts'
 import { createPki } from '../../../main/control-plane/apiserver/pki/pki.node.ts'
-import { windowSource } from '../../../main/external-input/external-inputs.ts'
+import { windowSource } from '../../../main/cluster/external-input/external-inputs.ts'
 import { runtimeState } from '../../../main/node/runtime/state.ts'
 
 const chartsHost = new URL(builtInUrl).hostname

@@ -3,7 +3,7 @@
  * external server.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import {
   allowing,
   patching,

@@ -1,6 +1,6 @@
 /** Holds the verdict on each configured call against what happens when a pod makes it. */
 import { beforeAll, expect, test } from 'vitest'
-import { configuredApplicationOf } from '../../../main/application/build.ts'
+import { configuredApplicationOf } from '../../../main/explain/application/build.ts'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
 import { policy, server, service, workload } from '../../support/application/manifests.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'

@@ -1,6 +1,6 @@
 /** Faults that add an object or join two. Each is drawn from an application's own objects. */
 import type { Random } from '../../../main/kernel/random.ts'
-import { quoteWord } from '../../../main/wording/quote.ts'
+import { quoteWord } from '../../../main/text/quote.ts'
 import type { Application } from '../diagnosis/mutants/application.ts'
 
 /** An edit of this object, or of a field that matches, repairs the fault. */

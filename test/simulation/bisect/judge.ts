@@ -1,6 +1,6 @@
 /** Hides one joined fault among harmless changes, and judges the rules and the search against what is known of it. */
 import { standardSpec } from '../../../main/cluster/spec/spec.ts'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
 import { RandomSource, type Random } from '../../../main/kernel/random.ts'
 import type { BisectAnswer, UserChange } from '../../../preload/contract/bisect.ts'
 import type { Suspect } from '../../../preload/contract/finding.ts'

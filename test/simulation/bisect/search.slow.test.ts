@@ -1,8 +1,8 @@
 /** One case for each answer that a search can give. */
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { bisectCalls } from '../../../main/bisect/calls.ts'
+import { bisectCalls } from '../../../main/experiments/bisect/calls.ts'
 import { standardSpec } from '../../../main/cluster/spec/spec.ts'
-import { commandText } from '../../../main/wording/shell-command.ts'
+import { commandText } from '../../../main/text/shell-command.ts'
 import { RecordedLab } from './recorded-lab.ts'
 
 vi.setConfig({ testTimeout: 240_000 })

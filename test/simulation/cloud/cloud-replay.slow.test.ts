@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Deployment, Service } from '../../../main/api/generated/types.ts'
 import { standardSpec, withCloud } from '../../../main/cluster/spec/spec.ts'
-import { replayRun } from '../../../main/replay/replay.ts'
-import { trafficLabel, type TrafficInput } from '../../../main/external-input/external-traffic.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
+import { trafficLabel, type TrafficInput } from '../../../main/cluster/external-input/external-traffic.ts'
 import type { RecordedInput } from '../../../main/kernel/input-log.ts'
 import { createLab, type SimulatedLab } from '../support/simulated-lab.ts'
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { threadServices } from '../../../main/cluster-thread/thread-services.node.ts'
 import { listProblems } from '../../../main/cluster/lab-problems.ts'
-import { digestObjects } from '../../../main/replay/content-digest.ts'
+import { digestObjects } from '../../../main/experiments/replay/content-digest.ts'
 import { apply } from '../support/admin-shell.ts'
 import { createLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { anatomyOf } from '../../../main/anatomy/anatomy.ts'
+import { anatomyOf } from '../../../main/explain/story/anatomy/anatomy.ts'
 import { parseYaml } from '../../../main/api/machinery/codec/yaml.ts'
 import type { CommandAnatomy } from '../../../preload/contract/anatomy.ts'
 import { runInSequence } from '../../support/sequence.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { select } from '../../../main/observer/history/selection.ts'
-import { rejectedRequests, userRequests } from '../../../main/observer/story/read/user-requests.ts'
+import { select } from '../../../main/explain/observer/history/selection.ts'
+import { rejectedRequests, userRequests } from '../../../main/explain/story/read/user-requests.ts'
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import { naming } from '../../support/facts.ts'
 import { codeOf } from '../stories/lab-story.ts'

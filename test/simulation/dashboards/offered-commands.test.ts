@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createPki } from '../../../main/control-plane/apiserver/pki/pki.node.ts'
 import { withFieldSelector } from '../../../renderer/shared/api/field-selector.ts'
-import { buildCommand, exportKubeconfig } from '../../../main/wording/build-command.ts'
+import { buildCommand, exportKubeconfig } from '../../../main/text/build-command.ts'
 import { bootedLab, epoch, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
 

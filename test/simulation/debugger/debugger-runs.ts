@@ -3,7 +3,7 @@ import { sendOnce } from '../../../main/cluster-thread/api-service.node.ts'
 import { debuggerService } from '../../../main/cluster-thread/debugger-service.node.ts'
 import type { ClusterSpec } from '../../../main/cluster/spec/spec.ts'
 import { RandomSource } from '../../../main/kernel/random.ts'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { createLab, epoch } from '../support/simulated-lab.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { listProblems } from '../../../main/cluster/lab-problems.ts'
-import type { ListedProblem } from '../../../main/problems/problem-list.ts'
+import type { ListedProblem } from '../../../main/explain/problems/problem-list.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { emptySpec, haSpec, standardSpec } from '../../../main/cluster/spec/spec.ts'
 import type { ComponentFault } from '../../../preload/contract/component-health.ts'
 import { isReadable } from '../../../preload/contract/fixes.ts'
-import { commandText } from '../../../main/wording/shell-command.ts'
+import { commandText } from '../../../main/text/shell-command.ts'
 import { healthLab } from './component-health-lab.ts'
 
 type Lab = ReturnType<typeof healthLab>

@@ -3,7 +3,7 @@ import { bareSpec, singleSpec, standardSpec, withCloud, withContainerRuntime } f
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import type { TopicSnapshot } from '../../../preload/contract/topics/topics.ts'
 import { describeSetting } from '../../../renderer/dashboards/health/descriptions.ts'
-import { commandText } from '../../../main/wording/shell-command.ts'
+import { commandText } from '../../../main/text/shell-command.ts'
 import { faultNamed } from '../../e2e/dashboards/component-faults.ts'
 import { checkFault, healthLab } from './component-health-lab.ts'
 

@@ -1,10 +1,10 @@
 import { expect } from 'vitest'
 import type { Stage } from '../../../preload/contract/object-failure.ts'
-import { failureInMessages } from '../../../main/diagnosis/rules/failure-messages.ts'
-import { checkedKinds } from '../../../main/diagnosis/problems.ts'
-import { createDiagnoser } from '../../../main/diagnosis/diagnose.ts'
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import { failureInMessages } from '../../../main/explain/diagnosis/rules/failure-messages.ts'
+import { checkedKinds } from '../../../main/explain/diagnosis/problems.ts'
+import { createDiagnoser } from '../../../main/explain/diagnosis/diagnose.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 const labOnly = new Set(['listening', 'similar', 'nodes', 'nearest', 'lines', 'time', 'error'])
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { lessonSpec } from '../../../main/lab/lessons/format/lesson.ts'
 import type { Link, LinkPath } from '../../../preload/contract/component-health.ts'
-import { commandText } from '../../../main/wording/shell-command.ts'
+import { commandText } from '../../../main/text/shell-command.ts'
 import { assembleSpec, withStages } from '../../support/assemble.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { healthLab } from './component-health-lab.ts'

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { formatYaml } from '../../../main/api/machinery/codec/yaml-format.ts'
 import { listProblems } from '../../../main/cluster/lab-problems.ts'
-import { createDiagnoser } from '../../../main/diagnosis/diagnose.ts'
+import { createDiagnoser } from '../../../main/explain/diagnosis/diagnose.ts'
 import type { Manifest } from '../../support/application/manifest-snapshot.ts'
 import { workload } from '../../support/application/manifests.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
-import { createDiagnoser } from '../../../main/diagnosis/diagnose.ts'
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
+import { createDiagnoser } from '../../../main/explain/diagnosis/diagnose.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { manifestNames, startPodStatesLab, type PodStatesLab } from '../pod-states/pod-states-lab.ts'
 import { scenarios } from '../pod-states/scenarios.ts'
 import { podStates } from '../pod-states/states.ts'

@@ -1,7 +1,7 @@
 /** What `orrery problems` offers works as it is printed, also where an object repeats a Secret's value. */
 import { beforeAll, expect, test } from 'vitest'
 import { listProblems } from '../../../main/cluster/lab-problems.ts'
-import type { ProblemList } from '../../../main/problems/problem-list.ts'
+import type { ProblemList } from '../../../main/explain/problems/problem-list.ts'
 import { problemsText } from '../../../main/lab/problems/text.ts'
 import { mask } from '../../../preload/contract/secret-values.ts'
 import { leakIn } from '../../support/planted-secrets.ts'

@@ -1,8 +1,8 @@
 /** Ordinary work on a healthy cluster gives no finding, and the same states do once their time is up. */
 import { beforeAll, expect, test } from 'vitest'
 import { labReport, listProblems } from '../../../main/cluster/lab-problems.ts'
-import { findingId } from '../../../main/diagnosis/brief.ts'
-import { problemList } from '../../../main/problems/problem-list.ts'
+import { findingId } from '../../../main/explain/diagnosis/brief.ts'
+import { problemList } from '../../../main/explain/problems/problem-list.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../main/cluster/cluster.ts'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
-import { findProblems, type Problem } from '../../../main/diagnosis/problems.ts'
-import { Snapshot, snapshotKinds, type KindName, type Sources } from '../../../main/diagnosis/snapshot.ts'
+import { findProblems, type Problem } from '../../../main/explain/diagnosis/problems.ts'
+import { Snapshot, snapshotKinds, type KindName, type Sources } from '../../../main/explain/diagnosis/snapshot.ts'
 
 interface Lab {
   readonly cluster: Cluster

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
-import { findProblems } from '../../../main/diagnosis/problems.ts'
+import { findProblems } from '../../../main/explain/diagnosis/problems.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 

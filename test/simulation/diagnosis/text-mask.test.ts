@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { RandomSource } from '../../../main/kernel/random.ts'
-import { maskedData, secretMask } from '../../../main/objects/secret-mask.ts'
+import { maskedData, secretMask } from '../../../main/explain/objects/secret-mask.ts'
 import { typedSecrets, writtenSecrets } from '../../../preload/contract/secret-values.ts'
 import { leakIn, secretValues } from '../../support/planted-secrets.ts'
 

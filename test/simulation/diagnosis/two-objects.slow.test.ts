@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
-import { problemList, type ListedProblem } from '../../../main/problems/problem-list.ts'
-import { reportOf } from '../../../main/problems/report.ts'
+import { problemList, type ListedProblem } from '../../../main/explain/problems/problem-list.ts'
+import { reportOf } from '../../../main/explain/problems/report.ts'
 import type { LabEvidence } from '../../../preload/contract/evidence.ts'
 import { TrialLab } from './mutants/trial-lab.ts'
 

@@ -1,7 +1,7 @@
 /** Calls whose connection succeeds, and that still get nothing of use. */
 import { beforeAll, expect, test } from 'vitest'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
-import { findProblems } from '../../../main/diagnosis/problems.ts'
+import { findProblems } from '../../../main/explain/diagnosis/problems.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { externalEtcdClient } from '../../../main/external-input/etcd-client.ts'
+import { externalEtcdClient } from '../../../main/cluster/external-input/etcd-client.ts'
 import { haSpec } from '../../../main/cluster/spec/spec.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { controlPlanes, etcdShell, logged, manifest } from '../support/etcd-shell.ts'

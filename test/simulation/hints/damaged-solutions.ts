@@ -1,8 +1,8 @@
 /** Types damaged solutions into their lessons' clusters, and judges the hints. */
 import { isShownInLessons } from '../../../preload/contract/hints.ts'
 import { HttpClient, type HttpRequest } from '../../../main/kernel/http.ts'
-import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
-import { hintedTerminal, type Type, type Typed } from '../../../main/hints/testing/hinted-terminal.ts'
+import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
+import { hintedTerminal, type Type, type Typed } from '../../../main/explain/hints/testing/hinted-terminal.ts'
 import { Random } from '../../../main/kernel/random.ts'
 import { builtInIds, builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import type { Lesson } from '../../../main/lab/lessons/format/lesson.ts'

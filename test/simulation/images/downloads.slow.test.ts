@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import { DownloadGate } from '../../../main/lab/downloads/gate.ts'
 import { mockInternet, redirect } from '../../../main/lab/downloads/testing/mock-internet.ts'
 import { bootedLab, createLab, type SimulatedLab } from '../support/simulated-lab.ts'

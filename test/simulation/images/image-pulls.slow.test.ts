@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { DownloadGate } from '../../../main/lab/downloads/gate.ts'
 import {

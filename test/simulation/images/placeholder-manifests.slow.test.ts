@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
-import { createDiagnoser } from '../../../main/diagnosis/diagnose.ts'
+import { createDiagnoser } from '../../../main/explain/diagnosis/diagnose.ts'
 import { everyImage } from '../../../preload/contract/images.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { secretKind } from '../../../main/api/kinds/core/config/secret.ts'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { createLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { StoredLab } from '../support/stored-lab.ts'

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
 import { renewNodeCertificates } from '../../../main/cluster/startup/renew-certificates.ts'
-import { adminCertificate } from '../../../main/external-input/external-inputs.ts'
+import { adminCertificate } from '../../../main/cluster/external-input/external-inputs.ts'
 import { withWorker } from '../../../main/lab/specs/workers.ts'
 import { adminShell, apply, sample } from '../support/admin-shell.ts'
 import { bearer, fromHost } from '../support/host-request.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { adminCertificate } from '../../../main/external-input/external-inputs.ts'
+import { adminCertificate } from '../../../main/cluster/external-input/external-inputs.ts'
 import { entropyOf } from '../../../main/kernel/entropy.node.ts'
 import { MemoryDisks } from '../../../main/kernel/memory-disks.ts'
 import { FileInode } from '../../../main/node/runtime/files/inode.ts'

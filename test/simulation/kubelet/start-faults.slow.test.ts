@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Finding } from '../../../main/diagnosis/diagnosis.ts'
-import { reportOf } from '../../../main/problems/report.ts'
+import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
+import { reportOf } from '../../../main/explain/problems/report.ts'
 import { naming } from '../../support/facts.ts'
 import { TrialLab } from '../diagnosis/mutants/trial-lab.ts'
 import { readLabSnapshot } from '../diagnosis/read-snapshot.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withHeadlessCluster, withRestartableCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withHeadlessCluster, withRestartableCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { lessonSpec, type Lesson } from '../../../main/lab/lessons/format/lesson.ts'
 import { restoreCluster } from '../../../main/lab/lessons/runner/restore.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'

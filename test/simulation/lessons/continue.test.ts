@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withRestartableCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withRestartableCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { lessonSpec, type Lesson } from '../../../main/lab/lessons/format/lesson.ts'
 import { apparentOutages, confirmOutages, restoreCluster } from '../../../main/lab/lessons/runner/restore.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { catalogue } from '../../../main/addons/table.ts'
 import { addonAsset } from '../../../main/lab/lessons/format/addon-assets.ts'
 import { lessonSpec } from '../../../main/lab/lessons/format/lesson.ts'

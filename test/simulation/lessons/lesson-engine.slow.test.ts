@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { builtInFolder } from '../../../main/lab/lessons/format/catalogue.ts'
 import { checkNotes } from '../../../main/lab/lessons/tester/expected-notes.ts'
 import { lessonSpec, type Lesson } from '../../../main/lab/lessons/format/lesson.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { NodeFiles } from '../../../main/lab/lessons/runner/node-files.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'
 import { lessonWith } from '../../../main/lab/lessons/testing/fixtures.ts'

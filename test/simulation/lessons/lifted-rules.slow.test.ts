@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
-import type { RunCommand } from '../../../main/console/run-command.ts'
+import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
+import type { RunCommand } from '../../../main/cluster/console/run-command.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'
 import { lessonWith } from '../../../main/lab/lessons/testing/fixtures.ts'
 

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { withRestartableCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withRestartableCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { continuationOf } from '../../../main/lab/lessons/attempts/continuation.ts'
 import { noOutages } from '../../../main/lab/lessons/attempts/outages.ts'
 import type { SessionSnapshot } from '../../../main/lab/lessons/attempts/place.ts'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { replayRun } from '../../../main/replay/replay.ts'
-import { consoleLabel } from '../../../main/console/console-sessions.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
+import { consoleLabel } from '../../../main/cluster/console/console-sessions.ts'
 import type { RecordedInput } from '../../../main/kernel/input-log.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'

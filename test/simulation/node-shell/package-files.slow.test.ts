@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { standardSpec } from '../../../main/cluster/spec/spec.ts'
-import { withHeadlessCluster } from '../../../main/console/headless-cluster.node.ts'
-import { hintedTerminal, type Type } from '../../../main/hints/testing/hinted-terminal.ts'
+import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
+import { hintedTerminal, type Type } from '../../../main/explain/hints/testing/hinted-terminal.ts'
 
 /** `deb NAME FIELD [SUFFIX]` builds NAME.deb, with one file behind a link and a postinst script. */
 const builder = String.raw`deb() {

@@ -11,7 +11,7 @@ import { rangesIn } from '../../../renderer/objects/answers/defaults/new-pod.ts'
 import { requestedSpec, resourceOrigins } from '../../../renderer/objects/answers/defaults/resource-origins.ts'
 import { nextPods, rolloutFit } from '../../../renderer/objects/answers/quota/next-pod.ts'
 import { quotaUsage, type Quota } from '../../../renderer/objects/answers/quota/quota-users.ts'
-import { podOf } from '../../../main/objects/relations/pod-template.ts'
+import { podOf } from '../../../main/explain/objects/relations/pod-template.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 import { kubectl, readCluster, seeds } from './namespace-lab.ts'
 

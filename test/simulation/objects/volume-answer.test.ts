@@ -1,8 +1,8 @@
 /** Holds "What happens to its data?" against what a lab does when the claim is deleted. */
 import { expect, test } from 'vitest'
 import { labSnapshot } from '../../../main/cluster/lab-snapshot.ts'
-import type { KindName } from '../../../main/diagnosis/snapshot.ts'
-import type { ApiObject } from '../../../main/objects/object.ts'
+import type { KindName } from '../../../main/explain/diagnosis/snapshot.ts'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { previewOf } from '../../../renderer/objects/answers/deletion/preview.ts'
 import { outlooks } from '../../../renderer/objects/answers/outlook/outlooks.ts'
 import { loadKinds } from '../../../renderer/shared/api/kinds.ts'

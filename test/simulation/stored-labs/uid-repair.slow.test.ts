@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
-import { withRestartableCluster } from '../../../main/console/headless-cluster.node.ts'
+import { withRestartableCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'
 
 const workloads = (name: string) => `

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test, vi } from 'vitest'
 import { ValueIndex } from '../../../main/api/machinery/masking/value-index.ts'
-import { shortened } from '../../../main/assistant/bridge.ts'
+import { shortened } from '../../../main/experiments/assistant/bridge.ts'
 import { TranscriptAssistant } from '../../transcripts/support/assistant.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 

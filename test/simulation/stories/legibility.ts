@@ -1,7 +1,7 @@
 /** Checks a storyboard's layout. */
-import { strokeBox } from '../../../main/storyboard/arrows.ts'
-import { boxOf, markBox, overlap, type Box } from '../../../main/storyboard/drawing.ts'
-import { layOut, type Upcoming } from '../../../main/storyboard/layout.ts'
+import { strokeBox } from '../../../main/explain/story/storyboard/arrows.ts'
+import { boxOf, markBox, overlap, type Box } from '../../../main/explain/story/storyboard/drawing.ts'
+import { layOut, type Upcoming } from '../../../main/explain/story/storyboard/layout.ts'
 import type { Storyboard } from '../../../preload/contract/storyboard.ts'
 
 /** The picture's room in windows of 1366×716 and 1920×1080, before it is enlarged for the second. */

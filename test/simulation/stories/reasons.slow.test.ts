@@ -1,6 +1,6 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { haSpec } from '../../../main/cluster/spec/spec.ts'
-import { tellStory } from '../../../main/observer/story/story.ts'
+import { tellStory } from '../../../main/explain/story/story.ts'
 import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
 import { naming } from '../../support/facts.ts'
 import { storyOf } from '../support/history.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
-import { tellStory } from '../../../main/observer/story/story.ts'
+import { tellStory } from '../../../main/explain/story/story.ts'
 import { naming } from '../../support/facts.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../main/cluster/cluster.ts'
-import { shortKind } from '../../../main/objects/short-kind.ts'
+import { shortKind } from '../../../main/explain/objects/short-kind.ts'
 import type { Chapter, Outcome, Story } from '../../../preload/contract/story.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { byCode } from '../../support/facts.ts'

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { ConsoleSessions } from '../../../main/console/console-sessions.ts'
-import { commandRunner } from '../../../main/console/run-command.ts'
+import { ConsoleSessions } from '../../../main/cluster/console/console-sessions.ts'
+import { commandRunner } from '../../../main/cluster/console/run-command.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
 
 export const apply = (yaml: string) => `kubectl apply -f - <<'YAML'\n${yaml}\nYAML\n`

@@ -1,6 +1,6 @@
 import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
-import { tellStory } from '../../../main/observer/story/story.ts'
-import { queryRecords } from '../../../main/observer/history/selection.ts'
+import { tellStory } from '../../../main/explain/story/story.ts'
+import { queryRecords } from '../../../main/explain/observer/history/selection.ts'
 import type { Chapter, StoryStep, Story } from '../../../preload/contract/story.ts'
 import type { HistoryRecord, RecordQuery, Subject } from '../../../preload/contract/history.ts'
 import type { RecordKind } from '../../../preload/contract/topics/records.ts'

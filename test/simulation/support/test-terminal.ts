@@ -3,7 +3,7 @@ import {
   ConsoleSessions,
   type ConsoleInput,
   type ConsoleOpen,
-} from '../../../main/console/console-sessions.ts'
+} from '../../../main/cluster/console/console-sessions.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
 
 /** A terminal on a machine of a simulated lab. Its keystrokes take the same path as the console's. */

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { checkInput } from '../../../main/rehearsal/input/input.ts'
-import { rehearseWith } from '../../../main/rehearsal/report/rehearsal.ts'
-import { performHeadless } from '../../../main/rehearsal/run/headless.node.ts'
+import { checkInput } from '../../../main/experiments/rehearsal/input/input.ts'
+import { rehearseWith } from '../../../main/experiments/rehearsal/report/rehearsal.ts'
+import { performHeadless } from '../../../main/experiments/rehearsal/run/headless.node.ts'
 import { apply, sample } from '../support/admin-shell.ts'
 import { trafficLab } from '../support/traffic-lab.ts'
 

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { describeRun, checkInput } from '../../../main/rehearsal/input/input.ts'
-import { rehearseWith } from '../../../main/rehearsal/report/rehearsal.ts'
-import { clusterOf, performHeadless, performIn } from '../../../main/rehearsal/run/headless.node.ts'
-import { bareApp, soundApp } from '../../../main/rehearsal/testing/app.ts'
+import { describeRun, checkInput } from '../../../main/experiments/rehearsal/input/input.ts'
+import { rehearseWith } from '../../../main/experiments/rehearsal/report/rehearsal.ts'
+import { clusterOf, performHeadless, performIn } from '../../../main/experiments/rehearsal/run/headless.node.ts'
+import { bareApp, soundApp } from '../../../main/experiments/rehearsal/testing/app.ts'
 import type { RehearsalInput, RehearsalReport } from '../../../preload/contract/rehearsal.ts'
 
 const rehearse = (input: RehearsalInput) => rehearseWith(checkInput({ seeds: [1], ...input }), performHeadless)

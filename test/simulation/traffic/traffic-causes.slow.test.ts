@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import type { TrafficRequest, TrafficSummary } from '../../../preload/contract/traffic.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { apply, sample } from '../support/admin-shell.ts'

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { labReport } from '../../../main/cluster/lab-problems.ts'
 import { trafficResults } from '../../../main/cluster/traffic-results.ts'
-import { problemOfTraffic } from '../../../main/diagnosis/traffic-problems.ts'
+import { problemOfTraffic } from '../../../main/explain/diagnosis/traffic-problems.ts'
 import { apply, sample } from '../support/admin-shell.ts'
 import { app, trafficLab } from '../support/traffic-lab.ts'
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/console/console-sessions.ts'
-import { replayRun } from '../../../main/replay/replay.ts'
+import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/cluster/console/console-sessions.ts'
+import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import { haSpec, standardSpec } from '../../../main/cluster/spec/spec.ts'
 import { sendOnce } from '../../../main/cluster-thread/api-service.node.ts'
 import { timeCalls } from '../../../main/cluster-thread/time-service.node.ts'

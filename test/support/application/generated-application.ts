@@ -1,6 +1,6 @@
 /** Seeded applications of any size. A lab can run their manifests: every server is nginx on port 80. */
 import type { Container } from '../../../main/api/generated/types.ts'
-import type { Snapshot } from '../../../main/diagnosis/snapshot.ts'
+import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { Random } from '../../../main/kernel/random.ts'
 import { runningObjects, snapshotOf, type Manifest } from './manifest-snapshot.ts'
 

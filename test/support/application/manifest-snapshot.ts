@@ -1,8 +1,14 @@
 /** A snapshot of manifests as a healthy cluster would hold them, without a cluster. */
 import type { PodTemplateSpec } from '../../../main/api/generated/types.ts'
-import { isKindName, Snapshot, type KindName, type Sources, type Stored } from '../../../main/diagnosis/snapshot.ts'
-import { groupBy } from '../../../main/objects/group-by.ts'
-import { groupOf, type ApiObject } from '../../../main/objects/object.ts'
+import {
+  isKindName,
+  Snapshot,
+  type KindName,
+  type Sources,
+  type Stored,
+} from '../../../main/explain/diagnosis/snapshot.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
+import { groupOf, type ApiObject } from '../../../main/explain/objects/object.ts'
 
 export type Manifest = ApiObject & Readonly<Record<string, unknown>>
 

@@ -1,8 +1,8 @@
 /** `@assistant` and `@type`: what the tools of `orrery mcp` answer. */
 import { parse } from 'yaml'
-import { assistantService } from '../../../main/assistant/service.node.ts'
+import { assistantService } from '../../../main/experiments/assistant/service.node.ts'
 import { listProblems } from '../../../main/cluster/lab-problems.ts'
-import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/console/console-sessions.ts'
+import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/cluster/console/console-sessions.ts'
 import { answerTool, type ReadCluster } from '../../../main/lab/assistant/answers.ts'
 import type { ToolName } from '../../../main/lab/assistant/tools.ts'
 import type { SimulatedLab } from '../../simulation/support/simulated-lab.ts'

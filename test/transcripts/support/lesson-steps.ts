@@ -1,5 +1,5 @@
-import { ConsoleSessions } from '../../../main/console/console-sessions.ts'
-import { commandRunner } from '../../../main/console/run-command.ts'
+import { ConsoleSessions } from '../../../main/cluster/console/console-sessions.ts'
+import { commandRunner } from '../../../main/cluster/console/run-command.ts'
 import type { Lesson, Step } from '../../../main/lab/lessons/format/lesson.ts'
 import { formatCheckLine } from '../../../main/lab/lessons/runner/check-lines.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'

@@ -2,8 +2,8 @@
  * Estimates without a browser whether a story fits its panel at 1366×716, as it opens. The measures are those of
  * renderer/map/story, in pixels, and test/e2e/window/story-fit.slow.test.ts compares them with the window.
  */
-import { actorParts } from '../../../main/story-text/actor-parts.ts'
-import { linksOf } from '../../../main/story-text/story-links.ts'
+import { actorParts } from '../../../main/explain/story/share/actor-parts.ts'
+import { linksOf } from '../../../main/explain/story/share/story-links.ts'
 import type { Story } from '../../../preload/contract/story.ts'
 
 interface Type {

@@ -4,9 +4,9 @@ import { junitReport } from '../../../main/lab/rehearsal/reports/junit.ts'
 import { jsonReport, publishedReport } from '../../../main/lab/rehearsal/reports/report.ts'
 import { textReport } from '../../../main/lab/rehearsal/reports/text.ts'
 import { prepare } from '../../../main/lab/rehearsal/request/request.ts'
-import { checkInput, RehearsalError } from '../../../main/rehearsal/input/input.ts'
-import { rehearseWith } from '../../../main/rehearsal/report/rehearsal.ts'
-import { performHeadless } from '../../../main/rehearsal/run/headless.node.ts'
+import { checkInput, RehearsalError } from '../../../main/experiments/rehearsal/input/input.ts'
+import { rehearseWith } from '../../../main/experiments/rehearsal/report/rehearsal.ts'
+import { performHeadless } from '../../../main/experiments/rehearsal/run/headless.node.ts'
 import { parseRehearseFlags, usage } from '../../../main/server/rehearse/flags.ts'
 
 /** What `orrery rehearse -` prints, without its pool of processes. The first line has its flags, and the rest its input. */

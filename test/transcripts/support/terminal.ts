@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { Cluster } from '../../../main/cluster/cluster.ts'
-import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/console/console-sessions.ts'
+import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/cluster/console/console-sessions.ts'
 
 const blockLinesMax = 4
 

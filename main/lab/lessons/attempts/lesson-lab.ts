@@ -1,6 +1,6 @@
 import { isAbsolute } from 'node:path'
-import type { ConsoleBridge } from '../../../console/console-services.ts'
-import type { RunCommand } from '../../../console/run-command.ts'
+import type { ConsoleBridge } from '../../../cluster/console/console-services.ts'
+import type { RunCommand } from '../../../cluster/console/run-command.ts'
 import { Lab, type LabOptions } from '../../lifecycle/lab.ts'
 import { lessonImagePolicy } from '../format/image-policy.ts'
 import type { Lesson } from '../format/lesson.ts'

@@ -5,7 +5,7 @@ import {
   type RoundOptions,
   type RoundState,
 } from '../../../../preload/contract/cards.ts'
-import type { FinishedCommand } from '../../../console/console-services.ts'
+import type { FinishedCommand } from '../../../cluster/console/console-services.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import type { CardCluster, DealtCard, Draw, Verdict } from './card-cluster.ts'
 import type { Outcome } from './schedule.ts'

@@ -1,4 +1,4 @@
-import type { FinishedCommand } from '../../../console/console-services.ts'
+import type { FinishedCommand } from '../../../cluster/console/console-services.ts'
 import { commandsIn } from './commands.ts'
 import { CardProgressFile } from './progress-file.ts'
 

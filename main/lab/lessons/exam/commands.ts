@@ -1,6 +1,6 @@
 import { jumpHost, type ExamCommand } from '../../../../preload/contract/exam.ts'
-import { jumpHostLogin } from '../../../console/jump-host-login.ts'
-import type { RunCommand } from '../../../console/run-command.ts'
+import { jumpHostLogin } from '../../../cluster/console/jump-host-login.ts'
+import type { RunCommand } from '../../../cluster/console/run-command.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
 
 /** What the candidate typed on all machines, in order: the last 16,000 characters of each one's shell history. */

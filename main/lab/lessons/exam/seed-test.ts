@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { withHeadlessCluster } from '../../../console/headless-cluster.node.ts'
+import { withHeadlessCluster } from '../../../cluster/console/headless-cluster.node.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { LessonRunner } from '../runner/runner.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'

@@ -7,7 +7,7 @@ import type {
 import type { PagePicture } from '../../../../preload/contract/lessons.ts'
 import type { TrafficRequest } from '../../../../preload/contract/traffic.ts'
 import { parseSpec, type ClusterSpec } from '../../../cluster/spec/spec.ts'
-import type { Scoring } from '../../../live-traffic/score.ts'
+import type { Scoring } from '../../../cluster/live-traffic/score.ts'
 import type { LessonConcepts } from '../curriculum/concepts.ts'
 import type { Topic } from '../curriculum/curriculum.ts'
 

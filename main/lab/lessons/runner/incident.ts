@@ -1,6 +1,6 @@
 import type { CheckResult, IncidentState } from '../../../../preload/contract/lessons.ts'
 import type { TrafficScore } from '../../../../preload/contract/traffic.ts'
-import type { ScoreTraffic } from '../../../live-traffic/inputs.ts'
+import type { ScoreTraffic } from '../../../cluster/live-traffic/inputs.ts'
 import type { Lesson, StepTraffic } from '../format/lesson.ts'
 
 /** Undefined for other lessons. */

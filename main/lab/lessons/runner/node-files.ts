@@ -1,4 +1,4 @@
-import type { RunCommand } from '../../../console/run-command.ts'
+import type { RunCommand } from '../../../cluster/console/run-command.ts'
 import { editableText, type EditableText } from '../../host/editable-text.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 

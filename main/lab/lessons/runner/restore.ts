@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import type { MachineryView } from '../../../../preload/contract/observe.ts'
 import type { ClusterSpec, MachineSpec } from '../../../cluster/spec/spec.ts'
-import type { RunCommand } from '../../../console/run-command.ts'
+import type { RunCommand } from '../../../cluster/console/run-command.ts'
 import { LessonRunner } from './runner.ts'
 
 /** What is switched off. A lab's restart would end all of it, and so solve or spoil the step. */

@@ -3,8 +3,8 @@ import {
   withHeadlessCluster,
   withRestartableCluster,
   type RestartableCluster,
-} from '../../../console/headless-cluster.node.ts'
-import type { RunCommand } from '../../../console/run-command.ts'
+} from '../../../cluster/console/headless-cluster.node.ts'
+import type { RunCommand } from '../../../cluster/console/run-command.ts'
 import type { Downloader } from '../../../kernel/downloads.ts'
 import type { NoteEntry, NoteLog } from '../../../kernel/not-simulated.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'

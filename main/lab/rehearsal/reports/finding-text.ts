@@ -1,8 +1,8 @@
 import { scenarioTitles, type Finding, type ObjectPatch } from '../../../../preload/contract/rehearsal.ts'
 import { counted, figure } from '../../../../preload/contract/rehearsal-summary.ts'
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
-import { keyOfId } from '../../../rehearsal/input/objects.ts'
-import { groupedByFix } from '../../../rehearsal/report/ranking.ts'
+import { keyOfId } from '../../../experiments/rehearsal/input/objects.ts'
+import { groupedByFix } from '../../../experiments/rehearsal/report/ranking.ts'
 import type { PublishedReport } from './report.ts'
 import { indented, section, seedsText, workloadName } from './wording.ts'
 

@@ -1,6 +1,6 @@
 import type { RehearsalReport, RehearsedWorkload } from '../../../../preload/contract/rehearsal.ts'
 import { summaryOf, type RehearsalSummary } from '../../../../preload/contract/rehearsal-summary.ts'
-import { keyOfId } from '../../../rehearsal/input/objects.ts'
+import { keyOfId } from '../../../experiments/rehearsal/input/objects.ts'
 import type { Prepared } from '../request/request.ts'
 import type { Omission } from '../request/validate.ts'
 import { escapeInvisible } from './printable.ts'

@@ -3,7 +3,7 @@ import { isObject } from '../../../api/machinery/json-value.ts'
 import { documentsIn, textOf } from '../../../cli/manifests/documents.ts'
 import { readFile } from '../../../cli/manifests/files.node.ts'
 import { InputError, placeOf } from '../../../cli/manifests/manifest.ts'
-import { checkAssumptions, RehearsalError } from '../../../rehearsal/input/input.ts'
+import { checkAssumptions, RehearsalError } from '../../../experiments/rehearsal/input/input.ts'
 
 /** Reads a YAML or JSON file with the fields of `Assumptions`. Throws InputError with the line of each problem. */
 export function readAssumptions(path: string, workloads: readonly ObjectId[]): Partial<Assumptions> {

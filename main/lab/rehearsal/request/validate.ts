@@ -12,7 +12,7 @@ import { schemaOf } from '../../../api/machinery/schema.ts'
 import { definedKinds, InputError, placeOf } from '../../../cli/manifests/manifest.ts'
 import type { ReadManifest } from '../../../cli/manifests/read-paths.node.ts'
 import { validateMetadata } from '../../../control-plane/apiserver/registry/metadata-validation.ts'
-import { hooksOf } from '../../../rehearsal/input/objects.ts'
+import { hooksOf } from '../../../experiments/rehearsal/input/objects.ts'
 
 const problemsMax = 20
 /** A rehearsal installs these CRDs itself. */

@@ -2,7 +2,7 @@ import type { Waiver } from '../../../../preload/contract/rehearsal.ts'
 import { documentsIn, textOf } from '../../../cli/manifests/documents.ts'
 import { readFile } from '../../../cli/manifests/files.node.ts'
 import { InputError, placeOf } from '../../../cli/manifests/manifest.ts'
-import { checkWaiver, RehearsalError } from '../../../rehearsal/input/input.ts'
+import { checkWaiver, RehearsalError } from '../../../experiments/rehearsal/input/input.ts'
 
 /** Reads a YAML or JSON list of waivers. Throws InputError with the line of a problem. */
 export function readWaivers(path: string): Waiver[] {

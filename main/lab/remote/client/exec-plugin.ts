@@ -6,7 +6,7 @@ import { ExecAuth, type CredentialStatus } from 'client-node-1/dist/exec_auth.js
 import spawn from 'cross-spawn'
 import { closingDescriptors } from '../../host/close-descriptors.ts'
 import { findExecutable } from '../../host/find-executable.ts'
-import { redactText } from '../../../wording/redact-text.ts'
+import { redactText } from '../../../text/redact-text.ts'
 import { ConnectionError } from './connection-error.ts'
 import type { KubeContext } from './kubeconfig.ts'
 

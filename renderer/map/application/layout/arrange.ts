@@ -1,4 +1,4 @@
-import { outsideId } from '../../../../main/application/application.ts'
+import { outsideId } from '../../../../main/explain/application/application.ts'
 import { clamp } from '../../canvas/geometry.ts'
 import { basisOf } from './basis.ts'
 import { flowsOf, type Flow } from './flow.ts'

@@ -1,6 +1,6 @@
 import dagre from '@dagrejs/dagre'
-import { outsideId } from '../../../../main/application/application.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
+import { outsideId } from '../../../../main/explain/application/application.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
 import type { Point, Shape, ShapeCard } from './shape.ts'
 
 /** A namespace as the layered layout would draw it, given all the room. */

@@ -1,5 +1,5 @@
-import { callId } from '../../../../main/application/application.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
+import { callId } from '../../../../main/explain/application/application.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
 import type { Shape, ShapeCard, ShapeLine } from './shape.ts'
 
 export interface FoldedLine extends ShapeLine {

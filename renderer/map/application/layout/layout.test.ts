@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { applicationOf } from '../../../../main/application/build.ts'
+import { applicationOf } from '../../../../main/explain/application/build.ts'
 import { generatedApplication } from '../../../../test/support/application/generated-application.ts'
 import { shapeOf } from '../shape-of.ts'
 import { layOut, type Layout } from './layout.ts'

@@ -1,5 +1,5 @@
-import { outsideId } from '../../../../main/application/application.ts'
-import { textWidth } from '../../../../main/storyboard/text-width.ts'
+import { outsideId } from '../../../../main/explain/application/application.ts'
+import { textWidth } from '../../../../main/explain/story/storyboard/text-width.ts'
 import type { Rect } from '../../canvas/geometry.ts'
 import { arrange } from './arrange.ts'
 import { isLargeChange, isOutdated } from './basis.ts'

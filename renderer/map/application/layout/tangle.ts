@@ -1,4 +1,4 @@
-import { outsideId } from '../../../../main/application/application.ts'
+import { outsideId } from '../../../../main/explain/application/application.ts'
 import type { Grid, Point, Shape } from './shape.ts'
 
 /** A card's place in cells, which is NaN until it has one. */

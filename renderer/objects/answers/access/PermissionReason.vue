@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { nearestRule } from '../../../../main/api/kinds/rbac/nearest-rule.ts'
 import type { Identity } from '../../../../main/api/kinds/rbac/subjects.ts'
-import { buildCommand } from '../../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import FirstFew from '../frame/FirstFew.vue'
 import GrantChain from './GrantChain.vue'

@@ -6,7 +6,7 @@ import { bindingText, subjectText } from '../../../../main/api/kinds/rbac/neares
 import { isUniversalGroup } from '../../../../main/api/kinds/rbac/subjects.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import { useDiscovery } from '../../../shared/api/discovery.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
 import { identityOfSubject, isDefault } from './access.ts'

@@ -1,6 +1,6 @@
 import type { CertificateSigningRequest, ConfigMap } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeOf } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeOf } from '../../../../main/explain/objects/relations/object-reader.ts'
 
 export const pemHeader = '-----BEGIN CERTIFICATE-----'
 export const isSigningRequest = (object: ApiObject): boolean =>

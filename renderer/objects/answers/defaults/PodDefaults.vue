@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, toRaw } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'

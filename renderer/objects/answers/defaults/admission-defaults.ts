@@ -5,8 +5,8 @@ import {
   tokenVolumePrefix,
 } from '../../../../main/api/kinds/core/pod/admission-defaults.ts'
 import { semanticEqual } from '../../../../main/api/machinery/equality.ts'
-import type { ObjectReference } from '../../../../main/objects/object.ts'
-import { typeFrom, type ObjectReader, type TypeName } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReference } from '../../../../main/explain/objects/object.ts'
+import { typeFrom, type ObjectReader, type TypeName } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { resourcesText } from './new-pod.ts'
 
 /** A field of a pod that has the value that an admission plugin gives it. */

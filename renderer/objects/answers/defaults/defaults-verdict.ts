@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
 import { containerDefaults, resourcesText, type Range } from './new-pod.ts'
 import { isNewerThan, type ResourceOrigin } from './resource-origins.ts'
 

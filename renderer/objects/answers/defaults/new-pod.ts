@@ -4,8 +4,8 @@ import { defaultPod } from '../../../../main/api/kinds/core/pod/pod-defaults.ts'
 import { applyLimitDefaults, podProblems } from '../../../../main/api/kinds/core/resources/limit-range-rules.ts'
 import { namesAbove } from '../../../../main/api/kinds/quota/amounts.ts'
 import { containersOf } from '../../../../main/api/machinery/pod.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 
 export type Range = ApiObject & LimitRange
 

@@ -2,10 +2,10 @@ import type { Container, Pod, PodSpec } from '../../../../main/api/generated/typ
 import { limitRangerAnnotation } from '../../../../main/api/kinds/core/resources/limit-range-rules.ts'
 import { quantitiesEqual } from '../../../../main/api/machinery/equality.ts'
 import { containersOf } from '../../../../main/api/machinery/pod.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeName, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeName, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { findOwner, ownersOf } from '../../relations/ownership.ts'
-import { podOf } from '../../../../main/objects/relations/pod-template.ts'
+import { podOf } from '../../../../main/explain/objects/relations/pod-template.ts'
 import { containerDefaults, type Range } from './new-pod.ts'
 
 export type Side = 'requests' | 'limits'

@@ -13,18 +13,18 @@ import {
   type OwnerState,
   type Propagation,
 } from '../../../../main/api/machinery/garbage-collection.ts'
-import { groupOf, identityOf, referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
-import { counted } from '../../../../main/wording/number.ts'
-import { dependenciesOf } from '../../../../main/objects/relations/references.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
+import { groupOf, identityOf, referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { dependenciesOf } from '../../../../main/explain/objects/relations/references.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
 import {
   typeFrom,
   typeName,
   typeOf,
   type ObjectReader,
   type TypeName,
-} from '../../../../main/objects/relations/object-reader.ts'
-import { valueAt } from '../../../../main/objects/field-path.ts'
+} from '../../../../main/explain/objects/relations/object-reader.ts'
+import { valueAt } from '../../../../main/explain/objects/field-path.ts'
 import { findOwner, isBuiltInType, ownersOf, podsOnNode } from '../../relations/ownership.ts'
 import { usedObjectsOf } from '../../relations/relations.ts'
 import { fateOf } from '../frame/volume-data.ts'

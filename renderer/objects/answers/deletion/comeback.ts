@@ -1,12 +1,12 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { isPodTerminal } from '../../../../main/api/machinery/pod.ts'
-import { valueAt } from '../../../../main/objects/field-path.ts'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
-import { revisionOf } from '../../../../main/diagnosis/rules/workload.ts'
-import { typeOf, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import { valueAt } from '../../../../main/explain/objects/field-path.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import { revisionOf } from '../../../../main/explain/diagnosis/rules/workload.ts'
+import { typeOf, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { findOwner, ownersOf } from '../../relations/ownership.ts'
 import { usersOf } from '../../relations/relations.ts'
-import { labelQueryOf } from '../../../../main/objects/relations/selectors.ts'
+import { labelQueryOf } from '../../../../main/explain/objects/relations/selectors.ts'
 import { titleOf } from '../frame/effects.ts'
 
 /** Whether a deleted object is created again, and by whom. */

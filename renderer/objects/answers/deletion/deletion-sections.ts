@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
 import { table, type Section } from '../../parts/section.ts'
 import { chips, inline, kindWord, lines, statusLink, words, type Value } from '../../parts/value.ts'
 import type { Consequence } from './cascade.ts'

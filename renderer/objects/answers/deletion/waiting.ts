@@ -1,7 +1,7 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
-import { identityOf, nodeReference, type ApiObject } from '../../../../main/objects/object.ts'
-import { condition } from '../../../../main/diagnosis/diagnosis.ts'
-import { typeOf, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import { identityOf, nodeReference, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import { condition } from '../../../../main/explain/diagnosis/diagnosis.ts'
+import { typeOf, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { instantText, sentences, titleOf } from '../frame/effects.ts'
 import { holdsOf, type Hold } from './finalizers.ts'
 

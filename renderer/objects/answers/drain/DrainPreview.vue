@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, toRaw } from 'vue'
 import type { Node } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import { useTrials } from '../../candidates/use-trials.ts'
 import { useLists } from '../../parts/use-lists.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Node } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { objectOf, readerOf } from '../../../testing/object-reader.ts'
 import { describeDrain, type Drain } from './drain.ts'
 import { drainedPods } from './plan.ts'

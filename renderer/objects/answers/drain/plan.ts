@@ -9,12 +9,12 @@ import {
 } from '../../../../main/api/machinery/drain-filters.ts'
 import { isPodReady, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
 import type { PodTrial } from '../../../../preload/contract/topics/scheduler.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
-import { identityOf, nameKey, type ApiObject, type ObjectReference } from '../../../../main/objects/object.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
+import { identityOf, nameKey, type ApiObject, type ObjectReference } from '../../../../main/explain/objects/object.ts'
 import { evictionOf, type Budget, type Eviction } from '../../candidates/eviction.ts'
-import { typeName, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import { typeName, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { ownersOf, podsOnNode } from '../../relations/ownership.ts'
-import { podOf } from '../../../../main/objects/relations/pod-template.ts'
+import { podOf } from '../../../../main/explain/objects/relations/pod-template.ts'
 
 /**
  * What follows a pod's eviction. `none`: it has no controller. `unneeded`: it had finished or been deleted.

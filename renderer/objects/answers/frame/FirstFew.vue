@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="T">
 import { ref } from 'vue'
-import { countText } from '../../../../main/wording/number.ts'
+import { countText } from '../../../../main/text/number.ts'
 
 /** Passes the first items to its slot, and more on request. */
 defineProps<{ items: readonly T[]; count: number }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import CauseText from '../../diagnosis/CauseText.vue'
-import type { Diagnosis } from '../../../../main/diagnosis/diagnosis.ts'
+import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import SuspectList from '../../diagnosis/SuspectList.vue'
 
 /** An answer's last link: why, and what to edit. */

@@ -1,8 +1,8 @@
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { counted } from '../../../../main/wording/number.ts'
-import { ageText, clockText, dateText } from '../../../../main/wording/time.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { ageText, clockText, dateText } from '../../../../main/text/time.ts'
 import { table, type Section } from '../../parts/section.ts'
 import { inline, kindWord, lines, statusLink, words } from '../../parts/value.ts'
 

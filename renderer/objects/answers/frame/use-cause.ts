@@ -1,7 +1,7 @@
 import { computed, toRaw, type ComputedRef } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { createDiagnoser } from '../../../../main/diagnosis/diagnose.ts'
-import type { Diagnosis } from '../../../../main/diagnosis/diagnosis.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { createDiagnoser } from '../../../../main/explain/diagnosis/diagnose.ts'
+import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import { useSnapshot } from '../../diagnosis/use-snapshot.ts'
 
 /** The root cause of an object's problem, as Problems finds it. */

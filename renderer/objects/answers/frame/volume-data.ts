@@ -1,6 +1,6 @@
 import type { PersistentVolume, StorageClass } from '../../../../main/api/generated/types.ts'
 import { reclaimOf } from '../../../../main/api/kinds/core/volume/reclaim.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 
 /** What becomes of a volume after its claim is deleted. */
 export interface VolumeFate {

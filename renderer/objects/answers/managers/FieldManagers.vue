@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import PartialNotice from '../../parts/PartialNotice.vue'
 import FieldTable from './FieldTable.vue'
 import { useAuthors } from './use-authors.ts'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useDiscovery } from '../../../shared/api/discovery.ts'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
-import { buildCommand } from '../../../../main/wording/build-command.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
-import { countText } from '../../../../main/wording/number.ts'
+import { countText } from '../../../../main/text/number.ts'
 import { table } from '../../parts/section.ts'
 import SectionList from '../../parts/SectionList.vue'
 import { age } from '../../parts/value.ts'

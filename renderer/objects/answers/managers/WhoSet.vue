@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import { useTime } from '../../../shared/stores/time.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'

@@ -1,8 +1,8 @@
 import type { ManagedFieldsEntry, ObjectMeta } from '../../../../main/api/generated/types.ts'
 import { isObject, type JsonObject } from '../../../../main/api/machinery/json-value.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeOf } from '../../../../main/objects/relations/object-reader.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeOf } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { scalarText } from '../../parts/scalar-text.ts'
 import { yamlFields } from '../../parts/yaml-fields.ts'
 

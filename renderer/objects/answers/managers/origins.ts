@@ -2,11 +2,16 @@
 import type { Container, LimitRange, Pod, ServiceAccount, Toleration } from '../../../../main/api/generated/types.ts'
 import { defaultTolerations, tokenVolumePrefix } from '../../../../main/api/kinds/core/pod/admission-defaults.ts'
 import { jsonEqual } from '../../../../main/api/machinery/equality.ts'
-import { fieldAt, type FieldPath } from '../../../../main/objects/field-path.ts'
+import { fieldAt, type FieldPath } from '../../../../main/explain/objects/field-path.ts'
 import { declaredKinds } from '../../../shared/api/kinds.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { apiVersionOf } from '../../../../main/api/kinds/kind.ts'
-import { typeFrom, typeOf, type ObjectReader, type TypeName } from '../../../../main/objects/relations/object-reader.ts'
+import {
+  typeFrom,
+  typeOf,
+  type ObjectReader,
+  type TypeName,
+} from '../../../../main/explain/objects/relations/object-reader.ts'
 
 export interface Origin {
   readonly label: string

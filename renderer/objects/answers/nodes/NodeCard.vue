@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { cpuText, memoryText } from '../../../shared/format/resources.ts'
 import NodeName from '../../../dashboards/picture/NodeName.vue'
-import { isSystemNamespace } from '../../../../main/objects/workloads.ts'
+import { isSystemNamespace } from '../../../../main/explain/objects/workloads.ts'
 import { workloadColour, workloadOfPod } from '../../../shared/design/workload-colour.ts'
 import { useTopic } from '../../../shared/stores/topic.ts'
 import { percentText, requestsOf, sum, type Amounts, type NodeFill } from './fill.ts'

@@ -1,7 +1,7 @@
 import { workloadKey } from '../../../../main/api/machinery/workloads.ts'
 import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
-import { counted } from '../../../../main/wording/number.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
+import { counted } from '../../../../main/text/number.ts'
 import { cpuText, memoryText } from '../../../shared/format/resources.ts'
 import { percentText, requestsOf, sum, type Amounts, type NodeFill } from './fill.ts'
 

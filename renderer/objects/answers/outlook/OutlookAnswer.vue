@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import { useCountdowns } from '../../../shared/stores/countdowns.ts'
 import { useTime } from '../../../shared/stores/time.ts'

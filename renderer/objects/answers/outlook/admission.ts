@@ -14,7 +14,7 @@ import {
   type Selector,
 } from '../../../../main/api/machinery/labels.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { sentences, titlesOf, type Effect } from '../frame/effects.ts'
 import { find, usersAmong, type OutlookOf } from './subject.ts'
 

@@ -1,5 +1,5 @@
 import { h } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { lazyView } from '../../../shared/design/view-content.ts'
 import type { Answer } from '../answers.ts'
 import { outlookQuestions, type OutlookId } from './questions.ts'

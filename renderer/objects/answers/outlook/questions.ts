@@ -1,6 +1,6 @@
 import type { Node, Pod, Secret } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeOf } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeOf } from '../../../../main/explain/objects/relations/object-reader.ts'
 
 interface Question {
   readonly question: string

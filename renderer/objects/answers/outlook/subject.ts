@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeFrom, type ObjectReader, type TypeName } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeFrom, type ObjectReader, type TypeName } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { usersOf } from '../../relations/relations.ts'
 import type { Outlook } from '../frame/effects.ts'
 

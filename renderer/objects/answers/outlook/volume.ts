@@ -1,5 +1,5 @@
 import type { PersistentVolume } from '../../../../main/api/generated/types.ts'
-import { buildCommand } from '../../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../../main/text/build-command.ts'
 import { sentences, type Effect } from '../frame/effects.ts'
 import { managerOf } from '../frame/manager-of.ts'
 import { fateOf } from '../frame/volume-data.ts'

@@ -2,7 +2,7 @@
 import { computed, shallowRef } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { readJson } from '../../../shared/api/client.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { unpublished } from '../frame/sources.ts'
 import SelectionAnswer from '../selection/SelectionAnswer.vue'
 import { whyThisNode } from './placement.ts'

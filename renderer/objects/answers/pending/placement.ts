@@ -6,9 +6,9 @@ import { filterResults } from '../../../../main/api/machinery/scheduler-message.
 import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { Decision, PodTrial } from '../../../../preload/contract/topics/scheduler.ts'
 import { outcomeText } from '../../../dashboards/scheduler/scheduler-views.ts'
-import { valueAt } from '../../../../main/objects/field-path.ts'
-import { clockText } from '../../../../main/wording/time.ts'
-import { blockingInit } from '../../../../main/diagnosis/judges/container.ts'
+import { valueAt } from '../../../../main/explain/objects/field-path.ts'
+import { clockText } from '../../../../main/text/time.ts'
+import { blockingInit } from '../../../../main/explain/diagnosis/judges/container.ts'
 import { failureText, nodeCandidates, pastCandidates, recordedResults } from '../../candidates/pod-nodes.ts'
 import type { Selection } from '../../candidates/selection.ts'
 

@@ -1,5 +1,5 @@
 import { computed, type ComputedRef } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
 import { useLeader } from '../../../shared/stores/leader.ts'
 import { useTopic } from '../../../shared/stores/topic.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { keyOf } from '../../../../main/objects/object.ts'
+import { keyOf } from '../../../../main/explain/objects/object.ts'
 import { workloadColour } from '../../../shared/design/workload-colour.ts'
 import { amountOf } from '../../parts/sections/amounts.ts'
 import type { QuotaLimit } from './quota-users.ts'

@@ -3,14 +3,20 @@ import { addAmounts, maskAmounts, withoutZeros, type Amounts } from '../../../..
 import { quotaEvaluator, quotaMatches, type QuotaEvaluator } from '../../../../main/api/kinds/quota/evaluator.ts'
 import { resourcesOf, type CountedResource } from '../../../../main/api/kinds/quota/recount.ts'
 import type { KubeObject } from '../../../../main/api/machinery/object.ts'
-import { groupOf, keyOf, referenceTo, type ApiObject, type ObjectReference } from '../../../../main/objects/object.ts'
+import {
+  groupOf,
+  keyOf,
+  referenceTo,
+  type ApiObject,
+  type ObjectReference,
+} from '../../../../main/explain/objects/object.ts'
 import { amountOf } from '../../parts/sections/amounts.ts'
 import {
   indexBy,
   typeName,
   type ObjectReader,
   type TypeName,
-} from '../../../../main/objects/relations/object-reader.ts'
+} from '../../../../main/explain/objects/relations/object-reader.ts'
 
 export type Quota = ApiObject & ResourceQuota
 /** The kind of a resource, or undefined if the cluster does not serve it. */

@@ -1,5 +1,5 @@
 import { useDiscovery } from '../../../shared/api/discovery.ts'
-import { typeName } from '../../../../main/objects/relations/object-reader.ts'
+import { typeName } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { TypeLookup } from './quota-users.ts'
 
 export function useTypeLookup(): TypeLookup {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, toRaw } from 'vue'
 import type { Service } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import CandidateTable from '../../candidates/CandidateTable.vue'
 import { candidatesVerdict, serviceCandidates } from '../../candidates/service-pods.ts'
 import { useLists } from '../../parts/use-lists.ts'

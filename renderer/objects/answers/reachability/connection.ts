@@ -5,8 +5,8 @@ import {
   type Miss,
   type PeerGroup,
   type Port,
-} from '../../../../main/diagnosis/judges/policies.ts'
-import { gapsText } from '../../../../main/diagnosis/judges/policy-text.ts'
+} from '../../../../main/explain/diagnosis/judges/policies.ts'
+import { gapsText } from '../../../../main/explain/diagnosis/judges/policy-text.ts'
 
 /** What the policies of one end decide. A connection needs both ends to allow it. */
 export interface EndVerdict {

@@ -5,7 +5,7 @@ import {
   type CompiledPolicy,
 } from '../../../../main/api/kinds/networking/policy-rules.ts'
 import { containersOf, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
-import { PolicySet, type PeerGroup } from '../../../../main/diagnosis/judges/policies.ts'
+import { PolicySet, type PeerGroup } from '../../../../main/explain/diagnosis/judges/policies.ts'
 import { workloadOfPod } from '../../../shared/design/workload-colour.ts'
 
 /** Pods of one namespace that no policy can tell apart. */

@@ -1,18 +1,18 @@
 import type { Namespace, NetworkPolicy, Pod, Service } from '../../../../main/api/generated/types.ts'
 import { allowsPort, type CompiledPolicy, type Direction } from '../../../../main/api/kinds/networking/policy-rules.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { counted, countText } from '../../../../main/wording/number.ts'
-import { isSelected } from '../../../../main/diagnosis/judges/connection.ts'
+import { counted, countText } from '../../../../main/text/number.ts'
+import { isSelected } from '../../../../main/explain/diagnosis/judges/connection.ts'
 import {
   addressPeer,
   droppedAt,
   nearestMiss,
   type PeerGroup,
   type Port,
-} from '../../../../main/diagnosis/judges/policies.ts'
-import { gapsText, portsText } from '../../../../main/diagnosis/judges/policy-text.ts'
+} from '../../../../main/explain/diagnosis/judges/policies.ts'
+import { gapsText, portsText } from '../../../../main/explain/diagnosis/judges/policy-text.ts'
 import type { Backend } from '../../candidates/service-backends.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { Peers, type PeerClass } from './peers.ts'
 
 /** Endpoints with the same port, which no policy can tell apart. */

@@ -1,6 +1,6 @@
 import { allowsPeer, type CompiledPolicy, type Direction } from '../../../../main/api/kinds/networking/policy-rules.ts'
-import { nearestMiss, type PeerGroup } from '../../../../main/diagnosis/judges/policies.ts'
-import { peerText, portsText } from '../../../../main/diagnosis/judges/policy-text.ts'
+import { nearestMiss, type PeerGroup } from '../../../../main/explain/diagnosis/judges/policies.ts'
+import { peerText, portsText } from '../../../../main/explain/diagnosis/judges/policy-text.ts'
 import { reach } from '../../../dashboards/network/reachability.ts'
 import { missSentence } from './connection.ts'
 import type { PeerClass } from './peers.ts'

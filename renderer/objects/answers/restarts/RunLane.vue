@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import StateMark from '../../../shared/design/StateMark.vue'
-import { counted } from '../../../../main/wording/number.ts'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
 import type { ContainerRuns } from './runs.ts'
 
 /** One container's runs, probe failures, exits and waits between the instants `from` and `to`. */

@@ -1,7 +1,7 @@
 import type { Container, Pod } from '../../../../main/api/generated/types.ts'
 import type { ContainerInterior } from '../../../../preload/contract/topics/pod-interior.ts'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
-import { finalReason } from '../../../../main/diagnosis/judges/container.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
+import { finalReason } from '../../../../main/explain/diagnosis/judges/container.ts'
 import { argvText, brief, commandOf, handlerText } from '../../parts/container-text.ts'
 import type { ContainerRuns, Run } from './runs.ts'
 

@@ -1,7 +1,7 @@
 import type { Container, ContainerStatus, CoreEvent, Pod } from '../../../../main/api/generated/types.ts'
 import { containersOf } from '../../../../main/api/machinery/pod.ts'
 import { parseDuration } from '../../../../main/api/machinery/time.ts'
-import { killIn, runEnd, runEndText, type RunEnd } from '../../../../main/diagnosis/judges/container.ts'
+import { killIn, runEnd, runEndText, type RunEnd } from '../../../../main/explain/diagnosis/judges/container.ts'
 import type { PodInterior } from '../../../../preload/contract/topics/pod-interior.ts'
 import type { ContainerExit, ContainerHistory } from '../../../../preload/contract/topics/restarts.ts'
 

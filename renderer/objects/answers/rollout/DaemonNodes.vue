@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { DaemonSet, Node } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import CandidateTable from '../../candidates/CandidateTable.vue'
 import { daemonSetNodes, placementText } from '../../candidates/daemon-set-nodes.ts'
 import { useLists } from '../../parts/use-lists.ts'

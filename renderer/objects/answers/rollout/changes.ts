@@ -1,6 +1,6 @@
 import { changesBetween } from '../../../../main/api/machinery/object-changes.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { fieldAt, leavesOf, pathText, type FieldPath } from '../../../../main/objects/field-path.ts'
+import { fieldAt, leavesOf, pathText, type FieldPath } from '../../../../main/explain/objects/field-path.ts'
 import type { RolloutRevision } from './revisions.ts'
 
 const restartKey = 'kubectl.kubernetes.io/restartedAt'

@@ -4,9 +4,9 @@ import { daemonFits, isUpdated, podsByNode } from '../../../../main/api/workload
 import { planNodes, planUpdate } from '../../../../main/api/workloads/daemon-set/plan.ts'
 import { revisionHashLabel } from '../../../../main/api/workloads/pod-template.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { counted } from '../../../../main/wording/number.ts'
-import { present } from '../../../../main/diagnosis/present.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { present } from '../../../../main/explain/diagnosis/present.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import {
   awaitAvailable,
   awaitTermination,

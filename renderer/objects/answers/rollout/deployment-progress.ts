@@ -19,8 +19,8 @@ import {
 import { revisionOf } from '../../../../main/api/workloads/deployment/revision.ts'
 import { deadlineCheckMs } from '../../../../main/api/workloads/deployment/status.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { clockText } from '../../../../main/wording/time.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import { clockText } from '../../../../main/text/time.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { dependentsOf } from '../../relations/ownership.ts'
 import {
   availableText,

@@ -2,7 +2,7 @@ import type { Pod, ReplicaSet } from '../../../../main/api/generated/types.ts'
 import { conditionOf } from '../../../../main/api/machinery/conditions.ts'
 import { isPodActive, isPodAvailable } from '../../../../main/api/machinery/pod.ts'
 import { planReplicas } from '../../../../main/api/workloads/replica-set/plan.ts'
-import { counted } from '../../../../main/wording/number.ts'
+import { counted } from '../../../../main/text/number.ts'
 import { availableText, awaitAvailable, nextStep, refused, unplanned, type Progress } from './progress.ts'
 
 /** Set while the number of pods differs from `replicas`. Also takes a ReplicationController. */

@@ -1,7 +1,7 @@
 import type { DaemonSetStatus, DeploymentStatus, PodTemplateSpec } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeOf, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
-import { valueAt } from '../../../../main/objects/field-path.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeOf, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
+import { valueAt } from '../../../../main/explain/objects/field-path.ts'
 import { dependentsOf } from '../../relations/ownership.ts'
 
 export interface RolloutRevision {

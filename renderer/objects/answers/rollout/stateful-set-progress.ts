@@ -11,7 +11,7 @@ import {
   startOf,
 } from '../../../../main/api/workloads/stateful-set/stateful-pods.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { indexBy, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import { indexBy, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import {
   availableText,
   awaitAvailable,

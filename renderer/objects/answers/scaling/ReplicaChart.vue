@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ScalingPoint } from '../../../../preload/contract/topics/scaling.ts'
-import { clockText } from '../../../../main/wording/time.ts'
+import { clockText } from '../../../../main/text/time.ts'
 
 /** Replicas and recommendations as steps, over the band between minReplicas and maxReplicas. */
 const props = defineProps<{ points: readonly ScalingPoint[]; to: number; min: number; max: number }>()

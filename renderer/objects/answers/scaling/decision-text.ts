@@ -1,6 +1,6 @@
 import type { MetricResult, ScalingDecision } from '../../../../preload/contract/topics/scaling.ts'
-import { counted } from '../../../../main/wording/number.ts'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
 
 export interface ScalingStep {
   readonly title: string

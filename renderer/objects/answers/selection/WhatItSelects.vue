@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, toRaw } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { useTime } from '../../../shared/stores/time.ts'
 import { selectionOf } from '../../candidates/selections.ts'
 import { useLists } from '../../parts/use-lists.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
 import type { LifeEdit } from '../../../../preload/contract/life.ts'
 import { useTime } from '../../../shared/stores/time.ts'
 import ChangeDiff from '../../diagnosis/ChangeDiff.vue'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { counted } from '../../../../main/wording/number.ts'
+import { counted } from '../../../../main/text/number.ts'
 import { requestText } from '../../../shared/format/request.ts'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
 import { openTraceOf } from '../../../shared/stores/open-trace.ts'
 import type { Revision } from './revisions.ts'
 

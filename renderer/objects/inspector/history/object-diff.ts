@@ -7,7 +7,7 @@ import {
   pairItems,
   type Pairing,
 } from '../../../../main/api/machinery/object-changes.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
 
 /** One field that differs between two versions of an object. */
 export interface Change {

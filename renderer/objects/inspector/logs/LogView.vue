@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { buildCommand } from '../../../../main/wording/build-command.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
-import { counted } from '../../../../main/wording/number.ts'
+import { counted } from '../../../../main/text/number.ts'
 import { containersOf } from '../containers.ts'
 import { linesMax, type LogLine } from './log-buffer.ts'
 import { logSources, usePodsOf } from './log-sources.ts'

@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { coreResources, usePath } from '../../../shared/api/collection.ts'
 import { resourcePath } from '../../../shared/api/discovery.ts'
-import { identityOf, type ApiObject } from '../../../../main/objects/object.ts'
+import { identityOf, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { selectedBy } from '../facts.ts'
 

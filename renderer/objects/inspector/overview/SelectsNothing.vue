@@ -3,9 +3,9 @@ import { computed } from 'vue'
 import { nothing } from '../../../../main/api/machinery/labels.ts'
 import CandidateTable from '../../candidates/CandidateTable.vue'
 import { unselected } from '../../candidates/labels.ts'
-import { typeFrom } from '../../../../main/objects/relations/object-reader.ts'
+import { typeFrom } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { Relations } from '../../relations/relations.ts'
-import { queryText } from '../../../../main/objects/relations/selectors.ts'
+import { queryText } from '../../../../main/explain/objects/relations/selectors.ts'
 
 /** The nearest misses of a selector that matches nothing. */
 const props = defineProps<{ unmatched: NonNullable<Relations['unmatched']> }>()

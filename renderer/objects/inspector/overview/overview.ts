@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import type { ObjectReader, TypeName } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import type { ObjectReader, TypeName } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { Section } from '../../parts/section.ts'
 import type { DiskUsage, Usage } from '../../parts/usage.ts'
 

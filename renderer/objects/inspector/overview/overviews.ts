@@ -1,5 +1,5 @@
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { typeOf, type TypeName } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { typeOf, type TypeName } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { Section } from '../../parts/section.ts'
 import { isBuiltInType } from '../../relations/ownership.ts'
 import type { Overview, OverviewContext } from './overview.ts'

@@ -1,6 +1,6 @@
 import { computed, effectScope, onScopeDispose, shallowRef, watch, type ComputedRef } from 'vue'
 import type { FoundEntry, PaletteEntry } from '../../../shared/design/palette-entry.ts'
-import { fits, type Search, type SearchIndex } from '../../../../main/search/search.ts'
+import { fits, type Search, type SearchIndex } from '../../../../main/explain/search/search.ts'
 import { useProblems } from '../../diagnosis/use-problems.ts'
 import { useSecretMask } from '../../diagnosis/use-secret-mask.ts'
 import { objectEntry, objectTopics } from './object-entries.ts'

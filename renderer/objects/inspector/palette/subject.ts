@@ -1,10 +1,10 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
-import { groupBy } from '../../../../main/objects/group-by.ts'
-import { keyOf, referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
-import { templatePathOf } from '../../../../main/objects/relations/pod-template.ts'
-import type { Search, SearchDocument } from '../../../../main/search/search.ts'
-import { kindTerm } from '../../../../main/search/terms.ts'
-import { nameTerm, type Wish } from '../../../../main/search/wish.ts'
+import { groupBy } from '../../../../main/explain/objects/group-by.ts'
+import { keyOf, referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import { templatePathOf } from '../../../../main/explain/objects/relations/pod-template.ts'
+import type { Search, SearchDocument } from '../../../../main/explain/search/search.ts'
+import { kindTerm } from '../../../../main/explain/search/terms.ts'
+import { nameTerm, type Wish } from '../../../../main/explain/search/wish.ts'
 import type { ObjectIndex } from './object-index.ts'
 
 export const idOf = (object: ApiObject): string => keyOf(referenceTo(object))

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { useToasts } from '../../../shared/stores/toasts.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
-import { buildCommand } from '../../../../main/wording/build-command.ts'
+import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import HostFeature from '../../../shared/design/HostFeature.vue'
 import ForwardList from './ForwardList.vue'

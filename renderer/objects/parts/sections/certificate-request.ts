@@ -2,7 +2,7 @@ import type { CertificateSigningRequest } from '../../../../main/api/generated/t
 import { parseCertificateRequest } from '../../../../main/api/kinds/certificates/certificate-request.ts'
 import type { AlternativeNames } from '../../../../main/api/machinery/x509/certificate.ts'
 import { nameText } from '../../../../main/api/machinery/x509/name.ts'
-import { ageText } from '../../../../main/wording/time.ts'
+import { ageText } from '../../../../main/text/time.ts'
 import { factList, facts, type Section } from '../section.ts'
 import { chips, words, type Value } from '../value.ts'
 

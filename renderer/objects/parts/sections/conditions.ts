@@ -1,7 +1,7 @@
 import type { DeploymentCondition } from '../../../../main/api/generated/types.ts'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
-import { conditionsOf } from '../../../../main/objects/health.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import { conditionsOf } from '../../../../main/explain/objects/health.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { table, type Section } from '../section.ts'
 import { age, inline, lines, words, type Value } from '../value.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { countText } from '../../../../main/wording/number.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { countText } from '../../../../main/text/number.ts'
 import { isWithin } from './field.ts'
 import { yamlLines, yamlLinesMax } from './yaml-lines.ts'
 

@@ -1,5 +1,5 @@
-import { pathText, type FieldPath } from '../../../../main/objects/field-path.ts'
-import { keyOf, referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
+import { pathText, type FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import { keyOf, referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 
 /** A field of the pictured object, or of the one whose key is `of`. */
 export interface Field {

@@ -1,5 +1,5 @@
-import { pathText } from '../../../../main/objects/field-path.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import { pathText } from '../../../../main/explain/objects/field-path.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { lastApplied } from '../../editor/manifest.ts'
 import { scalarText } from '../../parts/scalar-text.ts'
 import { yamlFields } from '../../parts/yaml-fields.ts'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { keyOf } from '../../../../main/objects/object.ts'
+import { keyOf } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import MoreItems from '../../../shared/design/MoreItems.vue'
-import { countText } from '../../../../main/wording/number.ts'
+import { countText } from '../../../../main/text/number.ts'
 import type { KindGroup } from './contents.ts'
 
 /** A kind with its first `count` names, or with its number alone. */

@@ -2,7 +2,7 @@
 import { Cable, KeyRound, Tag } from '@lucide/vue'
 import { computed, useTemplateRef } from 'vue'
 import { useSize } from '../../../dashboards/picture/use-size.ts'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import MoreItems from '../../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
 import QuotaBar from '../../answers/quota/QuotaBar.vue'

@@ -1,8 +1,13 @@
 import type { Ingress, PersistentVolumeClaim, Pod } from '../../../../main/api/generated/types.ts'
 import { isPodTerminal } from '../../../../main/api/machinery/pod.ts'
-import { valueAt } from '../../../../main/objects/field-path.ts'
-import { gatewayGroup, referenceTo, type ApiObject, type ObjectReference } from '../../../../main/objects/object.ts'
-import { typeFrom, type ObjectReader, type TypeName } from '../../../../main/objects/relations/object-reader.ts'
+import { valueAt } from '../../../../main/explain/objects/field-path.ts'
+import {
+  gatewayGroup,
+  referenceTo,
+  type ApiObject,
+  type ObjectReference,
+} from '../../../../main/explain/objects/object.ts'
+import { typeFrom, type ObjectReader, type TypeName } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { BoundGrant } from './rights.ts'
 
 export interface KindGroup {

@@ -1,5 +1,5 @@
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
-import { referenceTo, type ApiObject, type ObjectReference } from '../../../../main/objects/object.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import { referenceTo, type ApiObject, type ObjectReference } from '../../../../main/explain/objects/object.ts'
 
 /** One end of a crossing, read as "`words` `name`", with a `note` under it. */
 export interface End {

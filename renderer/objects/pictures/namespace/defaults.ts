@@ -1,9 +1,9 @@
 import type { ServiceAccount } from '../../../../main/api/generated/types.ts'
 import { levelText, policyOf } from '../../../../main/api/kinds/core/cluster/pod-security-labels.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { containerDefaults, rangesIn, resourcesText } from '../../answers/defaults/new-pod.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 
 /** Something that the namespace gives to a new pod, or requires of it. */
 export interface NamespaceDefault {

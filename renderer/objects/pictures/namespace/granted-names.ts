@@ -1,7 +1,7 @@
 import { grantPermits, type ReferenceGrantSpec } from '../../../../main/api/kinds/networking/reference-grant.ts'
-import { gatewayGroup, referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
-import { usesOf } from '../../../../main/objects/relations/uses.ts'
+import { gatewayGroup, referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
+import { usesOf } from '../../../../main/explain/objects/relations/uses.ts'
 import { endOf, namesText, type Crossing } from './crossing.ts'
 
 const userKinds = ['Gateway', 'HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute']

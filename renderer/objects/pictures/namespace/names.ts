@@ -1,5 +1,5 @@
 import type { FailingCall } from '../../../../preload/contract/evidence.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { Crossing } from './crossing.ts'
 import { grantedNames } from './granted-names.ts'
 import { namesakes, privateNames, stoppedReferences } from './private-names.ts'

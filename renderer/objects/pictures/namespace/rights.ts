@@ -1,9 +1,9 @@
 import { grantsOfBinding, subjectKey, type Binding, type Grant } from '../../../../main/api/kinds/rbac/grants.ts'
 import { serviceAccountPrefix } from '../../../../main/api/kinds/rbac/subjects.ts'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
-import { counted } from '../../../../main/wording/number.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
+import { counted } from '../../../../main/text/number.ts'
 import { isDefault } from '../../answers/access/access.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import type { Crossing, End } from './crossing.ts'
 
 export interface BoundGrant {

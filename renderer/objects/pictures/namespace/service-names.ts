@@ -1,8 +1,8 @@
 import type { Service } from '../../../../main/api/generated/types.ts'
 import type { FailingCall } from '../../../../preload/contract/evidence.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
-import { isSystem, isSystemNamespace } from '../../../../main/objects/workloads.ts'
-import { indexBy, type ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { isSystem, isSystemNamespace } from '../../../../main/explain/objects/workloads.ts'
+import { indexBy, type ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { endOf, type Crossing, type End } from './crossing.ts'
 
 const byName = indexBy(({ metadata }) => [metadata.name])

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import MoreItems from '../../../shared/design/MoreItems.vue'
-import { countText } from '../../../../main/wording/number.ts'
+import { countText } from '../../../../main/text/number.ts'
 import { field } from '../frame/field.ts'
 import type { ContainerView } from './containers.ts'
 import InputRows from './InputRows.vue'

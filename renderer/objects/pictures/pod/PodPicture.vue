@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { usePictureParts } from '../../../shared/stores/picture-parts.ts'
 import ObjectPicture from '../frame/ObjectPicture.vue'
 import CommandPart from './CommandPart.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { counted } from '../../../../main/wording/number.ts'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
 import { restartPolicyOf } from '../../answers/restarts/restart-text.ts'
 import RunLane from '../../answers/restarts/RunLane.vue'
 import { field } from '../frame/field.ts'

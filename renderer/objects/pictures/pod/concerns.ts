@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
-import { failingStage } from '../../../../main/diagnosis/judges/container.ts'
+import { failingStage } from '../../../../main/explain/diagnosis/judges/container.ts'
 import { briefError } from '../../../dashboards/node/story.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import { nextStartText, restartPolicyOf, whyFinal } from '../../answers/restarts/restart-text.ts'

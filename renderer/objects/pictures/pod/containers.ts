@@ -4,7 +4,7 @@ import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { isSidecar } from '../../../../main/api/machinery/pod.ts'
 import type { ContainerInterior, PodInterior } from '../../../../preload/contract/topics/pod-interior.ts'
 import type { ContainerHistory } from '../../../../preload/contract/topics/restarts.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
 import { runsOf, statusesOf, type ContainerRuns } from '../../answers/restarts/runs.ts'
 
 export type Role = 'init' | 'sidecar' | 'app' | 'ephemeral'

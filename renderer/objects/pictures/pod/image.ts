@@ -1,6 +1,6 @@
 import type { ImageFacts } from '../../../../preload/contract/topics/pod-interior.ts'
-import { clockText } from '../../../../main/wording/time.ts'
-import { failingStage } from '../../../../main/diagnosis/judges/container.ts'
+import { clockText } from '../../../../main/text/time.ts'
+import { failingStage } from '../../../../main/explain/diagnosis/judges/container.ts'
 import { countdown } from '../../answers/restarts/restart-text.ts'
 import { type ContainerView } from './containers.ts'
 

@@ -3,7 +3,7 @@ import { hiddenValue } from '../../../../main/api/machinery/container-command.ts
 import { isOnTmpfs } from '../../../../main/api/machinery/pod.ts'
 import type { StaleMount, Variable } from '../../../../preload/contract/topics/pod-interior.ts'
 import { isTokenVolume } from '../../../dashboards/picture/pod-box.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
 import { countdown } from '../../answers/restarts/restart-text.ts'
 import { brief } from '../../parts/container-text.ts'
 import type { ContainerView } from './containers.ts'

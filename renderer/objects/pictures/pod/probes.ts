@@ -1,7 +1,7 @@
 import type { Probe } from '../../../../main/api/generated/types.ts'
 import type { ProbeHistory, ProbeStreak } from '../../../../preload/contract/topics/pod-interior.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { counted } from '../../../../main/wording/number.ts'
+import { counted } from '../../../../main/text/number.ts'
 import { handlerText } from '../../parts/container-text.ts'
 import type { ContainerView } from './containers.ts'
 

@@ -4,8 +4,8 @@ import type { PodInterior } from '../../../../preload/contract/topics/pod-interi
 import type { ContainerStop } from '../../../../preload/contract/topics/pod-lanes.ts'
 import { briefError } from '../../../dashboards/node/story.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
-import { ageText, clockText } from '../../../../main/wording/time.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import { ageText, clockText } from '../../../../main/text/time.ts'
 import { countdown } from '../../answers/restarts/restart-text.ts'
 import type { ContainerView } from './containers.ts'
 

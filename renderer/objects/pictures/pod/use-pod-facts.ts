@@ -1,14 +1,14 @@
 import { computed, type ComputedRef } from 'vue'
 import type { Node, Pod, Service } from '../../../../main/api/generated/types.ts'
 import { containersOf, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
-import { nodeReference, type ApiObject } from '../../../../main/objects/object.ts'
+import { nodeReference, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { viewedAt } from '../../../shared/bridge/past.ts'
 import { useTime } from '../../../shared/stores/time.ts'
 import { unpublished, useEvents } from '../../answers/frame/sources.ts'
 import { statusesOf, withEarlierEvents } from '../../answers/restarts/runs.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import { usePodInterior } from '../../parts/use-pod-interior.ts'
-import { labelQueryOf, matchesQuery } from '../../../../main/objects/relations/selectors.ts'
+import { labelQueryOf, matchesQuery } from '../../../../main/explain/objects/relations/selectors.ts'
 import type { PodFacts } from './pod-model.ts'
 
 /** A deletion's last deadline, SIGKILL, can fall a little after its grace period. */

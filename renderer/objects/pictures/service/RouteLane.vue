@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { referenceTo } from '../../../../main/objects/object.ts'
+import { referenceTo } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import MoreItems from '../../../shared/design/MoreItems.vue'
 import { field } from '../frame/field.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
 import { enforcementGaps } from '../../answers/reachability/enforcement.ts'
 import { slicesOf } from '../../candidates/service-pods.ts'

@@ -2,10 +2,10 @@ import type { Pod, ServicePort } from '../../../../main/api/generated/types.ts'
 import { addressTypesOf, hasHostnameIn, hasSelector } from '../../../../main/api/kinds/discovery/service-endpoints.ts'
 import { selectorFromSet } from '../../../../main/api/machinery/labels.ts'
 import { keyOf } from '../../../../main/api/machinery/object.ts'
-import { isSelected, listenerGap, outranksPolicy } from '../../../../main/diagnosis/judges/connection.ts'
+import { isSelected, listenerGap, outranksPolicy } from '../../../../main/explain/diagnosis/judges/connection.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { closedText, isClosed } from '../../answers/reachability/service-access.ts'
 import type { Backend } from '../../candidates/service-backends.ts'
 import {
@@ -15,7 +15,7 @@ import {
   type PodState,
   type SelectedPod,
 } from '../../candidates/service-pods.ts'
-import { nearMisses } from '../../../../main/objects/relations/selectors.ts'
+import { nearMisses } from '../../../../main/explain/objects/relations/selectors.ts'
 import type { Fault, ServiceFacts } from './service-facts.ts'
 import type { PortTraffic } from './traffic.ts'
 

@@ -1,6 +1,6 @@
 import { keyOf } from '../../../../main/api/machinery/object.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { counted, countText } from '../../../../main/wording/number.ts'
+import { counted, countText } from '../../../../main/text/number.ts'
 import { denialOf, deniedAt, dropText, podCount } from '../../answers/reachability/service-access.ts'
 import type { Fault, ServiceFacts } from './service-facts.ts'
 import type { PortTraffic, Way } from './traffic.ts'

@@ -1,7 +1,7 @@
 import type { Ingress, IngressBackend, Pod, Service, ServicePort } from '../../../../main/api/generated/types.ts'
 import type { RouteEntry } from '../../../../preload/contract/routing.ts'
-import type { FieldPath } from '../../../../main/objects/field-path.ts'
-import { gatewayGroup, type ApiObject } from '../../../../main/objects/object.ts'
+import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
+import { gatewayGroup, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import type { Fault, ServiceFacts } from './service-facts.ts'
 

@@ -2,7 +2,7 @@ import type { CoreEvent, Service } from '../../../../main/api/generated/types.ts
 import type { RoutingState } from '../../../../preload/contract/routing.ts'
 import type { CloudView } from '../../../../preload/contract/topics/cloud.ts'
 import type { ServiceNetwork } from '../../../../preload/contract/topics/node-network.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 
 /** What the picture is made from. A real cluster and the past have only objects. */
 export interface ServiceFacts {

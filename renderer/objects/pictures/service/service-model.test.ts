@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { CoreEvent, Service } from '../../../../main/api/generated/types.ts'
 import type { EndpointHost, ServiceNetwork } from '../../../../preload/contract/topics/node-network.ts'
-import { gatewayGroup, type ApiObject } from '../../../../main/objects/object.ts'
+import { gatewayGroup, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { objectOf, readerOf } from '../../../testing/object-reader.ts'
 import { accessVerdict, portAccess, ServiceAccess } from '../../answers/reachability/service-access.ts'
 import { candidatesVerdict, serviceCandidates } from '../../candidates/service-pods.ts'

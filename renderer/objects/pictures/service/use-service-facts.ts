@@ -1,6 +1,6 @@
 import { computed, toRaw, type ComputedRef } from 'vue'
 import type { Service } from '../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { whyUnavailable } from '../../../shared/bridge/availability.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import { useComponents } from '../../../shared/stores/components.ts'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { clockText } from '../../../../main/wording/time.ts'
+import { clockText } from '../../../../main/text/time.ts'
 import type { TimeScale } from './time-scale.ts'
 
 defineProps<{ scale: TimeScale }>()

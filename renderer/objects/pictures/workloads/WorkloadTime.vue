@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { usePictureParts } from '../../../shared/stores/picture-parts.ts'
 import WorkloadLife from '../../life/WorkloadLife.vue'
 

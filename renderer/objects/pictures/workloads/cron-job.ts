@@ -16,7 +16,7 @@ import {
   syncDelayMs,
 } from '../../../../main/api/workloads/cron-job/plan.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
-import { ageText, clockText, dateText } from '../../../../main/wording/time.ts'
+import { ageText, clockText, dateText } from '../../../../main/text/time.ts'
 import { refused } from '../../answers/rollout/progress.ts'
 
 /** `waiting` is due and may still start. `blocked` lies ahead, but will not start as things stand. */

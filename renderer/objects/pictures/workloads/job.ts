@@ -10,8 +10,8 @@ import {
   viewJob,
   type JobView,
 } from '../../../../main/api/workloads/job/plan.ts'
-import { counted } from '../../../../main/wording/number.ts'
-import { clockText } from '../../../../main/wording/time.ts'
+import { counted } from '../../../../main/text/number.ts'
+import { clockText } from '../../../../main/text/time.ts'
 import { podNames, refused, unreadyText, upcomingText, type Progress } from '../../answers/rollout/progress.ts'
 
 export interface JobModel extends Pick<Progress, 'mark' | 'sentence'> {

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import type { PodLife } from '../../../../preload/contract/topics/pod-lives.ts'
-import { clockText } from '../../../../main/wording/time.ts'
+import { clockText } from '../../../../main/text/time.ts'
 import { unreadyText, type Progress } from '../../answers/rollout/progress.ts'
 import { endText, replacementsIn, startOf, stateAt, type DeleterOf } from './lives.ts'
 import type { TimeScale } from './time-scale.ts'

@@ -2,7 +2,7 @@ import type { Pod } from '../../../../main/api/generated/types.ts'
 import { controllerOf } from '../../../../main/api/machinery/object.ts'
 import { statesFromTimestamps } from '../../../../main/api/workloads/pod-states.ts'
 import type { PodLife, PodState, WorkloadHistory } from '../../../../preload/contract/topics/pod-lives.ts'
-import { clockText } from '../../../../main/wording/time.ts'
+import { clockText } from '../../../../main/text/time.ts'
 
 /** Names the program with which a user deleted a pod. */
 export type DeleterOf = (life: PodLife) => string | undefined

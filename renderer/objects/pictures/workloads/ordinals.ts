@@ -9,11 +9,11 @@ import {
   startOf,
 } from '../../../../main/api/workloads/stateful-set/stateful-pods.ts'
 import type { PodLife } from '../../../../preload/contract/topics/pod-lives.ts'
-import { clockText } from '../../../../main/wording/time.ts'
+import { clockText } from '../../../../main/text/time.ts'
 import { podsOf, unreadyText, type Progress } from '../../answers/rollout/progress.ts'
 import { rolloutRevisions } from '../../answers/rollout/revisions.ts'
 import { claimReader, firstUpdatedOrdinal, isOrdered } from '../../answers/rollout/stateful-set-progress.ts'
-import type { ObjectReader } from '../../../../main/objects/relations/object-reader.ts'
+import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { latestReplacement, lossText, replacementsIn, startOf as createdAt, type DeleterOf } from './lives.ts'
 
 export interface OrdinalRow {

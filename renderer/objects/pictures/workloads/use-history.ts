@@ -1,7 +1,7 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import type { WorkloadHistory } from '../../../../preload/contract/topics/pod-lives.ts'
-import { referenceTo, type ApiObject } from '../../../../main/objects/object.ts'
+import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { coalesce } from '../../../shared/api/shared.ts'
 import { isAvailable } from '../../../shared/bridge/availability.ts'
 import { call } from '../../../shared/bridge/bridge.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useId } from 'vue'
-import { pathOf } from '../../../../main/storyboard/arrows.ts'
-import { markRadius, type Drawing, type DrawnRow } from '../../../../main/storyboard/drawing.ts'
+import { pathOf } from '../../../../main/explain/story/storyboard/arrows.ts'
+import { markRadius, type Drawing, type DrawnRow } from '../../../../main/explain/story/storyboard/drawing.ts'
 import type { BoardRow } from '../../../../preload/contract/storyboard.ts'
 
 /** A storyboard's shapes. It reads no store, so an exported file can hold it too. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, useTemplateRef } from 'vue'
-import { groupOf } from '../../../../main/objects/object.ts'
-import { layOut, type LayoutOptions } from '../../../../main/storyboard/layout.ts'
+import { groupOf } from '../../../../main/explain/objects/object.ts'
+import { layOut, type LayoutOptions } from '../../../../main/explain/story/storyboard/layout.ts'
 import type { BoardRow, Storyboard } from '../../../../preload/contract/storyboard.ts'
 import { onResize } from '../../design/on-resize.ts'
 import { useNavigation } from '../../stores/navigation.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { usePath } from '../../../shared/api/collection.ts'
-import { referenceTo } from '../../../../main/objects/object.ts'
+import { referenceTo } from '../../../../main/explain/objects/object.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
 import StateMark from '../../../shared/design/StateMark.vue'

@@ -2,7 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { usePath, type CollectionView } from '../../../shared/api/collection.ts'
 import { useTime } from '../../../shared/stores/time.ts'
-import type { Stored } from '../../../../main/diagnosis/snapshot.ts'
+import type { Stored } from '../../../../main/explain/diagnosis/snapshot.ts'
 
 interface Leader {
   readonly lease: Stored<'Lease'>

@@ -1,5 +1,5 @@
-import { bytesText, countText } from '../../../../main/wording/number.ts'
-import { durationText } from '../../../../main/wording/time.ts'
+import { bytesText, countText } from '../../../../main/text/number.ts'
+import { durationText } from '../../../../main/text/time.ts'
 import { samplesOf, total, totalsBy } from './metrics.ts'
 
 export interface MetricsView {

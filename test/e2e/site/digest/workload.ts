@@ -2,15 +2,15 @@
 import { Cluster } from '../../../../main/cluster/cluster.ts'
 import { imageCatalogue } from '../../../../main/cluster/spec/image-catalogue.ts'
 import { standardSpec } from '../../../../main/cluster/spec/spec.ts'
-import { ConsoleSessions } from '../../../../main/console/console-sessions.ts'
-import { commandRunner } from '../../../../main/console/run-command.ts'
+import { ConsoleSessions } from '../../../../main/cluster/console/console-sessions.ts'
+import { commandRunner } from '../../../../main/cluster/console/run-command.ts'
 import { createPki } from '../../../../main/control-plane/apiserver/pki/pki.node.ts'
 import { requestSignatureProblem } from '../../../../main/control-plane/apiserver/pki/request-signature.node.ts'
 import { es256Tokens } from '../../../../main/control-plane/apiserver/pki/tokens.node.ts'
 import { entropyOf } from '../../../../main/kernel/entropy.node.ts'
 import { nodeHost } from '../../../../main/kernel/host.node.ts'
 import { RandomSource } from '../../../../main/kernel/random.ts'
-import { digestObjects } from '../../../../main/replay/content-digest.ts'
+import { digestObjects } from '../../../../main/experiments/replay/content-digest.ts'
 import { engineSteps, seededSteps, type Step } from './steps.ts'
 
 export interface Report {

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../../main/wording/quote.ts'
+import { quoteWord } from '../../../../main/text/quote.ts'
 import type { TrialLab } from '../mutants/trial-lab.ts'
 import { attempt } from './targets.ts'
 

@@ -1,6 +1,6 @@
 import type { NodeFile, ObjectId } from '../../../../preload/contract/finding.ts'
 import type { Random } from '../../../../main/kernel/random.ts'
-import { quoteWord } from '../../../../main/wording/quote.ts'
+import { quoteWord } from '../../../../main/text/quote.ts'
 import type { TrialLab } from '../mutants/trial-lab.ts'
 import { mutateLine, pick, slip } from './line-mutation.ts'
 

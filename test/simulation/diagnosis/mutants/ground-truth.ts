@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../../main/wording/quote.ts'
+import { quoteWord } from '../../../../main/text/quote.ts'
 import { namespaceOf, type Application } from './application.ts'
 import type { TrialLab } from './trial-lab.ts'
 

@@ -1,6 +1,6 @@
 /** Takes the undos from the output of `orrery problems`, as a user with a mouse would. */
-import { problemList } from '../../../../main/problems/problem-list.ts'
-import type { Report } from '../../../../main/problems/report.ts'
+import { problemList } from '../../../../main/explain/problems/problem-list.ts'
+import type { Report } from '../../../../main/explain/problems/report.ts'
 import { problemsText } from '../../../../main/lab/problems/text.ts'
 import { mask } from '../../../../preload/contract/secret-values.ts'
 import { leakIn } from '../../../support/planted-secrets.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Random } from '../../../../main/kernel/random.ts'
-import { quoteWord } from '../../../../main/wording/quote.ts'
+import { quoteWord } from '../../../../main/text/quote.ts'
 import {
   fieldsOf,
   inCopy,

@@ -1,7 +1,7 @@
 import type { Change, NodeFile, ObjectId } from '../../../../preload/contract/finding.ts'
-import type { Problem } from '../../../../main/diagnosis/problems.ts'
-import type { Finding } from '../../../../main/diagnosis/diagnosis.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { Problem } from '../../../../main/explain/diagnosis/problems.ts'
+import type { Finding } from '../../../../main/explain/diagnosis/diagnosis.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { isFile, type Manifest } from './application.ts'
 
 export type Verdict = 'named' | 'wrong' | 'symptom' | 'silent'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { captureLab } from '../../../../main/console/lab-capture.ts'
+import { captureLab } from '../../../../main/cluster/console/lab-capture.ts'
 import { createLab } from '../../support/simulated-lab.ts'
 
 test('a capture says that it is incomplete until the last add-on is there', async () => {

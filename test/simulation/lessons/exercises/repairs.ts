@@ -1,5 +1,5 @@
 /** Three ways to repair a mutant, and one that is none. */
-import { quoteWord } from '../../../../main/wording/quote.ts'
+import { quoteWord } from '../../../../main/text/quote.ts'
 import { isClient, isFile, namespaceOf, type Application, type Manifest } from '../../diagnosis/mutants/application.ts'
 import type { Mutant } from '../../diagnosis/mutants/mutation.ts'
 import { applyCommand, exposeCommands, faultCommand, onMachine } from '../../diagnosis/mutants/user-changes.ts'

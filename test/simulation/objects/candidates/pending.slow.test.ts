@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Node, Pod } from '../../../../main/api/generated/types.ts'
 import { cpuMillis } from '../../../../main/api/machinery/quantity.ts'
-import { createDiagnoser } from '../../../../main/diagnosis/diagnose.ts'
+import { createDiagnoser } from '../../../../main/explain/diagnosis/diagnose.ts'
 import { nodeRows } from '../../../../renderer/dashboards/scheduler/node-rows.ts'
 import { whyPending } from '../../../../renderer/objects/answers/pending/placement.ts'
 import { readLabSnapshot } from '../../diagnosis/read-snapshot.ts'

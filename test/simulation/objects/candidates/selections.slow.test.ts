@@ -4,7 +4,7 @@ import { controllerOf } from '../../../../main/api/machinery/object.ts'
 import { whyPending, whyThisNode } from '../../../../renderer/objects/answers/pending/placement.ts'
 import type { Candidate } from '../../../../renderer/objects/candidates/candidate.ts'
 import { selectionOf } from '../../../../renderer/objects/candidates/selections.ts'
-import type { ApiObject } from '../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { CandidatesLab, podSpec, roundsOf } from './lab.ts'
 
 const workers = ['worker-1', 'worker-2', 'worker-3']

@@ -6,8 +6,8 @@ import type {
   Probe,
   VolumeMount,
 } from '../../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../../main/objects/object.ts'
-import { counted } from '../../../../../main/wording/number.ts'
+import type { ApiObject } from '../../../../../main/explain/objects/object.ts'
+import { counted } from '../../../../../main/text/number.ts'
 import { handlerText } from '../../../parts/container-text.ts'
 import { facts, type FactDeclarations, type Section } from '../../../parts/section.ts'
 import { age, chips, identifier, inline, labelChips, lines, time, words, type Value } from '../../../parts/value.ts'

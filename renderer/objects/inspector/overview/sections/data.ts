@@ -1,5 +1,5 @@
 import { decodeBase64 } from '../../../../../main/api/machinery/codec/base64.ts'
-import { bytesText } from '../../../../../main/wording/number.ts'
+import { bytesText } from '../../../../../main/text/number.ts'
 
 /** Undefined unless the base64 holds UTF-8 text. */
 export function decodeText(base64: string): string | undefined {

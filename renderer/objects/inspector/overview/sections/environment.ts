@@ -1,6 +1,6 @@
 import type { ConfigMap, Container, EnvVar, Pod } from '../../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../../main/objects/object.ts'
-import { valueAt } from '../../../../../main/objects/field-path.ts'
+import type { ApiObject } from '../../../../../main/explain/objects/object.ts'
+import { valueAt } from '../../../../../main/explain/objects/field-path.ts'
 import { inline, lines, link, secret, words, type Value } from '../../../parts/value.ts'
 import type { OverviewContext } from '../overview.ts'
 import { decodeText } from './data.ts'

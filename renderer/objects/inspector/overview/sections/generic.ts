@@ -1,6 +1,6 @@
 import { isObject } from '../../../../../main/api/machinery/json-value.ts'
-import { conditionsOf } from '../../../../../main/objects/health.ts'
-import type { ApiObject } from '../../../../../main/objects/object.ts'
+import { conditionsOf } from '../../../../../main/explain/objects/health.ts'
+import type { ApiObject } from '../../../../../main/explain/objects/object.ts'
 import type { TableColumn, TableRow } from '../../../../shared/api/table.ts'
 import { factList, type Fact, type Section } from '../../../parts/section.ts'
 import { fromJson } from '../../../parts/value.ts'

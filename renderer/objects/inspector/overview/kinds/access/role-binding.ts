@@ -1,7 +1,7 @@
 import type { Role, RoleBinding } from '../../../../../../main/api/generated/types.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { inline, link, words } from '../../../../parts/value.ts'
-import { inScope, resolveReference } from '../../../../../../main/objects/relations/uses.ts'
+import { inScope, resolveReference } from '../../../../../../main/explain/objects/relations/uses.ts'
 import { defineOverview } from '../../overview.ts'
 import { rulesSection } from '../../sections/rules.ts'
 

@@ -1,6 +1,6 @@
 import type { ResourceQuota } from '../../../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../../../main/objects/object.ts'
-import type { TypeName } from '../../../../../../main/objects/relations/object-reader.ts'
+import type { ApiObject } from '../../../../../../main/explain/objects/object.ts'
+import type { TypeName } from '../../../../../../main/explain/objects/relations/object-reader.ts'
 import { facts } from '../../../../parts/section.ts'
 import { chips, inline, linkTo, type Value } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'

@@ -1,6 +1,6 @@
 import { facts } from '../../../../parts/section.ts'
 import { inline, lines, link, words, type Value } from '../../../../parts/value.ts'
-import { resolveReference, type TypedReference } from '../../../../../../main/objects/relations/uses.ts'
+import { resolveReference, type TypedReference } from '../../../../../../main/explain/objects/relations/uses.ts'
 import { defineOverview } from '../../overview.ts'
 import { conditionValue, type AnyCondition } from '../../../../parts/sections/conditions.ts'
 

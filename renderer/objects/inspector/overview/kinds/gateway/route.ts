@@ -1,8 +1,8 @@
-import { gatewayGroup } from '../../../../../../main/objects/object.ts'
-import type { TypeName } from '../../../../../../main/objects/relations/object-reader.ts'
+import { gatewayGroup } from '../../../../../../main/explain/objects/object.ts'
+import type { TypeName } from '../../../../../../main/explain/objects/relations/object-reader.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { fromJson, inline, lines, words, type Value } from '../../../../parts/value.ts'
-import { resolveReference, type TypedReference } from '../../../../../../main/objects/relations/uses.ts'
+import { resolveReference, type TypedReference } from '../../../../../../main/explain/objects/relations/uses.ts'
 import { defineOverview } from '../../overview.ts'
 import { conditionValue, type AnyCondition } from '../../../../parts/sections/conditions.ts'
 

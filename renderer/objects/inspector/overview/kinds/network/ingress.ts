@@ -1,7 +1,7 @@
 import type { Ingress, IngressBackend } from '../../../../../../main/api/generated/types.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { inline, link, words, type Value } from '../../../../parts/value.ts'
-import { resolveReference } from '../../../../../../main/objects/relations/uses.ts'
+import { resolveReference } from '../../../../../../main/explain/objects/relations/uses.ts'
 import { defineOverview } from '../../overview.ts'
 import { addressesOf } from '../../sections/endpoints.ts'
 

@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointSlice, Service, ServicePort } from '../../../../../../main/api/generated/types.ts'
-import type { ApiObject } from '../../../../../../main/objects/object.ts'
+import type { ApiObject } from '../../../../../../main/explain/objects/object.ts'
 import { judgeSelected, selectedPods, slicesOf } from '../../../../candidates/service-pods.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { inline, labelChips, lines, linkTo, words, type Value } from '../../../../parts/value.ts'

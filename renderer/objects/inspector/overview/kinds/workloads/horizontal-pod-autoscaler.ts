@@ -4,8 +4,8 @@ import type {
   V2MetricStatus,
   V2MetricValueStatus,
 } from '../../../../../../main/api/generated/types.ts'
-import { groupOf } from '../../../../../../main/objects/object.ts'
-import { typeName } from '../../../../../../main/objects/relations/object-reader.ts'
+import { groupOf } from '../../../../../../main/explain/objects/object.ts'
+import { typeName } from '../../../../../../main/explain/objects/relations/object-reader.ts'
 import { facts, table } from '../../../../parts/section.ts'
 import { inline, link, words, type Value } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'

@@ -1,6 +1,6 @@
 import type { Job } from '../../../../../../main/api/generated/types.ts'
-import { ageSince } from '../../../../../../main/wording/time.ts'
-import { condition } from '../../../../../../main/diagnosis/diagnosis.ts'
+import { ageSince } from '../../../../../../main/text/time.ts'
+import { condition } from '../../../../../../main/explain/diagnosis/diagnosis.ts'
 import { facts } from '../../../../parts/section.ts'
 import { progress, words } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'

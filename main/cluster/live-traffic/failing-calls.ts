@@ -1,0 +1,95 @@
+/** Enters requests in the lab's record of calls, so that Problems judges them as it does a pod's. */
+import type { Caller, CallFailure, PodName, Proxied, TrafficCaller } from '../../../preload/contract/evidence.ts'
+import type { TrafficRequest } from '../../../preload/contract/traffic.ts'
+import type { Backend } from './backends.ts'
+import type { Ending } from './causes.ts'
+import type { Client } from './clients.ts'
+import type { Hop, RequestTrace } from './request-trace.ts'
+import type { Outcome } from './summary.ts'
+import type { Plan } from './targets.ts'
+
+interface Attempt {
+  readonly owner: string
+  readonly target: string
+  readonly variant: string
+  readonly pods: { readonly server: PodName | undefined }
+}
+
+export interface Ledger {
+  succeeded(attempt: Attempt, ends: (failed: Caller) => boolean): void
+  failed(attempt: Attempt, caller: TrafficCaller, failure: CallFailure): { readonly id: string }
+}
+
+/** Returns the ID of the failing call, if there is one. */
+export type RecordCall = (client: Client, trace: RequestTrace, ending: Ending, outcome: Outcome) => string | undefined
+
+const socketsMax = 16
+
+const podName = (pod: Backend | undefined): PodName | undefined => pod && { namespace: pod.namespace, name: pod.name }
+
+function proxiedOf({ decision }: RequestTrace, pod: Backend | undefined): Proxied | undefined {
+  if (!decision) return undefined
+  const { outcome, text, source } = decision
+  const [namespace = '', name] = decision.service?.split('/') ?? []
+  return {
+    outcome,
+    reason: outcome === 'forwarded' ? undefined : text,
+    route: source && { kind: source.kind, namespace: source.namespace, name: source.name },
+    service: name === undefined ? undefined : { namespace, name },
+    backend: podName(pod),
+  }
+}
+
+function failureOf(
+  { dialed, destination, obstacle, backend, role }: Hop,
+  ending: Ending,
+  { lookup, host, path }: Plan,
+  { stack }: Client,
+  proxied: Proxied | undefined,
+): CallFailure | undefined {
+  if (!dialed || !destination) return undefined
+  const route = { protocol: role === 'dns' ? 'udp' : 'tcp', dialed, destination, target: podName(backend) }
+  if (obstacle) {
+    const listening = stack.network.stackAt(destination.address)?.listening().slice(0, socketsMax)
+    return { type: 'connection', ...route, obstacle, listening }
+  }
+  if (ending.type === 'unresolved') return { type: 'name', name: lookup?.name ?? host, status: ending.status }
+  // An incident also counts answers with the wrong content, which Problems cannot judge.
+  if (ending.type === 'status' && ending.status < 400) return undefined
+  const outcome = ending.type === 'status' ? ending.status : 'no-answer'
+  return { type: 'http', ...route, host, path: path.replace(/\?.*/, ''), outcome, proxied }
+}
+
+export function callRecorder(ledger: Ledger, id: number, request: TrafficRequest, plan: Plan): RecordCall {
+  const owner = `traffic ${id}`
+  const { target, client: { namespace = target.namespace, labels = {} } = {} } = request
+  return (client, trace, ending, { failure: lost, pod }) => {
+    const hop = trace.hops.findLast(({ role }) => role !== 'proxy')
+    if (!hop) return undefined
+    const failure = lost && failureOf(hop, ending, plan, client, proxiedOf(trace, pod))
+    const attempt = (stage: string, server: Backend | undefined): Attempt => ({
+      owner,
+      target: stage,
+      // By pod, so that the replicas that answer do not hide one that fails.
+      variant: server?.uid ?? '',
+      pods: { server: podName(server) },
+    })
+    const stages = [attempt('name', trace.hops.find(({ role }) => role === 'dns')?.backend)]
+    if (hop.role === 'client') stages.push(attempt('tcp', hop.backend))
+    if (hop.role === 'client' && !hop.obstacle) stages.push(attempt('http', pod))
+    const failed = lost && stages.pop()
+    const isSameClient = (other: Caller): boolean =>
+      other.type === 'traffic' && (!other.client || other.node === client.node)
+    for (const passed of stages) ledger.succeeded(passed, isSameClient)
+    if (!lost || !failed || !failure) return undefined
+    const caller: TrafficCaller = {
+      type: 'traffic',
+      target,
+      cause: lost.cause,
+      address: client.stack.addresses[0] ?? '',
+      node: client.node || (hop.translatedOn ?? ''),
+      client: client.entry ? undefined : { namespace, labels },
+    }
+    return ledger.failed(failed, caller, failure).id
+  }
+}

@@ -1,0 +1,167 @@
+/** How requests get in: Ingresses, Gateways, load balancers, node ports and host ports. */
+import { nameKind } from '../../api/machinery/internet.ts'
+import { code } from '../diagnosis/diagnosis.ts'
+import { lookUpName } from '../diagnosis/judges/name.ts'
+import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
+import { listOf } from '../objects/list-of.ts'
+import { gatewayGroup, referenceTo, type ApiObject } from '../objects/object.ts'
+import { backendsOf, isRoute, stringsOf, type HttpRouteSpec } from '../objects/relations/routes.ts'
+import { outsideId, type CallPort, type CallStop, type Card } from './application.ts'
+import { coreReference, externalCard, objectCard, outsideCard } from './cards.ts'
+import type { CallDetails, Drawing } from './drawing.ts'
+import { perObject } from '../objects/memo.ts'
+import { isInfrastructure } from './system.ts'
+import { resourceState } from './workload-state.ts'
+import { objectId } from './workloads.ts'
+
+type Protocol = CallPort['protocol']
+
+interface Listener {
+  readonly hostname?: string
+  readonly protocol?: string
+}
+
+const backends = perObject((route: ApiObject) => backendsOf(route))
+const hostsOf = (route: ApiObject): string[] => backends(route).flatMap(({ hosts }) => hosts)
+
+function addEntry(drawing: Drawing, card: Card): string {
+  drawing.addCall(drawing.addCard(outsideCard), drawing.addCard(card), {})
+  return card.id
+}
+
+function addRoutes(drawing: Drawing, from: string, route: ApiObject, stop?: CallStop): void {
+  const { snapshot } = drawing
+  const hasHosts = new Set(drawing.cards.get(from)!.hosts).size > 1
+  for (const { namespace, service: name, port: given, paths, hosts } of backends(route)) {
+    if (!name) continue
+    const service = snapshot.get('Service', name, namespace)
+    const port = typeof given === 'number' ? given : service?.spec?.ports?.find((each) => each.name === given)?.port
+    const reference = coreReference('Service', namespace, name)
+    const isUnnamed = service && port === undefined && service.spec?.type !== 'ExternalName'
+    const reason = `${route.kind} ${code(route.metadata.name)} routes to port ${code(given)}, but Service ${code(name)} has no port of that name.`
+    const ownPaths = paths.length > 0 || route.kind !== 'HTTPRoute' ? paths : ['/']
+    const details: CallDetails = {
+      port: { service: reference, port: port || undefined, protocol: route.kind === 'UDPRoute' ? 'UDP' : 'TCP' },
+      routes: ownPaths.map((path) => (hasHosts && hosts[0] ? `${hosts[0]}${path === '/' ? '' : path}` : path)),
+      setting: { object: referenceTo(route), place: `backend ${name}` },
+      stop:
+        stop ?? (isUnnamed ? { at: 'way', label: `no port ${given}`, reason, culprit: referenceTo(route) } : undefined),
+    }
+    if (service) drawing.callService(from, service, details)
+    else if (snapshot.lacks('Service', name, namespace)) drawing.callMissing(from, details, () => true)
+  }
+}
+
+function ingressCard(ingress: Stored<'Ingress'>, snapshot: Snapshot): Card {
+  const hosts = [...new Set(hostsOf(ingress))]
+  const card = objectCard('entry', ingress, { hosts, note: ingress.spec?.tls?.length ? 'HTTPS' : 'HTTP' })
+  if (snapshot.refusalOf(ingress) && !snapshot.sources.hidesDiagnoses())
+    return { ...card, mark: 'failed', trouble: 'rule refused' }
+  if (!ingress.status || ingress.status.loadBalancer?.ingress?.length) return card
+  // Not every controller publishes an address.
+  const name = ingress.spec?.ingressClassName
+  const hasNoClass = name
+    ? snapshot.lacks('IngressClass', name)
+    : snapshot.knows('IngressClass') && snapshot.list('IngressClass').length === 0
+  return hasNoClass ? { ...card, mark: 'pending', trouble: 'no address' } : card
+}
+
+function refusalBy(gateway: string, route: ApiObject): CallStop | undefined {
+  interface Parent {
+    readonly parentRef?: { readonly name?: string }
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
+  }
+  const parents = listOf((route.status as { parents?: Parent[] } | undefined)?.parents).filter(
+    ({ parentRef }) => parentRef?.name === gateway,
+  )
+  const isRefused = ({ conditions }: Parent): boolean =>
+    listOf(conditions).some(({ type, status }) => type === 'Accepted' && status === 'False')
+  if (parents.length === 0 || !parents.every(isRefused)) return undefined
+  const reason = `Gateway ${code(gateway)} does not accept ${route.kind} ${code(route.metadata.name)}.`
+  return { at: 'caller', label: 'route not accepted', reason, culprit: referenceTo(route) }
+}
+
+function addGateways(drawing: Drawing): void {
+  const { snapshot } = drawing
+  const gateways = new Map((snapshot.listOther(gatewayGroup, 'Gateway') ?? []).map((each) => [objectId(each), each]))
+  const attached = new Map([...gateways.values()].map((gateway) => [gateway, [] as ApiObject[]]))
+  const lists = [...snapshot.sources.otherKinds()].filter(([key]) => key.startsWith(`${gatewayGroup}/`))
+  for (const route of lists.flatMap(([, list]) => list).filter((each) => isRoute(each) && !isInfrastructure(each))) {
+    const all = listOf((route.spec as HttpRouteSpec | undefined)?.parentRefs)
+    const parents = all
+      .filter(({ kind = 'Gateway' }) => kind === 'Gateway')
+      .map(({ name = '', namespace = route.metadata.namespace ?? '' }) => ({
+        group: gatewayGroup,
+        kind: 'Gateway',
+        namespace,
+        name,
+      }))
+    const found = new Set(parents.flatMap(({ namespace, name }) => gateways.get(`${namespace}/Gateway/${name}`) ?? []))
+    for (const gateway of found) attached.get(gateway)!.push(route)
+    // A mesh's route has a Service as its parent, and is no way in.
+    if (found.size > 0 || all.some(({ kind }) => kind === 'Service')) continue
+    const isLost = parents.length > 0 && parents.every((each) => snapshot.find(each) === null)
+    const state =
+      isLost && !snapshot.sources.hidesDiagnoses() ? ({ mark: 'failed', trouble: 'no such Gateway' } as const) : {}
+    const card = objectCard('entry', route, { hosts: [...new Set(hostsOf(route))], ...state })
+    addRoutes(drawing, addEntry(drawing, card), route)
+  }
+  for (const [gateway, routes] of attached) {
+    if (routes.length === 0 && isInfrastructure(gateway)) continue
+    const listeners = listOf((gateway.spec as { listeners?: Listener[] } | undefined)?.listeners)
+    const ofRoutes = routes.flatMap(hostsOf)
+    const hosts = [
+      ...new Set(ofRoutes.length > 0 ? ofRoutes : listeners.flatMap(({ hostname }) => stringsOf(hostname))),
+    ]
+    const note = [...new Set(listeners.map(({ protocol }) => protocol))].join(', ') || undefined
+    const id = addEntry(drawing, objectCard('entry', gateway, { hosts, note, ...resourceState(gateway) }))
+    for (const route of routes) addRoutes(drawing, id, route, refusalBy(gateway.metadata.name, route))
+  }
+}
+
+function addExposed(drawing: Drawing, service: Stored<'Service'>): void {
+  const { type, ports = [], externalIPs = [] } = service.spec ?? {}
+  if (type !== 'LoadBalancer' && type !== 'NodePort' && externalIPs.length === 0) return
+  for (const { port, nodePort, protocol = 'TCP' } of ports) {
+    const ofNode = nodePort ? `node port :${nodePort}` : 'node port'
+    const route = type === 'NodePort' ? ofNode : `${type === 'LoadBalancer' ? 'load balancer' : 'external IP'} :${port}`
+    drawing.callService(drawing.addCard(outsideCard), service, {
+      port: { service: referenceTo(service), port, protocol: protocol as Protocol },
+      routes: [route],
+    })
+  }
+}
+
+/** From an ExternalName Service to what it stands for. */
+function addAlias(drawing: Drawing, alias: Stored<'Service'>): void {
+  const host = alias.spec?.externalName?.replace(/\.$/, '')
+  if (alias.spec?.type !== 'ExternalName' || !host) return
+  const setting = { object: referenceTo(alias), place: 'externalName' }
+  const { service, member, domain } = lookUpName(host, '', drawing.snapshot)
+  if (service && domain) {
+    const port = { service: referenceTo(service), port: undefined, protocol: 'TCP' } as const
+    drawing.callService(objectId(alias), service, { setting, port }, member)
+  } else if (nameKind(host) !== 'cluster')
+    drawing.addCall(objectId(alias), drawing.addCard(externalCard(host)), { setting })
+}
+
+export function addEntries(drawing: Drawing): void {
+  const { snapshot, workloads } = drawing
+  for (const ingress of snapshot.list('Ingress'))
+    if (!isInfrastructure(ingress)) addRoutes(drawing, addEntry(drawing, ingressCard(ingress, snapshot)), ingress)
+  addGateways(drawing)
+  for (const service of workloads.behind.keys()) {
+    addExposed(drawing, service)
+    addAlias(drawing, service)
+  }
+  for (const { id, templates } of workloads.byId.values()) {
+    const ports = templates.flatMap(({ spec }) => spec?.containers ?? []).flatMap((container) => container.ports ?? [])
+    for (const { hostPort, containerPort: port, protocol = 'TCP' } of ports.filter((each) => each.hostPort)) {
+      drawing.addCard(outsideCard)
+      drawing.addCall(outsideId, id, {
+        port: { service: undefined, port, protocol: protocol as Protocol },
+        routes: [`host port :${hostPort}`],
+      })
+    }
+  }
+}

@@ -1,0 +1,255 @@
+/** Would a call get through? Asks the judges of `main/explain/diagnosis`, in the order of a connection's way. */
+import type { ServicePort } from '../../api/generated/types.ts'
+import { isHeadless } from '../../api/kinds/discovery/service-endpoints.ts'
+import { internetAddress } from '../../api/machinery/internet.ts'
+import { containersOf, isPodTerminal, targetPortOf } from '../../api/machinery/pod.ts'
+import { explainPolicy, policySetOf } from '../diagnosis/calls/policy.ts'
+import { code, labelText } from '../diagnosis/diagnosis.ts'
+import { endpointGap, isSelected, lacksPort, servicePortGap, type EndpointGap } from '../diagnosis/judges/connection.ts'
+import { unknownName } from '../diagnosis/judges/name.ts'
+import { addressPeer, droppedAt, nearestMiss, type PeerGroup } from '../diagnosis/judges/policies.ts'
+import { targetPortMismatch } from '../diagnosis/rules/network.ts'
+import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
+import { titleOf } from '../diagnosis/wording.ts'
+import { referenceTo, type ObjectReference } from '../objects/object.ts'
+import { externalPrefix, outsideId, type Call, type CallPort, type CallStop } from './application.ts'
+import { memo } from '../objects/memo.ts'
+import { clusterDns, dnsPort, dnsPortsOf } from './dns.ts'
+import { proxiesOf } from './proxies.ts'
+import { desiredOf, isStarting } from './workload-state.ts'
+import { workloadsOf, type Workload, type Workloads } from './workloads.ts'
+
+type Pod = Stored<'Pod'>
+type Service = Stored<'Service'>
+
+/** For a snapshot that does not have the real ones. */
+const dnsStandIn: Pod = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'coredns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
+  spec: {
+    containers: [{ name: 'coredns', ports: [{ name: 'dns', containerPort: 53, protocol: 'UDP' }] }],
+  },
+}
+
+interface DnsServer {
+  readonly pod: Pod
+  /** After the Service's translation. */
+  readonly port: number
+}
+
+function dnsServerOf(snapshot: Snapshot): DnsServer {
+  for (const service of clusterDns(snapshot)) {
+    const pod = snapshot.podsOf(service).find(({ status }) => status?.podIP)
+    const target = dnsPortsOf(service).find(({ protocol }) => protocol === 'UDP')?.targetPort ?? dnsPort
+    const port = pod && targetPortOf(pod, target, 'UDP')
+    if (pod && port) return { pod, port }
+  }
+  return { pod: dnsStandIn, port: dnsPort }
+}
+
+/** A pod that stands for the workload: one that runs, or else a template. */
+function sampleOf({ pods, templates }: Workload, service?: Service): Pod | undefined {
+  const fits = (pod: Pod): boolean => !service || isSelected(service, pod)
+  return pods.find((pod) => pod.status?.podIP && !isPodTerminal(pod) && fits(pod)) ?? templates.find(fits)
+}
+
+export const wrongTargetPort = 'wrong targetPort'
+
+const gaps = memo<EndpointGap | undefined>()
+const peers = memo<PeerGroup>()
+const drops = memo<CallStop | undefined>()
+
+/** The judge of one snapshot's calls. It gives its verdict also while diagnoses are hidden. */
+export class CallJudge {
+  readonly #snapshot: Snapshot
+  readonly #workloads: Workloads
+  readonly #policyInputs: readonly unknown[] | undefined
+  readonly #dns: DnsServer
+  readonly #endpointStops = new Map<object, CallStop | undefined>()
+
+  constructor(snapshot: Snapshot) {
+    this.#snapshot = snapshot
+    this.#workloads = workloadsOf(snapshot)
+    const policies = snapshot.list('NetworkPolicy')
+    this.#policyInputs = policies.length > 0 ? [policies, snapshot.list('Namespace')] : undefined
+    this.#dns = dnsServerOf(snapshot)
+  }
+
+  /** Where the first of the call's ports stops. Undefined if all get through, as far as objects can tell. */
+  stopOf(call: Pick<Call, 'from' | 'to' | 'ports'>): CallStop | undefined {
+    for (const port of call.ports) {
+      const stop = this.#portStop(call.from, call.to, port)
+      if (stop) return stop
+    }
+    return undefined
+  }
+
+  #portStop(from: string, to: string, dialed: CallPort): CallStop | undefined {
+    const snapshot = this.#snapshot
+    const [caller, server] = [this.#workloads.byId.get(from), this.#workloads.byId.get(to)]
+    const who = from === outsideId ? 'a client outside' : code(from.slice(from.lastIndexOf('/') + 1))
+    const client = caller && sampleOf(caller)
+    const isExternal = to.startsWith(externalPrefix)
+    const service = dialed.service && snapshot.get('Service', dialed.service.name, dialed.service.namespace)
+    if (dialed.service && !service) return this.#nameStop(from, who, dialed.service)
+
+    const dns =
+      client && (service || isExternal) && this.#drop(client, who, this.#dns.pod, this.#dns.port, 'UDP', dnsPort)
+    if (dns) return { ...dns, at: 'caller', label: `DNS ${dns.label}` }
+    const { port, protocol } = dialed
+    if (!service || service.spec?.type === 'ExternalName') {
+      const pod = server && sampleOf(server)
+      if (port === undefined || !(pod || isExternal)) return undefined
+      return this.#dropFrom(from, client, who, pod, port, protocol)
+    }
+
+    const all = service.spec?.ports ?? []
+    if (port !== undefined && !isHeadless(service) && servicePortGap(service, port, protocol)) {
+      const has = all.map((each) => `${each.port}${(each.protocol ?? 'TCP') === protocol ? '' : `/${each.protocol}`}`)
+      const reason = `${who} calls ${titleOf(service)} on port ${code(port)}, but the Service has only ${code(has.join(', '))}.`
+      return { at: 'way', label: `no port ${port}`, reason, culprit: referenceTo(service) }
+    }
+    // A headless Service translates no port.
+    const isDirect = port !== undefined && isHeadless(service) && client !== undefined
+    const candidates = all.filter((each) => (port ?? each.port) === each.port && (each.protocol ?? 'TCP') === protocol)
+    const pod = server && sampleOf(server, service)
+    const stopAt = (each: ServicePort | undefined): CallStop | undefined => {
+      const target = isDirect || !each || !pod ? port : targetPortOf(pod, each.targetPort ?? each.port, protocol)
+      const gap = this.#endpointStop(service, isDirect ? undefined : each)
+      if (gap || !pod || !target) return gap
+      const dropAt = (number: number): CallStop | undefined =>
+        this.#dropFrom(from, client, who, pod, number, protocol, port ?? each?.port)
+      const drop = dropAt(target)
+      if (!drop || isDirect) return drop
+      // If the policies allow a port that the pod declares, it is the Service that disagrees with both.
+      const own = containersOf(pod).flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort))
+      const mismatch = !own.includes(target) && !own.every(dropAt) && targetPortMismatch(service, [pod], snapshot)
+      if (!mismatch) return drop
+      const reason = `${mismatch.cause} The NetworkPolicies allow the pods’ port, and drop calls to ${code(target)}.`
+      return { at: 'way', label: wrongTargetPort, reason, culprit: referenceTo(service) }
+    }
+    // Without a port in the setting, any of the Service's may be the one.
+    const stops = (candidates.length > 0 ? candidates : [undefined]).map(stopAt)
+    return stops.every(Boolean) ? stops[0] : undefined
+  }
+
+  #nameStop(from: string, who: string, { name, namespace }: ObjectReference): CallStop | undefined {
+    if (!this.#snapshot.lacks('Service', name, namespace)) return undefined
+    const own = from.slice(0, from.indexOf('/'))
+    const host = namespace === own ? name : `${name}.${namespace}.svc`
+    const text = unknownName(host, own, this.#snapshot)?.text ?? 'no Service has that name.'
+    const culprit = this.#workloads.byId.get(from)?.reference
+    return { at: 'caller', label: 'name not found', reason: `${who} calls ${code(host)}, but ${text}`, culprit }
+  }
+
+  #endpointStop(service: Service, port: ServicePort | undefined): CallStop | undefined {
+    const key = port ?? service
+    if (!this.#endpointStops.has(key)) this.#endpointStops.set(key, this.#judgeEndpoints(service, port))
+    return this.#endpointStops.get(key)
+  }
+
+  #judgeEndpoints(service: Service, port: ServicePort | undefined): CallStop | undefined {
+    const snapshot = this.#snapshot
+    if (!snapshot.knows('Pod')) return undefined
+    const pods = this.#workloads.selected.get(service) ?? snapshot.podsOf(service)
+    const gap = gaps(port ?? service, [service, ...pods], () => endpointGap(service, pods, port))
+    if (!gap || gap === 'no-selector') return undefined
+    const behind = this.#workloads.behind.get(service) ?? []
+    const stop = (label: string, why: string, culprit = referenceTo(service)): CallStop => ({
+      at: 'server',
+      label,
+      reason: `${titleOf(service)} has no ready endpoints, because ${why}.`,
+      culprit,
+    })
+    if (behind.length === 0 && gap === 'no-pods')
+      return stop('no endpoints', `its selector ${code(labelText(service.spec?.selector))} matches no pod`)
+    const shapes = pods.length > 0 ? pods : behind.flatMap(({ templates }) => templates)
+    if (port && shapes.every((pod) => lacksPort(pod, port)))
+      return stop(`no port ${port.targetPort}`, `its pods have no port named ${code(port.targetPort)}`)
+    const [first] = behind
+    if (first && gap === 'no-pods' && behind.every((each) => desiredOf(each) === 0))
+      return stop('no endpoints', `${code(first.name)} is scaled to zero`, first.reference)
+    // Pods that are still to come are taken to work.
+    if (gap !== 'not-ready' || pods.some((pod) => isStarting(pod, snapshot))) return undefined
+    return stop('no ready endpoints', 'none of its pods is ready', first?.reference)
+  }
+
+  /** An entry's calls come from its proxies. Where the client is not known, only what drops every client counts. */
+  #dropFrom(
+    from: string,
+    client: Pod | undefined,
+    who: string,
+    server: Pod | undefined,
+    port: number,
+    protocol: string,
+    dialed = port,
+  ): CallStop | undefined {
+    if (!this.#policyInputs) return undefined
+    if (client) return this.#drop(client, who, server, port, protocol, dialed)
+    if (!server) return undefined
+    const proxies = proxiesOf(from, this.#snapshot)
+    const stops = proxies.map((proxy) => this.#drop(proxy, `the proxy of ${who}`, server, port, protocol, dialed))
+    if (stops.length > 0) return stops.every(Boolean) ? stops[0] : undefined
+    const miss = nearestMiss('ingress', undefined, this.#peer(server), {
+      protocol: protocol.toLowerCase(),
+      number: port,
+    })
+    if (!miss) return undefined
+    const { name: policy, namespace } = miss.policy
+    return {
+      at: 'way',
+      label: `dropped by ${policy}`,
+      reason: `No ingress rule of a NetworkPolicy allows port ${code(`${port}/${protocol}`)}, so the connection is dropped.`,
+      culprit: { group: 'networking.k8s.io', kind: 'NetworkPolicy', namespace, name: policy },
+    }
+  }
+
+  #peer(pod: Pod): PeerGroup {
+    return peers(pod, this.#policyInputs ?? [], () => policySetOf(this.#snapshot).of(pod))
+  }
+
+  /** Without `server`, the call goes to the internet. */
+  #drop(
+    pod: Pod,
+    who: string,
+    server: Pod | undefined,
+    port: number,
+    upper: string,
+    dialed = port,
+  ): CallStop | undefined {
+    if (!this.#policyInputs) return undefined
+    const judge = (): CallStop | undefined => {
+      const protocol = upper.toLowerCase() as 'tcp' | 'udp'
+      const [from, to] = [this.#peer(pod), server ? this.#peer(server) : addressPeer(internetAddress)]
+      const direction = droppedAt(from, to, { protocol, number: port })
+      if (!direction) return undefined
+      const [near, far] = direction === 'egress' ? [from, to] : [to, from]
+      const isolating = near.policies.filter((policy) => policy[direction])
+      // An address range may cover a host or a pod whose address is not known.
+      const hasRange = isolating.some((policy) =>
+        policy[direction]?.some(({ peers }) => peers?.some((peer) => 'range' in peer)),
+      )
+      if (hasRange && (!far.address || far.address === internetAddress)) return undefined
+      const { address } = to
+      const obstacle = {
+        type: 'policy',
+        direction,
+        pod: near.key,
+        policies: isolating.map(({ name }) => name),
+      } as const
+      const failure = { protocol, destination: { address, port }, dialed: { address, port: dialed }, obstacle }
+      const finding = explainPolicy({ failure, pod, who, snapshot: this.#snapshot }, server, undefined)
+      if (!finding || !('origin' in finding)) return undefined
+      const { origin, cause } = finding
+      const reason = server ? cause : cause.replace(code(address), 'the internet')
+      return { at: 'way', label: `dropped by ${origin.metadata.name}`, reason, culprit: referenceTo(origin) }
+    }
+    const key = `${who} ${server?.metadata.namespace}/${server?.metadata.name} ${dialed} ${port}/${upper}`
+    return drops(pod, [...this.#policyInputs, server], judge, key)
+  }
+}
+
+/** Why a call would fail, also one that was only seen. For many calls, keep a `CallJudge`. */
+export const judgeCall = (call: Pick<Call, 'from' | 'to' | 'ports'>, snapshot: Snapshot): CallStop | undefined =>
+  new CallJudge(snapshot).stopOf(call)

@@ -1,0 +1,90 @@
+/** The short form of a finding, which the window's card and `orrery problems` share. */
+import type { Change, History, Suspect } from '../../../preload/contract/finding.ts'
+import { code, type Diagnosis, type Finding, type NextStep } from './diagnosis.ts'
+import { counted } from '../../text/number.ts'
+import { clockText } from '../../text/time.ts'
+import { referenceTo, sameReference, type ApiObject } from '../objects/object.ts'
+import { problemId, type Problem } from './problems.ts'
+import { templatePathOf } from '../objects/relations/pod-template.ts'
+import { lineHasSecrets, offered, type OfferedCommand } from './offered-commands.ts'
+
+export interface Fix {
+  /** `undo` and `repair` run unattended, so they can be tried. The user makes an `edit`, and a `check` only reads. */
+  readonly type: 'undo' | 'repair' | 'edit' | 'check'
+  readonly purpose: string
+  /** To run in order. */
+  readonly commands: readonly OfferedCommand[]
+}
+
+const nouns: Readonly<Record<Change['verb'], string>> = { created: 'creation', changed: 'change', deleted: 'deletion' }
+
+const hasOrigin = (finding: Finding): finding is Diagnosis => 'origin' in finding
+
+/** Stays the same while the fault lasts, in the lab and in its branches. */
+export function findingId(finding: Finding): string {
+  if (hasOrigin(finding)) return problemId(finding)
+  const { forbiddenUser, instance, reason } = finding
+  if (forbiddenUser !== undefined) return `forbidden ${forbiddenUser}`
+  return instance ? `${instance.component}@${instance.name}` : reason
+}
+
+/** The culprit, or else the object that shows the symptom. */
+export function subjectOf(finding: Finding): Suspect | undefined {
+  return finding.suspects?.[0] ?? (hasOrigin(finding) ? { target: referenceTo(finding.origin) } : undefined)
+}
+
+/** The objects that suffer from a problem, other than its subject. */
+export function victimsOf({ diagnosis, affected }: Problem): ApiObject[] {
+  const { target } = subjectOf(diagnosis)!
+  return [diagnosis.origin, ...affected].filter(
+    (each) => !('kind' in target && sameReference(target, referenceTo(each))),
+  )
+}
+
+/** One sentence on what the fault breaks. Undefined if it is known to break nothing but its subject. */
+export function effectOf(finding: Finding, problem?: Problem): string | undefined {
+  if (finding.consequence || !problem) return finding.consequence
+  // What happens to pods and Services says more than their controllers' replica counts.
+  const member = problem.members.find(({ object, diagnosis }) => diagnosis.effect && !templatePathOf(object))
+  if (member) {
+    const { kind, metadata } = member.object
+    // Away from its object, the sentence needs the name.
+    return member.diagnosis.effect!.replace(
+      new RegExp(`^The ${kind.replace(/\W/g, '.')} `, 'i'),
+      () => `${kind} ${code(metadata.name)} `,
+    )
+  }
+  const victims = victimsOf(problem).filter(({ kind }) => kind !== 'ReplicaSet')
+  const [first, ...others] = victims.filter(({ kind }) => kind !== 'Pod')
+  if (!first) return victims.length > 0 ? `It affects ${counted(victims.length, 'pod')}.` : undefined
+  const rest = counted(victims.length - 1, others.length > 0 ? 'other object' : 'pod')
+  return `It affects ${first.kind} ${code(first.metadata.name)}${victims.length > 1 ? ` and ${rest}` : ''}.`
+}
+
+/** What Orrery offers, after what the lab lacks if the cause does not say so. */
+export const remedyText = ({ remedy }: Finding): string | undefined =>
+  remedy && (remedy.lack ? `${remedy.lack} ${remedy.offer}` : remedy.offer)
+
+/** Whether it ever worked. Empty if nothing observed that. */
+export function historyText(history: History): string {
+  const injected = history.injected ? ` Then a fault was injected: ${history.injected}.` : ''
+  if (history.worked) return `It worked until ${clockText(history.until)}.${injected}`
+  if (history.worked === undefined) return ''
+  if (history.since === undefined) return 'It has never worked.'
+  return `It has not worked since the lab started at ${clockText(history.since)}. Earlier changes are not known.`
+}
+
+export function adviceOf({ type, purpose, command: line, hasSecrets = lineHasSecrets(line) }: NextStep): Fix {
+  return { type: type ?? 'check', purpose, commands: [{ line, hasSecrets }] }
+}
+
+/** The undo of the change that caused it, or else the rule's advice. */
+export function fixOf({ history, next }: Finding): Fix {
+  const change = history?.change
+  if (!change?.undo) return adviceOf(next)
+  return {
+    type: 'undo',
+    purpose: `Undo the ${nouns[change.verb]} made at ${clockText(change.time)}`,
+    commands: change.undo.map(offered),
+  }
+}

@@ -1,0 +1,88 @@
+import type { ApiFailure } from '../../../../preload/contract/evidence.ts'
+import { isNear, nearestName } from '../../../api/machinery/nearest-name.ts'
+import { causedByComponent } from '../component-cause.ts'
+import { code, evidence, listStep, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { snapshotKinds, type KindName } from '../snapshot.ts'
+import { explainSymptom } from '../symptoms.ts'
+import { callerSetting, type Call } from './call.ts'
+import { editStep, logStep } from '../wording.ts'
+import { explainEmptyValue } from './empty-value.ts'
+import { explainForbidden } from './forbidden.ts'
+
+const kindNames = Object.keys(snapshotKinds) as KindName[]
+
+export function explainApiFailure(call: Call<ApiFailure>): RuleResult {
+  const { failure, pod, snapshot, context, who } = call
+  const { reason, user, request } = failure
+  if (pod && /\/\/|\/$/.test(request.path)) {
+    const empty = explainEmptyValue({ ...call, pod }, reason, `${who} leaves a name empty in ${code(request.path)}.`)
+    if (empty.suspects) return empty
+  }
+  if (user && user.name !== 'system:anonymous') {
+    // Granting access to an object that does not exist would not help.
+    const missing = missingObject(call)
+    return reason === 'Forbidden' && !missing?.suspects ? explainForbidden(call, user) : missing
+  }
+  if (!pod) return undefined
+  const account = pod.spec?.serviceAccountName ?? 'default'
+  const found = snapshot.get('ServiceAccount', account, pod.metadata.namespace)
+  const isReplaced =
+    Date.parse(found?.metadata.creationTimestamp ?? '') > Date.parse(pod.metadata.creationTimestamp ?? '')
+  const symptom: Diagnosis = {
+    origin: pod,
+    code: 'unauthenticated',
+    reason: user ? 'Anonymous' : 'Unauthorized',
+    cause: user
+      ? `${who} calls the API server without a token.`
+      : `The API server does not accept the token of ${who}.`,
+    evidence: evidence('spec.serviceAccountName', account),
+    next: logStep(pod, 'Read the error'),
+  }
+  if (!user && isReplaced)
+    return {
+      ...symptom,
+      cause: `${symptom.cause} ServiceAccount ${code(account)} was replaced after the pod started, so restart the pod.`,
+    }
+  // The same token is accepted by turns, so the servers differ.
+  if (!user && call.share?.isIntermittent) {
+    const broken = causedByComponent(snapshot, 'api-server', pod)
+    if (broken) return broken
+    return {
+      ...symptom,
+      cause: `The token of ${who} is refused in some requests and accepted in others, so the API servers may differ.`,
+      checked: ['the same pod also makes requests that succeed'],
+      next: listStep('pods', 'kube-system', "Compare the API servers' service account flags", {
+        '-l': 'component=kube-apiserver',
+        '-o': 'yaml',
+      }),
+    }
+  }
+  return explainSymptom(symptom, [pod], context)
+}
+
+/** A program may well ask whether an object exists, so this needs a sign of a mistake. */
+function missingObject(call: Call<ApiFailure>): RuleResult {
+  const { failure, pod, snapshot, who } = call
+  const { verb, group, resource, namespace, name } = failure.request
+  if (!pod || verb !== 'get') return undefined
+  const kind = kindNames.find((each) => snapshotKinds[each][0] === group && snapshotKinds[each][1] === resource)
+  const plural = kind
+    ? undefined
+    : kindNames.map((each) => snapshotKinds[each][1]).find((each) => isNear(each, resource))
+  if (kind ? !snapshot.lacks(kind, name, namespace) : !plural) return undefined
+  const names = kind ? snapshot.names(kind, namespace) : []
+  const near = plural ?? nearestName(name, names)
+  if (!near && call.workedAt === undefined) return undefined
+  const setting = near ? callerSetting(call, kind ? name : resource) : undefined
+  const wanted = kind ? `${kind} ${code(name)}` : `the resource ${code(resource)}`
+  return {
+    code: 'missing-reference',
+    reason: 'NotFound',
+    cause: `${who} asks the API server for ${wanted}, which does not exist.${near ? ` The nearest is ${code(near)}.` : ''}`,
+    suspects: setting && [setting],
+    evidence: evidence('Request', `GET ${failure.request.path}`),
+    next: setting
+      ? editStep(setting, pod, snapshot, 'Correct the name')
+      : listStep(plural ?? resource, namespace, 'Compare with the names that exist'),
+  }
+}

@@ -1,0 +1,88 @@
+/** A call through a Service that fails on some of its pods, and works on others. */
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
+import { code, condition, evidence, labelText, listStep, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { partsOf } from '../pod-settings.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf, podField, workloadOf } from '../suspects.ts'
+import { editStep, titleOf } from '../wording.ts'
+import { podNamed, type Call } from './call.ts'
+import { sidesOf } from '../judges/difference.ts'
+
+const isIn = ({ target }: Suspect, objects: readonly ApiObject[]): boolean =>
+  'kind' in target && objects.some((each) => sameReference(target, referenceTo(each)))
+
+/** What the pods that answer depend on cannot be the culprit, since changing it would break them. */
+export function withWorkingBackends(call: Call, own: RuleResult): RuleResult {
+  const { failure, share, snapshot, who } = call
+  if (!own || !share || 'effect' in own || !('dialed' in failure)) return own
+  // These depend on the caller or on its node.
+  if (failure.type === 'connection' && !['no-listener', 'policy'].includes(failure.obstacle.type)) return own
+  const service = snapshot.serviceAt(failure.dialed.address, failure.dialed.port)
+  const target = podNamed(snapshot, failure.target)
+  const selected = service ? snapshot.podsOf(service) : []
+  const others = selected.filter((each) => each !== target && condition(each, 'Ready', 'True'))
+  if (!service || !target || !selected.includes(target) || others.length === 0) return own
+  const workload = workloadOf(target, snapshot)
+  const strangers = others.filter((each) => workloadOf(each, snapshot) !== workload)
+  const [stranger] = strangers
+  const suspects = (own.suspects ?? []).filter((each) => !isIn(each, [service]))
+  const sides = sidesOf(call, snapshot)
+  const isSplit = sides?.end === 'server'
+  // It is intermittent if the workload that fails also answers.
+  if (!stranger || share.isIntermittent) {
+    if (own.denial || !(share.isIntermittent || isSplit)) return own
+    // The history compares the two sides.
+    if (sides && own.checked && !own.suspects?.length) return own
+    const cause = `${own.cause} The last failure was on pod ${code(target.metadata.name)}, and other calls to ${titleOf(service)} work.`
+    if (suspects[0] === own.suspects?.[0]) return { ...own, cause }
+    const compare = listStep('pods', service.metadata.namespace, 'Compare the replicas', {
+      '-l': labelText(service.spec?.selector).replaceAll(' ', ''),
+      '-o': 'wide',
+    })
+    const checked = ['the Service is right for the pods that answer']
+    return { ...own, cause, suspects: [...suspects, { target: referenceTo(target) }], checked, next: compare }
+  }
+  // A second version of the same program has a fault of its own.
+  const [culprit] = own.checked ? [] : suspects
+  const isVersion = imageOf(target) === imageOf(stranger)
+  if (culprit && isVersion && isIn(culprit, partsOf(target, snapshot))) return { ...own, suspects }
+  const effect = `The calls of ${who} fail on ${code(workload.metadata.name)}, and work on the others.`
+  return {
+    ...sharedLabel(service, target, stranger, effect, snapshot),
+    path: [service, ...(own.path ?? [])],
+    evidence: [...evidence(`On ${target.metadata.name}`, own.cause.replaceAll('`', '')), ...own.evidence],
+  }
+}
+
+/** The Service selects `target`, which fails, along with another workload's pod that works. */
+export function sharedLabel(
+  service: Stored<'Service'>,
+  target: ApiObject,
+  stranger: ApiObject,
+  effect: string,
+  snapshot: Snapshot,
+): Diagnosis {
+  const workload = workloadOf(target, snapshot)
+  const selector = service.spec?.selector ?? {}
+  const keys = Object.keys(selector)
+  const labels = keys.map((key) => podField(target, ['metadata', 'labels', key], snapshot))
+  const working = workloadOf(stranger, snapshot)
+  return {
+    origin: service,
+    code: 'conflict',
+    reason: 'Shared label',
+    isConflict: true,
+    cause:
+      `${titleOf(service)} selects ${code(labelText(selector))}, which both ${titleOf(working)} and ${titleOf(workload)} have. ` +
+      effect,
+    suspects: [...labels, fieldOf(service, 'spec.selector')],
+    path: [service],
+    evidence: [],
+    next: editStep(labels[0], target, snapshot, 'If it does not belong to the Service, change its label'),
+  }
+}
+
+export function imageOf({ spec }: ApiObject): string | undefined {
+  return (spec as { containers?: { image?: string }[] } | undefined)?.containers?.[0]?.image?.replace(/[:@][^/]*$/, '')
+}

@@ -1,0 +1,229 @@
+import { hasSelector } from '../../../api/kinds/discovery/service-endpoints.ts'
+import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
+import { isInternetAddress } from '../../../api/machinery/internet.ts'
+import { buildCommand } from '../../../text/build-command.ts'
+import { causedBy, code, evidence, kubectl, listStep, type NextStep, type RuleResult } from '../diagnosis.ts'
+import { causedByComponent } from '../component-cause.ts'
+import { servicePortGap } from '../judges/connection.ts'
+import type { Stored } from '../snapshot.ts'
+import { fieldOf } from '../suspects.ts'
+import { callerSetting, podNamed, type PodCall } from './call.ts'
+import { present } from '../present.ts'
+import { editStep, titleOf } from '../wording.ts'
+import { explainListener } from './listener.ts'
+import { explainPolicy } from './policy.ts'
+import { targetPortOf } from '../../../api/machinery/pod.ts'
+import { routesOf, servicesOf } from '../judges/routes.ts'
+
+type Connection = PodCall<ConnectionFailure>
+type Service = Stored<'Service'>
+
+const strayMs = 30_000
+
+/** Follows the connection's way: the Service's rule, its endpoints, the policies, the route, then the listener. */
+export function explainConnection(call: Connection): RuleResult {
+  const { failure, snapshot, context } = call
+  const { dialed, destination } = failure
+  const obstacle = failure.obstacle.type
+  const service = snapshot.serviceAt(dialed.address, dialed.port)
+  if (obstacle === 'no-endpoints') return service && noEndpoints(call, service)
+  if (obstacle === 'no-local-endpoints' || obstacle === 'source-range')
+    return service && refusedByService(call, service)
+  const isClusterIp = service?.spec?.clusterIPs?.includes(dialed.address)
+  if (service && isClusterIp && destination.address === dialed.address) return noRule(call, service)
+  const target = podNamed(snapshot, failure.target)
+  if (failure.target && (!target || target.metadata.deletionTimestamp)) return undefined
+  switch (obstacle) {
+    case 'policy':
+      return (service && target && explainListener(call, target, service)) ?? explainPolicy(call, target, service)
+    case 'no-listener':
+      if (!target) return noServer(call, service)
+      return service ? explainListener(call, target, service) : refusedByPod(call, target)
+    case 'no-host':
+    case 'no-rule':
+      return noServer(call, service)
+    default:
+      return causedBy(context, [snapshot.get('Node', target?.spec?.nodeName ?? '')], '') ?? blocked(call, target)
+  }
+}
+
+/** A proxy dials pods directly, at the port that their Service gives it. */
+function refusedByPod(call: Connection, target: Stored<'Pod'>): RuleResult {
+  const { failure, pod, snapshot } = call
+  const services = servicesOf(routesOf(pod, snapshot), snapshot).filter((each) =>
+    snapshot.podsOf(each).includes(target),
+  )
+  for (const service of services)
+    for (const { port, targetPort = port, protocol = 'TCP' } of service.spec?.ports ?? [])
+      if (targetPortOf(target, targetPort, protocol) === failure.destination.port)
+        return explainListener(
+          { ...call, failure: { ...failure, dialed: { ...failure.dialed, port } } },
+          target,
+          service,
+        )
+  return services.length > 0 ? undefined : explainListener(call, target, undefined)
+}
+
+function noEndpoints({ context, who }: Connection, service: Service): RuleResult {
+  if (hasSelector(service)) return causedBy(context, [service], '')
+  return {
+    origin: service,
+    code: 'no-endpoints',
+    reason: 'No endpoints',
+    cause: `${titleOf(service)} has no selector and no ready endpoint, so it refuses the connections of ${who}.`,
+    suspects: [fieldOf(service, 'spec.selector')],
+    evidence: [],
+    next: kubectl('edit', service, 'Add a selector, or create an EndpointSlice for it'),
+  }
+}
+
+function refusedByService({ failure, pod, who }: Connection, service: Service): RuleResult {
+  const isLocal = failure.obstacle.type === 'no-local-endpoints'
+  const isInternal = service.spec?.clusterIPs?.includes(failure.dialed.address)
+  const policy = isInternal ? 'spec.internalTrafficPolicy' : 'spec.externalTrafficPolicy'
+  const suspect = fieldOf(service, isLocal ? policy : 'spec.loadBalancerSourceRanges')
+  if (isLocal ? suspect.value !== 'Local' : !suspect.value) return undefined
+  return {
+    origin: service,
+    code: isLocal ? 'no-endpoints' : 'dropped',
+    reason: isLocal ? 'No local endpoints' : 'Source not allowed',
+    warning: !isLocal,
+    cause: isLocal
+      ? `${titleOf(service)} uses only endpoints on the node that a connection reaches, and for ${who} there is none.`
+      : `The source ranges of ${titleOf(service)} do not include ${who}, at ${code(pod.status?.podIP)}.`,
+    suspects: [suspect],
+    evidence: evidence('Node of the caller', pod.spec?.nodeName),
+    next: kubectl(
+      'edit',
+      service,
+      isLocal ? 'Set the traffic policy to Cluster' : 'Add a range that includes the caller',
+    ),
+  }
+}
+
+/** No rule translated the cluster IP. */
+function noRule(call: Connection, service: Service): RuleResult {
+  const { failure, pod, who, snapshot } = call
+  const { port } = failure.dialed
+  const protocol = failure.protocol.toUpperCase()
+  const ports = service.spec?.ports ?? []
+  const gap = servicePortGap(service, port, protocol)
+  if (!gap) return causedByComponent(snapshot, 'kube-proxy', service, pod.spec?.nodeName)
+  const isProtocol = gap.field === 'protocol'
+  const own = fieldOf(service, ['spec', 'ports', gap.index, gap.field])
+  const setting = isProtocol ? undefined : callerSetting(call, `:${port}`, port)
+  const suspects = present(setting, own)
+  const has = ports.map((each) => (isProtocol ? `${each.port}/${each.protocol}` : each.port)).join(', ')
+  return {
+    origin: service,
+    code: 'wrong-port',
+    reason: 'No such port',
+    cause: `${who} calls ${titleOf(service)} on port ${code(isProtocol ? `${port}/${protocol}` : port)}, but the Service has only ${code(has)}.`,
+    suspects,
+    path: [service],
+    evidence: evidence('Ports of the Service', ports.map((each) => `${each.port} → ${each.targetPort}`).join(', ')),
+    next: editStep(suspects[0], service, snapshot, 'Make the two ports agree'),
+  }
+}
+
+/** The destination is no pod. */
+function noServer(call: Connection, service: Service | undefined): RuleResult {
+  const { failure, pod, who, snapshot } = call
+  const { address, port } = failure.destination
+  // The lab has no internet, and the container's log already says so.
+  if (isInternetAddress(address)) return undefined
+  const isPods = snapshot.list('Pod').some(({ status }) => status?.podIP === address)
+  if (service && hasSelector(service)) return isPods ? undefined : strayEndpoint(call, service)
+  if (service?.metadata.name === 'kubernetes') return causedByComponent(snapshot, 'api-server', service)
+  if (service)
+    return {
+      origin: service,
+      code: 'refused',
+      reason: 'Dead endpoint',
+      cause: `${titleOf(service)} sends ${who} to ${code(`${address}:${port}`)}, where nothing answers.`,
+      evidence: [],
+      next: listStep('endpointslices', service.metadata.namespace, 'Correct the address or port in its EndpointSlice'),
+    }
+  const isFree = failure.obstacle.type !== 'no-listener'
+  if (isFree && isPods) return undefined
+  const setting = callerSetting(call, `${address}:${port}`, address)
+  const isAlias = pod.spec?.hostAliases?.some(({ ip }) => ip === address)
+  const stale =
+    isFree && !setting && !isAlias && port !== 53 ? ' If the program resolved a name when it started, restart it.' : ''
+  return {
+    code: isFree ? 'wrong-address' : 'refused',
+    reason: isFree ? 'No such address' : 'Connection refused',
+    cause: isFree
+      ? `${who} calls ${code(`${address}:${port}`)}, but no pod, Service or node has that address.${stale}`
+      : `${who} calls ${code(`${address}:${port}`)}, where nothing listens.`,
+    suspects: setting && [setting],
+    evidence: [],
+    next: setting
+      ? editStep(setting, pod, snapshot, 'Correct the address, or use the name of a Service')
+      : listStep('services,pods', pod.metadata.namespace, 'Compare with the addresses in use', { '-o': 'wide' }),
+  }
+}
+
+/** A deleted pod's address stays in the rules for a moment, so only a lasting failure counts. */
+function strayEndpoint({ failure, pod, who, snapshot, since, lastAt }: Connection, service: Service): RuleResult {
+  const { address, port } = failure.destination
+  if (lastAt - since < strayMs) return undefined
+  const selector = { '-l': `kubernetes.io/service-name=${service.metadata.name}` }
+  return (
+    causedByComponent(snapshot, 'kube-proxy', service, pod.spec?.nodeName) ?? {
+      origin: service,
+      code: 'refused',
+      reason: 'Dead endpoint',
+      cause: `${titleOf(service)} sends ${who} to ${code(`${address}:${port}`)}, which is none of its pods.`,
+      checked: ['no pod has that address'],
+      evidence: [],
+      next: listStep('endpointslices', service.metadata.namespace, 'Look for a slice that lists it', selector),
+    }
+  )
+}
+
+/** Something between the two nodes drops the packets. */
+function blocked({ failure, pod, who }: Connection, target: Stored<'Pod'> | undefined): RuleResult {
+  const { address, port } = failure.destination
+  if (isInternetAddress(address)) return undefined
+  const node = pod.spec?.nodeName ?? ''
+  const to = target ? `node ${code(target.spec?.nodeName)}` : code(address)
+  const onNode = (line: string, purpose: string): { purpose: string; command: string } => ({
+    purpose,
+    command: buildCommand(line, [], {}, { node }),
+  })
+  const ping = (repair: string): NextStep => ({
+    purpose: `${repair}, then test the path`,
+    command: buildCommand('ping -c 1 -W 2', [address], {}, { node }),
+  })
+  const findings = {
+    partition: [
+      'partition',
+      'Partition',
+      `The network between node ${code(node)} and ${to} is partitioned`,
+      ping('Heal the partition'),
+    ],
+    down: ['powered-off', 'Node down', `The machine of ${to} is off`, ping('Power it on')],
+    'no-route': [
+      'no-route',
+      'No route',
+      `There is no route from node ${code(node)} to ${to}, or none back`,
+      onNode('ip route', 'List the routes'),
+    ],
+  } as const
+  const [cause, reason, what, next] = Object.hasOwn(findings, failure.obstacle.type)
+    ? findings[failure.obstacle.type as keyof typeof findings]
+    : [
+        'dropped' as const,
+        'Filtered',
+        `A firewall rule between node ${code(node)} and ${to} stops the packets`,
+        onNode('iptables -S', 'List the rules'),
+      ]
+  return {
+    code: cause,
+    reason,
+    cause: `${what}, so ${who} cannot connect.`,
+    evidence: evidence('Destination', `${address}:${port}`),
+    next,
+  }
+}

@@ -1,0 +1,192 @@
+import type { ApiFailure } from '../../../../preload/contract/evidence.ts'
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { Grants, type Grant } from '../../../api/kinds/rbac/grants.ts'
+import { nearestRule, subjectOf, subjectText } from '../../../api/kinds/rbac/nearest-rule.ts'
+import { ruleAllows } from '../../../api/kinds/rbac/rule-match.ts'
+import type { Identity } from '../../../api/kinds/rbac/subjects.ts'
+import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { referenceTo, type ApiObject } from '../../objects/object.ts'
+import { buildCommand } from '../../../text/build-command.ts'
+import { code, evidence, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { findSlip } from '../slips.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf, podField } from '../suspects.ts'
+import type { Call } from './call.ts'
+import { present } from '../present.ts'
+import { editStep, titleOf } from '../wording.ts'
+
+type Role = Stored<'Role'> | Stored<'ClusterRole'>
+type Binding = Stored<'RoleBinding'> | Stored<'ClusterRoleBinding'>
+
+const rbacKinds = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'] as const
+
+function roleNamed(snapshot: Snapshot, namespace: string, name: string): Role | undefined {
+  return namespace ? snapshot.get('Role', name, namespace) : snapshot.get('ClusterRole', name)
+}
+
+const roleOf = ({ roleRef, namespace }: Pick<Grant, 'roleRef' | 'namespace'>, snapshot: Snapshot): Role | undefined =>
+  roleNamed(snapshot, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
+
+const bindingOf = ({ binding, namespace }: Grant, snapshot: Snapshot): Binding | undefined =>
+  snapshot.get(namespace ? 'RoleBinding' : 'ClusterRoleBinding', binding, namespace)
+
+export const grantsOf = (bindings: readonly Binding[], snapshot: Snapshot): Grants =>
+  new Grants(bindings, (namespace, name) => {
+    const role = roleNamed(snapshot, namespace, name)
+    return role && (role.rules ?? [])
+  })
+
+/** Names the role or binding that comes closest to allowing a refused request. */
+export function explainForbidden(call: Call<ApiFailure>, user: Identity): RuleResult {
+  const { failure, pod, snapshot, who } = call
+  const { request } = failure
+  if (!rbacKinds.map((kind) => snapshot.knows(kind)).every(Boolean)) return undefined
+  const bindings: Binding[] = [...snapshot.list('RoleBinding'), ...snapshot.list('ClusterRoleBinding')]
+  const grants = grantsOf(bindings, snapshot)
+  if (grants.allows(user, request)) return undefined
+
+  const subject = subjectOf(user)
+  const isComponent = !pod || isSystemNamespace(pod.metadata.namespace ?? '')
+  const applies = ({ metadata }: ApiObject): boolean => [undefined, request.namespace].includes(metadata.namespace)
+  const held = [...grants.of(user)].filter(({ namespace }) => ['', request.namespace].includes(namespace))
+  const roles = present(...held.map((grant) => roleOf(grant, snapshot)))
+  const resource = request.subresource ? `${request.resource}/${request.subresource}` : request.resource
+  const action = `${request.verb} ${code(request.isResource ? resource : request.path)}`
+  const wouldAllow = (role: Role | undefined): boolean =>
+    role?.rules?.some((rule) => ruleAllows(request, rule)) ?? false
+  const account = subject.namespace ? snapshot.get('ServiceAccount', subject.name, subject.namespace) : undefined
+  const finding = (origin: ApiObject, cause: string, suspects: Suspect[], purpose: string): Diagnosis => ({
+    origin,
+    code: 'forbidden',
+    reason: 'Forbidden',
+    // A component has no business that is meant to be refused.
+    warning: !isComponent,
+    forbiddenUser: isComponent ? user.name : undefined,
+    denial: isComponent ? undefined : `${user.name} ${request.verb} ${request.group}/${resource} ${request.namespace}`,
+    cause,
+    suspects,
+    path: [...roles, ...present(...held.map((grant) => bindingOf(grant, snapshot)))],
+    evidence: evidence('Refused request', `${request.verb} ${request.path}, as ${user.name}`),
+    next: editStep(suspects[0], origin, snapshot, purpose),
+  })
+
+  const allowing = [...snapshot.list('Role', request.namespace), ...snapshot.list('ClusterRole')]
+    .filter(applies)
+    .filter(wouldAllow)
+  const roleNames = allowing.map(({ metadata }) => metadata.name)
+  const granting = bindings.filter(
+    (each) =>
+      applies(each) &&
+      wouldAllow(roleOf({ roleRef: each.roleRef, namespace: each.metadata.namespace ?? '' }, snapshot)),
+  )
+  // With one slip, a binding still has either the right role or the right subject.
+  const ownBindings = present(
+    ...held
+      .filter((grant) => !roleOf(grant, snapshot) || grant.subject.kind !== 'Group')
+      .map((grant) => bindingOf(grant, snapshot)),
+  )
+  const slip =
+    findSlip(roles, [request.verb, request.group, resource, request.name], (_, role) => wouldAllow(role)) ??
+    findSlip(
+      [...granting, ...ownBindings],
+      [subject.name, subject.namespace ?? '', ...user.groups, ...roleNames],
+      (_, binding) => grantsOf([binding], snapshot).allows(user, request),
+    )
+  if (slip)
+    return finding(
+      slip.object,
+      `${titleOf(slip.object)} has ${code(slip.found)} in place of ${code(slip.wanted)}, so ${who} may not ${action}.`,
+      [fieldOf(slip.object, slip.path)],
+      `Change ${slip.found} to ${slip.wanted}`,
+    )
+
+  const refused = `${who} may not ${action}`
+  const empty = granting.find(({ subjects, metadata }) => !subjects?.length && metadata.name !== 'system:node')
+  if (empty)
+    return finding(
+      empty,
+      `${titleOf(empty)} has no subjects, so ${refused}.`,
+      [fieldOf(empty, 'subjects')],
+      `Add ${subjectText(subject)}`,
+    )
+  const ruleless = roles.find(({ rules }) => !rules?.length)
+  if (ruleless)
+    return finding(
+      ruleless,
+      `${titleOf(ruleless)} has no rules, so ${refused}.`,
+      [fieldOf(ruleless, 'rules')],
+      'Add a rule for the request',
+    )
+  const isOwn = ({ metadata }: Role): boolean =>
+    metadata.namespace
+      ? metadata.namespace === subject.namespace
+      : metadata.name.split(':').at(-1) === subject.name.split(':').at(-1)
+  const isBound = (role: Role): boolean => grants.all.some((grant) => roleOf(grant, snapshot) === role)
+  const unbound = allowing.find((role) => isOwn(role) && !isBound(role))
+  if (unbound) {
+    const { name, namespace = '' } = unbound.metadata
+    const holder = subject.namespace
+      ? { '--serviceaccount=': `${subject.namespace}:${subject.name}` }
+      : { '--user=': user.name }
+    const kind = unbound.kind.toLowerCase()
+    const target = { ...referenceTo(unbound), kind: `${unbound.kind}Binding` }
+    const existing = snapshot.find(target)
+    const cause = `${refused}. ${titleOf(unbound)} would allow it, but nothing binds that role.`
+    const result = finding(
+      unbound,
+      cause,
+      [existing ? fieldOf(existing, 'roleRef.name') : { target: referenceTo(unbound) }],
+      'Bind the role',
+    )
+    const command = buildCommand(`kubectl create ${kind}binding`, [name], {
+      '-n': namespace,
+      [`--${kind}=`]: name,
+      ...holder,
+    })
+    return existing ? result : { ...result, next: { type: 'repair', purpose: 'Bind the role', command } }
+  }
+  const nearest = nearestRule(grants, user, request)
+  const edited = nearest && (nearest.edit.in === 'role' ? roleOf : bindingOf)(nearest.grant, snapshot)
+  if (nearest && edited && nearest.edit.path.length > 0) {
+    const purpose =
+      nearest.edit.path[0] === 'metadata'
+        ? 'Bind the role where the request goes'
+        : 'If the request is wanted, allow it'
+    return finding(edited, `${refused}. ${nearest.sentence}`, [fieldOf(edited, nearest.edit.path)], purpose)
+  }
+  const other = pod && granting.find(({ metadata }) => metadata.namespace === pod.metadata.namespace)
+  if (other) {
+    const ends = [
+      podField(pod, 'spec.serviceAccountName', snapshot),
+      fieldOf(other, 'subjects', other.subjects?.map(({ name }) => name).join(', ')),
+    ]
+    const cause = `${who} runs as ServiceAccount ${code(subject.name)}, which may not ${action}. ${titleOf(other)} grants that to others.`
+    return finding(
+      other,
+      cause,
+      subject.name === 'default' ? ends : ends.toReversed(),
+      'Make the service account and the subject agree',
+    )
+  }
+  const personal = present(
+    ...held.filter((grant) => grant.subject.kind !== 'Group').map((grant) => roleOf(grant, snapshot)),
+  )
+  const home = personal.length === 1 ? personal[0] : personal.find(isOwn)
+  if (home)
+    return finding(
+      home,
+      `${refused}: ${titleOf(home)} has no rule for that.`,
+      [{ target: referenceTo(home), field: 'rules' }],
+      'If the request is wanted, add a rule',
+    )
+  const origin = account ?? pod ?? snapshot.get('Namespace', 'kube-system')
+  return (
+    origin && {
+      ...finding(origin, `${refused}: no role that is bound to ${code(subjectText(subject))} allows it.`, [], ''),
+      next: {
+        purpose: 'List what it may do, and bind a role for the rest',
+        command: buildCommand('kubectl auth can-i --list', [], { '--as=': user.name, '-n': request.namespace }),
+      },
+    }
+  )
+}

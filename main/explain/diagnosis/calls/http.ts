@@ -1,0 +1,135 @@
+import type { FailingCall, HttpFailure } from '../../../../preload/contract/evidence.ts'
+import { causedBy, code, condition, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { objectsOn } from '../judges/path.ts'
+import { containersOf } from '../pod-settings.ts'
+import { commandInputs, mountedFiles, nearPath, pathsIn, placeOf } from '../rules/container-inputs.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { explainSymptom } from '../symptoms.ts'
+import { callerSetting, podNamed, type PodCall } from './call.ts'
+import { present } from '../present.ts'
+import { editStep, logStep, nameOf } from '../wording.ts'
+import { explainProxyAnswer, isForwarded, isRerouted, routeCause } from './proxy.ts'
+
+/** A server's own failure and the errors that it causes begin within this time of each other. */
+const togetherMs = 60_000
+
+const handshakes = {
+  untrusted: 'does not trust the certificate of',
+  'not-tls': 'uses TLS, and gets a plain answer from',
+  'tls-refused': 'is refused in the TLS handshake by',
+} as const
+
+/** An error answer is a symptom. Its cause is the server's own failing call, if there is one. */
+export function explainHttp(call: PodCall<HttpFailure>): RuleResult {
+  const { failure, pod, snapshot, context, who } = call
+  const { outcome, dialed, proxied } = failure
+  const target = podNamed(snapshot, failure.target)
+  if (failure.target && (!target || target.metadata.deletionTimestamp)) return undefined
+  const service = snapshot.serviceAt(dialed.address, dialed.port)
+  if (target && service?.spec?.selector && !snapshot.podsOf(service).includes(target)) return undefined
+  if (target && isRerouted(call, target)) return undefined
+  const server = target ? nameOf(target, snapshot) : code(service?.metadata.name ?? dialed.address)
+  // A client may give up by design, as on a long poll.
+  if (outcome === 'no-answer' && call.workedAt === undefined && call.caller.type === 'pod') return undefined
+  if (typeof outcome !== 'number' && outcome !== 'no-answer') {
+    const cause = `${who} ${handshakes[outcome]} ${server}.`
+    const next = logStep(pod, 'Read the error')
+    return (
+      routeCause(call) ??
+      explainSymptom(
+        { path: objectsOn(call, snapshot), evidence: [], origin: pod, code: 'tls', reason: 'TLS failure', cause, next },
+        present(pod, target),
+        context,
+      )
+    )
+  }
+  if (!target) return undefined
+  if (!proxied) return explainAnswer(call, target)
+  const wasSent = ['forwarded', 'timeout', 'upstream-failed'].includes(proxied.outcome)
+  const upstream = wasSent
+    ? upstreamCause(call, target, (each) => isForwarded(each, proxied, snapshot) && each.failure.type !== 'http')
+    : undefined
+  if (upstream) return upstream
+  const backend = podNamed(snapshot, proxied.backend)
+  if (proxied.backend && (!backend || backend.metadata.deletionTimestamp)) return undefined
+  if (proxied.outcome === 'forwarded') return explainAnswer(call, backend ?? target)
+  return (backend && upstreamCause(call, backend)) ?? explainProxyAnswer(call, proxied, server)
+}
+
+function explainAnswer(call: PodCall<HttpFailure>, target: Stored<'Pod'>): RuleResult {
+  const { failure, snapshot, context, who } = call
+  const { outcome, path } = failure
+  const server = nameOf(target, snapshot)
+  const inherited =
+    upstreamCause(call, target) ?? (condition(target, 'Ready', 'True') ? undefined : causedBy(context, [target], ''))
+  if (inherited) return inherited
+  if (outcome === 'no-answer' && mayWaitForAnother(call)) return undefined
+  const asked = outcome === 404 && path !== '/' ? callerSetting(call, path) : undefined
+  const symptom: Diagnosis = {
+    path: objectsOn(call, snapshot),
+    origin: target,
+    code: 'error-answer',
+    reason: outcome === 'no-answer' ? 'No answer' : `HTTP ${outcome}`,
+    // An application may expect a 404 or a 403.
+    warning: Number(outcome) < 500 && (call.workedAt === undefined || call.share?.isIntermittent === true),
+    cause:
+      outcome === 'no-answer'
+        ? `${server} accepts the connection of ${who}, and gives no HTTP answer for ${code(path)}.`
+        : `${server} answers ${who} with status ${code(outcome)} for ${code(path)}.`,
+    evidence: asked?.value ? [{ source: `Where ${who.replaceAll('`', '')} has the path`, text: asked.value }] : [],
+    next: logStep(target, "Read the server's log"),
+  }
+  return explainSymptom(outcome === 404 ? withNearPath(symptom, path, target, snapshot) : symptom, [target], context)
+}
+
+/** The server's configuration may have nearly the path that was asked for, or nearly its first folder. */
+function withNearPath(symptom: Diagnosis, asked: string, server: Stored<'Pod'>, snapshot: Snapshot): Diagnosis {
+  const inputs = containersOf(server).flatMap(({ container: spec, path }) => {
+    const subject = { object: server, snapshot, spec, path }
+    return [...mountedFiles(subject), ...commandInputs(subject)]
+  })
+  const known = new Set(inputs.flatMap(({ text }) => pathsIn(text)))
+  const wanted = [asked, asked.split('/', 2).join('/')]
+  if (wanted.some((each) => known.has(each))) return symptom
+  const [near] = wanted.flatMap((each) => nearPath(each, inputs) ?? [])
+  if (!near) return symptom
+  const suspect = near.input.suspect(near.line)
+  return {
+    ...symptom,
+    cause: `${symptom.cause} The nearest path that it has is ${code(near.path)}, in ${placeOf(near)}.`,
+    suspects: [suspect],
+    checked: ['the server is ready, and has no failing call that fits'],
+    next: editStep(suspect, server, snapshot, 'Make the two paths agree'),
+  }
+}
+
+/** A request that still waits has left no record, so the server may be waiting for a call that is listed already. */
+function mayWaitForAnother({ snapshot, context, since, lastAt }: PodCall<HttpFailure>): boolean {
+  return (snapshot.sources.evidence()?.calls ?? []).some((other) => {
+    const pod = other.caller.type === 'pod' && !other.caller.isSession && podNamed(snapshot, other.caller.pod)
+    const isTogether = Math.abs(other.since - since) < togetherMs && Math.abs(other.lastAt - lastAt) < togetherMs
+    const isDropped = other.failure.type === 'connection' || other.failure.type === 'name'
+    return !!pod && isTogether && isDropped && context.failingCalls(pod, (each) => each === other).length > 0
+  })
+}
+
+function upstreamCause(
+  call: PodCall<HttpFailure>,
+  server: Stored<'Pod'>,
+  matches: (call: FailingCall) => boolean = () => true,
+): Diagnosis | undefined {
+  const { outcome } = call.failure
+  const isServersFault = outcome === 'no-answer' || Number(outcome) >= 500
+  const isRelated = ({ caller, failure, since, lastAt }: FailingCall): boolean => {
+    if (caller.type === 'pod' && caller.isSession) return false
+    // The server answered well while this call already failed.
+    if ((call.workedAt ?? 0) > since + togetherMs || since > call.since + togetherMs) return false
+    if (lastAt < call.lastAt - togetherMs) return false
+    // A proxy passes its backend's status on.
+    return failure.type !== 'http' || failure.outcome === outcome || isServersFault
+  }
+  const causes = call.context.failingCalls(server, (each) => isRelated(each) && matches(each))
+  const cause = causes.find(({ checked }) => !checked) ?? causes[0]
+  // An error answer shows that the failure does harm, so a denial is no longer only a warning.
+  return cause && { ...cause, warning: cause.warning === true && !isServersFault && call.workedAt === undefined }
+}

@@ -1,0 +1,68 @@
+import type { LoginFailure } from '../../../../preload/contract/evidence.ts'
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { code, condition, kubectl, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { objectsOn } from '../judges/path.ts'
+import { passwordsOf, settingWith } from '../pod-settings.ts'
+import { explainSymptom } from '../symptoms.ts'
+import { podNamed, type PodCall } from './call.ts'
+import { editStep, logStep, nameOf } from '../wording.ts'
+
+export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
+  const { failure, pod, snapshot, context, who } = call
+  const target = podNamed(snapshot, failure.target)
+  if (!target || target.metadata.deletionTimestamp) return undefined
+  // A probe may ask without a password, and be content with any answer.
+  const isProbed =
+    target === pod && pod.spec?.containers.some((each) => each.livenessProbe?.exec ?? each.readinessProbe?.exec)
+  if (isProbed && failure.reason === 'no-password' && condition(pod, 'Ready', 'True')) return undefined
+  const server = nameOf(target, snapshot)
+  if (failure.reason === 'not-http') {
+    const wrong: Diagnosis = {
+      origin: pod,
+      code: 'error-answer',
+      reason: 'Wrong protocol',
+      cause: `The calls of ${who} reach ${server}, which speaks HTTP and cannot read them.`,
+      path: objectsOn(call, snapshot),
+      evidence: [],
+      next: logStep(pod, 'Read the error'),
+    }
+    return explainSymptom(wrong, [pod, target], context)
+  }
+  const what = {
+    'no-password': 'it sends no password',
+    'wrong-password': 'the password is wrong',
+    'unknown-user': `there is no user ${code(failure.name)}`,
+    'unknown-database': `there is no database ${code(failure.name)}`,
+  }[failure.reason]
+  const symptom: Diagnosis = {
+    origin: pod,
+    code: 'unauthenticated',
+    reason: 'Login refused',
+    cause: `${server} refuses the login of ${who}: ${what}.`,
+    path: objectsOn(call, snapshot),
+    evidence: [],
+    next:
+      failure.reason === 'no-password'
+        ? kubectl('describe', pod, 'Check how the client is given its password')
+        : logStep(pod, 'Read the error'),
+  }
+  const blame = (suspects: Suspect[], more = ''): Diagnosis => ({
+    ...symptom,
+    cause: symptom.cause + more,
+    suspects,
+    next: editStep(suspects[0], pod, snapshot, 'Give the client what the server expects'),
+  })
+  const setting = failure.reason.startsWith('unknown-') && settingWith(pod, [failure.name ?? ''], snapshot)
+  const explained = explainSymptom(symptom, [pod, target], context)
+  if (!explained.checked || (failure.reason === 'no-password' && explained.suspects)) return explained
+  if (setting) return blame([setting])
+  const [sent, expected] = [passwordsOf(pod, snapshot), passwordsOf(target, snapshot)]
+  const agree = sent.some(({ value }) => expected.some((each) => each.value === value))
+  if (failure.reason !== 'wrong-password' || !sent[0] || !expected[0]) return explained
+  const isOneSecret = sent[0].secret === expected[0].secret
+  const ends = [sent[0], expected[0]].map(({ variable, stored }) => (isOneSecret ? variable : (stored ?? variable)))
+  if (!agree) return blame(ends, ' The two pods are given different passwords.')
+  const same =
+    'both pods are given the same password now, but each reads it only when it starts, and a database may keep its first one'
+  return { ...explained, checked: [same, ...explained.checked] }
+}

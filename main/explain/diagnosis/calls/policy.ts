@@ -1,0 +1,159 @@
+import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { workloadKey } from '../../../api/machinery/workloads.ts'
+import { code, evidence, kubectl, labelText, type RuleResult } from '../diagnosis.ts'
+import {
+  addressPeer,
+  isLikelyMistake,
+  nearestMiss,
+  policiesForOthers,
+  PolicySet,
+  type Gap,
+  type Miss,
+  type Typo,
+} from '../judges/policies.ts'
+import { gapsText } from '../judges/policy-text.ts'
+import { fieldAt, leavesOf, type FieldPath } from '../../objects/field-path.ts'
+import { referenceTo, type ApiObject } from '../../objects/object.ts'
+import { present } from '../present.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf, podField, workloadOf } from '../suspects.ts'
+import { nameOf, titleOf } from '../wording.ts'
+import type { PodCall } from './call.ts'
+
+type Pod = Stored<'Pod'>
+type Policy = Stored<'NetworkPolicy'>
+
+const sets = new WeakMap<readonly Policy[], { readonly lists: readonly unknown[]; readonly set: PolicySet }>()
+
+/** Compiled once for all the calls of a pass. */
+export function policySetOf(snapshot: Snapshot): PolicySet {
+  const [policies, namespaces, pods] = [
+    snapshot.list('NetworkPolicy'),
+    snapshot.list('Namespace'),
+    snapshot.list('Pod'),
+  ]
+  const known = sets.get(policies)
+  if (known?.lists[0] === namespaces && known.lists[1] === pods) return known.set
+  const set = new PolicySet(policies, namespaces, pods)
+  sets.set(policies, { lists: [namespaces, pods], set })
+  return set
+}
+
+/** Words the rule that comes nearest to allowing a dropped connection. Undefined if the policies now allow it. */
+export function explainPolicy(
+  call: Pick<PodCall<ConnectionFailure>, 'pod' | 'snapshot' | 'who'> & {
+    readonly failure: Pick<ConnectionFailure, 'protocol' | 'destination' | 'dialed' | 'obstacle'>
+  },
+  server: Pod | undefined,
+  service: Stored<'Service'> | undefined,
+): RuleResult {
+  const { failure, pod, snapshot, who } = call
+  const { protocol, destination, dialed, obstacle } = failure
+  if (obstacle.type !== 'policy') return undefined
+  const { direction } = obstacle
+  const { address, port: number } = destination
+  const set = policySetOf(snapshot)
+  const [from, to] = [set.of(pod), server ? set.of(server, address) : addressPeer(address)]
+  const [local, peer] = direction === 'ingress' ? [to, from] : [from, to]
+  const port = { protocol, number, dialed: dialed.port }
+  const miss = nearestMiss(direction, from, to, port)
+  const origin = miss && snapshot.get('NetworkPolicy', miss.policy.name, miss.policy.namespace)
+  if (!miss || !origin) return undefined
+
+  const named = service?.metadata.name === 'kubernetes' ? 'the API server' : code(address)
+  const onPort = `${[number, dialed.port].includes(53) ? 'the DNS port' : 'port'} ${code(`${number}/${protocol.toUpperCase()}`)}`
+  const callee = `${server ? nameOf(server, snapshot) : named} on ${onPort}`
+  const policies = snapshot.list('NetworkPolicy', origin.metadata.namespace)
+  const common = {
+    origin,
+    code: 'dropped' as const,
+    reason: 'Dropped by policy',
+    warning: true,
+    denial: `${workloadKey(pod.metadata)} to ${server ? workloadKey(server.metadata) : address} ${number}/${protocol}`,
+    path: [...policies, ...present(service, server && workloadOf(server, snapshot))],
+    evidence: [
+      ...evidence(`Policies that isolate ${local.name} for ${direction}`, obstacle.policies.join(', ')),
+      ...evidence(`Labels of ${peer.name}`, labelText(peer.pod?.metadata.labels)),
+    ],
+  }
+  const [gap] = miss.gaps.length === 1 ? miss.gaps : []
+  const holders = { podSelector: local.pod, 'peer-label': peer.pod, 'namespace-label': peer.namespace }
+  const holder = gap && 'miss' in gap ? (holders[gap.type] as ApiObject | undefined) : undefined
+  const label = gap && holder && labelOf(gap, holder, snapshot)
+  if (gap?.typo) {
+    const { written, meant } = gap.typo
+    const owner =
+      holder &&
+      (holder === peer.namespace ? `namespace ${code(holder.metadata.name)}` : nameOf(holder as Pod, snapshot))
+    return {
+      ...common,
+      cause: owner
+        ? `${titleOf(origin)} selects ${code(written)}, but the label of ${owner} has ${code(meant)}. So no rule applies when ${who} calls ${callee}.`
+        : `${titleOf(origin)} allows port ${code(written)}, but ${who} calls ${callee}.`,
+      suspects: present(fieldOf(origin, typoPath(origin, miss, gap, gap.typo)), label),
+      next: kubectl('edit', origin, `Change ${written} to ${meant}`),
+    }
+  }
+  if (gap?.type === 'policyTypes')
+    return {
+      ...common,
+      cause: `${titleOf(origin)} has a rule that would let ${who} call ${callee}, but its policyTypes leave out ${direction}.`,
+      suspects: [fieldOf(origin, 'spec.policyTypes')],
+      next: kubectl('edit', origin, `Add ${direction === 'ingress' ? 'Ingress' : 'Egress'} to policyTypes`),
+    }
+  const selectorOf = (policy: Policy): Suspect => fieldOf(policy, 'spec.podSelector')
+  if (gap?.type === 'podSelector' && local.pod) {
+    const name = nameOf(local.pod as Pod, snapshot)
+    return {
+      ...common,
+      cause: `${titleOf(origin)} would let ${who} call ${callee}, but it selects ${code(gap.miss.wanted)}, which ${name} lacks. So it applies to no pod, while ${obstacle.policies.map(code).join(' and ')} still isolates ${name}.`,
+      suspects: [
+        selectorOf(origin),
+        label ?? podField(local.pod as Pod, ['metadata', 'labels', gap.miss.key], snapshot),
+      ],
+      next: kubectl('edit', origin, 'Make the selector and the labels agree'),
+    }
+  }
+  const isPlain = !isLikelyMistake(miss)
+  const forOthers = (isPlain ? policiesForOthers(direction, from, to, port) : []).flatMap(
+    ({ name, namespace }) => snapshot.get('NetworkPolicy', name, namespace) ?? [],
+  )
+  const unselected = forOthers[0] ? ` ${titleOf(forOthers[0])} would allow it, but selects other pods.` : ''
+  const rivals = policies.filter((each) => each !== origin && obstacle.policies.includes(each.metadata.name))
+  const isOpen = rivals.length + forOthers.length > 0 && isPlain
+  const rulesOf = (policy: Policy): Suspect => ({ target: referenceTo(policy), field: `spec.${direction}` })
+  const nearest = miss.rule === undefined ? '' : `spec.${direction}[${miss.rule}] ${gapsText(miss, from, to, port)}`
+  return {
+    ...common,
+    cause: `No ${direction} rule of a NetworkPolicy lets ${who} call ${callee}, so the connection is dropped.${unselected}`,
+    suspects: present(
+      rulesOf(origin),
+      gap && 'miss' in gap && gap.miss.typo && label,
+      ...forOthers.map(selectorOf),
+      ...(isOpen ? rivals.map(rulesOf) : []),
+    ),
+    checked: isOpen
+      ? ['no rule misses the call by a typo, so the rule may belong in any of these policies']
+      : undefined,
+    evidence: [...evidence('Nearest rule', nearest), ...common.evidence],
+    next: kubectl('edit', origin, `If the call is wanted, add an ${direction} rule for it`),
+  }
+}
+
+/** The field of the policy that has the typo, as its value or as its key. */
+function typoPath(policy: Policy, { direction, rule = 0, peer = 0 }: Miss, gap: Gap, { written }: Typo): FieldPath {
+  const selector = gap.type === 'peer-label' ? 'podSelector' : 'namespaceSelector'
+  const inRule = gap.type === 'port' ? ['ports'] : [direction === 'ingress' ? 'from' : 'to', peer, selector]
+  const section = gap.type === 'podSelector' ? ['spec', 'podSelector'] : ['spec', direction, rule, ...inRule]
+  const leaves = leavesOf(fieldAt(policy, section), section)
+  return leaves.find(({ path, value }) => value === written || path.at(-1) === written)?.path ?? section
+}
+
+/** The label that a selector misses, which may be the one with the typo. */
+function labelOf(gap: Gap, holder: ApiObject, snapshot: Snapshot): Suspect | undefined {
+  const key = 'miss' in gap ? gap.miss.foundKey : undefined
+  // A namespace cannot be renamed.
+  if (key === undefined || key === 'kubernetes.io/metadata.name') return undefined
+  return podField(holder, ['metadata', 'labels', key], snapshot)
+}

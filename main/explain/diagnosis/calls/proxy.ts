@@ -1,0 +1,119 @@
+/** Requests that pass an Ingress or Gateway proxy. */
+import type { FailingCall, HttpFailure, Proxied } from '../../../../preload/contract/evidence.ts'
+import { causedBy, code, kubectl, listStep, type Diagnosis, type RuleResult } from '../diagnosis.ts'
+import { objectsOn, routesOn } from '../judges/path.ts'
+import { routeNamed, routesOf, servicesOf } from '../judges/routes.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { workloadOf } from '../suspects.ts'
+import { titleOf } from '../wording.ts'
+import { podNamed, type Call, type PodCall } from './call.ts'
+import { referenceTo, sameReference } from '../../objects/object.ts'
+
+/** A Service lacks endpoints for a moment whenever its only pod is replaced. */
+const lastingMs = 45_000
+const reloadsMs = 5_000
+
+/** By the proxy's outcome. Each is a restriction that may be intended. */
+const restrictions: Readonly<Record<string, string>> = {
+  forbidden: "Allow the caller's address, which is a node's unless the proxy's Service has externalTrafficPolicy Local",
+  unauthorized: "Compare its authentication with the caller's credentials",
+  'rate-limited': 'Send fewer requests, or raise the limit',
+  'too-large': 'Raise its limit on the body size',
+}
+const checks: Readonly<Record<string, string>> = {
+  timeout: 'Raise its timeout, or add replicas if the pods are overloaded',
+  'upstream-failed': "Check its backend's protocol and port",
+}
+
+const serviceOf = ({ service }: Proxied, snapshot: Snapshot): Stored<'Service'> | undefined =>
+  service && snapshot.get('Service', service.name, service.namespace)
+
+/** Whether a proxy's own call went to the backend of a client's request. A proxy serves many applications. */
+export function isForwarded({ failure }: FailingCall, proxied: Proxied, snapshot: Snapshot): boolean {
+  const [target, backend] = ['target' in failure ? failure.target : undefined, proxied.backend].map((name) => {
+    const pod = podNamed(snapshot, name)
+    return pod && workloadOf(pod, snapshot)
+  })
+  return target === backend
+}
+
+/** Whether a client's failing request stands for this one of a proxy. Only the client's has the route on its path. */
+export function isToldByClient(call: Call, isListed: (call: FailingCall) => boolean): boolean {
+  const { pod, snapshot } = call
+  if (!pod || (call.failure.type !== 'http' && call.failure.type !== 'login')) return false
+  return (snapshot.sources.evidence()?.calls ?? []).some((other) => {
+    const { failure } = other
+    if (failure.type !== 'http' || !failure.proxied?.backend) return false
+    const proxy = podNamed(snapshot, failure.target)
+    const isSame = !!proxy && workloadOf(proxy, snapshot) === workloadOf(pod, snapshot)
+    return isSame && isForwarded(call, failure.proxied, snapshot) && isListed(other)
+  })
+}
+
+/** A fault of the request's route or Gateway itself. A route's other backends say nothing about this request. */
+export function routeCause(call: PodCall<HttpFailure>): Diagnosis | undefined {
+  const { failure, snapshot, context, workedAt } = call
+  const own = routesOn(failure, snapshot).filter((route) => {
+    const found = context.diagnose(route)
+    return found && !found.warning && (found.origin === route || found.origin.kind.startsWith('Gateway'))
+  })
+  const found = context.diagnose(own[0])
+  if (!found || found.suspects?.length || !['reported', 'rule-refused'].includes(found.code) || workedAt === undefined)
+    return causedBy(context, own, '')
+  // A status names no culprit, and the call's path may.
+  const { effect: _, ...status } = found
+  return { ...status, checked: ['the request reaches the proxy'], path: objectsOn(call, snapshot) }
+}
+
+/** A proxy never repeats a request that a corrected route rewrites differently, so no success would end its failure. */
+export function isRerouted({ pod, lastAt, snapshot }: PodCall, backend: Stored<'Pod'>): boolean {
+  const routes = routesOf(pod, snapshot)
+  if (routes.length === 0) return false
+  const writes = snapshot.sources.writes().filter(({ time }) => time + reloadsMs > lastAt)
+  const changed = routes.filter((route) => writes.some(({ object }) => sameReference(object, referenceTo(route))))
+  return servicesOf(changed, snapshot).some((service) => snapshot.podsOf(service).includes(backend))
+}
+
+/** The proxy answered by itself. `proxy` is its name in a sentence. */
+export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied, proxy: string): RuleResult {
+  const { failure, snapshot, context, who, since, lastAt, workedAt } = call
+  const { outcome, reason } = proxied
+  const route = routeNamed(proxied.route, snapshot)
+  if (proxied.route && !route) return undefined
+  if (outcome === 'no-endpoints') {
+    const inherited = causedBy(context, [serviceOf(proxied, snapshot)], '')
+    if (inherited || lastAt - since < lastingMs) return inherited
+  }
+  const restriction = restrictions[outcome]
+  const advice = restriction ?? checks[outcome]
+  const inherited = advice ? undefined : routeCause(call)
+  if (inherited) return inherited
+  const answers = `${proxy} answers ${who} with status ${code(failure.outcome)}`
+  const common = {
+    code: 'error-answer' as const,
+    reason: `HTTP ${failure.outcome}`,
+    warning: workedAt === undefined && (restriction !== undefined || Number(failure.outcome) < 500),
+    checked: ['the proxy gave this answer, not the application'],
+    path: objectsOn(call, snapshot),
+    evidence: [],
+  }
+  if (route && outcome !== 'no-route')
+    return {
+      ...common,
+      origin: route,
+      cause: `${answers} for ${titleOf(route)}: ${code(reason)}.`,
+      next: kubectl('describe', route, advice ?? 'Read its rules and events'),
+    }
+  const why =
+    outcome === 'no-route'
+      ? `no rule matches the request for host ${code(failure.host)} and path ${code(failure.path)}`
+      : code(reason)
+  const kinds = new Set(snapshot.sources.routes().map(({ source }) => source.kind.toLowerCase()))
+  return {
+    ...common,
+    cause: `${answers}: ${why}.`,
+    next: listStep([...kinds].join() || 'ingress', '', 'Compare with the hosts and paths that are routed', {
+      '-A': true,
+    }),
+  }
+}

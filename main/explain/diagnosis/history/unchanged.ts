@@ -1,0 +1,81 @@
+/** A field that worked, and has not changed since, is only where the fault shows. */
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { fieldAt, overlaps, parsePath } from '../../objects/field-path.ts'
+import { keyOf, referenceTo, sameReference } from '../../objects/object.ts'
+import { code, evidence, kubectl, type Diagnosis } from '../diagnosis.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { KnownGood } from './known-good.ts'
+import { createdAt } from './observation.ts'
+import { editsOf, type Revision } from './revisions.ts'
+import { workloadOf } from '../suspects.ts'
+
+/** The cluster changes these by itself, which the record of writes leaves out. */
+const selfChanging = ['Node', 'Pod', 'Lease', 'PersistentVolume', 'PersistentVolumeClaim', 'Namespace']
+const namedMax = 2
+/** These decide how many pods have room, so they have not worked just because fewer pods run. */
+const roomFields = /podAntiAffinity|topologySpreadConstraints|resources\.requests|hostPort/
+
+export function isUnchanged(
+  { target, field = '' }: Suspect,
+  { call }: Diagnosis,
+  known: KnownGood,
+  snapshot: Snapshot,
+): boolean {
+  // What a bare pod calls is fixed in its spec.
+  const isRecorded = (kind: string): boolean =>
+    !selfChanging.includes(kind) || (kind === 'Pod' && !!call && field.startsWith('spec.'))
+  const object = 'kind' in target && isRecorded(target.kind) && snapshot.find(target)
+  if (!object || !('kind' in target) || object.metadata.ownerReferences?.length) return false
+  // A Job's pod that is Ready has not yet worked.
+  if (object.kind === 'Job' && !fieldAt(object, ['status', 'succeeded'])) return false
+  const path = parsePath(field)
+  // The record of writes is bounded, so the present value itself must have worked.
+  const present = { path, before: undefined, after: fieldAt(object, path) }
+  if (!known.workedWith({ object: target, time: createdAt(object) }, [present])) return false
+  return snapshot.sources.writes().every((write) => {
+    if (write.verb !== 'changed' || !sameReference(write.object, target)) return true
+    const edits = write.before && editsOf(write).filter((edit) => overlaps(edit.path, path))
+    return edits?.length === 0 || known.workedWith(write, edits)
+  })
+}
+
+/** `changes` are those since it worked, the likeliest first. */
+export function asSymptom(
+  { cause, checked = [], evidence: facts, next, origin, code: type }: Diagnosis,
+  { target, field, value }: Suspect,
+  changes: readonly Revision[],
+  known: KnownGood,
+  snapshot: Snapshot,
+): Partial<Diagnosis> {
+  const limitsRoom =
+    ('kind' in target && target.kind === 'ResourceQuota') ||
+    roomFields.test(field ?? '') ||
+    (type === 'unschedulable' && !!field?.endsWith('.volumes'))
+  const unmet = limitsRoom ? known.unmetReplicas() : undefined
+  const setting = field ? 'setting' : 'object'
+  // Any other change may have taken the room.
+  const isAlone = changes.every(({ object }) => sameReference(object, referenceTo(workloadOf(origin, snapshot))))
+  const surge = limitsRoom && isAlone && known.isSurging() && 'the rollout starts a new pod before it stops an old one'
+  const demand = unmet ? `${unmet.workload.kind} ${code(unmet.workload.metadata.name)} wants ${unmet.wanted}` : surge
+  const past = demand
+    ? `Fewer pods have run with this ${setting}, but ${demand}.`
+    : `It has worked with this ${setting}.`
+  const title = 'kind' in target ? `${target.kind} ${code(target.name)}` : code(target.path)
+  const place = field ? `${code(field)} of ${title}` : title
+  const objects = new Map<string, string>()
+  for (const { object, verb } of changes)
+    if (!objects.has(keyOf(object))) objects.set(keyOf(object), `${object.kind} ${code(object.name)} was ${verb}`)
+  const named = [...objects.values()].slice(0, namedMax)
+  const more = objects.size > namedMax ? ', among other changes' : ''
+  const since = named.length > 0 ? ` Before it stopped, ${named.join(' and ')}${more}.` : ''
+  return {
+    cause: `${cause} ${past}${since}`,
+    symptom: cause,
+    // A limit that fewer pods fitted is still what stops this one.
+    suspects: demand && isAlone ? [{ target, field, value }] : undefined,
+    checked: [`${place} has not changed since ${demand ? 'fewer pods ran' : 'it worked'}`, ...checked],
+    evidence: [...facts, ...evidence(`Unchanged: ${place.replaceAll('`', '')}`, value)],
+    // What still works may depend on the field.
+    next: next.type ? kubectl('describe', origin, 'Read its state and events') : next,
+  }
+}

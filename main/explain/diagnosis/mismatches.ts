@@ -1,0 +1,212 @@
+/** References inside a pod that the API server does not check: to variables, mounted paths, Services and the token. */
+import type { Suspect } from '../../../preload/contract/finding.ts'
+import { isNear, nearestName } from '../../api/machinery/nearest-name.ts'
+import { code } from './diagnosis.ts'
+import { containersOf, type PlacedContainer } from './pod-settings.ts'
+import { commandInputs, variablesOf } from './rules/container-inputs.ts'
+import type { PodContainer } from './rules/container-subject.ts'
+import type { Snapshot, Stored } from './snapshot.ts'
+import { fieldOf, podField } from './suspects.ts'
+import { runsPlaceholder } from './placeholders.ts'
+
+type Pod = Stored<'Pod'>
+
+export interface Mismatch {
+  readonly reason: string
+  readonly cause: string
+  readonly suspects: readonly Suspect[]
+  readonly fix: string
+  /** It has a near miss, so it is a mistake even if nothing is known to fail. */
+  readonly isSlip: boolean
+  readonly isConflict?: boolean
+}
+
+/** Variables that the database clients read by themselves. */
+const clientVariables = ['REDISCLI_AUTH', 'PGPASSWORD', 'PGHOST', 'PGUSER', 'PGDATABASE', 'MYSQL_PWD', 'MYSQL_HOST']
+/** Variables that a shell, the runtime or the kubelet sets. */
+const givenVariables =
+  /^(HOME|HOSTNAME|PATH|PWD|OLDPWD|RANDOM|SECONDS|USER|UID|SHELL|IFS|PPID|LINENO|REPLY|BASH.*|OPT.*)$|_(SERVICE_|PORT($|_)|VERSION$)/
+const tokenFolder = '/var/run/secrets/kubernetes.io/serviceaccount'
+
+const subjectOf = (object: Pod, { container: spec, path }: PlacedContainer, snapshot: Snapshot): PodContainer => ({
+  object,
+  snapshot,
+  spec,
+  path,
+})
+
+function variableMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mismatch[] {
+  const { container, path } = placed
+  const words = commandInputs(subjectOf(pod, placed, snapshot))
+  const script = words.map(({ text }) => text).join('\n')
+  const own = (container.env ?? []).map(({ name }) => name)
+  const defined = variablesOf(subjectOf(pod, placed, snapshot)).map(({ name }) => name)
+  const isSet = (name: string): boolean =>
+    defined.includes(name) || givenVariables.test(name) || new RegExp(`(?<![$({\\w])${name}(?!\\w)`).test(script)
+  const values = (container.env ?? []).map(({ value = '' }, index) => ({
+    text: value,
+    suspect: (shown: string) => podField(pod, [...path, 'env', index, 'value'], snapshot, shown),
+  }))
+  // `${NAME:-default}` and `$$(NAME)` do not need the variable.
+  const uses = [...words, ...values].flatMap((word) =>
+    [...word.text.matchAll(/(?<!\$)\$(?:\(([A-Z][A-Z\d_]+)\)|\{([A-Z][A-Z\d_]+)\}|([A-Z][A-Z\d_]+))/g)].map(
+      ([use, ...names]) => ({ word, use, name: names.find(Boolean) ?? '' }),
+    ),
+  )
+  const unused = own.filter((name) => !uses.some((use) => use.name === name))
+  const nameField = (name: string): Suspect => podField(pod, [...path, 'env', own.indexOf(name), 'name'], snapshot)
+  const title = `Container ${code(container.name)}`
+  const unset = uses
+    // A placeholder lacks the variables of its image, and awk has its own.
+    .filter(({ name }) => !isSet(name) && !(/^N[FR]$/.test(name) && script.includes('awk')))
+    .filter(({ name }) => !runsPlaceholder(pod, snapshot, [container]) || nearestName(name, unused))
+    .map(({ word, use, name }): Mismatch => {
+      const near = nearestName(name, defined)
+      const sources = container.envFrom?.length ? 'envFrom' : 'env'
+      const ends = near && unused.includes(near) ? [nameField(near), word.suspect(use)] : [word.suspect(use)]
+      return {
+        reason: 'Variable not set',
+        cause: `${title} uses ${code(use)}, which is not set.${near ? ` The nearest variable is ${code(near)}.` : ''}`,
+        suspects: near ? ends : [{ ...podField(pod, [...path, sources], snapshot), value: undefined }],
+        fix: near ? 'Make the two names agree' : `Set ${name}`,
+        isSlip: near !== undefined,
+      }
+    })
+  const misspelled = unused.flatMap((name): Mismatch[] => {
+    const near = clientVariables.includes(name) ? undefined : nearestName(name, clientVariables)
+    if (!near || own.includes(near) || near.length !== name.length) return []
+    const cause = `${title} sets ${code(name)}, but the client reads ${code(near)}.`
+    return [
+      { reason: 'Variable not set', cause, suspects: [nameField(name)], fix: `Rename it to ${near}`, isSlip: false },
+    ]
+  })
+  return [...unset, ...misspelled]
+}
+
+function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mismatch[] {
+  const { container, path } = placed
+  const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => mountPath.replace(/\/$/, ''))
+  const isMounted = (file: string): boolean => mounts.some((mount) => file === mount || file.startsWith(`${mount}/`))
+  const files = commandInputs(subjectOf(pod, placed, snapshot)).flatMap((word) =>
+    [...word.text.matchAll(/(?<![\w/:.$)}-])(?:\/[\w.-]+)+/g)].map(([file]) => ({ word, file })),
+  )
+  const title = `Container ${code(container.name)}`
+  const others = containersOf(pod).flatMap((each) =>
+    each.container === container ? [] : (each.container.volumeMounts ?? []),
+  )
+  return files
+    .filter(({ file }) => !isMounted(file))
+    .flatMap(({ word, file }): Mismatch[] => {
+      if (file.startsWith(tokenFolder)) return tokenMismatch(pod, title, snapshot)
+      const folder = (mount: string): string => file.split('/').slice(0, mount.split('/').length).join('/')
+      const isUnused = (mount: string): boolean => !files.some((each) => each.file.startsWith(mount))
+      const index = mounts.findIndex((mount) => isNear(folder(mount), mount) && isUnused(mount))
+      const reason = 'Path not mounted'
+      if (index >= 0) {
+        const [mount = ''] = mounts.slice(index)
+        const ends = [podField(pod, [...path, 'volumeMounts', index, 'mountPath'], snapshot), word.suspect(file)]
+        const isShared = others.some(({ mountPath }) => mountPath === mount)
+        const cause = `${title} uses ${code(folder(mount))}, but its volume is mounted at ${code(mount)}.`
+        return [
+          {
+            reason,
+            cause,
+            suspects: isShared ? ends.toReversed() : ends,
+            fix: 'Make the two paths agree',
+            isSlip: true,
+          },
+        ]
+      }
+      const shared = others.find(({ mountPath }) => folder(mountPath) === mountPath && mountPath !== '/tmp')
+      const hasSucceeded = pod.status?.initContainerStatuses?.some(
+        ({ name, state }) => name === container.name && state?.terminated?.exitCode === 0,
+      )
+      if (!shared || hasSucceeded) return []
+      return [
+        {
+          reason,
+          cause: `${title} uses ${code(shared.mountPath)}, but only other containers mount volume ${code(shared.name)} there.`,
+          suspects: [{ ...podField(pod, [...path, 'volumeMounts'], snapshot), value: undefined }],
+          fix: `Mount ${shared.name} at ${shared.mountPath}`,
+          isSlip: false,
+        },
+      ]
+    })
+}
+
+const schemes = ['http', 'https']
+
+/** `scheme://host`, or `host:port` as a whole value or a flag's. The host may have a namespace. */
+const addresses =
+  /(?:\b([a-z]+):\/\/|(?<=^|=)(?=[a-z\d.-]+:\d{2,5}$))([a-z][a-z\d-]+)(?:\.([a-z\d-]+)(?:\.svc(?:\.cluster\.local)?)?)?(?![\w.$@{-])/g
+
+/** An address in the command or a variable, whose scheme or Service is nearly right. */
+function urlMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mismatch[] {
+  const subject = subjectOf(pod, placed, snapshot)
+  const inputs = [...commandInputs(subject), ...variablesOf(subject).flatMap(({ value }) => value ?? [])]
+  return inputs
+    .filter(({ isSecret }) => !isSecret)
+    .flatMap((input) => [...input.text.matchAll(addresses)].map((match) => ({ input, match })))
+    .flatMap(({ input, match: [url, scheme = '', host = '', namespace = pod.metadata.namespace] }): Mismatch[] => {
+      const services = snapshot.names('Service', namespace)
+      const isKnown = services.includes(host)
+      const [found, near] = isKnown
+        ? [
+            scheme,
+            schemes.includes(scheme)
+              ? undefined
+              : schemes.find((each) => each.length === scheme.length && isNear(each, scheme)),
+          ]
+        : [host, nearestName(host, services)]
+      if (!near) return []
+      const wrong = isKnown ? `${code(scheme)} is no URL scheme` : `no Service is named ${code(host)}`
+      const cause = `Container ${code(subject.spec.name)} is given ${code(url)}, but ${wrong}. The nearest is ${code(near)}.`
+      return [
+        { reason: 'Wrong URL', cause, suspects: [input.suspect(url)], fix: `Change ${found} to ${near}`, isSlip: true },
+      ]
+    })
+}
+
+function tokenMismatch(pod: Pod, title: string, snapshot: Snapshot): Mismatch[] {
+  const field = 'automountServiceAccountToken'
+  const account = snapshot.get('ServiceAccount', pod.spec?.serviceAccountName ?? '', pod.metadata.namespace)
+  const isOwn = pod.spec?.[field] === false
+  if (!isOwn && account?.[field] !== false) return []
+  return [
+    {
+      reason: 'No token',
+      cause: `${title} reads the service account token, but ${field} is ${code('false')}, so the pod has none.`,
+      suspects: [isOwn || !account ? podField(pod, ['spec', field], snapshot) : fieldOf(account, field)],
+      fix: isOwn ? 'Set it to true' : 'Set it to true, then restart the pods',
+      isSlip: true,
+    },
+  ]
+}
+
+function unmountedVolumes(pod: Pod, snapshot: Snapshot): Mismatch[] {
+  const uses = containersOf(pod).flatMap(({ container }) => [
+    ...(container.volumeMounts ?? []),
+    ...(container.volumeDevices ?? []),
+  ])
+  return (pod.spec?.volumes ?? [])
+    .filter(({ name, configMap, secret }) => (configMap ?? secret) && !uses.some((use) => use.name === name))
+    .map(({ name }) => ({
+      reason: 'Volume not mounted',
+      cause: `No container mounts volume ${code(name)}, so none reads its files.`,
+      suspects: [{ ...podField(pod, 'spec.containers[0].volumeMounts', snapshot), value: undefined }],
+      fix: `Mount ${name} where the program reads it`,
+      isSlip: false,
+    }))
+}
+
+/** Those with a near miss come first. */
+export function mismatchesOf(pod: Pod, snapshot: Snapshot): Mismatch[] {
+  return [
+    ...containersOf(pod).flatMap((each) => [
+      ...variableMismatches(pod, each, snapshot),
+      ...pathMismatches(pod, each, snapshot),
+      ...urlMismatches(pod, each, snapshot),
+    ]),
+    ...unmountedVolumes(pod, snapshot),
+  ].sort((a, b) => Number(b.isSlip) - Number(a.isSlip))
+}

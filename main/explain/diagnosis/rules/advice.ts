@@ -1,0 +1,94 @@
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import { buildCommand } from '../../../text/build-command.ts'
+import { code, condition, kubectl, type NextStep } from '../diagnosis.ts'
+import { isKind, type KindName, type Snapshot } from '../snapshot.ts'
+
+/** The fields of a pod that an update may change, as far as findings name them. */
+const mutableInPod = /^spec\.(\w+\[\d+\]\.image|tolerations|schedulingGates.*)$/
+const namesListedMax = 5
+
+/** For a suspect that is a whole section, or a field to add. */
+export const withoutValue = (suspect: Suspect): Suspect => ({ ...suspect, value: undefined })
+
+export const namesOf = (snapshot: Snapshot, kind: KindName, namespace = ''): readonly string[] =>
+  snapshot.names(kind, namespace)
+
+/** A sentence with the nearest name, or with all of them if they are few. It is empty or starts with a space. */
+export function alternativesText(wanted: string, names: readonly string[], noun: string): string {
+  const near = nearestName(wanted, names)
+  if (near) return ` The nearest ${noun} is ${code(near)}.`
+  if (names.length === 0 || names.length > namesListedMax) return ''
+  return names.length === 1
+    ? ` The only ${noun} is ${code(names[0])}.`
+    : ` The choices are ${names.map(code).join(', ')}.`
+}
+
+/** A sentence with the nearest name, if there is one. It is empty or starts with a space. */
+export function nearestText(wanted: string, names: Iterable<string>, noun = 'name'): string {
+  const near = nearestName(wanted, names)
+  return near ? ` The nearest ${noun} is ${code(near)}.` : ''
+}
+
+function isImmutable(object: ApiObject, field: string): boolean {
+  if (isKind(object, 'ConfigMap') || isKind(object, 'Secret')) return object.immutable === true
+  if (object.kind === 'Pod') return !mutableInPod.test(field)
+  if (object.kind.endsWith('RoleBinding')) return /^(roleRef|metadata\.namespace)/.test(field)
+  if (object.kind === 'StatefulSet') return /^(metadata\.name$|spec\.(volumeClaimTemplates|serviceName))/.test(field)
+  if (object.kind === 'PersistentVolume') return /^spec\.(nodeAffinity|volumeMode)/.test(field)
+  if (object.kind.startsWith('ResourceClaim')) return field.startsWith('spec')
+  return ['Job', 'PersistentVolumeClaim', 'RuntimeClass', 'StorageClass'].includes(object.kind)
+}
+
+/** For a StatefulSet's pod that would come back with a newer template. */
+export function outdatedPodStep({ metadata }: ApiObject, snapshot: Snapshot): NextStep | undefined {
+  const { name, namespace, labels, ownerReferences } = metadata
+  const owner = ownerReferences?.find(({ controller }) => controller)
+  const set = owner?.kind === 'StatefulSet' ? snapshot.get('StatefulSet', owner.name, namespace) : undefined
+  const revision = labels?.['controller-revision-hash']
+  if (!set?.status?.updateRevision || !revision || revision === set.status.updateRevision) return undefined
+  const isHeld = Number(name.split('-').at(-1)) < (set.spec?.updateStrategy?.rollingUpdate?.partition ?? 0)
+  if (isHeld && revision === set.status.currentRevision) return undefined
+  return {
+    type: 'repair',
+    purpose: 'The StatefulSet has a newer template, and waits for this pod: delete it',
+    command: buildCommand('kubectl delete pod', [name], { '-n': namespace }),
+  }
+}
+
+/** For an object whose controller would undo an edit, or lose it with the object. */
+function controlledStep(object: ApiObject, purpose: string, snapshot: Snapshot): NextStep | undefined {
+  const owner = object.metadata.ownerReferences?.find(({ controller }) => controller)
+  if (!owner) return undefined
+  if (owner.kind === 'Node')
+    return {
+      purpose: `${purpose}, in the static pod's manifest`,
+      command: buildCommand('ls', ['/etc/kubernetes/manifests'], {}, { node: owner.name }),
+    }
+  return (
+    outdatedPodStep(object, snapshot) ??
+    kubectl('get', object, `${purpose}, in what generates this ${object.kind}`, { '-o': 'yaml' })
+  )
+}
+
+/** How to change a suspect so that the change is accepted and takes effect. `shown` stands in for a missing target. */
+export function fixStep(
+  { target, field = '' }: Suspect,
+  purpose: string,
+  shown: ApiObject,
+  snapshot: Snapshot,
+): NextStep {
+  const object = 'kind' in target && snapshot.find(target)
+  if (!object) return kubectl('describe', shown, purpose)
+  const controlled = controlledStep(object, purpose, snapshot)
+  if (controlled) return controlled
+  if (isImmutable(object, field))
+    return kubectl('get', object, `${purpose} in a copy, then delete and recreate the ${object.kind}`, { '-o': 'yaml' })
+  // A StatefulSet's rollout waits for a pod that is not ready.
+  const isBlocked =
+    object.kind === 'StatefulSet' &&
+    shown.metadata.ownerReferences?.[0]?.uid === object.metadata.uid &&
+    !condition(shown, 'Ready', 'True')
+  return kubectl('edit', object, isBlocked ? `${purpose}, then delete pod ${shown.metadata.name}` : purpose)
+}

@@ -1,0 +1,86 @@
+/** The Service behind a webhook or an aggregated API, which the API server itself calls. */
+import type { FailingCall } from '../../../../preload/contract/evidence.ts'
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { causedBy, code, type Context, type Diagnosis } from '../diagnosis.ts'
+import { fieldAt, type FieldPath } from '../../objects/field-path.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import { partsOf } from '../pod-settings.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf } from '../suspects.ts'
+import { namesOf } from './advice.ts'
+
+type Service = Stored<'Service'>
+
+export interface BrokenReference {
+  /** A clause. */
+  readonly why: string
+  readonly suspects: readonly Suspect[]
+  readonly fix: string
+}
+
+/** The ledger files the API server's connections under its mirror pod. */
+export const isApiServerCall = ({ caller, failure }: FailingCall): boolean =>
+  failure.type === 'connection' &&
+  caller.type === 'pod' &&
+  caller.workload.startsWith('kube-system/Pod/kube-apiserver-')
+
+function referenceAt(owner: ApiObject, path: FieldPath): { name?: string; namespace?: string; port?: number } {
+  return fieldAt(owner, path) ?? {}
+}
+
+/** `path` leads to a ServiceReference in `owner`. */
+export function serviceAt(owner: ApiObject, path: FieldPath, snapshot: Snapshot): Service | undefined {
+  const { name, namespace } = referenceAt(owner, path)
+  return name === undefined ? undefined : snapshot.get('Service', name, namespace)
+}
+
+export function brokenReference(owner: ApiObject, path: FieldPath, snapshot: Snapshot): BrokenReference | undefined {
+  const { name, namespace = '', port = 443 } = referenceAt(owner, path)
+  if (name === undefined) return undefined
+  if (snapshot.lacks('Service', name, namespace)) {
+    const near = nearestName(name, namesOf(snapshot, 'Service', namespace))
+    const other = near ? undefined : snapshot.list('Service').find(({ metadata }) => metadata.name === name)
+    const elsewhere = other ? `. Namespace ${code(other.metadata.namespace)} has one of that name` : ''
+    return {
+      why: `its Service ${code(name)} does not exist in namespace ${code(namespace)}${near ? `. The nearest is ${code(near)}` : elsewhere}`,
+      suspects: [fieldOf(owner, [...path, other ? 'namespace' : 'name'])],
+      fix: 'Correct the Service, or remove this object if its server is gone',
+    }
+  }
+  const service = snapshot.get('Service', name, namespace)
+  if (!service || service.spec?.type === 'ExternalName' || service.spec?.ports?.some((each) => each.port === port))
+    return undefined
+  return {
+    why: `Service ${code(name)} has no port ${code(port)}`,
+    suspects: [fieldOf(owner, [...path, 'port']), fieldOf(service, ['spec', 'ports', 0, 'port'])],
+    fix: 'Correct the port',
+  }
+}
+
+/** The API server's last connections to the Service, if they failed. */
+export function failedConnections(service: Service, snapshot: Snapshot): FailingCall[] {
+  return (snapshot.sources.evidence()?.calls ?? []).filter(
+    (call) =>
+      isApiServerCall(call) &&
+      (!call.share?.isIntermittent || snapshot.now() <= call.expiresAt) &&
+      'dialed' in call.failure &&
+      service.spec?.clusterIPs?.includes(call.failure.dialed.address),
+  )
+}
+
+/** Why the API server gets no good answer from a Service: its connection, the Service, or the pods behind it. */
+export function backendCause(service: Service, effect: string, context: Context): Diagnosis | undefined {
+  const { snapshot } = context
+  const [dropped] = failedConnections(service, snapshot).flatMap((call) => {
+    const pod = call.caller.type === 'pod' ? snapshot.get('Pod', call.caller.pod.name, 'kube-system') : undefined
+    return pod ? context.failingCalls(pod, (each) => each === call) : []
+  })
+  return dropped ? { ...dropped, effect } : causedBy(context, [service, ...snapshot.podsOf(service)], effect)
+}
+
+/** The Service, and what its pods are made from. */
+export function backendParts(service: Service | undefined, snapshot: Snapshot): ApiObject[] {
+  const [pod] = service ? snapshot.podsOf(service) : []
+  return [...(service ? [service] : []), ...(pod ? partsOf(pod, snapshot) : [])]
+}

@@ -1,0 +1,43 @@
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { Container, ContainerStatus } from '../../../api/generated/types.ts'
+import type { FieldPath } from '../../objects/field-path.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { podField } from '../suspects.ts'
+
+/** A container of a pod. */
+export interface PodContainer {
+  readonly object: Stored<'Pod'>
+  readonly snapshot: Snapshot
+  readonly spec: Container
+  /** Where `spec` is in the pod. */
+  readonly path: FieldPath
+}
+
+/** A container that is being diagnosed. */
+export interface ContainerSubject extends PodContainer {
+  readonly container: string
+  readonly status: ContainerStatus
+  /** "Container `web`" or "Init container `setup`". */
+  readonly title: string
+}
+
+/** What to edit, if that is known, and why. */
+export interface Lead {
+  /** Whole sentences. */
+  readonly why: string
+  readonly suspects: readonly [Suspect, ...Suspect[]]
+  /** The purpose of the next step. */
+  readonly fix: string
+}
+
+export function containerField({ object, path, snapshot }: PodContainer, field: FieldPath, shown?: string): Suspect {
+  return podField(object, [...path, ...field], snapshot, shown)
+}
+
+/** A security setting of the container, or else of its pod. */
+export function securityField(subject: ContainerSubject, name: 'runAsUser' | 'runAsNonRoot'): Suspect {
+  const { object: pod, spec, snapshot } = subject
+  return spec.securityContext?.[name] === undefined && pod.spec?.securityContext?.[name] !== undefined
+    ? podField(pod, ['spec', 'securityContext', name], snapshot)
+    : containerField(subject, ['securityContext', name])
+}

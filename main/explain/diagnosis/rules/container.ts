@@ -1,0 +1,279 @@
+import type { StartFailure } from '../../../../preload/contract/object-failure.ts'
+import type { ContainerStateTerminated } from '../../../api/generated/types.ts'
+import { buildCommand } from '../../../text/build-command.ts'
+import { code, evidence, kubectl, type Finding, type LogSource } from '../diagnosis.ts'
+import {
+  exitCodeText,
+  failingStage,
+  finalReason,
+  killIn,
+  memoryLimitOf,
+  runEnd,
+  runEndText,
+  type Kill,
+  type RunEnd,
+} from '../judges/container.ts'
+import { present } from '../present.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { podField } from '../suspects.ts'
+import { fixStep, withoutValue } from './advice.ts'
+import { mountedFiles } from './container-inputs.ts'
+import { containerField, securityField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { oversizedInput } from './exec-size.ts'
+import { failureEvidence, fetchedLog } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+import { imageFailure } from './image.ts'
+import { restartsWithLab } from './lab-start.ts'
+import { isExecTooLong, leadInLog } from './log-causes.ts'
+import { missingData } from './missing-data.ts'
+import { tinyMemoryLimit } from './pod-resources.ts'
+import { probeFinding, unreadyContainer } from './probe.ts'
+
+/** A crash-looping container runs briefly between crashes; its diagnosis should not flicker. */
+const stableAfterSeconds = 30
+/** A container that lives longer between two kills is not in a loop. */
+const killLoopSeconds = 300
+
+export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
+  const groups = [
+    ['Init container', 'initContainers', pod.status?.initContainerStatuses],
+    ['Container', 'containers', pod.status?.containerStatuses],
+  ] as const
+  let symptom: Finding | undefined
+  for (const [label, list, statuses] of groups) {
+    for (const status of statuses ?? []) {
+      const index = pod.spec?.[list]?.findIndex(({ name }) => name === status.name) ?? -1
+      const spec = pod.spec?.[list]?.[index]
+      if (!spec) continue
+      const title = `${label} ${code(spec.name)}`
+      const subject = { object: pod, container: spec.name, spec, status, snapshot, title, path: ['spec', list, index] }
+      const finding = imageFailure(subject) ?? creationFailure(subject) ?? crash(subject) ?? unreadyContainer(subject)
+      // One container may fail only because another cannot start.
+      if (finding && !finding.isSymptom) return finding
+      symptom ??= finding
+    }
+  }
+  return symptom
+}
+
+function commandLead(subject: ContainerSubject, command: string, why: string): Lead {
+  const list = (['command', 'args'] as const).find((each) => subject.spec[each]?.[0] === command)
+  const suspect = containerField(subject, list ? [list, 0] : ['image'])
+  const file = mountedFiles(subject).find(({ path }) => path === command)
+  const volume = subject.object.spec?.volumes?.findIndex(
+    ({ name }) => file && name === subject.spec.volumeMounts?.[file.mount]?.name,
+  )
+  if (file && volume !== undefined)
+    return {
+      why: `${why}. It comes from ${file.place}, and needs a #! line and a mode such as 0755`,
+      suspects: [withoutValue(podField(subject.object, ['spec', 'volumes', volume], subject.snapshot)), suspect],
+      fix: "Set the volume's defaultMode, or run the file with a shell",
+    }
+  const hint = /\s/.test(command) ? '. Each argument must be a list item of its own' : ''
+  return {
+    why: why + hint,
+    suspects: list ? [suspect, containerField(subject, ['image'])] : [suspect],
+    fix: 'Correct the command',
+  }
+}
+
+/** Here `why` is a clause. */
+function startLead(subject: ContainerSubject, failure: StartFailure | undefined): Lead | undefined {
+  const user = (why: string): Lead => ({
+    why: `runAsNonRoot is set, but ${why}`,
+    suspects: [securityField(subject, 'runAsUser'), securityField(subject, 'runAsNonRoot')],
+    fix: 'Set runAsUser to a user other than 0',
+  })
+  switch (failure?.reason) {
+    case 'root-image':
+      return user('its image runs as root')
+    case 'root-user':
+      return user('runAsUser is 0')
+    case 'named-user':
+      return user("its image's user is a name, which the kubelet cannot check")
+    case 'no-command':
+      return {
+        why: 'neither the pod nor the image specifies a command',
+        suspects: [containerField(subject, ['command'])],
+        fix: 'Add a command',
+      }
+    case 'no-executable':
+      return commandLead(subject, failure.command, `its image has no executable ${code(failure.command)}`)
+    case 'not-executable':
+      return commandLead(subject, failure.command, `${code(failure.command)} cannot be executed`)
+    default: {
+      const tiny = failure?.reason === 'other' ? tinyMemoryLimit(subject.object.spec) : undefined
+      const limit = tiny && podField(subject.object, tiny, subject.snapshot)
+      return (
+        limit && {
+          why: `the memory limit of ${code(limit.value)} is too low to start anything`,
+          suspects: [limit],
+          fix: 'Raise the limit',
+        }
+      )
+    }
+  }
+}
+
+/** `opening` is a clause that says what fails. */
+function startFinding(subject: ContainerSubject, reason: string, opening: string): Finding {
+  const { object: pod, snapshot } = subject
+  const failure = failureOf(subject, 'start')
+  const facts = failureEvidence(subject, 'start')
+  const lead = startLead(subject, failure)
+  const isMissing = failure?.reason === 'missing-key' || failure?.reason === 'missing-object'
+  const advice = lead
+    ? {
+        cause: `${opening}: ${lead.why}.`,
+        suspects: lead.suspects,
+        next: fixStep(lead.suspects[0], lead.fix, pod, snapshot),
+      }
+    : isMissing && missingData(pod, failure, opening, snapshot)
+  return {
+    code: 'cannot-start',
+    reason,
+    evidence: facts,
+    ...(advice || {
+      cause: `${opening}: ${facts[0]?.text.replace(/\.$/, '') ?? 'its configuration is invalid'}.`,
+      next: kubectl('get', pod, 'Check the container spec', { '-o': 'yaml' }),
+    }),
+  }
+}
+
+function creationFailure(subject: ContainerSubject): Finding | undefined {
+  if (failingStage(subject.status) !== 'creation') return undefined
+  return startFinding(subject, subject.status.state?.waiting?.reason ?? '', `${subject.title} cannot be created`)
+}
+
+/** A probe takes a while to kill a container, which is stable only once it has outlived its last run. */
+function stableAfter(subject: ContainerSubject, { startedAt, finishedAt }: ContainerStateTerminated): number {
+  const ranSeconds = (Date.parse(finishedAt ?? '') - Date.parse(startedAt ?? '')) / 1_000
+  return failureOf(subject, 'kill') && ranSeconds < killLoopSeconds
+    ? ranSeconds + stableAfterSeconds
+    : stableAfterSeconds
+}
+
+/** The kubelet's reasons to stop the container during a run. */
+function killsDuring(subject: ContainerSubject, { startedAt, finishedAt }: ContainerStateTerminated): Kill[] {
+  const { object: pod, container, status, snapshot } = subject
+  const kill = failureOf(subject, 'kill')
+  const [start, end] = [Date.parse(startedAt ?? ''), Date.parse(finishedAt ?? '')]
+  const others = snapshot
+    .events(pod, /^(Killing|SandboxChanged)$/)
+    .filter(({ involvedObject: { fieldPath } }) => !fieldPath || fieldPath.endsWith(`{${container}}`))
+    // Timestamps are in whole seconds, so the first one may belong to the run before.
+    .filter(({ lastTimestamp }) => Date.parse(lastTimestamp ?? '') > start && Date.parse(lastTimestamp ?? '') <= end)
+  return present(
+    kill && !(kill.time < start) && kill.reason,
+    status.state?.waiting?.reason === 'PostStartHookError' && 'post-start',
+    ...others.map(({ message = '' }) => killIn(message)),
+  )
+}
+
+function crash(subject: ContainerSubject): Finding | undefined {
+  const { object: pod, spec, status, title, snapshot } = subject
+  const { running, terminated } = status.state ?? {}
+  const exit = terminated ?? status.lastState?.terminated
+  const end = exit && runEnd(exit, killsDuring(subject, exit))
+  if (!exit || !end || end === 'restart-all' || restartsWithLab(pod, status, snapshot)) return undefined
+  if (running && (status.restartCount < 2 || snapshot.secondsSince(running.startedAt) > stableAfter(subject, exit)))
+    return undefined
+  if (terminated?.exitCode === 0 && finalReason(pod, spec, 0)) return undefined
+
+  const ending = `${exit.reason ?? 'Terminated'}, exit code ${exit.exitCode}, restart count ${status.restartCount}`
+  if (end === 'not-started') {
+    const finding = startFinding(subject, 'StartError', `${title} cannot start`)
+    return { ...finding, evidence: [...evidence('Last termination', ending), ...finding.evidence] }
+  }
+  const { name, namespace = '' } = pod.metadata
+  const log = { namespace, pod: name, container: spec.name, previous: !terminated, restarts: status.restartCount }
+  const finding =
+    end === 'out-of-memory' ? outOfMemory(subject) : (killed(subject, end) ?? exited(subject, exit, end, log))
+  const facts = [...evidence('Last termination', ending), ...evidence('Termination message', exit.message)]
+  const tail = evidence('Last log lines', fetchedLog(subject)?.text.split('\n').slice(-5).join('\n'))
+  return { ...finding, log, evidence: [...finding.evidence, ...facts, ...tail] }
+}
+
+function outOfMemory(subject: ContainerSubject): Finding {
+  const { object: pod, spec, title, snapshot } = subject
+  const { amount: limit, isShared } = memoryLimitOf(pod, spec)
+  const suspect = isShared
+    ? podField(pod, 'spec.resources.limits.memory', snapshot)
+    : containerField(subject, ['resources', limit ? 'limits' : 'requests', 'memory'])
+  return {
+    code: 'out-of-memory',
+    reason: 'OOMKilled',
+    cause: limit
+      ? `${title} was killed for exceeding its memory limit of ${code(limit)}.`
+      : `${title} has no memory limit and was killed when its node ran out of memory.`,
+    suspects: [suspect],
+    evidence: [],
+    next: fixStep(suspect, limit ? 'Raise the limit' : 'Request the memory that it needs', pod, snapshot),
+  }
+}
+
+function killed(subject: ContainerSubject, end: RunEnd): Finding | undefined {
+  const { object: pod, title, snapshot } = subject
+  if (end === 'liveness' || end === 'startup')
+    return probeFinding(subject, end, `${title} is killed by the kubelet because its ${end} probe fails.`)
+  if (end !== 'post-start') return undefined
+  const suspect = containerField(subject, ['lifecycle', 'postStart'])
+  return {
+    code: 'hook',
+    reason: 'PostStartHookError',
+    cause: `${title} is killed because its postStart hook fails.`,
+    suspects: [suspect],
+    evidence: failureEvidence(subject, 'kill'),
+    next: fixStep(suspect, 'Correct the hook', pod, snapshot),
+  }
+}
+
+function execTooLong(subject: ContainerSubject, reason: string): Finding {
+  const { object: pod, title, snapshot } = subject
+  const lead = oversizedInput(subject)
+  const why = lead?.why ?? "Its arguments and variables, with those for its namespace's Services, exceed Linux's limit."
+  return {
+    code: 'cannot-start',
+    reason,
+    cause: `${title} cannot start: argument list too long. ${why}`,
+    suspects: lead?.suspects,
+    evidence: [],
+    next: lead
+      ? fixStep(lead.suspects.at(-1)!, lead.fix, pod, snapshot)
+      : kubectl('get', pod, 'Check its variables and enableServiceLinks', { '-o': 'yaml' }),
+  }
+}
+
+function exited(
+  subject: ContainerSubject,
+  { exitCode }: ContainerStateTerminated,
+  end: RunEnd,
+  log: LogSource,
+): Finding {
+  const { object: pod, spec, status, title, snapshot } = subject
+  const looping = status.restartCount > 0 && pod.status?.phase !== 'Failed'
+  const common = { code: 'exits' as const, isSymptom: true, evidence: [] }
+  if (exitCode === 0 && end === 'exited')
+    return {
+      ...common,
+      reason: looping ? 'CrashLoopBackOff' : 'Completed',
+      cause: `${title} exits with code 0, and the restart policy starts it again each time.`,
+      next: kubectl('describe', pod, 'Check the command: it must keep running, or belongs in a Job'),
+    }
+  const output = failureOf(subject, 'exit')
+  if (output?.code === exitCode && isExecTooLong(output.lines))
+    return execTooLong(subject, looping ? 'CrashLoopBackOff' : 'Error')
+  const lead = output?.code === exitCode ? leadInLog(output.lines, subject) : undefined
+  const isOwn = looping && end === 'exited'
+  const ending = `${title} ${isOwn ? `keeps exiting with ${exitCodeText(exitCode)}` : runEndText(end, exitCode, pod, spec)}.`
+  const flags = { '-n': log.namespace, '-c': log.container, '--previous': log.previous }
+  return {
+    ...common,
+    reason: looping ? 'CrashLoopBackOff' : 'Error',
+    cause: lead ? `${ending} ${lead.why}` : ending,
+    suspects: lead?.suspects,
+    next: lead
+      ? fixStep(lead.suspects[0], lead.fix, pod, snapshot)
+      : { purpose: 'Read the log of the run that failed', command: buildCommand('kubectl logs', [log.pod], flags) },
+  }
+}

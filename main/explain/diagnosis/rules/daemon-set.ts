@@ -1,0 +1,35 @@
+import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { podOf } from '../../objects/relations/pod-template.ts'
+import { code, evidence, type Finding } from '../diagnosis.ts'
+import { nodeChoice } from '../judges/pending.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { barrierOf } from './node-choice.ts'
+import { startSeconds } from './status.ts'
+
+/** A DaemonSet that no node suits has no pod to report it. It may be waiting for such a node, so this is a warning. */
+export function withoutNodes(set: Stored<'DaemonSet'>, snapshot: Snapshot): Finding | undefined {
+  const { name, namespace = '', uid = '', generation, creationTimestamp } = set.metadata
+  const template = podOf(set)
+  const isIdle = set.status?.desiredNumberScheduled === 0 && set.status.observedGeneration === generation
+  if (!template || !isIdle || isSystemNamespace(namespace) || snapshot.list('Node').length === 0) return undefined
+  if (snapshot.secondsSince(creationTimestamp) < startSeconds) return undefined
+  const ownerReferences = [{ apiVersion: set.apiVersion, kind: set.kind, name, uid, controller: true }]
+  const pod = { ...template, metadata: { ...template.metadata, ownerReferences } }
+  const {
+    open,
+    barred: [nearest],
+  } = nodeChoice(pod, snapshot.list('Node'))
+  const node = open.length === 0 ? snapshot.get('Node', nearest?.node ?? '') : undefined
+  const obstacle = node && barrierOf(pod, node, nearest?.failures.at(-1)?.plugin ?? '', snapshot)
+  return (
+    obstacle && {
+      code: 'no-nodes',
+      reason: 'No nodes',
+      warning: true,
+      cause: `DaemonSet ${code(name)} runs on no node: ${obstacle.why}.${obstacle.more ?? ''}`,
+      suspects: obstacle.suspects,
+      evidence: evidence('status.desiredNumberScheduled', 0),
+      next: obstacle.next,
+    }
+  )
+}

@@ -1,0 +1,160 @@
+/** A pod that waits for devices of dynamic resource allocation. */
+import type { DeviceHolder, DeviceShortage } from '../../../../preload/contract/object-failure.ts'
+import type { ResourceClaim } from '../../../api/generated/types.ts'
+import { shortageText } from '../../../api/machinery/device-shortage.ts'
+import { controllerOf } from '../../../api/machinery/object.ts'
+import { leavesOf } from '../../objects/field-path.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import { code, evidence, listStep, type Finding } from '../diagnosis.ts'
+import { isKind, type Snapshot, type Stored } from '../snapshot.ts'
+import { fieldOf, podField, workloadOf } from '../suspects.ts'
+import { alternativesText, fixStep, withoutValue } from './advice.ts'
+import type { Obstacle } from './node-choice.ts'
+import type { Rivalry } from './rival-pods.ts'
+
+type Pod = Stored<'Pod'>
+
+export const deviceGroup = 'resource.k8s.io'
+
+const indexes = new WeakMap<readonly ApiObject[], Map<string, ApiObject>>()
+
+/** `Snapshot.find` with an index, since there can be a claim for each pod. */
+function find(snapshot: Snapshot, kind: string, name: string, namespace = ''): ApiObject | null | undefined {
+  const list = snapshot.listOther(deviceGroup, kind)
+  if (!list) return undefined
+  if (!indexes.has(list))
+    indexes.set(list, new Map(list.map((each) => [`${each.metadata.namespace ?? ''}/${each.metadata.name}`, each])))
+  return indexes.get(list)!.get(`${namespace}/${name}`) ?? null
+}
+
+const namesIn = (snapshot: Snapshot, kind: string, namespace?: string): string[] =>
+  (snapshot.listOther(deviceGroup, kind) ?? []).flatMap(({ metadata }) =>
+    metadata.namespace === namespace && !metadata.ownerReferences ? metadata.name : [],
+  )
+
+/** The names of the pod's claims, in the order of its spec. One from a template has none until it is created. */
+const claimNames = ({ spec, status }: Pod): (string | undefined)[] =>
+  (spec?.resourceClaims ?? []).map(
+    ({ name, resourceClaimName }) =>
+      resourceClaimName ?? status?.resourceClaimStatuses?.find((each) => each.name === name)?.resourceClaimName,
+  )
+
+/** The scheduler does not try such a pod, so its status says nothing. */
+export function missingClaim(pod: Pod, snapshot: Snapshot): Finding | undefined {
+  const { namespace = '' } = pod.metadata
+  for (const [index, { resourceClaimName, resourceClaimTemplateName }] of (pod.spec?.resourceClaims ?? []).entries()) {
+    if (!resourceClaimName && claimNames(pod)[index]) continue
+    const kind = resourceClaimName ? 'ResourceClaim' : 'ResourceClaimTemplate'
+    const name = resourceClaimName ?? resourceClaimTemplateName ?? ''
+    if (find(snapshot, kind, name, namespace) !== null) continue
+    const field = resourceClaimName ? 'resourceClaimName' : 'resourceClaimTemplateName'
+    return {
+      code: 'missing-reference',
+      reason: `${kind} not found`,
+      cause: `The pod is not scheduled until ${kind} ${code(name)} exists.${alternativesText(name, namesIn(snapshot, kind, namespace), 'name')}`,
+      suspects: [podField(pod, ['spec', 'resourceClaims', index, field], snapshot)],
+      missing: { group: deviceGroup, kind, namespace, name },
+      evidence: evidence(field, name),
+      next: listStep(
+        'resourceclaims,resourceclaimtemplates',
+        namespace,
+        'Compare with the names that exist, or create it',
+      ),
+    }
+  }
+  return undefined
+}
+
+/** `shortage` is the scheduler's report, which a real cluster lacks. */
+export function deviceObstacle(
+  pod: Pod,
+  shortage: DeviceShortage | undefined,
+  snapshot: Snapshot,
+): Obstacle | Rivalry | undefined {
+  if (!shortage) return missingClass(pod, snapshot)
+  const { namespace } = pod.metadata
+  if (shortage.reason === 'held') {
+    const holders = shortage.holders.map((holder) => withPresentPods(holder, snapshot))
+    return {
+      isConflict: true,
+      why: shortageText({ ...shortage, holders }, namespace, code),
+      ...releaseAdvice(pod, holders, snapshot),
+    }
+  }
+  const why = `on the nodes that would otherwise do, ${shortageText(shortage, namespace, code)}`
+  const next = listStep('resourceslices', '', 'Compare with the devices that drivers offer', { '-o': 'yaml' })
+  const claim = find(snapshot, 'ResourceClaim', shortage.claim, namespace)
+  if (!claim || shortage.reason === 'class' || shortage.reason === 'taints') return { why, next }
+  const path = ['devices', 'requests', shortage.request, 'exactly', shortage.reason]
+  return { why, next, ...claimField(pod, claim, path, snapshot) }
+}
+
+/** A field of a claim's spec, in the template if the claim is still a copy of that. */
+function claimField(
+  pod: Pod,
+  claim: ApiObject,
+  path: readonly (string | number)[],
+  snapshot: Snapshot,
+): Pick<Obstacle, 'suspects' | 'more'> {
+  const own = fieldOf(claim, ['spec', ...path])
+  const name = pod.spec?.resourceClaims?.[claimNames(pod).indexOf(claim.metadata.name)]?.resourceClaimTemplateName
+  const template = name && find(snapshot, 'ResourceClaimTemplate', name, pod.metadata.namespace)
+  if (!template) return { suspects: [own], more: ' A claim cannot be edited, so recreate it.' }
+  const original = fieldOf(template, ['spec', 'spec', ...path])
+  return original.value === own.value
+    ? { suspects: [original], more: ' A template cannot be edited, so recreate it, and then the pod.' }
+    : { suspects: [own], more: ' Its template has changed since, so recreate the pod.' }
+}
+
+function missingClass(pod: Pod, snapshot: Snapshot): Obstacle | undefined {
+  for (const name of claimNames(pod)) {
+    const claim = find(snapshot, 'ResourceClaim', name ?? '', pod.metadata.namespace)
+    const field =
+      claim &&
+      leavesOf(claim.spec).find(
+        ({ path, value }) => path.at(-1) === 'deviceClassName' && find(snapshot, 'DeviceClass', String(value)) === null,
+      )
+    if (!claim || !field) continue
+    const { suspects, more } = claimField(pod, claim, field.path, snapshot)
+    const alternatives = alternativesText(String(field.value), namesIn(snapshot, 'DeviceClass'), 'class')
+    return {
+      why: `its claim names DeviceClass ${code(String(field.value))}, which does not exist`,
+      more: alternatives && alternatives + more,
+      suspects,
+      next: listStep('deviceclasses', '', 'Compare with the classes that exist, or install the driver'),
+    }
+  }
+  return undefined
+}
+
+/** The pods of a shared claim can change without a new scheduling attempt. */
+function withPresentPods(holder: DeviceHolder, snapshot: Snapshot): DeviceHolder {
+  const claim = find(snapshot, 'ResourceClaim', holder.claim, holder.namespace) as ResourceClaim | null | undefined
+  const pods = claim?.status?.reservedFor?.flatMap(({ resource, name }) => (resource === 'pods' ? name : []))
+  return pods ? { ...holder, pods } : holder
+}
+
+function releaseAdvice(pod: Pod, holders: readonly DeviceHolder[], snapshot: Snapshot): Omit<Obstacle, 'why'> {
+  const workload = workloadOf(pod, snapshot)
+  const siblings = holders
+    .flatMap(({ namespace, pods }) => pods.flatMap((name) => snapshot.get('Pod', name, namespace) ?? []))
+    .filter((each) => workloadOf(each, snapshot) === workload && !each.metadata.deletionTimestamp)
+  const isRollingOut = siblings.some((each) => controllerOf(each)?.uid !== controllerOf(pod)?.uid)
+  if (isKind(workload, 'Deployment') && isRollingOut && new Set(siblings).size >= (workload.spec?.replicas ?? 1)) {
+    const suspect = fieldOf(workload, 'spec.strategy.rollingUpdate.maxUnavailable')
+    return {
+      more: ' The rollout stops no old pod until a new one is available.',
+      suspects: [suspect],
+      next: fixStep(suspect, 'Set maxUnavailable to 1, so that an old pod frees its device first', pod, snapshot),
+    }
+  }
+  const replicas = fieldOf(workload, 'spec.replicas')
+  const claims = withoutValue(
+    podField(pod, pod.spec?.resourceClaims ? 'spec.resourceClaims' : 'spec.containers', snapshot),
+  )
+  return {
+    more: ' A device is freed when the last pod of its claim ends.',
+    suspects: [siblings.length > 0 && replicas.value !== undefined ? replicas : claims],
+    next: listStep('resourceclaims', '', 'See which claims have devices', { '-A': true }),
+  }
+}

@@ -1,0 +1,108 @@
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { ImagePullFailure } from '../../../../preload/contract/object-failure.ts'
+import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { code, eventEvidence, type Finding } from '../diagnosis.ts'
+import { failingStage } from '../judges/container.ts'
+import { podField } from '../suspects.ts'
+import { fixStep, namesOf, nearestText } from './advice.ts'
+import { containerField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { failureEvidence } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+
+/** The phrase that the runtime adds to a pull error caused by the simulation, not by a registry. */
+export const notInCatalogue = "is not in Orrery's offline catalogue"
+
+const pullCauses: Readonly<Record<ImagePullFailure['reason'], string>> = {
+  'tag-not-in-catalogue': `its tag is wrong, or ${notInCatalogue}`,
+  'image-not-in-catalogue': `it ${notInCatalogue}`,
+  'rate-limit': "the registry's rate limit was exceeded",
+  platform: 'it is not built for linux/amd64',
+  corrupt: 'the registry sent a corrupt layer',
+  'no-repository': 'the repository does not exist or needs credentials',
+  'not-found': 'the registry has no such name or tag',
+  denied: 'the registry refuses access',
+  unreachable: 'the node cannot reach the registry',
+  other: '',
+}
+/** The image's name may be right. */
+const registryFaults: readonly ImagePullFailure['reason'][] = ['rate-limit', 'corrupt', 'other']
+const placeholderOffer = `Run it as a placeholder: choose that in the window's Problems, or start the lab with ${code('--unknown-images placeholder')}.`
+const registryAddons = { 5000: 'registry', 5001: 'private-registry' } as const
+
+/** As users write it: `nginx:1.27` for `docker.io/library/nginx:1.27`. */
+function shortName(image: string): string {
+  const name = image.replace(/^docker\.io\/(library\/)?/, '')
+  return /[:@][^/]*$/.test(name) ? name : `${name}:latest`
+}
+
+function nearestImage(image: string, { similar = [] }: ImagePullFailure): string {
+  const near = nearestName(shortName(image), similar.map(shortName), { digitsMayDiffer: true })
+  return near ? ` The nearest image is ${code(near)}.` : ''
+}
+
+function missingPullSecret({ object: pod, snapshot }: ContainerSubject): Lead | undefined {
+  const { namespace } = pod.metadata
+  const names = (pod.spec?.imagePullSecrets ?? []).map(({ name = '' }) => name)
+  const name = names.find((each) => snapshot.lacks('Secret', each, namespace))
+  if (name === undefined) return undefined
+  return {
+    why: `Its pull secret ${code(name)} does not exist.${nearestText(name, namesOf(snapshot, 'Secret', namespace))}`,
+    suspects: [podField(pod, ['spec', 'imagePullSecrets', names.indexOf(name), 'name'], snapshot)],
+    fix: 'Create the Secret, or correct its name',
+  }
+}
+
+/** The kubelet pulls the images of the volumes that a container mounts before the container's own. */
+function failingImage(subject: ContainerSubject): { readonly name: string; readonly image: Suspect } {
+  const { object: pod, spec, snapshot } = subject
+  const volumes = pod.spec?.volumes ?? []
+  const index = volumes.findIndex(
+    ({ image }) => image?.reference && image.reference === failureOf(subject, 'pull')?.image,
+  )
+  const name = volumes[index]?.image?.reference
+  if (!name || name === spec.image) return { name: spec.image ?? '', image: containerField(subject, ['image']) }
+  return { name, image: podField(pod, ['spec', 'volumes', index, 'image', 'reference'], snapshot) }
+}
+
+export function imageFailure(subject: ContainerSubject): Finding | undefined {
+  const { object: pod, status, snapshot } = subject
+  const { reason = '' } = status.state?.waiting ?? {}
+  if (failingStage(status) !== 'pull') return undefined
+  const { name, image } = failingImage(subject)
+  const finding = (why: string, more: string, suspects: readonly Suspect[], fix = 'Correct the image'): Finding => ({
+    code: 'image',
+    reason,
+    cause: `Image ${code(name)} cannot be pulled${why && `: ${why}`}.${more}`,
+    suspects,
+    evidence: [
+      ...failureEvidence(subject, 'pull'),
+      ...eventEvidence(snapshot.events(pod, /^FailedToRetrieveImagePullSecret$/)[0]),
+    ],
+    next: fixStep(suspects[0] ?? image, fix, pod, snapshot),
+  })
+  if (reason === 'InvalidImageName') return finding('its name is not a valid image reference', '', [image])
+  if (reason === 'ErrImageNeverPull') {
+    const suspects = [containerField(subject, ['imagePullPolicy']), image]
+    return finding('imagePullPolicy is Never and the node does not have it', '', suspects, 'Allow the pull')
+  }
+  if (reason !== 'ErrImagePull' && reason !== 'ImagePullBackOff') return finding('', '', [], 'Check the image')
+  const failure = failureOf(subject, 'pull') ?? { reason: 'other' }
+  const near = nearestImage(name, failure)
+  const needsLogin = !near && (failure.reason === 'denied' || failure.reason === 'no-repository')
+  const secret = needsLogin ? missingPullSecret(subject) : undefined
+  const why = pullCauses[failure.reason]
+  const port = /^(?:localhost|127\.0\.0\.1):(500[01])\//.exec(name)?.[1]
+  const isRegistryFault = registryFaults.includes(failure.reason)
+  const mayBeReal = failure.reason === 'image-not-in-catalogue' && !near && snapshot.sources.lab() !== undefined
+  const fix = mayBeReal ? 'If its name is wrong, correct the image' : undefined
+  return {
+    ...(mayBeReal && { remedy: { offer: placeholderOffer } }),
+    ...(secret
+      ? finding(why, ` ${secret.why}`, [...secret.suspects, image], secret.fix)
+      : finding(why, near, isRegistryFault ? [] : [image], isRegistryFault ? 'Use another image or registry' : fix)),
+    // The kubelet alternates between ErrImagePull and ImagePullBackOff, so report one stable reason.
+    reason: 'ImagePullBackOff',
+    image: name,
+    addon: port && failure.reason === 'unreachable' ? registryAddons[port as '5000' | '5001'] : undefined,
+  }
+}

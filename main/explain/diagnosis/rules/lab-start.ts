@@ -1,0 +1,59 @@
+/** What a lab's own stop and start leave in its objects. A real cluster's snapshot has no such records. */
+import type { ContainerStatus } from '../../../api/generated/types.ts'
+import { code, condition, evidence, kubectl, type Finding } from '../diagnosis.ts'
+import { runEnd } from '../judges/container.ts'
+import { isKind, type Snapshot, type Stored } from '../snapshot.ts'
+import { controllerOf } from './recovery.ts'
+
+/** Enough for a new leader to outwait the last one's Lease. This is stated in docs/saved-data.md. */
+const resumeMs = 30_000
+
+/** Whether a timestamp, which may have whole seconds, is from before this start of the lab. */
+export function precedesStart(timestamp: string | undefined, snapshot: Snapshot): boolean {
+  const since = snapshot.sources.evidence()?.since
+  return since !== undefined && Date.parse(timestamp ?? '') < since - (since % 1_000)
+}
+
+/** Whether what dates from before this start of the lab may still be coming back. */
+export function isResuming(timestamp: string | undefined, snapshot: Snapshot): boolean {
+  return precedesStart(timestamp, snapshot) && snapshot.now() < snapshot.sources.evidence()!.since + resumeMs
+}
+
+/** A container that starts again with the lab, and has not ended since. Its last state is the stop's, or older. */
+export function restartsWithLab(
+  pod: Stored<'Pod'>,
+  { state, lastState }: ContainerStatus,
+  snapshot: Snapshot,
+): boolean {
+  if (state?.terminated || state?.waiting?.reason === 'CrashLoopBackOff') return false
+  // A lost container has no times.
+  return precedesStart(lastState?.terminated?.finishedAt ?? pod.status?.startTime, snapshot)
+}
+
+/** For a failed pod. It is an error only if nothing runs its work again. */
+export function endedByLabRestart(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
+  if (!snapshot.sources.evidence()?.interruptedPods?.includes(pod.metadata.uid ?? '')) return undefined
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
+  const failed = [...initContainerStatuses, ...containerStatuses].flatMap(({ name, state, lastState }) => {
+    const exit = state?.terminated ?? lastState?.terminated
+    return exit?.exitCode ? { name, exit } : []
+  })
+  // A container that had already failed by itself would have failed the pod anyway.
+  if (!failed[0] || failed.some(({ exit }) => runEnd(exit) !== 'lost')) return undefined
+  const { name, exit } = failed[0]
+  const owner = controllerOf(pod, snapshot)
+  const job = owner && isKind(owner, 'Job') ? owner : undefined
+  const isRetried = !!job && !condition(job, 'Failed', 'True')
+  return {
+    code: 'lab-restart',
+    reason: 'Error',
+    warning: isRetried,
+    cause:
+      `The lab restarted while container ${code(name)} was running. ` +
+      'As after a reboot of its node, a pod with restartPolicy `Never` then fails.',
+    evidence: evidence('Last termination', `${exit.reason}, exit code ${exit.exitCode}`),
+    next: isRetried
+      ? kubectl('get', job, 'Follow the Job, which tries again')
+      : kubectl('get', job ?? pod, 'Get its manifest, to create it again', { '-o': 'yaml' }),
+  }
+}

@@ -1,0 +1,48 @@
+/** The last thing that went wrong with an object, for a finding that knows no cause. */
+import type { Failures } from '../../../../preload/contract/object-failure.ts'
+import { evidence, type Diagnosis } from '../diagnosis.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { failureOf } from './failures.ts'
+import { errorsIn, quoted } from './log-causes.ts'
+
+function exitOf({ log }: Pick<Diagnosis, 'log'>, snapshot: Snapshot): Failures['exit'] | undefined {
+  const object = log && snapshot.get('Pod', log.pod, log.namespace)
+  return object && failureOf({ object, snapshot, container: log.container }, 'exit')
+}
+
+/** The errors in the last output of the container that a finding is about, last first. */
+export const errorsOf = (finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string[] =>
+  errorsIn(exitOf(finding, snapshot)?.lines ?? [])
+
+/** A fatal note or a refused download, as a clause, if it is the last thing that the container printed. */
+export function lastLimitOf(finding: Pick<Diagnosis, 'log'>, snapshot: Snapshot): string | undefined {
+  const { lines, fatalNote } = exitOf(finding, snapshot) ?? {}
+  const last = lines?.at(-1)?.trim() ?? ''
+  if (last.includes(' is not simulated: ') && !fatalNote?.startsWith(last)) return undefined
+  return /^orrery: (.+?)\.?$/.exec(last)?.[1]
+}
+
+export function lastWarning(object: ApiObject, snapshot: Snapshot): string | undefined {
+  // A node without a network has a finding of its own while that lasts.
+  return snapshot.events(object, /^(?!NetworkNotReady)/).find(({ type }) => type === 'Warning')?.message
+}
+
+const recentSeconds = 300
+const warningsMax = 3
+
+/** Adds to a symptom what Kubernetes has recently reported about the objects on its path. */
+export function withWarnings(diagnosis: Diagnosis, snapshot: Snapshot): Diagnosis {
+  const { checked, origin, path = [], evidence: own, instance } = diagnosis
+  if (!checked || instance) return diagnosis
+  const reported = [...new Set([origin, ...path])].flatMap((object) => {
+    const event = snapshot.events(object, /^(?!BackOff$)/).find(({ type }) => type === 'Warning')
+    if (!event?.message || snapshot.secondsSince(event.lastTimestamp ?? event.eventTime) > recentSeconds) return []
+    return evidence(`Event ${event.reason} of ${object.kind} ${object.metadata.name}`, event.message)
+  })
+  const added = reported.filter(({ text }) => !own.some((each) => each.text === text)).slice(0, warningsMax)
+  return added.length > 0 ? { ...diagnosis, evidence: [...own, ...added] } : diagnosis
+}
+
+/** A sentence, which is empty or starts with a space. */
+export const lastErrorText = (error: string | undefined): string => (error ? ` Its last error: ${quoted(error)}.` : '')

@@ -1,0 +1,72 @@
+/** Finds where a pod names a ConfigMap, a Secret, a claim or a key that does not exist. */
+import type { MissingData } from '../../../../preload/contract/object-failure.ts'
+import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { fieldAt, leavesOf, type FieldPath } from '../../objects/field-path.ts'
+import { code, listStep, type Finding } from '../diagnosis.ts'
+import type { Dependency } from '../../objects/relations/references.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf, podField } from '../suspects.ts'
+import { alternativesText, fixStep, namesOf, nearestText, withoutValue } from './advice.ts'
+
+type Pod = Stored<'Pod'>
+type Advice = Pick<Finding, 'cause' | 'suspects' | 'next'>
+
+/** The ends of the paths at which a pod names an object. */
+const nameFields: Readonly<Record<Dependency['kind'], RegExp>> = {
+  ConfigMap: /\.configMap(Ref|KeyRef)?\.name$/,
+  Secret: /\.secret(Ref|KeyRef)?\.(name|secretName)$/,
+  PersistentVolumeClaim: /\.persistentVolumeClaim\.claimName$/,
+}
+
+/** The references to a kind that are not optional. `path` leads to the name. */
+function referencesTo(pod: Pod, kind: Dependency['kind']): { path: FieldPath; name: string }[] {
+  return leavesOf(pod.spec, ['spec'])
+    .filter(({ path }) => nameFields[kind].test(path.join('.')) && !fieldAt(pod, [...path.slice(0, -1), 'optional']))
+    .map(({ path, value }) => ({ path, name: String(value) }))
+}
+
+export function missingObject(pod: Pod, kind: Dependency['kind'], name: string, snapshot: Snapshot): Advice {
+  const { namespace = '' } = pod.metadata
+  const names = namesOf(snapshot, kind, namespace)
+  const near = nearestName(name, names)
+  const elsewhere = near ? undefined : snapshot.list(kind).find(({ metadata }) => metadata.name === name)
+  const hint = elsewhere ? ` Namespace ${code(elsewhere.metadata.namespace)} has one.` : nearestText(name, names)
+  const reference = referencesTo(pod, kind).find((each) => each.name === name)
+  const suspect = reference && podField(pod, reference.path, snapshot)
+  return {
+    cause: `The pod needs ${kind} ${code(name)}, which does not exist in namespace ${code(namespace)}.${hint}`,
+    suspects: [...(suspect ? [suspect] : []), ...(near ? [] : [{ target: { group: '', kind, namespace, name } }])],
+    next:
+      suspect && near
+        ? fixStep(suspect, `Change ${name} to ${near}`, pod, snapshot)
+        : listStep(`${kind.toLowerCase()}s`, namespace, 'Compare with the names that exist, or create it'),
+  }
+}
+
+/** `opening` is a clause that says what fails. */
+export function missingData(pod: Pod, missing: MissingData, opening: string, snapshot: Snapshot): Advice | undefined {
+  const { namespace } = pod.metadata
+  const { kind } = missing
+  if (missing.reason === 'missing-object')
+    return snapshot.get(kind, missing.name, namespace) ? undefined : missingObject(pod, kind, missing.name, snapshot)
+  const { key } = missing
+  for (const { path, name } of referencesTo(pod, kind)) {
+    const parent = path.slice(0, -1)
+    const use = leavesOf(fieldAt(pod, parent), parent).find((leaf) => leaf.path.at(-1) === 'key' && leaf.value === key)
+    const source = snapshot.get(kind, name, namespace)
+    const keys = Object.keys(source?.data ?? {})
+    if (!use || keys.includes(key)) continue
+    const suspect = podField(pod, use.path, snapshot)
+    const near = nearestName(key, keys)
+    const farEnd = source && withoutValue(fieldOf(source, near ? ['data', near] : ['data']))
+    return {
+      cause: `${opening}: ${kind} ${code(name)} has no key ${code(key)}.${alternativesText(key, keys, 'key')}`,
+      suspects: farEnd ? [suspect, farEnd] : [suspect],
+      next:
+        near || !farEnd
+          ? fixStep(suspect, near ? `Change ${key} to ${near}` : 'Correct the key', pod, snapshot)
+          : fixStep(farEnd, `Add key ${key}`, pod, snapshot),
+    }
+  }
+  return undefined
+}

@@ -1,0 +1,61 @@
+/** A DaemonSet whose pod a node needs, such as a CNI add-on or a CSI node plugin. */
+import { taintText } from '../../../api/machinery/taints.ts'
+import { causedBy, code, evidence, type Context, type Diagnosis } from '../diagnosis.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import { present } from '../present.ts'
+import { podOf } from '../../objects/relations/pod-template.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf } from '../suspects.ts'
+import { editStep, titleOf } from '../wording.ts'
+import { withoutValue } from './advice.ts'
+import { barringTaints } from '../../../api/machinery/node-fit.ts'
+import { nodeMisses } from '../../../api/machinery/selector-misses.ts'
+import { nodeChoice } from '../judges/pending.ts'
+
+type DaemonSet = Stored<'DaemonSet'>
+
+export const mountsFromNode = (workload: ApiObject, folder: RegExp): boolean =>
+  podOf(workload)?.spec?.volumes?.some(({ hostPath }) => hostPath && folder.test(hostPath.path)) ?? false
+
+export function agentOn(set: DaemonSet, node: string, snapshot: Snapshot): Stored<'Pod'> | undefined {
+  return snapshot.ownedBy('Pod', set).find(({ spec }) => spec?.nodeName === node)
+}
+
+/** Why the node has no working pod of the DaemonSet. `role` is what that pod is to the node. */
+export function agentCause(set: DaemonSet, nodeName: string, role: string, context: Context): Diagnosis | undefined {
+  const { snapshot } = context
+  const [pod, node, template] = [agentOn(set, nodeName, snapshot), snapshot.get('Node', nodeName), podOf(set)]
+  if (pod || !node || !template) return causedBy(context, [pod], '')
+  const opening = `Node ${code(nodeName)} has no ${role}, because ${titleOf(set)} skips it`
+  const common = {
+    origin: set,
+    code: 'node-skipped' as const,
+    reason: 'Node skipped',
+    evidence: evidence('Pods of the DaemonSet', set.status?.desiredNumberScheduled),
+  }
+  const { failures = [] } = nodeChoice(template, snapshot.list('Node')).byName.get(nodeName) ?? {}
+  if (failures.some(({ plugin }) => plugin === 'NodeAffinity')) {
+    const key = nodeMisses(template.spec, node).selector[0]?.key
+    const value = key && template.spec?.nodeSelector?.[key]
+    const own = fieldOf(
+      set,
+      key ? ['spec', 'template', 'spec', 'nodeSelector', key] : 'spec.template.spec.affinity.nodeAffinity',
+    )
+    return {
+      ...common,
+      cause: `${opening}: ${key ? `the node lacks label ${code(`${key}=${value}`)}` : 'its node affinity excludes the node'}.`,
+      suspects: present(own, key !== undefined && fieldOf(node, ['metadata', 'labels', key])),
+      next: editStep(own, set, snapshot, 'Let it run on this node, or label the node'),
+    }
+  }
+  // The controller adds tolerations for a node's conditions and its cordon.
+  const taint = barringTaints(template, node).find(({ key }) => !key.startsWith('node.kubernetes.io/'))
+  if (!taint) return causedBy(context, [set], '')
+  const own = withoutValue(fieldOf(set, 'spec.template.spec.tolerations'))
+  return {
+    ...common,
+    cause: `${opening}: it does not tolerate taint ${code(taintText(taint))}.`,
+    suspects: [own, fieldOf(node, 'spec.taints')],
+    next: editStep(own, set, snapshot, 'Tolerate the taint'),
+  }
+}

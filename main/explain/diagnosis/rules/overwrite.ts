@@ -1,0 +1,88 @@
+/** An edit that has no effect, and a field that flaps because two writers want different values. */
+import type { Overwrite, Writer } from '../../../../preload/contract/evidence.ts'
+import { groupOf, keyOf, referenceTo, type ApiObject } from '../../objects/object.ts'
+import { counted } from '../../../text/number.ts'
+import { clockText } from '../../../text/time.ts'
+import { code, evidence, kubectl, type Diagnosis } from '../diagnosis.ts'
+import { present } from '../present.ts'
+import { isKindName, type Snapshot } from '../snapshot.ts'
+import { titleOf } from '../wording.ts'
+import { autoscalersOf } from './autoscalers.ts'
+
+// These limits are stated in docs/objects.md.
+const shownMs = 5 * 60_000
+const flapsMin = 3
+/** A fight has ended after this many of its own intervals. */
+const silentIntervals = 2.5
+const silenceMinMs = 60_000
+
+/** The object whose settings a writer follows. `null` if it has been deleted. */
+function sourceOf(
+  { workload, user, isUser }: Writer,
+  object: ApiObject,
+  snapshot: Snapshot,
+): ApiObject | null | undefined {
+  if (isUser) return undefined
+  const { namespace = '', name, ownerReferences } = object.metadata
+  if (workload) {
+    const [home, kind = '', own = ''] = workload.split('/')
+    if (!isKindName(kind)) return undefined
+    return (kind === 'Job' ? snapshot.get('CronJob', own, home) : undefined) ?? snapshot.get(kind, own, home) ?? null
+  }
+  if (user.endsWith(':horizontal-pod-autoscaler'))
+    return autoscalersOf(object.kind, name, namespace, snapshot)[0] ?? null
+  const owner = ownerReferences?.find(({ controller }) => controller)
+  return (
+    (owner && snapshot.find({ group: groupOf(owner.apiVersion), kind: owner.kind, namespace, name: owner.name })) ??
+    undefined
+  )
+}
+
+export function diagnoseOverwrite(overwrite: Overwrite, snapshot: Snapshot): Diagnosis | undefined {
+  const { field, first, second, count, since, lastAt } = overwrite
+  const isFlapping = count >= flapsMin && !first.isUser
+  if (!isFlapping && !first.isUser) return undefined
+  const lastsMs = isFlapping ? Math.max((silentIntervals * (lastAt - since)) / (count - 1), silenceMinMs) : shownMs
+  const origin = snapshot.find(overwrite.object)
+  if (!origin || snapshot.now() - lastAt > lastsMs) return undefined
+  const [one, other] = [first, second].map((writer) => sourceOf(writer, origin, snapshot))
+  if (one === null || other === null) return undefined
+  const isRevised = ({ object, time, workload }: ReturnType<Snapshot['sources']['writes']>[number]): boolean =>
+    time > lastAt && !workload && present(one, other).some((each) => keyOf(referenceTo(each)) === keyOf(object))
+  if (snapshot.sources.writes().some(isRevised)) return undefined
+  const who = ({ user, program, isUser }: Writer, source: ApiObject | undefined): string =>
+    source ? titleOf(source) : code(isUser ? program : user)
+  const to = ({ value }: Overwrite['first']): string => (value === undefined ? '' : ` to ${code(value)}`)
+  const writes = `${who(first, one)} sets it${to(first)}, and ${who(second, other)} sets it back${to(second)}.`
+  const sources = present(one, other)
+  const common = {
+    origin,
+    code: 'overwritten' as const,
+    suspects: sources.length > 0 ? sources.map((each) => ({ target: referenceTo(each) })) : undefined,
+    evidence: evidence(
+      `Overwritten by ${second.user}`,
+      `${counted(count, 'time')} since ${clockText(since)}, the last at ${clockText(lastAt)}`,
+    ),
+  }
+  const [source] = sources
+  const next = (purpose: string): Diagnosis['next'] =>
+    source
+      ? kubectl('edit', source, purpose)
+      : kubectl('get', origin, 'See who manages the field', { '-o': 'yaml', '--show-managed-fields': true })
+  if (isFlapping)
+    return {
+      ...common,
+      reason: 'Flapping',
+      isConflict: true,
+      cause: `${code(field)} of ${titleOf(origin)} keeps changing: ${writes}`,
+      next: next('Leave the field to one of the two'),
+    }
+  return {
+    ...common,
+    reason: 'Edit overwritten',
+    warning: true,
+    denial: `overwrite of ${keyOf(overwrite.object)} ${field}`,
+    cause: `An edit of ${code(field)} of ${titleOf(origin)} has no lasting effect: ${writes}`,
+    next: next('Make the change where the value comes from'),
+  }
+}

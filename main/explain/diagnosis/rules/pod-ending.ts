@@ -1,0 +1,71 @@
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { FieldPath } from '../../objects/field-path.ts'
+import { buildCommand } from '../../../text/build-command.ts'
+import { code, reportText, type Finding } from '../diagnosis.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { podField } from '../suspects.ts'
+import { fixStep } from './advice.ts'
+import { failureEvidence } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+import { hostPortField, largestField } from './pod-resources.ts'
+
+/** A pod that its kubelet rejected, evicted or stopped. */
+export function endedByKubelet(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
+  const { reason } = pod.status ?? {}
+  if (!reason) return undefined
+  const { spec } = pod
+  const subject = { object: pod, snapshot }
+  const node = `Node ${code(spec?.nodeName)}`
+  const finding = (cause: string, ...suspects: Suspect[]): Finding => ({
+    code: 'ended-by-kubelet',
+    reason,
+    cause,
+    suspects: suspects.length > 0 ? suspects : undefined,
+    evidence: failureEvidence(subject, 'eviction'),
+    next: {
+      purpose: "Check the node's labels, conditions and pods",
+      command: buildCommand('kubectl describe node', [spec?.nodeName ?? '']),
+    },
+  })
+  const field = (path: FieldPath | string): Suspect => podField(pod, path, snapshot)
+  const overLimit = (cause: string, path: FieldPath): Finding => ({
+    ...finding(cause, field(path)),
+    next: fixStep(field(path), 'Raise the limit', pod, snapshot),
+  })
+  if (reason.startsWith('OutOf')) {
+    const resource = reason.slice('OutOf'.length)
+    const cause = `${node} rejected the pod, which requests more ${code(resource)} than is left there.`
+    return finding(cause, field(resource === 'pods' ? 'spec.nodeName' : largestField(spec, 'requests', resource)))
+  }
+  if (reason === 'NodeAffinity') {
+    const selector = field(spec?.nodeSelector ? 'spec.nodeSelector' : 'spec.affinity.nodeAffinity')
+    return finding(`${node} rejected the pod, whose node selector or affinity excludes it.`, selector)
+  }
+  if (reason === 'NodePorts')
+    return finding(`${node} rejected the pod because its host port is in use.`, field(hostPortField(spec)))
+  if (reason === 'Preempting') return finding('The kubelet stopped the pod to make room for a critical pod.')
+  if (reason === 'DeadlineExceeded') {
+    const cause = `The pod ran longer than its activeDeadlineSeconds of ${spec?.activeDeadlineSeconds}.`
+    return overLimit(cause, ['spec', 'activeDeadlineSeconds'])
+  }
+  const eviction = failureOf(subject, 'eviction')
+  switch (eviction?.reason) {
+    case 'node-low':
+      return finding(`${node} ran low on ${eviction.resource} and evicted the pod.`)
+    case 'node-condition':
+      return finding(`${node} rejected the pod because it is under ${eviction.condition}.`)
+    case 'volume-limit': {
+      const index = spec?.volumes?.findIndex(({ name }) => name === eviction.volume) ?? 0
+      const cause = `The pod was evicted because emptyDir volume ${code(eviction.volume)} exceeded its sizeLimit.`
+      return overLimit(cause, ['spec', 'volumes', index, 'emptyDir', 'sizeLimit'])
+    }
+    case 'storage-limit': {
+      const index = spec?.containers.findIndex(({ name }) => name === eviction.container) ?? -1
+      const own = ['spec', 'containers', index, 'resources', 'limits', 'ephemeral-storage']
+      const path = index < 0 ? largestField(spec, 'limits', 'ephemeral-storage') : own
+      return overLimit('The pod was evicted for exceeding its ephemeral-storage limit.', path)
+    }
+    default:
+      return finding(`${node} terminated the pod${reportText(pod.status)}`)
+  }
+}

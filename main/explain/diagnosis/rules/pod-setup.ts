@@ -1,0 +1,140 @@
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { SetupFailure } from '../../../../preload/contract/object-failure.ts'
+import { code, condition, evidence, kubectl, type Finding } from '../diagnosis.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf, podField } from '../suspects.ts'
+import { fixStep, withoutValue } from './advice.ts'
+import { failureEvidence, innermostError } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+import { missingData } from './missing-data.ts'
+import { tinyMemoryLimit } from './pod-resources.ts'
+import { lastErrorText } from './last-error.ts'
+import { lacksNetwork } from './cluster.ts'
+import type { ResourceClaim } from '../../../api/generated/types.ts'
+
+type Pod = Stored<'Pod'>
+
+const opening = 'The pod cannot start'
+/** As the kubelet's and the controller's Events have them. */
+const reasons: Readonly<Record<SetupFailure['reason'], string>> = {
+  'missing-object': 'FailedMount',
+  'missing-key': 'FailedMount',
+  'host-path': 'FailedMount',
+  mount: 'FailedMount',
+  attach: 'FailedAttachVolume',
+  'multi-attach': 'FailedAttachVolume',
+  devices: 'FailedPrepareDynamicResources',
+  network: 'FailedCreatePodSandBox',
+  sandbox: 'FailedCreatePodSandBox',
+  'runtime-handler': 'FailedCreatePodSandBox',
+}
+
+const mountFailures: readonly SetupFailure['reason'][] = ['missing-object', 'missing-key', 'host-path', 'mount']
+
+/** A pod whose volumes, devices or sandbox cannot be set up. */
+export function setupFailure(pod: Pod, snapshot: Snapshot): Finding | undefined {
+  const lacksSandbox =
+    pod.status?.phase === 'Pending'
+      ? !condition(pod, 'PodReadyToStartContainers', 'True')
+      : condition(pod, 'PodReadyToStartContainers', 'False')
+  if (!lacksSandbox) return undefined
+  const subject = { object: pod, snapshot }
+  const failure = failureOf(subject, 'setup')
+  if (!failure) return undefined
+  const facts = failureEvidence(subject, 'setup')
+  // The node has got its network since, and the pod now waits for something else.
+  const node = snapshot.get('Node', pod.spec?.nodeName ?? '')
+  // A lab knows of the failure before its Event is stored.
+  const lackedNetwork = facts[0]
+    ? facts[0].source === 'Event NetworkNotReady'
+    : failure.reason === 'network' && !failure.error
+  if (lackedNetwork && node && !lacksNetwork(node)) return undefined
+  const advice = adviceFor(pod, failure, snapshot)
+  const isVague =
+    ['mount', 'attach', 'devices', 'network', 'sandbox'].includes(failure.reason) && !advice.suspects?.[0]?.value
+  const reason = snapshot.events(pod, /^NetworkNotReady$/)[0]?.reason
+  return {
+    code: mountFailures.includes(failure.reason) ? 'mount' : 'setup',
+    reason: (failure.reason === 'network' && reason) || reasons[failure.reason],
+    evidence: facts.length > 0 ? facts : evidence('Pod status', 'Pending'),
+    ...advice,
+    checked: isVague ? ['the objects that the pod names exist'] : undefined,
+    cause: advice.cause + (isVague ? lastErrorText(innermostError(facts[0]?.text)) : ''),
+  }
+}
+
+/** The scheduler binds a pod only after reserving its claims, so a pod that lacks a reservation was bound otherwise. */
+function skipsAllocation({ metadata, spec, status }: Pod, snapshot: Snapshot): boolean {
+  return [...(spec?.resourceClaims ?? []), ...(status?.resourceClaimStatuses ?? [])].some(
+    ({ resourceClaimName: name = '' }) => {
+      const claim = snapshot.find({
+        group: 'resource.k8s.io',
+        kind: 'ResourceClaim',
+        namespace: metadata.namespace ?? '',
+        name,
+      })
+      return !!claim && !(claim as ResourceClaim).status?.reservedFor?.some(({ uid }) => uid === metadata.uid)
+    },
+  )
+}
+
+function adviceFor(pod: Pod, failure: SetupFailure, snapshot: Snapshot): Pick<Finding, 'cause' | 'suspects' | 'next'> {
+  const advice = (why: string, suspects?: [Suspect, ...Suspect[]], fix?: string): ReturnType<typeof adviceFor> => ({
+    cause: `${opening}: ${why}.`,
+    suspects,
+    next:
+      suspects && fix
+        ? fixStep(suspects[0], fix, pod, snapshot)
+        : kubectl('describe', pod, "Read the kubelet's events"),
+  })
+  const volumes = pod.spec?.volumes ?? []
+  const index = volumes.findIndex(({ name }) => name === failure.volume)
+  const volume = failure.volume ? `volume ${code(failure.volume)}` : 'a volume'
+  switch (failure.reason) {
+    case 'missing-object':
+    case 'missing-key':
+      return missingData(pod, failure, opening, snapshot) ?? advice(`the kubelet has yet to retry mounting ${volume}`)
+    case 'host-path': {
+      const { path, type } = volumes[index]?.hostPath ?? {}
+      const why = `${volume} needs a ${type} at ${code(path)}, and node ${code(pod.spec?.nodeName)} has none`
+      const suspect = podField(pod, ['spec', 'volumes', index, 'hostPath', 'path'], snapshot)
+      return advice(why, [suspect], 'Correct the path or its type')
+    }
+    case 'mount': {
+      const why = `${volume} cannot be attached or mounted`
+      return index < 0 ? advice(why) : advice(why, [withoutValue(podField(pod, ['spec', 'volumes', index], snapshot))])
+    }
+    case 'attach':
+      return advice('a volume cannot be attached to its node')
+    case 'multi-attach':
+      return advice('one of its volumes is attached to another node, and its access mode allows only one')
+    case 'devices':
+      return skipsAllocation(pod, snapshot)
+        ? advice(
+            'its nodeName bypasses the scheduler, which alone allocates a ResourceClaim and reserves it for a pod',
+            [podField(pod, 'spec.nodeName', snapshot)],
+            'Replace nodeName with a nodeSelector',
+          )
+        : advice('the node cannot prepare its devices')
+    case 'network':
+      return advice('the CNI plugin cannot set up its network')
+    case 'sandbox': {
+      const tiny = tinyMemoryLimit(pod.spec)
+      if (!tiny) return advice('the node cannot create its sandbox')
+      const suspect = podField(pod, tiny, snapshot)
+      return advice(
+        `its memory limit of ${code(suspect.value)} is too low to start anything`,
+        [suspect],
+        'Raise the limit',
+      )
+    }
+    case 'runtime-handler': {
+      const runtimeClass = snapshot.get('RuntimeClass', pod.spec?.runtimeClassName ?? '')
+      return advice(
+        `the node has no runtime handler ${code(failure.handler)} for its RuntimeClass`,
+        [podField(pod, 'spec.runtimeClassName', snapshot), ...(runtimeClass ? [fieldOf(runtimeClass, 'handler')] : [])],
+        'Use a RuntimeClass whose handler the nodes have',
+      )
+    }
+  }
+}

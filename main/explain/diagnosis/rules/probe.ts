@@ -1,0 +1,213 @@
+import type { ProbeFailure } from '../../../../preload/contract/object-failure.ts'
+import type { Probe } from '../../../api/generated/types.ts'
+import { isLoopback } from '../../../api/machinery/ip.ts'
+import { containersOf } from '../../../api/machinery/pod.ts'
+import { leavesOf, type FieldPath } from '../../objects/field-path.ts'
+import { code, evidence, kubectl, type Finding } from '../diagnosis.ts'
+import { listenerGap } from '../judges/connection.ts'
+import { alternativesText, fixStep } from './advice.ts'
+import { inputsOf, mountedFiles, nearPath, occurrences, pathsIn, placeOf } from './container-inputs.ts'
+import { containerField, type ContainerSubject, type Lead } from './container-subject.ts'
+import { failureEvidence } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+import { isStarting, probeSeconds } from './waiting.ts'
+import { stalledSeconds } from './stalled.ts'
+
+type ProbeType = 'startup' | 'readiness' | 'liveness'
+
+interface Probed extends ContainerSubject {
+  readonly probe: Probe
+  readonly failure: ProbeFailure
+  /** The path of the probe's handler in the container. */
+  readonly handler: FieldPath
+  /** Undefined for an exec probe, and for a name that no port has. */
+  readonly port: number | undefined
+}
+
+const titles = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' } as const
+const handlers = ['httpGet', 'tcpSocket', 'grpc', 'exec'] as const
+const portOf = ({ httpGet, tcpSocket, grpc }: Probe): number | string | undefined =>
+  (httpGet ?? tcpSocket ?? grpc)?.port
+
+/** A named port's number is in `ports`. */
+function portField(probed: Probed): FieldPath {
+  const index = probed.spec.ports?.findIndex(({ name }) => name === portOf(probed.probe)) ?? -1
+  return index < 0 ? [...probed.handler, 'port'] : ['ports', index, 'containerPort']
+}
+
+/** Containers share their sockets, so a port counts as this one's only if no other container mentions it. */
+function ownPorts({ object, spec, failure }: Probed): number[] {
+  const others = containersOf(object).filter((each) => each !== spec)
+  const mentioned = leavesOf(others).flatMap(({ value }) => String(value).match(/\d+/g) ?? [])
+  const ports = (failure.listening ?? []).filter(({ address }) => !isLoopback(address)).map(({ port }) => port)
+  return [...new Set(ports)].filter((port) => !mentioned.includes(String(port)))
+}
+
+function wrongPort(probed: Probed): Lead | undefined {
+  const { port, probe, failure } = probed
+  if (port === undefined || (probe.httpGet ?? probe.tcpSocket)?.host) return undefined
+  const inputs = inputsOf(probed)
+  const suspect = containerField(probed, portField(probed))
+  const sockets = (failure.listening ?? []).map((socket) => ({ ...socket, protocol: 'tcp' }))
+  const gap = listenerGap(sockets, { protocol: 'tcp', address: probed.object.status?.podIP ?? '', port })
+  if (!gap) return undefined
+  if (gap.type === 'other-address') {
+    if (!isLoopback(gap.address)) return undefined
+    const [binding] = [gap.address, 'localhost'].flatMap((word) => occurrences(word, inputs))
+    return {
+      why: `It listens on port ${code(port)} of ${code(gap.address)} only, and the kubelet connects to the pod's IP.`,
+      suspects: binding ? [binding.input.suspect(binding.line), suspect] : [suspect],
+      fix: 'Listen on all addresses, or use an exec probe',
+    }
+  }
+  const ports = ownPorts(probed)
+  const [setting] = ports.flatMap((each) => occurrences(String(each), inputs))
+  const hasOthers = (probed.object.spec?.containers.length ?? 0) > 1
+  const isDeclared = probed.spec.ports?.some(({ containerPort }) => ports.includes(containerPort))
+  if (ports.length === 0 || (hasOthers && !setting && !isDeclared)) return undefined
+  const mismatch = `The probe uses port ${code(port)}, but it listens on ${ports.map(code).join(' and ')}`
+  const [unread] = occurrences(String(port), mountedFiles(probed))
+  const fix = 'Make the two ports agree'
+  if (setting)
+    return {
+      why: `${mismatch}, as ${placeOf(setting)} says.`,
+      suspects: [suspect, setting.input.suspect(setting.line)],
+      fix,
+    }
+  if (!unread) return { why: `${mismatch}.`, suspects: [suspect], fix }
+  const { place, path, mount } = unread.input
+  return {
+    why: `${mismatch}. Port ${code(port)} is in ${place}, so the program may not read ${code(path)}, where that is mounted.`,
+    suspects: [suspect, containerField(probed, ['volumeMounts', mount, 'mountPath'])],
+    fix: 'Mount the file where the program reads it, or correct the port',
+  }
+}
+
+/** The probe uses a path that the container is not given, and the container is given nearly that path. */
+function misspelledPath(probed: Probed): Lead | undefined {
+  const { httpGet, exec } = probed.probe
+  const words: [string, FieldPath][] = httpGet
+    ? [[httpGet.path ?? '', ['path']]]
+    : (exec?.command ?? []).map((word, index) => [word, ['command', index]])
+  const inputs = inputsOf(probed)
+  for (const [word, field] of words)
+    for (const path of pathsIn(word)) {
+      const near = occurrences(path, inputs).length === 0 && nearPath(path, inputs)
+      if (!near) continue
+      return {
+        why: `The probe uses ${code(path)}, but ${placeOf(near)} has ${code(near.path)}.`,
+        suspects: [containerField(probed, [...probed.handler, ...field]), near.input.suspect(near.line)],
+        fix: 'Make the two paths agree',
+      }
+    }
+  return undefined
+}
+
+/** A mistake in the probe that the failure proves. */
+function provenLead(probed: Probed): Lead | undefined {
+  const { probe, failure, spec, handler } = probed
+  const lead = (why: string, field: FieldPath, fix: string): Lead => ({
+    why,
+    suspects: [containerField(probed, [...handler, ...field])],
+    fix,
+  })
+  if (failure.reason === 'refused') return wrongPort(probed)
+  if (failure.reason === 'not-tls')
+    return lead('The probe uses HTTPS, but the server does not.', ['scheme'], 'Use HTTP')
+  if (failure.reason === 'no-executable')
+    return lead(`The image has no executable ${code(probe.exec?.command?.[0])}.`, ['command', 0], 'Correct the command')
+  if (failure.reason === 'unknown-port') {
+    const name = String(portOf(probe))
+    const names = (spec.ports ?? []).flatMap((each) => each.name ?? [])
+    return lead(
+      `It has no port named ${code(name)}.${alternativesText(name, names, 'name')}`,
+      ['port'],
+      'Correct the port',
+    )
+  }
+  if (failure.status !== 404) return undefined
+  const why = `The server answers ${code(probe.httpGet?.path)} with 404.`
+  const slip = misspelledPath(probed)
+  return slip ? { ...slip, why: `${why} ${slip.why}` } : lead(why, ['path'], 'Probe a path that the server has')
+}
+
+function symptomText({ failure, probe, port }: Probed): string {
+  if (failure.reason === 'refused') return `Nothing accepts its connection to port ${code(port)}.`
+  if (failure.reason === 'status') return `The server answers ${code(probe.httpGet?.path)} with ${failure.status}.`
+  if (failure.reason === 'timeout')
+    return `It gets no answer within its timeoutSeconds of ${probe.timeoutSeconds ?? 1}.`
+  return failure.reason === 'exit-code' ? 'Its command exits with an error.' : ''
+}
+
+function targetText(probe: Probe): string {
+  if (probe.httpGet) return `GET ${probe.httpGet.path} on port ${probe.httpGet.port}`
+  return probe.exec?.command?.join(' ') ?? `port ${portOf(probe)}`
+}
+
+/** `effect` is a sentence about what the failing probe does to the container. */
+export function probeFinding(subject: ContainerSubject, type: ProbeType, effect: string): Finding {
+  const { spec, object: pod, snapshot } = subject
+  const probe = spec[`${type}Probe`] ?? {}
+  const named = portOf(probe)
+  const probed: Probed = {
+    ...subject,
+    probe,
+    failure: failureOf(subject, type) ?? { reason: 'other' },
+    handler: [`${type}Probe`, handlers.find((each) => probe[each]) ?? 'exec'],
+    port: typeof named === 'string' ? spec.ports?.find(({ name }) => name === named)?.containerPort : named,
+  }
+  const proven = provenLead(probed)
+  const isAnswered = probed.failure.reason === 'status' || probed.failure.reason === 'exit-code'
+  const lead = proven ?? (isAnswered ? misspelledPath(probed) : undefined)
+  const sockets = probed.failure.listening?.map(({ address, port }) => `${address}:${port}`)
+  return {
+    code: 'probe',
+    reason: `${titles[type]} probe failed`,
+    cause: [effect, proven ? '' : symptomText(probed), lead?.why].filter(Boolean).join(' '),
+    suspects: lead?.suspects,
+    isSymptom: !proven,
+    evidence: [
+      ...evidence(`${titles[type]} probe`, targetText(probe)),
+      ...failureEvidence(subject, type),
+      ...evidence('The pod listens on', sockets && named !== undefined ? sockets.join(', ') || 'no TCP port' : ''),
+    ],
+    next: lead
+      ? fixStep(lead.suspects[0], lead.fix, pod, snapshot)
+      : kubectl('describe', pod, 'Compare the probe with what the container serves'),
+  }
+}
+
+// This limit is stated in docs/objects.md.
+const slowStartSeconds = 300
+
+/** A startup probe may allow hours, so one that looks wrong or has failed for long is a warning before then. */
+function longStart(subject: ContainerSubject, probe: Probe, ranSeconds: number): Finding | undefined {
+  const failingSeconds = ranSeconds - (probe.initialDelaySeconds ?? 0)
+  if (failingSeconds < stalledSeconds || !failureOf(subject, 'startup')) return undefined
+  const effect = `${subject.title} still fails its startup probe, which allows ${probeSeconds(probe, probe.failureThreshold ?? 3)} seconds.`
+  const finding = probeFinding(subject, 'startup', effect)
+  return finding.suspects || failingSeconds >= slowStartSeconds ? { ...finding, warning: true } : undefined
+}
+
+/** A running container that a probe keeps from being ready. */
+export function unreadyContainer(subject: ContainerSubject): Finding | undefined {
+  const { spec, status, title, snapshot } = subject
+  if (!status.state?.running || status.ready) return undefined
+  const type = status.started === false ? 'startup' : 'readiness'
+  const probe = spec[`${type}Probe`]
+  if (!probe) return undefined
+  // Allows for probe failures while the container starts.
+  const allowed = probeSeconds(probe, type === 'startup' ? (probe.failureThreshold ?? 3) : 1) + 2
+  // A readiness probe first runs once the startup probe has passed, which can take all of its attempts.
+  const startup = type === 'readiness' && !failureOf(subject, type) ? spec.startupProbe : undefined
+  const held = startup ? probeSeconds(startup, startup.failureThreshold ?? 3) : 0
+  const ranSeconds = snapshot.secondsSince(status.state.running.startedAt)
+  if (ranSeconds < allowed + held) return type === 'startup' ? longStart(subject, probe, ranSeconds) : undefined
+  const finding = probeFinding(
+    subject,
+    type,
+    `${title} runs, but its ${type} probe fails, so Services send it no traffic.`,
+  )
+  const isSilent = !finding.suspects && failureOf(subject, type)?.reason === 'refused' && status.restartCount === 0
+  return isSilent && isStarting(spec, status, snapshot) ? undefined : finding
+}

@@ -1,0 +1,416 @@
+/** Why the API server refuses what a controller creates. */
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import type { Failures, LimitViolation } from '../../../../preload/contract/object-failure.ts'
+import type { PodSpec } from '../../../api/generated/types.ts'
+import { jsonEqual } from '../../../api/machinery/equality.ts'
+import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { revisionHashLabel } from '../../../api/workloads/pod-template.ts'
+import { fieldAt, leavesOf, parsePath, type FieldPath } from '../../objects/field-path.ts'
+import { referenceTo, type ApiObject } from '../../objects/object.ts'
+import { buildCommand } from '../../../text/build-command.ts'
+import { podOf, templatePathOf } from '../../objects/relations/pod-template.ts'
+import {
+  causedBy,
+  code,
+  condition,
+  kubectl,
+  listStep,
+  type Context,
+  type Finding,
+  type RuleResult,
+} from '../diagnosis.ts'
+import { isKind, type Snapshot } from '../snapshot.ts'
+import { defaultFor, fieldOf, workloadOf } from '../suspects.ts'
+import { alternativesText, fixStep, namesOf, nearestText, withoutValue } from './advice.ts'
+import { denialIn, failureEvidence } from './failure-messages.ts'
+import { failureOf, reportedFailure } from './failures.ts'
+import { amountOf, largestField, resourceFields, type Side } from './pod-resources.ts'
+import { containersOf } from '../pod-settings.ts'
+import { present } from '../present.ts'
+import { admittersOf, paramsOf, partsOfAdmitter, serverOf, suspectOf, type Admitter } from './admitters.ts'
+import { variablesOf } from './container-inputs.ts'
+import { quoted } from './log-causes.ts'
+import { lastErrorText } from './last-error.ts'
+
+type Refusal = Failures['admission']
+
+interface Refused {
+  readonly owner: ApiObject
+  readonly snapshot: Snapshot
+  readonly spec: PodSpec | undefined
+  readonly isClaim: boolean
+}
+
+/** `why` completes "New pods are rejected". */
+type Advice = Pick<Finding, 'suspects' | 'next' | 'warning' | 'path'> & { readonly why: string }
+
+const admissionGroup = 'admissionregistration.k8s.io'
+const plurals: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'claims', Job: 'Jobs' }
+
+function isRefused(owner: ApiObject, snapshot: Snapshot): boolean {
+  // These two kinds report a failed create as a condition. The others emit an Event.
+  if (/^Replica(Set|tionController)$/.test(owner.kind)) return !!condition(owner, 'ReplicaFailure', 'True')
+  return snapshot.events(owner, /^(Failed|Successful)Create$/)[0]?.reason === 'FailedCreate'
+}
+
+/** A StatefulSet does not own its claims, so their refusals are reported under their names. */
+function refusedClaim(set: ApiObject, snapshot: Snapshot): Refusal | undefined {
+  if (!isKind(set, 'StatefulSet')) return undefined
+  const { name, namespace } = set.metadata
+  const ordinal = (set.spec?.ordinals?.start ?? 0) + snapshot.ownedBy('Pod', set).length
+  return (set.spec?.volumeClaimTemplates ?? [])
+    .map(({ metadata }) => `${metadata.name}-${name}-${ordinal}`)
+    .filter((claim) => snapshot.lacks('PersistentVolumeClaim', claim, namespace))
+    .map((claim) => reportedFailure(snapshot, `${namespace}/${claim}`, 'admission'))
+    .find(Boolean)
+}
+
+function refusalOf(owner: ApiObject, snapshot: Snapshot): Refusal | undefined {
+  if (!isRefused(owner, snapshot)) return undefined
+  return refusedClaim(owner, snapshot) ?? failureOf({ object: owner, snapshot }, 'admission')
+}
+
+export function failedCreate(owner: ApiObject, context: Context): RuleResult {
+  const { snapshot } = context
+  const refusal = refusalOf(owner, snapshot)
+  if (!refusal) return undefined
+  const opening = `New ${plurals[refusal.refused ?? ''] ?? 'pods'} are rejected`
+  if (refusal.reason === 'webhook-failed') {
+    const configuration = admitterOf(refusal, snapshot)?.object
+    const inherited = causedBy(context, [configuration], `${opening}, because the webhook cannot be called.`)
+    if (inherited) return inherited
+  }
+  const refused = { owner, snapshot, spec: podOf(owner)?.spec, isClaim: refusal.refused === 'PersistentVolumeClaim' }
+  const { why, ...advice } = adviceFor(refusal, refused)
+  const evidence = failureEvidence({ object: owner, snapshot }, 'admission')
+  return { code: 'pods-refused', reason: 'FailedCreate', cause: `${opening} ${why}`, evidence, ...advice }
+}
+
+/** A field of the refused pod, in the object that the user edits. */
+function templateField({ owner, snapshot }: Refused, path: FieldPath): Suspect {
+  const within = (object: ApiObject): FieldPath => [...parsePath(templatePathOf(object) ?? ''), ...path]
+  const workload = workloadOf(owner, snapshot)
+  const isCurrent = jsonEqual(fieldAt(workload, within(workload)), fieldAt(owner, within(owner)))
+  return isCurrent ? fieldOf(workload, within(workload)) : fieldOf(owner, within(owner))
+}
+
+function edit({ owner, snapshot }: Refused, why: string, fix: string, ...suspects: [Suspect, ...Suspect[]]): Advice {
+  return { why, suspects, next: fixStep(suspects[0], fix, owner, snapshot) }
+}
+
+type Denial = Extract<Refusal, { policy: string } | { webhook: string }>
+
+function admitterOf(denial: Denial, snapshot: Snapshot): Admitter | undefined {
+  if ('webhook' in denial)
+    return [...admittersOf('Validating', snapshot), ...admittersOf('Mutating', snapshot)].find(
+      ({ webhook }) => webhook?.name === denial.webhook,
+    )
+  return admittersOf(denial.isMutating ? 'Mutating' : 'Validating', snapshot).find(
+    ({ object, webhook }) => !webhook && object.metadata.name === denial.policy,
+  )
+}
+
+/** The parameters that a policy's message reads, or the variables of a webhook's server that its message quotes. */
+function settingsIn(message: string, admitter: Admitter, { owner, snapshot }: Refused): Suspect[] {
+  const server = serverOf(admitter, snapshot)
+  const words = new Set(message.split(/[\s,"']+/))
+  if (server)
+    return containersOf(server)
+      .flatMap(({ container: spec, path }) => variablesOf({ object: server, snapshot, spec, path }))
+      .flatMap(({ value }) => (value && !value.isSecret && words.has(value.text) ? value.suspect() : []))
+  const paths = [...message.matchAll(/\bparams((?:\.\w+)+)/g)].map(([, path = '']) => path)
+  return paramsOf(admitter, owner.metadata.namespace ?? '', snapshot)
+    .flatMap(({ param }) => param ?? [])
+    .flatMap((param) => (paths.length > 0 ? paths.map((path) => fieldOf(param, path)) : { target: referenceTo(param) }))
+}
+
+/** A webhook or a policy says no. The template comes first, unless the rule itself is broken or refuses others too. */
+function denied(refused: Refused, denial: Denial): Advice {
+  const { owner, snapshot } = refused
+  const { namespace = '' } = owner.metadata
+  const admitter = admitterOf(denial, snapshot)
+  const kind = `${'policy' in denial && denial.isMutating ? 'Mutating' : 'Validating'}AdmissionPolicy`
+  const by = 'webhook' in denial ? `at admission webhook ${code(denial.webhook)}` : `by ${kind} ${code(denial.policy)}`
+  const { message, flaw } = denialIn({ object: owner, snapshot })
+  const why = `${by}${message && `: ${quoted(message)}`}.`
+  const template = withoutValue(templateField(refused, ['spec']))
+  const next = kubectl('describe', owner, 'Read the rejection in its events')
+  if (!admitter) {
+    const policy = 'policy' in denial && { target: { group: admissionGroup, kind, namespace: '', name: denial.policy } }
+    return { why, suspects: present(template, policy), next }
+  }
+  const path = partsOfAdmitter(admitter, namespace, snapshot)
+  const unbound = paramsOf(admitter, namespace, snapshot).find(({ param }) => param === null)?.binding
+  if (unbound && flaw === 'no-params') {
+    const [name, scope] = [fieldOf(unbound, 'spec.paramRef.name'), fieldOf(unbound, 'spec.paramRef')]
+    const missing = `${by}, because parameter ${code(name.value)} of binding ${code(unbound.metadata.name)} does not exist.`
+    return { ...edit(refused, missing, 'Correct the reference, or create the object', name, scope), path }
+  }
+  const rule = [suspectOf(admitter), ...settingsIn(message, admitter, refused)]
+  const isBroken = kind.startsWith('Mutating') || flaw === 'broken'
+  const isShared = isBroken || refusesOthers(refused, (other) => jsonEqual(other, denial))
+  return { why, suspects: isShared ? [...rule, template] : [template, ...rule], path, next }
+}
+
+function adviceFor(refusal: Refusal, refused: Refused): Advice {
+  const { owner, snapshot } = refused
+  const read = kubectl('describe', owner, 'Read the rejection in its events')
+  switch (refusal.reason) {
+    case 'quota-exceeded':
+      return overQuota(refused, refusal.quota, refusal.resources[0] ?? '')
+    case 'quota-unset':
+      return unsetForQuota(refused, refusal.quota, refusal.resources)
+    case 'limit-range':
+      return outsideLimitRange(refused, refusal)
+    case 'pod-security':
+      return insecure(refused, refusal.level, refusal.checks)
+    case 'missing-object':
+      return missingObject(refused, refusal.kind, refusal.name)
+    case 'invalid':
+      return generatedField(refused, refusal.field) ?? invalidField(refused, refusal.field)
+    case 'policy':
+    case 'webhook-denied':
+      return denied(refused, refusal)
+    case 'webhook-failed': {
+      const webhook = admitterOf(refusal, snapshot)
+      const next = webhook ? kubectl('describe', webhook.object, 'Check where the webhook is served') : read
+      const why = `at admission webhook ${code(refusal.webhook)}, which cannot be called.`
+      return { why, suspects: webhook && [suspectOf(webhook)], next }
+    }
+    case 'other':
+      return {
+        why: `by the API server.${lastErrorText(failureEvidence({ object: owner, snapshot }, 'admission')[0]?.text)}`,
+        next: read,
+      }
+  }
+}
+
+/** `requests.cpu` and `cpu` both limit requests. Undefined for a count of objects. */
+function computeResource(name: string): { side: Side; resource: string } | undefined {
+  const [, side, resource] =
+    /^(?:(requests|limits)\.|(?=cpu$|memory$|ephemeral-storage$|hugepages-))(.+)/.exec(name) ?? []
+  return resource ? { side: side === 'limits' ? side : 'requests', resource } : undefined
+}
+
+const claimSize = ({ owner }: Refused): Suspect =>
+  fieldOf(owner, 'spec.volumeClaimTemplates[0].spec.resources.requests.storage')
+
+/** What refuses several workloads is their common cause. */
+function refusesOthers({ owner, snapshot }: Refused, isSame: (other: Refusal) => boolean): boolean {
+  const workload = workloadOf(owner, snapshot)
+  return (['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'] as const)
+    .flatMap((kind): readonly ApiObject[] => snapshot.list(kind, owner.metadata.namespace))
+    .some((other) => {
+      const refusal = workloadOf(other, snapshot) === workload ? undefined : refusalOf(other, snapshot)
+      return refusal !== undefined && isSame(refusal)
+    })
+}
+
+function overQuota(refused: Refused, name: string, limited: string): Advice {
+  const { owner, snapshot, spec, isClaim } = refused
+  const { namespace = '' } = owner.metadata
+  const quota = snapshot.get('ResourceQuota', name, namespace)
+  const [hard, used] = [quota?.spec?.hard?.[limited], quota?.status?.used?.[limited]]
+  const amounts = hard ? `, which allows ${code(hard)} of ${code(limited)} and has ${code(used ?? 0)} in use` : ''
+  const limit = quota
+    ? fieldOf(quota, ['spec', 'hard', limited])
+    : { target: { group: '', kind: 'ResourceQuota', namespace, name } }
+  const compute = computeResource(limited)
+  const workload = workloadOf(owner, snapshot)
+  const count = fieldAt(workload, ['spec', 'replicas']) === undefined ? [] : [fieldOf(workload, 'spec.replicas')]
+  const demand =
+    compute &&
+    (isClaim ? claimSize(refused) : templateField(refused, largestField(spec, compute.side, compute.resource)))
+  // A container that sets a limit requests as much, and so takes neither default.
+  const takesDefault =
+    compute &&
+    [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].some(
+      ({ resources }) => !resources?.[compute.side]?.[compute.resource] && !resources?.limits?.[compute.resource],
+    )
+  const preset = takesDefault && !isClaim && defaultFor(compute.side, compute.resource, namespace, snapshot)
+  const isShared = refusesOthers(
+    refused,
+    (other) => other.reason === 'quota-exceeded' && other.quota === name && other.resources[0] === limited,
+  )
+  // No pod could ever fit with such a default.
+  if (compute && preset && amountOf(compute.resource, preset.value) > amountOf(compute.resource, hard))
+    return edit(
+      refused,
+      `because a LimitRange gives each container ${code(preset.value)}, which exceeds ResourceQuota ${code(name)}${amounts}.`,
+      'Lower the default',
+      preset,
+      limit,
+    )
+  const request = demand?.value && !isShared ? ` Each asks for ${code(demand.value)}.` : ''
+  return {
+    why: `because they would exceed ResourceQuota ${code(name)}${amounts}.${request}`,
+    suspects: demand && !isShared ? [demand, limit] : [limit, ...(demand ? [demand] : count)],
+    next: {
+      purpose: 'Compare usage with the hard limits',
+      command: buildCommand('kubectl describe resourcequota', [name], { '-n': namespace }),
+    },
+  }
+}
+
+function unsetForQuota(refused: Refused, name: string, resources: readonly string[]): Advice {
+  const [limited = ''] = resources
+  const { side = 'requests', resource = limited } = computeResource(limited) ?? {}
+  const quota = refused.snapshot.get('ResourceQuota', name, refused.owner.metadata.namespace)
+  const list = resources.map(code).join(', ')
+  const [range] = refused.snapshot.list('LimitRange', refused.owner.metadata.namespace)
+  if (range && refusesOthers(refused, (other) => other.reason === 'quota-unset' && other.quota === name))
+    return edit(
+      refused,
+      `because ResourceQuota ${code(name)} requires ${list}, and LimitRange ${code(range.metadata.name)} has no such default.`,
+      'Add the defaults, or set them in every container',
+      withoutValue(fieldOf(range, 'spec.limits')),
+      ...(quota ? [fieldOf(quota, ['spec', 'hard', limited])] : []),
+    )
+  return edit(
+    refused,
+    `because they lack the requests or limits required by ResourceQuota ${code(name)}: ${list}.`,
+    `Set ${resources.join(', ')} for every container`,
+    templateField(refused, resourceFields(refused.spec, side, resource)[0]?.path ?? ['spec']),
+    ...(quota ? [fieldOf(quota, ['spec', 'hard', limited])] : []),
+  )
+}
+
+const boundTexts = { min: 'at least', max: 'at most', maxLimitRequestRatio: 'a ratio of limit to request of at most' }
+
+function outsideLimitRange(refused: Refused, { scope, bound, resource, side }: LimitViolation): Advice {
+  const { owner, snapshot, spec, isClaim } = refused
+  const bounds = snapshot
+    .list('LimitRange', owner.metadata.namespace)
+    .flatMap((range) =>
+      (range.spec?.limits ?? []).flatMap((item, index) => {
+        const quantity = item.type === scope && item[bound]?.[resource]
+        return quantity ? { range, quantity, path: ['spec', 'limits', index, bound, resource] } : []
+      }),
+    )
+    .sort((a, b) => amountOf(resource, a.quantity) - amountOf(resource, b.quantity))
+  const strictest = bounds.at(bound === 'min' ? -1 : 0)
+  const fields = resourceFields(spec, side, resource)
+  const field = (bound === 'min' ? fields.find(({ quantity }) => quantity) : undefined) ?? fields.at(-1)
+  const suspect = isClaim ? claimSize(refused) : templateField(refused, field?.path ?? ['spec'])
+  const fix = 'Bring the amount within the range'
+  if (!strictest) return edit(refused, `because their ${code(resource)} ${side} violate a LimitRange.`, fix, suspect)
+  const { range, quantity, path } = strictest
+  const allowed = `${boundTexts[bound]} ${code(quantity)} of ${code(resource)} for each ${scope}`
+  const asked = suspect.value ? ` The template has ${code(suspect.value)}.` : ''
+  const why = `because they violate LimitRange ${code(range.metadata.name)}, which allows ${allowed}.${asked}`
+  return edit(refused, why, fix, suspect, fieldOf(range, path))
+}
+
+/** For each of the Pod Security Standards' checks, `path=value` of a field that fails it, and the field to add. */
+const securityFields: Readonly<Record<string, readonly [failing: RegExp, unset?: string]>> = {
+  privileged: [/\.privileged=true$/],
+  'host namespaces': [/^spec\.host(Network|PID|IPC)=true$/],
+  'hostPath volumes': [/\.hostPath\.path=/],
+  'restricted volume types': [/^spec\.volumes\.\d+\.(hostPath|nfs|iscsi|fc|gitRepo)\./],
+  hostPort: [/\.hostPort=/],
+  'non-default capabilities': [/\.capabilities\.add\./],
+  'unrestricted capabilities': [/\.capabilities\.add\.\d+=(?!NET_BIND_SERVICE)/, 'capabilities.drop'],
+  'allowPrivilegeEscalation != false': [/\.allowPrivilegeEscalation=true$/, 'allowPrivilegeEscalation'],
+  'runAsNonRoot != true': [/\.runAsNonRoot=false$/, 'runAsNonRoot'],
+  'runAsUser=0': [/\.runAsUser=0$/],
+  seccompProfile: [/\.seccompProfile\.type=Unconfined$/, 'seccompProfile.type'],
+  procMount: [/\.procMount=Unmasked$/],
+  'forbidden sysctls': [/\.sysctls\.\d+\.name=/],
+  seLinuxOptions: [/\.seLinuxOptions\.(type|user|role)=/],
+}
+
+function insecure(refused: Refused, level: string, checks: readonly string[]): Advice {
+  const { owner, snapshot, spec } = refused
+  const [failing, unset = ''] = securityFields[checks[0] ?? ''] ?? []
+  const leaf = leavesOf(spec, ['spec']).find(({ path, value }) => failing?.test(`${path.join('.')}=${value}`))
+  const setting = ['securityContext', ...parsePath(unset)]
+  const index = spec?.containers.findIndex((container) => fieldAt(container, setting) === undefined) ?? -1
+  const namespace = snapshot.get('Namespace', owner.metadata.namespace ?? '')
+  return edit(
+    refused,
+    `because they violate Pod Security level ${code(level)}: ${checks.map(code).join(', ')}.`,
+    'Change the settings that the rejection lists',
+    templateField(refused, leaf?.path ?? ['spec', 'containers', Math.max(0, index), ...setting]),
+    ...(namespace ? [fieldOf(namespace, ['metadata', 'labels', 'pod-security.kubernetes.io/enforce'])] : []),
+  )
+}
+
+const namingFields = {
+  ServiceAccount: ['serviceAccountName', ''],
+  PriorityClass: ['priorityClassName', 'scheduling.k8s.io'],
+  RuntimeClass: ['runtimeClassName', 'node.k8s.io'],
+} as const
+
+function missingObject(refused: Refused, kind: keyof typeof namingFields, name: string): Advice {
+  const { owner, snapshot } = refused
+  const [field, group] = namingFields[kind]
+  const namespace = kind === 'ServiceAccount' ? (owner.metadata.namespace ?? '') : ''
+  const names = namesOf(snapshot, kind, namespace)
+  if (names.includes(name))
+    return {
+      why: `until the controller retries: ${kind} ${code(name)} did not exist at its last attempt.`,
+      warning: true,
+      next: kubectl('describe', owner, 'Watch for the next attempt in its events'),
+    }
+  const why = `because ${kind} ${code(name)} does not exist.${nearestText(name, names)}`
+  const suspect = templateField(refused, ['spec', field])
+  const near = nearestName(name, names)
+  if (near) return edit(refused, why, `Change ${name} to ${near}`, suspect)
+  const next = listStep(kind.toLowerCase(), namespace || undefined, 'Compare with the names that exist, or create it')
+  return { why, suspects: [suspect, { target: { group, kind, namespace, name } }], next }
+}
+
+/** Admission gives a container without a limit the default one, even if that is below its request. */
+function aboveDefaultLimit(refused: Refused, requests: FieldPath): Advice | undefined {
+  const { owner, snapshot, spec } = refused
+  for (const range of snapshot.list('LimitRange', owner.metadata.namespace))
+    for (const [index, item] of (range.spec?.limits ?? []).entries())
+      for (const [resource, limit] of Object.entries(item.default ?? {})) {
+        const suspect = templateField(refused, [...requests, resource])
+        const hasLimit = fieldAt({ spec }, [...requests.slice(0, -1), 'limits', resource]) !== undefined
+        if (hasLimit || amountOf(resource, suspect.value) <= amountOf(resource, limit)) continue
+        const why =
+          `because their ${code(resource)} request of ${code(suspect.value)} is above the default limit of ` +
+          `${code(limit)} that LimitRange ${code(range.metadata.name)} gives them.`
+        const farEnd = fieldOf(range, ['spec', 'limits', index, 'default', resource])
+        return edit(refused, why, 'Set a limit, or lower the request', suspect, farEnd)
+      }
+  return undefined
+}
+
+/** A label's value has at most 63 characters, and the controller appends a dash and a hash of up to 10. */
+const setNameMax = 52
+
+/** A StatefulSet's controller writes these fields of a pod, so the template is not at fault. */
+function generatedField(refused: Refused, field: string): Advice | undefined {
+  const { owner, isClaim } = refused
+  if (!isKind(owner, 'StatefulSet') || isClaim) return undefined
+  if (field === 'spec.subdomain') {
+    const suspect = fieldOf(owner, 'spec.serviceName')
+    const why = `because their subdomain is the StatefulSet's serviceName, and ${code(suspect.value)} is no DNS label.`
+    return edit(refused, why, 'Correct the serviceName', suspect)
+  }
+  const { length } = owner.metadata.name
+  if (length <= setNameMax || !['metadata.labels', 'spec.hostname'].includes(field)) return undefined
+  const why = `because the StatefulSet's name has ${length} characters. Their ${code(revisionHashLabel)} label adds a hash to it, and may have at most 63.`
+  return edit(refused, why, `Shorten the name to ${setNameMax} characters`, fieldOf(owner, 'metadata.name'))
+}
+
+function invalidField(refused: Refused, field: string): Advice {
+  const { owner, spec, isClaim } = refused
+  const path = parsePath(field)
+  const defaulted = path.at(-1) === 'requests' && aboveDefaultLimit(refused, path)
+  if (defaulted) return defaulted
+  const suspect = isClaim ? fieldOf(owner, ['spec', 'volumeClaimTemplates', 0, ...path]) : templateField(refused, path)
+  if (path.at(-3) !== 'volumeMounts' || path.at(-1) !== 'name' || !suspect.value)
+    return edit(refused, `because their ${code(field)} is invalid.`, 'Correct the field', suspect)
+  const claims = isKind(owner, 'StatefulSet') ? (owner.spec?.volumeClaimTemplates ?? []) : []
+  const names = [...(spec?.volumes ?? []).map(({ name }) => name), ...claims.map(({ metadata }) => metadata.name)]
+  const why = `because they mount volume ${code(suspect.value)}, which is not defined.`
+  return edit(
+    refused,
+    why + alternativesText(suspect.value, names, 'volume'),
+    'Correct the name of the volume',
+    suspect,
+  )
+}

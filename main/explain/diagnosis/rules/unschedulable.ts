@@ -1,0 +1,251 @@
+import { objectFilters } from '../../../api/machinery/node-fit.ts'
+import { matchesNodeSelector, matchesRequiredNodeAffinity } from '../../../api/machinery/node-selector.ts'
+import { podRequests } from '../../../api/machinery/pod-resources.ts'
+import type { FieldPath } from '../../objects/field-path.ts'
+import { dependenciesOf } from '../../objects/relations/references.ts'
+import { causedBy, code, evidence, kubectl, labelText, listStep, type Context, type RuleResult } from '../diagnosis.ts'
+import { nodeChoice, whyUnfit, type Unfit } from '../judges/pending.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf, podField } from '../suspects.ts'
+import { fixStep, nearestText, withoutValue } from './advice.ts'
+import { deviceObstacle } from './devices.ts'
+import { nearestVolume, withDefaultClass } from './claim.ts'
+import { failureEvidence } from './failure-messages.ts'
+import { failureOf } from './failures.ts'
+import { barrierOf, labelKeysOf, type Obstacle } from './node-choice.ts'
+import { amountOf, hostPortField, largestField } from './pod-resources.ts'
+import { hostPortTaken, preemptedBy, repelledBy, termSelects, type Rivalry } from './rival-pods.ts'
+
+type Pod = Stored<'Pod'>
+type Rejection = Unfit['obstacles'][number]
+
+const filters = new Map([
+  ['NodeUnschedulable', 'a cordon'],
+  ['NodeName', 'its nodeName'],
+  ['TaintToleration', 'a taint that it does not tolerate'],
+  ['NodeAffinity', 'its node selector or affinity'],
+  ['NodePorts', 'its host port'],
+  ['NodeResourcesFit', 'its requests'],
+  ['VolumeRestrictions', 'a volume that another pod uses'],
+  ['NodeVolumeLimits', 'the limit on attached volumes'],
+  ['VolumeBinding', 'its volumes'],
+  ['VolumeZone', 'the zone of its volumes'],
+  ['PodTopologySpread', 'its topology spread constraints'],
+  ['InterPodAffinity', 'pod affinity or anti-affinity rules'],
+  ['DynamicResources', 'its resource claims'],
+  ['NodeDeclaredFeatures', 'the features that it needs'],
+])
+const placement = listStep('pods', '', 'See where the other pods run', { '-A': true, '-o': 'wide' })
+const required = 'requiredDuringSchedulingIgnoredDuringExecution'
+
+function claimsOf(pod: Pod, snapshot: Snapshot): Stored<'PersistentVolumeClaim'>[] {
+  return dependenciesOf(pod).flatMap(({ kind, name }) =>
+    kind === 'PersistentVolumeClaim' ? (snapshot.get(kind, name, pod.metadata.namespace) ?? []) : [],
+  )
+}
+
+/** A pod for which the scheduler found no node. */
+export function unschedulable(pod: Pod, context: Context): RuleResult {
+  const { snapshot } = context
+  const subject = { object: pod, snapshot }
+  const report = failureOf(subject, 'scheduling') ?? { rejections: [] }
+  const { rejections } = report
+  // The first attempts often fail while a volume is being provisioned.
+  const isNew = snapshot.secondsSince(pod.metadata.creationTimestamp) < 15
+  if (isNew && rejections.some(({ filter }) => filter.includes('Volume'))) return undefined
+  const isPinned = claimsOf(pod, snapshot).every(({ spec }) => spec?.volumeName)
+  const unfit = whyUnfit(pod, snapshot.list('Node'), report, isPinned)
+  const first = unfit.obstacles.find(({ filter }) => filter === 'NodeAffinity') ?? unfit.obstacles[0]
+  const obstacle: Partial<Rivalry> & Obstacle =
+    (first?.filter === 'DynamicResources' ? deviceObstacle(pod, report.devices, snapshot) : undefined) ??
+    rivalryOf(pod, first, unfit.node, snapshot) ??
+    obstacleOf(pod, first, unfit.node, snapshot)
+  const { why, more = '', node, facts = [], ...advice } = obstacle
+  const others = unfit.obstacles.filter((each) => each !== first).map(ruleText)
+  const also = others.length > 0 ? `, and node ${code(unfit.node)} is also ruled out by ${others.join(' and ')}` : ''
+  const isShort = rejections.some(({ filter }) => filter === 'NodeResourcesFit')
+  const requests = (pod.spec?.containers ?? []).map(({ resources }) => labelText(resources?.requests)).filter(Boolean)
+  return (
+    causedBy(context, [node], 'The pod fits on no other node.') ?? {
+      code: 'unschedulable',
+      reason: 'Unschedulable',
+      cause: `No node fits the pod${why && `: ${why}`}${also}.${more}`,
+      evidence: [
+        ...failureEvidence(subject, 'scheduling'),
+        ...facts,
+        ...evidence('spec.nodeSelector', labelText(pod.spec?.nodeSelector)),
+        ...evidence('Requests', isShort ? requests.join('; ') : ''),
+      ],
+      ...advice,
+    }
+  )
+}
+
+function ruleText({ filter, detail }: Rejection): string {
+  if (filter !== 'NodeResourcesFit') return filters.get(filter) ?? `plugin ${code(filter)}`
+  return detail === 'pods' ? 'its pod limit' : `the ${code(detail)} request`
+}
+
+function rivalryOf(
+  pod: Pod,
+  rejection: Rejection | undefined,
+  node: string | undefined,
+  snapshot: Snapshot,
+): Rivalry | undefined {
+  if (rejection?.filter === 'NodeResourcesFit') return preemptedBy(pod, rejection.detail, snapshot)
+  if (rejection?.filter === 'NodePorts') return hostPortTaken(pod, node, snapshot)
+  return rejection?.detail === 'other-pods' ? repelledBy(pod, node, snapshot) : undefined
+}
+
+function obstacleOf(
+  pod: Pod,
+  rejection: Rejection | undefined,
+  name: string | undefined,
+  snapshot: Snapshot,
+): Obstacle {
+  if (!rejection) return { why: '', next: kubectl('describe', pod, "Read the scheduler's events") }
+  const { filter } = rejection
+  const node = snapshot.get('Node', name ?? '')
+  const barrier = node && objectFilters.includes(filter) && barrierOf(pod, node, filter, snapshot)
+  if (barrier) return barrier
+  const claims = claimsOf(pod, snapshot)
+  const volumes = claims.flatMap(({ spec }) => snapshot.get('PersistentVolume', spec?.volumeName ?? '') ?? [])
+  const all = snapshot.list('Node')
+  const reaches = (each: Stored<'Node'>, { spec }: Stored<'PersistentVolume'>): boolean =>
+    !spec?.nodeAffinity?.required || matchesNodeSelector(spec.nodeAffinity.required, each)
+  const remote = volumes.find(
+    (volume) => all.length > 0 && !all.some((each) => reaches(each, volume) && matchesRequiredNodeAffinity(pod, each)),
+  )
+  if (remote)
+    return {
+      why: `the node affinity of its volume ${code(remote.metadata.name)} matches no node that the pod may use`,
+      suspects: [withoutValue(fieldOf(remote, 'spec.nodeAffinity'))],
+      next: kubectl('describe', remote, "Compare the volume's node affinity with the pod's"),
+    }
+  const closest = name ? `the nearest node, ${code(name)}` : 'the nearest node'
+  if (filter === 'NodeResourcesFit') {
+    const usable = nodeChoice(pod, all).open.filter((each) => volumes.every((volume) => reaches(each, volume)))
+    return shortage(pod, rejection.detail, closest, usable, snapshot)
+  }
+  const unbound = claims.find(({ spec }) => !spec?.volumeName)
+  const volume =
+    filter === 'VolumeBinding' && unbound && withDefaultClass(nearestVolume(unbound, snapshot), unbound, snapshot)
+  if (volume)
+    return { why: 'its claim is not bound', more: ` ${volume.cause}`, suspects: volume.suspects, next: volume.next }
+  return filterObstacle(pod, rejection, name ? `${closest},` : closest, snapshot)
+}
+
+function shortage(
+  pod: Pod,
+  resource: string,
+  closest: string,
+  nodes: readonly Stored<'Node'>[],
+  snapshot: Snapshot,
+): Obstacle {
+  if (resource === 'pods') return { why: `the pod limit is reached on ${closest}`, next: placement }
+  const wanted = podRequests(pod)[resource]
+  const suspect = podField(pod, largestField(pod.spec, 'requests', resource), snapshot)
+  const request = `its ${code(resource)} request of ${code(wanted)}`
+  const sizes = new Set(nodes.flatMap(({ status }) => status?.allocatable?.[resource] ?? []))
+  const [largest] = [...sizes].sort((a, b) => amountOf(resource, b) - amountOf(resource, a))
+  if (nodes.length === 0 || amountOf(resource, largest) >= amountOf(resource, wanted))
+    return {
+      why: `${request} is more than is left on ${closest}`,
+      suspects: [suspect],
+      next: { purpose: 'Compare with the allocated resources of each node', command: 'kubectl describe nodes' },
+    }
+  const offered = nodes.flatMap(({ status }) => Object.keys(status?.allocatable ?? {}))
+  return {
+    why: largest ? `${request} is more than any node that it may use has` : `no node offers ${request}`,
+    more: largest ? ` The largest has ${code(largest)}.` : nearestText(resource, new Set(offered), 'resource'),
+    suspects: [suspect],
+    next: fixStep(suspect, largest ? 'Lower the request' : 'Request a resource that a node has', pod, snapshot),
+  }
+}
+
+function filterObstacle(pod: Pod, rejection: Rejection, closest: string, snapshot: Snapshot): Obstacle {
+  const { filter, detail } = rejection
+  const ruledOut = (by: string): string => `${closest} is ruled out by ${by}`
+  const general = ruledOut(ruleText(rejection))
+  const section = (why: string, path: FieldPath | string, next = placement): Obstacle => ({
+    why,
+    suspects: [withoutValue(podField(pod, path, snapshot))],
+    next,
+  })
+  if (filter === 'NodePorts')
+    return { why: general, suspects: [podField(pod, hostPortField(pod.spec), snapshot)], next: placement }
+  if (filter.includes('Volume'))
+    return section(general, 'spec.volumes', listStep('pv,pvc', '', 'Compare volumes and claims', { '-A': true }))
+  if (filter === 'DynamicResources')
+    return section(
+      general,
+      'spec.resourceClaims',
+      listStep('resourceslices', '', 'Compare with the devices that exist'),
+    )
+  if (filter === 'PodTopologySpread') {
+    const path = ['spec', 'topologySpreadConstraints']
+    return unknownTopology(pod, path, pod.spec?.topologySpreadConstraints, snapshot) ?? section(general, path)
+  }
+  if (filter !== 'InterPodAffinity')
+    return { why: general, next: kubectl('describe', pod, "Read the scheduler's events") }
+  if (detail === 'other-pods') return { why: ruledOut('the anti-affinity of pods that run there'), next: placement }
+  if (detail === 'anti-affinity')
+    return section(ruledOut('its pod anti-affinity'), ['spec', 'affinity', 'podAntiAffinity', required])
+  const path = ['spec', 'affinity', 'podAffinity', required]
+  const terms = pod.spec?.affinity?.podAffinity?.[required]
+  if (isMetApart(pod, snapshot))
+    return {
+      ...section('one pod must match all the terms of its pod affinity, and they match different pods', path),
+      next: listStep('pods', pod.metadata.namespace, 'Keep one term required, and make the others preferred', {
+        '--show-labels': true,
+      }),
+    }
+  const labels = snapshot
+    .list('Pod', pod.metadata.namespace)
+    .flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')))
+  const [term] = terms ?? []
+  const isLocal = !term?.namespaces && !term?.namespaceSelector
+  const absent = Object.entries(term?.labelSelector?.matchLabels ?? {}).find((pair) => !labels.includes(pair.join('=')))
+  if (!absent || !isLocal)
+    return unknownTopology(pod, path, terms, snapshot) ?? section(ruledOut('its pod affinity'), path)
+  const label = absent.join('=')
+  return {
+    why: `its pod affinity needs a pod with label ${code(label)}, and none has it`,
+    more: nearestText(label, labels, 'label'),
+    suspects: [podField(pod, [...path, 0, 'labelSelector', 'matchLabels', absent[0]], snapshot)],
+    next: listStep('pods', pod.metadata.namespace, 'Compare with the labels of the pods', { '--show-labels': true }),
+  }
+}
+
+/** The scheduler counts only the pods that match every required term. */
+function isMetApart(pod: Pod, snapshot: Snapshot): boolean {
+  const terms = pod.spec?.affinity?.podAffinity?.[required] ?? []
+  if (terms.length < 2) return false
+  const isLocal = terms.every(({ namespaces, namespaceSelector }) => !namespaces && !namespaceSelector)
+  const placed = snapshot.list('Pod', isLocal ? pod.metadata.namespace : '').filter(({ spec }) => spec?.nodeName)
+  return (
+    terms.every((term) => placed.some((each) => termSelects(term, pod, each, snapshot))) &&
+    !placed.some((each) => terms.every((term) => termSelects(term, pod, each, snapshot)))
+  )
+}
+
+/** A rule whose topologyKey is no node's label. */
+function unknownTopology(
+  pod: Pod,
+  path: FieldPath,
+  rules: readonly { readonly topologyKey: string; readonly whenUnsatisfiable?: string }[] | undefined,
+  snapshot: Snapshot,
+): Obstacle | undefined {
+  const keys = labelKeysOf(snapshot.list('Node'))
+  const rule = rules?.find(
+    ({ topologyKey, whenUnsatisfiable }) => !keys.has(topologyKey) && whenUnsatisfiable !== 'ScheduleAnyway',
+  )
+  if (!rules || !rule || keys.size === 0) return undefined
+  const suspect = podField(pod, [...path, rules.indexOf(rule), 'topologyKey'], snapshot)
+  return {
+    why: `no node has the label ${code(rule.topologyKey)} that its topologyKey names`,
+    more: nearestText(rule.topologyKey, keys, 'key'),
+    suspects: [suspect],
+    next: fixStep(suspect, 'Use a label that the nodes have', pod, snapshot),
+  }
+}

@@ -1,0 +1,125 @@
+import { hasSelector } from '../../../api/kinds/discovery/service-endpoints.ts'
+import type { FailingCall, WebhookFailure } from '../../../../preload/contract/evidence.ts'
+import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { code, condition, evidence, kubectl, type Context, type Finding, type RuleResult } from '../diagnosis.ts'
+import { counted } from '../../../text/number.ts'
+import { clockText } from '../../../text/time.ts'
+import { stands } from '../calls/calls.ts'
+import { editsBetween } from '../history/edits.ts'
+import { referenceTo, sameReference } from '../../objects/object.ts'
+import type { Snapshot, Stored } from '../snapshot.ts'
+import { fieldOf } from '../suspects.ts'
+import { backendCause, backendParts, brokenReference, failedConnections, serviceAt } from './backend.ts'
+import { lastErrorText } from './last-error.ts'
+import { startSeconds } from './status.ts'
+import { backendErrorIn, innermostError } from './failure-messages.ts'
+
+export type Configuration = Stored<'ValidatingWebhookConfiguration'> | Stored<'MutatingWebhookConfiguration'>
+
+const failures: Readonly<Record<WebhookFailure['reason'], string>> = {
+  untrusted: 'the API server does not trust its certificate',
+  'not-tls': 'its server does not use TLS',
+  timeout: 'it does not answer in time',
+  unreachable: 'the API server cannot connect to it',
+  'bad-status': 'it answers with an error status',
+  'bad-response': 'its answer is not an AdmissionReview',
+}
+
+/** A webhook that fails closed refuses every request that it matches. One that fails open is a warning, once called. */
+export function diagnoseWebhooks(configuration: Configuration, context: Context): RuleResult {
+  const results = (configuration.webhooks ?? []).flatMap(({ name, failurePolicy }, index) =>
+    failurePolicy !== 'Ignore' || lastFailure(configuration, name, context.snapshot)
+      ? (diagnoseWebhook(configuration, index, context) ?? [])
+      : [],
+  )
+  return results.find(({ warning }) => !warning) ?? results[0]
+}
+
+export function diagnoseWebhook(configuration: Configuration, index: number, context: Context): RuleResult {
+  const { snapshot } = context
+  const webhook = configuration.webhooks?.[index]
+  if (!webhook?.rules?.length) return undefined
+  const call = lastFailure(configuration, webhook.name, snapshot)
+  const resources = code([...new Set(webhook.rules.flatMap((rule) => rule.resources ?? []))].slice(0, 4).join(', '))
+  const warning = webhook.failurePolicy === 'Ignore'
+  const effect = warning
+    ? `Webhook ${code(webhook.name)} fails open, so requests for ${resources} are admitted without it`
+    : `Webhook ${code(webhook.name)} fails closed, so it refuses requests for ${resources}`
+  const client = ['webhooks', index, 'clientConfig']
+  const service = serviceAt(configuration, [...client, 'service'], snapshot)
+  const finding = (why: string, suspects: readonly Suspect[] | undefined, purpose: string): Finding => ({
+    code: 'webhook',
+    reason: 'Webhook failing',
+    warning,
+    cause: `${effect}: ${why}.`,
+    suspects,
+    call,
+    path: [configuration, ...backendParts(service, snapshot)],
+    evidence: [
+      ...evidence(`webhooks[${index}].failurePolicy`, warning ? 'Ignore' : 'Fail'),
+      ...(call
+        ? evidence(
+            `${counted(call.count, warning ? 'failure' : 'refusal')}, the last at ${clockText(call.lastAt)}`,
+            call.failure.error,
+          )
+        : []),
+    ],
+    next: kubectl('edit', configuration, purpose),
+  })
+  const broken = brokenReference(configuration, [...client, 'service'], snapshot)
+  const isNew = !service && !call && snapshot.secondsSince(configuration.metadata.creationTimestamp) < startSeconds
+  if (broken) return isNew ? undefined : finding(broken.why, broken.suspects, broken.fix)
+  const pods = service ? snapshot.podsOf(service) : []
+  const isDown = service && hasSelector(service) && !pods.some((pod) => condition(pod, 'Ready', 'True'))
+  const reason = call?.failure.reason
+  const inherited =
+    service && (isDown || (call && reason !== 'untrusted')) && backendCause(service, `${effect}.`, context)
+  if (inherited) return { ...inherited, warning: warning && inherited.warning === true }
+  if (!call || !reason) return undefined
+  const named = `Service ${code(service?.metadata.name)}`
+  if (isDown)
+    return finding(`${named} has no ready pod`, undefined, 'If it blocks its own pods, exclude their namespace')
+  // Only a matching request tries it again. Until then, new pods or a cleared obstacle may have repaired it.
+  if (pods.some(({ metadata }) => Date.parse(metadata.creationTimestamp ?? '') > call.lastAt)) return undefined
+  if (service && failedConnections(service, snapshot).some(({ lastAt }) => lastAt >= call.since - 30_000))
+    return undefined
+  if (reason === 'untrusted')
+    return finding(failures[reason], [fieldOf(configuration, [...client, 'caBundle'], '…')], 'Check its clientConfig')
+  const symptom = finding(failures[reason], undefined, 'Check its clientConfig')
+  const path = webhook.clientConfig.service?.path
+  if (path && backendErrorIn(call.failure.error) === 'no-path')
+    return finding(
+      `its server has no path ${code(path)}`,
+      [fieldOf(configuration, [...client, 'service', 'path'])],
+      'Correct the path',
+    )
+  return {
+    ...symptom,
+    cause: symptom.cause + lastErrorText(innermostError(call.failure.error)),
+    checked: service ? [`${named} exists and has that port`] : ['the webhook has a URL, not a Service'],
+  }
+}
+
+/** It stands until a call succeeds or the configuration changes, since only a matching request tries the webhook. */
+function lastFailure(
+  configuration: Configuration,
+  name: string,
+  snapshot: Snapshot,
+): FailingCall<WebhookFailure> | undefined {
+  const reference = referenceTo(configuration)
+  const call = snapshot.sources
+    .evidence()
+    ?.calls.find(
+      (each): each is FailingCall<WebhookFailure> =>
+        each.failure.type === 'webhook' &&
+        each.failure.webhook === name &&
+        sameReference(each.failure.configuration, reference),
+    )
+  const isOutdated =
+    call &&
+    snapshot.sources
+      .writes()
+      .filter(({ object, time }) => time > call.lastAt && sameReference(object, reference))
+      .some(({ before, after }) => !before || editsBetween(before, after).some(({ path }) => path[0] !== 'metadata'))
+  return isOutdated || (call && !stands(call, snapshot)) ? undefined : call
+}

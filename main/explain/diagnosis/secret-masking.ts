@@ -1,0 +1,44 @@
+/** Rules do not quote Secrets, but a log line, an error or a host name can repeat a value from one. */
+import type { Change } from '../../../preload/contract/finding.ts'
+import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
+import { maskedData, namingKinds, secretMask } from '../objects/secret-mask.ts'
+import type { Finding } from './diagnosis.ts'
+import { lineHasSecrets, offerable } from './offered-commands.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** Objects and what code looks up, and the commands, which must still run. */
+const kept =
+  'code missing origin path call log target instance explains waitsFor denial forbiddenUser image addon command undo'.split(
+    ' ',
+  )
+
+/** A pod keeps a value after its Secret has changed, so earlier values count too. */
+export function maskOf(snapshot: Snapshot): TextMask {
+  if (snapshot.sources.hidesSecrets()) return (text) => text
+  const earlier = snapshot.sources
+    .writes()
+    .flatMap(({ object, before }) => (object.kind === 'Secret' && object.group === '' && before) || [])
+  const named = (): object[] => namingKinds.flatMap((kind): readonly object[] => snapshot.list(kind))
+  return secretMask([...snapshot.list('Secret'), ...earlier], named)
+}
+
+function withOfferableUndo(change: Change, snapshot: Snapshot, masked: TextMask): Change {
+  const undo = change.undo?.map((command) => offerable(command, snapshot, masked))
+  return undo?.some((command, index) => command !== change.undo?.[index]) ? { ...change, undo } : change
+}
+
+/** Masks every text of a finding except its commands. `revealed` keeps the original. */
+export function withoutSecrets<T extends Finding>(finding: T, snapshot: Snapshot, masked: TextMask): T {
+  if (finding.revealed) return finding
+  let result = maskedData(finding, masked, kept)
+  if (result !== finding) {
+    const { cause, symptom, consequence, evidence, suspects, checked, history } = finding
+    const { effect } = finding as { readonly effect?: string }
+    result = { ...result, revealed: { cause, symptom, consequence, effect, evidence, suspects, checked, history } }
+  }
+  const { next, history } = result
+  if (!next.hasSecrets && lineHasSecrets(next.command, masked))
+    result = { ...result, next: { ...next, hasSecrets: true } }
+  const change = history?.change && withOfferableUndo(history.change, snapshot, masked)
+  return history && change !== history.change ? { ...result, history: { ...history, change } } : result
+}

@@ -1,0 +1,67 @@
+import { code, evidence, type Context, type Diagnosis } from './diagnosis.ts'
+import { mismatchesOf } from './mismatches.ts'
+import { missingUses } from './rules/references.ts'
+import { collidingLinks } from './service-links.ts'
+import type { Stored } from './snapshot.ts'
+import { workloadOf } from './suspects.ts'
+import { editStep, nameOf } from './wording.ts'
+import { errorsOf, lastErrorText, lastLimitOf } from './rules/last-error.ts'
+import { buildCommand } from '../../text/build-command.ts'
+
+/**
+ * Looks for a cause in the pods that take part in a symptom. A near miss is the cause. Any other broken reference is
+ * only likely, since a pod can work with one. Without either, it lists what was checked.
+ */
+export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[], { snapshot }: Context): Diagnosis {
+  const mismatches = pods.flatMap((pod) =>
+    [...collidingLinks(pod, snapshot), ...mismatchesOf(pod, snapshot)].map((each) => ({
+      ...each,
+      next: editStep(each.suspects[0], pod, snapshot, each.fix),
+    })),
+  )
+  const slip = mismatches.find(({ isSlip }) => isSlip)
+  if (slip) {
+    const { reason, cause, suspects, next, isConflict } = slip
+    const facts = [...evidence('Symptom', symptom.cause.replaceAll('`', '')), ...symptom.evidence]
+    return {
+      ...symptom,
+      isSymptom: false,
+      checked: undefined,
+      warning: false,
+      code: isConflict ? 'conflict' : 'wrong-setting',
+      isConflict,
+      // Only a new container gets other variables.
+      needsNewPod: isConflict ?? symptom.needsNewPod,
+      reason,
+      cause,
+      suspects,
+      next,
+      evidence: facts,
+    }
+  }
+  const limit = lastLimitOf(symptom, snapshot)
+  if (limit && symptom.log) {
+    const { namespace, pod, container } = symptom.log
+    const cause = `Container ${code(container)} exited right after this note: ${limit}.`
+    const next = {
+      purpose: 'Read its last output',
+      command: buildCommand('kubectl logs', [pod], { '-n': namespace, '-c': container }),
+    }
+    return { ...symptom, code: 'not-simulated', warning: true, cause, next, suspects: undefined, checked: undefined }
+  }
+  if (symptom.suspects?.length) return symptom
+  const calls = snapshot.sources.evidence()
+    ? 'no failing connection, lookup or API request fits the symptom'
+    : 'connections and lookups were not checked, because only a running lab records them'
+  const checked = [...(symptom.checked ?? []), calls]
+  const missing = pods
+    .flatMap((pod) => missingUses(workloadOf(pod, snapshot), snapshot))
+    .find(({ mayBeMissing }) => !mayBeMissing)
+  const clue = mismatches[0] ?? missing?.finding
+  if (clue)
+    return { ...symptom, cause: `${symptom.cause} ${clue.cause}`, suspects: clue.suspects, next: clue.next, checked }
+  const names = pods.map((pod) => nameOf(pod, snapshot)).join(' and ')
+  const references = `the objects, variables and mounted paths that ${names} ${pods.length > 1 ? 'refer' : 'refers'} to exist`
+  const cause = symptom.cause + lastErrorText(errorsOf(symptom, snapshot)[0])
+  return { ...symptom, cause, checked: [references, ...checked] }
+}

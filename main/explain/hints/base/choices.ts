@@ -1,0 +1,44 @@
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import type { Mistake } from '../../../cli/common/mistake.ts'
+import { code, listOf, only, plain, type Advice } from './advice.ts'
+
+/** The subjects whose choices are the same in every cluster. */
+const fixedSubjects = /^(?:-|output format|taint effect|field)/
+
+/** Each way to replace `from` where it stands as a whole name, as in `web=nginx` or `--context=web`. Last word first. */
+export function replacements(argv: readonly string[], from: string, to: string): string[][] {
+  const isEdge = (character: string): boolean => !/[\w-]/.test(character)
+  const found: string[][] = []
+  for (const [index, word] of argv.entries()) {
+    for (let at = word.indexOf(from); index > 0 && from !== '' && at >= 0; at = word.indexOf(from, at + 1)) {
+      const followsLetterFlag = at === 2 && /^-\w/.test(word)
+      const rest = word.slice(at + from.length)
+      if ((isEdge(word.charAt(at - 1)) || followsLetterFlag) && (isEdge(rest.charAt(0)) || rest === '-'))
+        found.unshift(argv.with(index, word.slice(0, at) + to + rest))
+    }
+  }
+  return found
+}
+
+/** For a value that is not among those that the command knows. `repairs` are the likely corrections. */
+export function unknownChoice(
+  argv: readonly string[],
+  { subject, value, known }: Extract<Mistake, { reason: 'unknown-choice' }>,
+): { readonly repairs: Advice[]; readonly otherwise: Advice } {
+  const topic = fixedSubjects.test(subject) ? 'syntax' : 'cluster'
+  const problem = subject.startsWith('-')
+    ? `${code(subject)} does not take ${code(value)}`
+    : `There is no ${plain(subject)} ${code(value)}`
+  const partial = value.length > 2 ? known.filter((name) => name.includes(value) || value.includes(name)) : []
+  const near = nearestNames(value, known)
+  const sole = only(known)
+  const likely = only(near) ?? sole ?? only(partial)
+  const remedy = likely === sole ? `the only one is ${code(likely ?? '')}` : `the nearest is ${code(likely ?? '')}`
+  const others = known.length === 0 ? ', nor any other' : `: choose ${listOf(near.length > 1 ? near : known, 'or', 7)}`
+  return {
+    repairs: likely
+      ? replacements(argv, value, likely).map((words) => ({ topic, text: `${problem}: ${remedy}`, argv: words }))
+      : [],
+    otherwise: { topic, text: problem + others },
+  }
+}

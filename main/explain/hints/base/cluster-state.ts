@@ -1,0 +1,119 @@
+import type { CustomResourceDefinition, Pod } from '../../../api/generated/types.ts'
+import type { Kind } from '../../../api/kinds/kind.ts'
+import { kindsOf } from '../../../api/kinds/registry.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
+import { mustSchemaOf } from '../../../api/machinery/schema.ts'
+import type { ApiResource } from '../../../cli/common/connection/mapper.ts'
+import type { ServedObjects } from '../../../api/kinds/object-cache.ts'
+import { builtInShape, customShape, type Shape } from './shape.ts'
+
+export interface Resource extends ApiResource {
+  /** Undefined for a custom resource. */
+  readonly builtIn?: Kind
+  shape(): Shape
+}
+
+export interface MachineFacts {
+  readonly name: string
+  readonly address: string
+  readonly isControlPlane: boolean
+}
+
+/** The cluster at the time of one hint, from the API servers' caches. Reading it sends no request. */
+export class ClusterState {
+  readonly objects: ServedObjects
+  readonly machines: readonly MachineFacts[]
+  readonly domain: string
+  readonly release: Release
+  #resources: readonly Resource[] | undefined
+
+  constructor(objects: ServedObjects, machines: readonly MachineFacts[], domain: string) {
+    this.objects = objects
+    this.machines = machines
+    this.domain = domain
+    this.release = objects.kinds().find(({ release }) => release)?.release ?? defaultRelease
+  }
+
+  /** In the order of discovery. */
+  get resources(): readonly Resource[] {
+    return (this.#resources ??= [
+      ...kindsOf(this.release).map(builtInResource),
+      ...this.objects
+        .list<CustomResourceDefinition>({ group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' })
+        .flatMap(customResources),
+    ])
+  }
+
+  /** The resource that kubectl takes a word for. */
+  resourceNamed(word: string): Resource | undefined {
+    const [name = '', ...group] = word.toLowerCase().split('.')
+    return this.resources.find(
+      (resource) => namesOf(resource).includes(name) && resource.group.startsWith(group.join('.')),
+    )
+  }
+
+  resourceAt({ group, resource }: { readonly group: string; readonly resource: string }): Resource | undefined {
+    return this.resources.find((each) => each.group === group && each.plural === resource)
+  }
+
+  resourceOfKind(kind: string): Resource | undefined {
+    return this.resources.find((each) => each.kind === kind)
+  }
+
+  /** Without a namespace, the objects of all namespaces. */
+  list<T extends KubeObject = KubeObject>(resource: Resource | string, namespace?: string): T[] {
+    const found = typeof resource === 'string' ? this.resourceOfKind(resource) : resource
+    return found ? this.objects.list<T>(found.builtIn?.storedAs ?? found, found.namespaced ? namespace : undefined) : []
+  }
+
+  get<T extends KubeObject = KubeObject>(resource: Resource | string, namespace: string, name: string): T | undefined {
+    const found = typeof resource === 'string' ? this.resourceOfKind(resource) : resource
+    return found && this.objects.get<T>(found, found.namespaced ? namespace : undefined, name)
+  }
+
+  names(resource: Resource | string, namespace?: string): string[] {
+    return this.list(resource, namespace).map(({ metadata }) => metadata.name)
+  }
+
+  hasNamespace(name: string): boolean {
+    return this.get('Namespace', '', name) !== undefined
+  }
+
+  /** The pods that have this name or container, or whose generated names begin with it. */
+  podsCalled(name: string): Pod[] {
+    return this.list<Pod>('Pod').filter(
+      ({ metadata, spec }) =>
+        metadata.name === name ||
+        metadata.name.startsWith(`${name}-`) ||
+        spec?.containers.some((container) => container.name === name),
+    )
+  }
+}
+
+export function namesOf({ plural, singular, shortNames, kind }: ApiResource): string[] {
+  return [plural, singular || kind.toLowerCase(), ...shortNames]
+}
+
+function builtInResource(kind: Kind): Resource {
+  const { group, version, plural, singular, shortNames, categories, namespaced, verbs } = kind
+  return {
+    ...{ group, version, kind: kind.kind, plural, singular, shortNames, categories, namespaced, verbs },
+    subresources: kind.subresources.map((each) => (each.type === 'named' ? each.name : each.type)),
+    builtIn: kind,
+    shape: () => builtInShape(mustSchemaOf(kind.schema)),
+  }
+}
+
+function customResources({ spec }: CustomResourceDefinition): Resource[] {
+  const { kind, plural, singular = '', shortNames = [], categories = [] } = spec.names
+  return spec.versions
+    .filter(({ served }) => served)
+    .map(({ name, subresources, schema }) => ({
+      ...{ group: spec.group, version: name, kind, plural, singular, shortNames, categories },
+      namespaced: spec.scope === 'Namespaced',
+      verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
+      subresources: Object.keys(subresources ?? {}),
+      shape: () => customShape(schema?.openAPIV3Schema),
+    }))
+}

@@ -1,0 +1,43 @@
+/** Where a user changes an object that something else manages. */
+import type { Pod } from '../../../api/generated/types.ts'
+import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
+import { code, plain } from './advice.ts'
+import type { ClusterState, Resource } from './cluster-state.ts'
+
+/** The workload that a user scales or restarts to change a pod. */
+export function workloadOf(
+  cluster: ClusterState,
+  object: KubeObject,
+): { readonly resource: Resource; readonly name: string } | undefined {
+  const owner = controllerOf(object)
+  const resource = owner && cluster.resourceOfKind(owner.kind)
+  const found = resource && cluster.get(resource, object.metadata.namespace ?? '', owner.name)
+  if (!found || resource.kind === 'Node') return undefined
+  return (
+    (resource.kind === 'ReplicaSet' && controllerOf(found)?.kind === 'Deployment' && workloadOf(cluster, found)) || {
+      resource,
+      name: owner.name,
+    }
+  )
+}
+
+/** The manifest of a mirror pod, as part of a sentence. */
+export function staticManifestOf(pod: Pod): string | undefined {
+  if (!isMirrorPod(pod)) return undefined
+  const { metadata, spec } = pod
+  const [folder, node] = ['/etc/kubernetes/manifests', code(spec?.nodeName ?? '')]
+  // The API does not have the file's name, but kubeadm names it after the component.
+  const component = metadata.labels?.['tier'] === 'control-plane' && metadata.labels['component']
+  return component
+    ? `${code(`${folder}/${component}.yaml`)} on ${node}`
+    : `its file on ${node}, which is usually in ${code(folder)}`
+}
+
+/** A clause that says what to change instead. Undefined for an object that nothing manages. */
+export function changeAtSource(cluster: ClusterState, object: KubeObject): string | undefined {
+  const manifest = staticManifestOf(object as Pod)
+  if (manifest) return `it only mirrors a static pod, so edit ${manifest}`
+  const owner = workloadOf(cluster, object)
+  return owner && `change its ${plain(owner.resource.kind)} ${code(owner.name)} instead`
+}

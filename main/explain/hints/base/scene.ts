@@ -1,0 +1,44 @@
+import type { Socket } from '../../../../preload/contract/evidence.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import type { ClientRefusal } from '../../../control-plane/apiserver/pipeline/client-refusal.ts'
+import type { CommandRun } from '../../../node-commands/host/line-reports.ts'
+import type { MissingExecutable } from '../../../node/runtime/missing-executable.ts'
+import type { ClusterState, Resource } from './cluster-state.ts'
+import type { NodeFiles } from './node-files.ts'
+
+/** An object that a command has created or changed, or that a correction would. */
+export interface Write {
+  readonly resource: Resource
+  readonly before: KubeObject | undefined
+  readonly after: KubeObject
+}
+
+/** What the rules know about one run of a program. */
+export interface Scene extends CommandRun {
+  readonly machine: string
+  readonly cluster: ClusterState
+  /** The address of the control plane. */
+  readonly apiUrl: string
+  readonly now: number
+  readonly files: NodeFiles
+  /** The systemd units of a machine. */
+  unitsOn(machine: string): readonly string[]
+  /** The listening sockets of the host that has an address. */
+  socketsAt(address: string): readonly Socket[]
+  /** The run's requests that the API server refused, oldest first. */
+  readonly refusals: readonly ClientRefusal[]
+  /** Oldest first. What another command of the line wrote again is left out. */
+  readonly writes: readonly Write[]
+  /** The run's words as they were typed, before the shell expanded them. Empty if a script ran it. */
+  readonly typedWords: readonly { readonly text: string; readonly value: string }[]
+  /** The programs that containers lacked while the line ran. */
+  readonly missingExecutables: readonly MissingExecutable[]
+  /** The line deletes something, so a hint must not point it at other objects. */
+  readonly isDestructive: boolean
+}
+
+export const isOnControlPlane = ({ cluster, machine }: Scene): boolean =>
+  cluster.machines.some(({ name, isControlPlane }) => name === machine && isControlPlane)
+
+export const controlPlaneOf = ({ cluster }: Scene): string =>
+  cluster.machines.find(({ isControlPlane }) => isControlPlane)?.name ?? ''

@@ -1,0 +1,92 @@
+import type { Service } from '../../../api/generated/types.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { servicePortGap } from '../../diagnosis/judges/connection.ts'
+import { code, listOf, only, state, type Advice } from './advice.ts'
+import type { ClusterState } from './cluster-state.ts'
+import type { Scene } from './scene.ts'
+
+export interface Address {
+  /** Of its word in the command. */
+  readonly index: number
+  readonly host: string
+  /** As written, or as the client implies it. */
+  readonly port: number | undefined
+  /** The word with another host, and another port if one is given. */
+  with(host: string, port?: number): string
+}
+
+export const webClients = ['curl', 'wget']
+const networkClients = [...webClients, 'nc', 'ping', 'nslookup', 'dig', 'host', 'telnet']
+
+/** The words of a network client that could name a host. `start` is the index of the client's name. */
+export function addressesIn(argv: readonly string[], start: number): Address[] {
+  const client = argv[start]?.split('/').at(-1) ?? ''
+  if (!networkClients.includes(client)) return []
+  return argv.flatMap((word, index) => {
+    const [, scheme = '', host, given, rest = ''] =
+      /^(https?:\/\/)?([a-z\d][\w.-]*)(?::(\d+))?(\/.*)?$/is.exec(word) ?? []
+    if (index <= start || !host || /^\d+$/.test(host)) return []
+    const isWeb = webClients.includes(client)
+    const port = Number(given ?? (isWeb ? (scheme === 'https://' ? 443 : 80) : argv[index + 1])) || undefined
+    const replaced = (to: string, other = isWeb && given ? port : undefined): string =>
+      `${scheme}${to}${isWeb && other && (given || other !== port) ? `:${other}` : ''}${rest}`
+    return [{ index, host, port, with: replaced }]
+  })
+}
+
+/** The Services that a DNS name stands for, in any namespace if it names none. */
+export function servicesNamed(cluster: ClusterState, host: string): Service[] {
+  const [name, namespace, ...rest] = host.replace(/\.$/, '').split('.')
+  if (rest.length > 0 && !`svc.${cluster.domain}.`.startsWith(`${rest.join('.')}.`)) return []
+  return cluster.list<Service>('Service', namespace).filter(({ metadata }) => metadata.name === name)
+}
+
+export const portsOf = ({ spec }: Service): number[] => (spec?.ports ?? []).map(({ port }) => port)
+
+export function wrongPort(argv: readonly string[], address: Address, service: Service): Advice | undefined {
+  const ports = portsOf(service)
+  if (
+    address.port === undefined ||
+    ports.length === 0 ||
+    servicePortGap(service, address.port, 'tcp')?.field !== 'port' ||
+    service.spec?.clusterIP === 'None'
+  )
+    return undefined
+  const sole = only(ports)
+  const isSeparate = argv[address.index + 1] === String(address.port)
+  const words = isSeparate
+    ? argv.with(address.index + 1, String(sole))
+    : argv.with(address.index, address.with(address.host, sole))
+  return state(
+    `The Service ${code(service.metadata.name)} has the port ${listOf(ports.map(String))}, not ${code(address.port)}`,
+    sole ? words : undefined,
+  )
+}
+
+/** For a network client that failed in a pod of `namespace`. */
+export function nameInPod({ argv, cluster }: Scene, start: number, namespace: string): Advice | undefined {
+  for (const address of addressesIn(argv, start)) {
+    const { host, index } = address
+    const services = servicesNamed(cluster, host)
+    const reached = services.find(({ metadata }) => host.includes('.') || metadata.namespace === namespace)
+    if (reached) return wrongPort(argv, address, reached)
+    const [name = ''] = host.split('.')
+    const isClusterName = !host.includes('.') || cluster.hasNamespace(host.split('.')[1] ?? '')
+    const home = isClusterName ? only(servicesNamed(cluster, name))?.metadata.namespace : undefined
+    if (home)
+      return state(
+        `The Service ${code(name)} is in the namespace ${code(home)}, so this pod must call it ${code(`${name}.${home}`)}`,
+        argv.with(index, address.with(`${name}.${home}`)),
+      )
+    const near =
+      isClusterName && name.length > 2
+        ? only(nearestNames(name, cluster.names('Service', host.split('.')[1] ?? namespace)))
+        : undefined
+    if (near)
+      return state(
+        `There is no Service ${code(name)}: the nearest is ${code(near)}`,
+        argv.with(index, address.with(host.replace(name, near))),
+      )
+  }
+  return undefined
+}

@@ -1,0 +1,197 @@
+import type { Hint } from '../../../preload/contract/hints.ts'
+import { lazy } from '../diagnosis/lazy.ts'
+import { snapshotOfCache } from '../diagnosis/read/from-cache.ts'
+import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import type { CommandRun } from '../../node-commands/host/line-reports.ts'
+import { invisible, type Advice } from './base/advice.ts'
+import { ClusterState } from './base/cluster-state.ts'
+import { NodeFiles } from './base/node-files.ts'
+import type { Scene, Write } from './base/scene.ts'
+import { kubectlAdvice } from './kubectl/kubectl.ts'
+import { remedyAdvice } from './kubectl/remedies.ts'
+import { kubectlRun } from './kubectl/run.ts'
+import { programOf } from '../../node/runtime/processes/user-commands.ts'
+import { isWorthExamining, mayMissAim, mayShowWait, type FinishedLine, type HintedCluster } from './line-log.ts'
+import { missedAim, reachingAim, wrongExec } from './outcome/outcome.ts'
+import { emptyVariable, shellSlip } from './outcome/shell.ts'
+import { isDestructive, isMoreDestructive } from './safety.ts'
+import { crictlAdvice } from './tools/crictl.ts'
+import { etcdctlAdvice } from './tools/etcdctl.ts'
+import { helmAdvice } from './tools/helm.ts'
+import { kubeadmAdvice } from './tools/kubeadm.ts'
+import { networkAdvice } from './tools/network.ts'
+import { fileAdvice, placeholderAdvice, unknownProgram } from './tools/shell.ts'
+import { sshAdvice } from './tools/ssh.ts'
+import { journalctlAdvice, systemctlAdvice } from './tools/systemd.ts'
+import { commandFor, commandsIn, corrected, mayFail, ownWords, quoted, type TypedCommand } from './base/typed-line.ts'
+import { typographicQuotes } from './typographic-quotes.ts'
+import { hostPort } from '../../kernel/network/connection.ts'
+import { dockerAdvice } from './tools/docker.ts'
+import { writtenSecrets } from '../../../preload/contract/secret-values.ts'
+import { lineHasSecrets } from '../diagnosis/offered-commands.ts'
+
+type Rule = (scene: Scene) => Advice | undefined | Promise<Advice | undefined>
+
+const rules: ReadonlyMap<string, Rule> = new Map<string, Rule>([
+  ['kubectl', async (scene) => (await reachingAim(scene, await kubectlAdvice(scene))) ?? wrongExec(scene)],
+  ['helm', helmAdvice],
+  ['etcdctl', etcdctlAdvice],
+  ['crictl', crictlAdvice],
+  ['kubeadm', kubeadmAdvice],
+  ['systemctl', systemctlAdvice],
+  ['journalctl', journalctlAdvice],
+  ['ssh', sshAdvice],
+  ['docker', dockerAdvice],
+  ['podman', dockerAdvice],
+  ...'curl wget nc ping nslookup dig host telnet'.split(' ').map((name) => [name, networkAdvice] as const),
+  ...'cat cd ls less more head tail source . wc stat'.split(' ').map((name) => [name, fileAdvice] as const),
+])
+
+const lineLengthMax = 64 * 1024
+const examinedMax = 4
+const succeededMax = 8
+
+/** The hint for the first mistake in a command line that a rule is sure about. */
+export async function findHint(cluster: HintedCluster, line: FinishedLine): Promise<Omit<Hint, 'id'> | undefined> {
+  const manifests = [line.text]
+  const hint = await unmaskedHint(cluster, line, (bytes) => manifests.push(new TextDecoder().decode(bytes)))
+  if (!hint) return undefined
+  const commands = line.runs.map(({ argv }) => argv)
+  const masked = cluster.observer.secrets.mask(commands, manifests.flatMap(writtenSecrets))
+  const hasSecrets = hint.correction !== undefined && lineHasSecrets(hint.correction, masked)
+  return { ...hint, text: masked(hint.text), ...(hasSecrets && { hasSecrets }) }
+}
+
+async function unmaskedHint(
+  cluster: HintedCluster,
+  line: FinishedLine,
+  onRead: (bytes: Uint8Array) => void,
+): Promise<Omit<Hint, 'id'> | undefined> {
+  if (line.text.length > lineLengthMax) return undefined
+  const { name: machine, stack } = line.host.facts.machine
+  const commands = commandsIn(line.text)
+  const placeholder =
+    line.exitCode === 0
+      ? undefined
+      : placeholderAdvice(
+          commands.flatMap(({ node }) => node.redirects),
+          line.text,
+        )
+  if (placeholder) return { machine, topic: placeholder.topic, text: `${placeholder.text}.` }
+  const suspects = line.runs.filter(isWorthExamining)
+  const quotes = line.exitCode !== 0 || suspects.length > 0 ? typographicQuotes(line.text) : undefined
+  if (quotes) {
+    // What has succeeded must not be done again.
+    const hasWritten = line.runs.some(
+      ({ exitCode, client, argv }) => exitCode === 0 && client?.hasOutput && !argv.includes('get'),
+    )
+    const correction = hasWritten ? undefined : offered(line, quotes.correction)
+    return { machine, commandId: suspects[0]?.commandId, topic: 'syntax', text: `${quotes.text}.`, correction }
+  }
+  const machines = [...cluster.nodes.values()].map(({ spec }) => ({
+    name: spec.name,
+    address: spec.address,
+    isControlPlane: spec.role === 'control-plane',
+  }))
+  const state = new ClusterState(cluster.load.objects, machines, cluster.options.spec.clusterDomain)
+  const typedOf = (run: CommandRun): TypedCommand | undefined => commandFor(commands, run.argv)
+  const sceneOf = (run: CommandRun, typed = typedOf(run)): Scene => ({
+    ...run,
+    machine,
+    cluster: state,
+    apiUrl: `https://${hostPort(cluster.server)}`,
+    now: cluster.kernel.now(),
+    files: new NodeFiles(line.host.files, cluster.kernel.readings, run.cwd, onRead),
+    unitsOn: (name) => cluster.nodes.get(name)?.systemd.names() ?? [],
+    socketsAt: (address) => stack.network.stackAt(address, stack)?.listening() ?? [],
+    refusals: line.refusals.filter(({ session }) => session === run.client?.session),
+    writes: writesOf(line, run, state),
+    typedWords: typed ? ownWords(typed, run.argv) : [],
+    missingExecutables: line.missingExecutables,
+    isDestructive: isDestructive(line.text) || isDestructive(run.argv.join(' ')),
+  })
+  const lab = lazy(() => cluster.images.state())
+  const snapshot = lazy(() => snapshotOfCache(cluster.load.objects, cluster.kernel.now(), { lab }))
+  const remedyIn = (runs: readonly CommandRun[]): Omit<Hint, 'id'> | undefined => {
+    for (const run of runs.filter((each) => mayShowWait(each, cluster)).slice(0, examinedMax)) {
+      const advice = remedyAdvice(kubectlRun(sceneOf(run)), snapshot)
+      if (advice) return { machine, commandId: run.commandId, topic: advice.topic, text: `${advice.text}.` }
+    }
+    return undefined
+  }
+  // That a wait ran out of time says less than what it waited for.
+  const awaited = remedyIn(line.runs.filter(({ argv, exitCode }) => exitCode !== 0 && argv.includes('wait')))
+  if (awaited) return awaited
+  const hintOf = (run: CommandRun, typed: TypedCommand | undefined, advice: Advice): Omit<Hint, 'id'> => {
+    const { topic, text, place } = advice
+    const correction = typed && correctionOf(line, typed, run, advice)
+    return { machine, commandId: run.commandId, topic, text: `${text}.`, correction, place }
+  }
+  /** It may have been meant, so any mistake on the line goes before it. */
+  let effect: Omit<Hint, 'id'> | undefined
+  // What succeeded comes first, because it is often why the rest of the line failed.
+  for (const run of line.runs.filter((each) => mayMissAim(each, line)).slice(-succeededMax)) {
+    const typed = typedOf(run)
+    if (!typed || mayFail(typed)) continue
+    const scene = sceneOf(run, typed)
+    const advice = shellSlip(scene, { line, commands, typed }) ?? (await missedAim(scene))
+    if (advice?.topic === 'effect') effect ??= hintOf(run, typed, advice)
+    else if (advice) return hintOf(run, typed, advice)
+  }
+  for (const run of [...suspects, ...failedBuiltin(line, commands)].slice(0, examinedMax)) {
+    const typed = typedOf(run)
+    const isExpected = typed ? mayFail(typed) && line.exitCode === 0 : line.exitCode === 0 || !run.exitCode
+    if (isExpected || run.client?.error instanceof NotSimulatedError) continue
+    const rule = run.exitCode === undefined ? unknownProgram : rules.get(programOf(run.argv))
+    const scene = sceneOf(run, typed)
+    const advice = (run.client && run.exitCode ? emptyVariable(scene) : undefined) ?? (await rule?.(scene))
+    if (advice) return hintOf(run, typed, advice)
+  }
+  return remedyIn(line.runs.filter(({ exitCode }) => exitCode === 0)) ?? effect
+}
+
+function writesOf({ writes }: FinishedLine, { client }: CommandRun, state: ClusterState): Write[] {
+  return writes.flatMap(({ session, resource: at, before, after }, index) => {
+    const resource = session === client?.session ? state.resourceAt(at) : undefined
+    const { namespace = '', name, uid } = after.metadata
+    if (!resource || state.get(resource, namespace, name)?.metadata.deletionTimestamp) return []
+    const isRewritten = writes
+      .slice(index)
+      .some((later) => later.session !== session && later.after.metadata.uid === uid)
+    return isRewritten ? [] : { resource, before, after }
+  })
+}
+
+/** `cd` and `source` start no process, so only the line's status tells that they failed. */
+function failedBuiltin({ exitCode, cwd, runs }: FinishedLine, commands: readonly TypedCommand[]): CommandRun[] {
+  const [first] = commands
+  const argv = first?.words.map(({ value }) => value.replace(/^~(?=\/|$)/, '/root')) ?? []
+  const isBuiltin = ['cd', 'source', '.'].includes(argv[0] ?? '')
+  return exitCode !== 0 && runs.length === 0 && isBuiltin
+    ? [{ argv, exitCode, cwd: cwd ?? '/root', env: new Map() }]
+    : []
+}
+
+function correctionOf(
+  line: FinishedLine,
+  typed: TypedCommand,
+  { argv }: CommandRun,
+  advice: Advice,
+): string | undefined {
+  const isSame = advice.machine === undefined && !advice.first && advice.argv?.join('\0') === argv.join('\0')
+  if (!advice.argv || isSame) return undefined
+  if (/^(?:export|unset)$/.test(advice.argv[0] ?? ''))
+    return typed.assignments.length > 0 || line.isRemote || invisible.test(advice.argv.join(' '))
+      ? undefined
+      : advice.argv.map(quoted).join(' ')
+  const over = (machine: string, command: readonly string[]): string[] => ['ssh', machine, ...command.map(quoted)]
+  const words = advice.machine === undefined ? advice.argv : over(advice.machine, advice.argv)
+  return offered(line, corrected(line.text, typed, argv, words, advice), advice.machine !== undefined)
+}
+
+/** A correction as it is typed in the terminal where the line began, unless it could destroy more. */
+function offered(line: FinishedLine, local: string | undefined, namesMachine = false): string | undefined {
+  if (local === undefined || isMoreDestructive(line.text, local)) return undefined
+  if (!line.isRemote || namesMachine) return local
+  return `ssh ${quoted(line.host.facts.machine.name)} ${/^[\w ./:=,@+%-]+$/.test(local) ? local : quoted(local)}`
+}

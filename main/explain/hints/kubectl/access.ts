@@ -1,0 +1,144 @@
+/** No connection, no identity, or no permission. */
+import type { ClusterRole, RoleBinding } from '../../../api/generated/types.ts'
+import { Grants } from '../../../api/kinds/rbac/grants.ts'
+import { nearestRule } from '../../../api/kinds/rbac/nearest-rule.ts'
+import { serviceAccountName, serviceAccountPrefix } from '../../../api/kinds/rbac/subjects.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import type { ServerAccess } from '../../../cli/common/config/kubeconfig.ts'
+import { namesOf } from '../../../cli/common/config/access.ts'
+import type { ClientRefusal } from '../../../control-plane/apiserver/pipeline/client-refusal.ts'
+import { causeOf } from '../../../kernel/failure-cause.ts'
+import { code, listOf, only, plain, state, type Advice } from '../base/advice.ts'
+import { nearPath } from '../base/missing-file.ts'
+import { controlPlaneOf, isOnControlPlane, type Scene } from '../base/scene.ts'
+import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { inNamespace } from './namespaces.ts'
+import { globalValues, type KubectlRun } from './run.ts'
+import { configOf } from './trial.ts'
+
+const adminConfig = '/etc/kubernetes/admin.conf'
+
+/** For a client that found no kubeconfig, and so tried `localhost:8080`. */
+export function noKubeconfig(scene: Scene): Advice | undefined {
+  const { env, files, machine, argv } = scene
+  const variable = env.get('KUBECONFIG')
+  const home = controlPlaneOf(scene)
+  if (!isOnControlPlane(scene))
+    return {
+      ...state(
+        `You are on ${code(machine)}, which has no kubeconfig: run ${plain(argv[0] ?? '')} on ${code(home)}`,
+        argv,
+      ),
+      machine: home,
+    }
+  if (variable) {
+    const near = nearPath(files, variable)
+    return state(
+      `${code('KUBECONFIG')} names ${code(variable)}, which does not exist`,
+      near ? ['export', `KUBECONFIG=${near}`] : ['unset', 'KUBECONFIG'],
+    )
+  }
+  if (!files.kindOf(adminConfig))
+    return state(`${code(machine)} has no kubeconfig yet: ${code('kubeadm init')} writes one`)
+  return state(`There is no ${code('~/.kube/config')}, and the administrator's kubeconfig is ${code(adminConfig)}`, [
+    'export',
+    `KUBECONFIG=${adminConfig}`,
+  ])
+}
+
+export function noConnection(run: KubectlRun, access: ServerAccess): Advice | undefined {
+  const [file] = access.files ?? []
+  if (!file) return useOf(run, 'server') ? undefined : noKubeconfig(run)
+  const config = configOf(run).config(globalValues(run))
+  const contexts = namesOf(config.contexts)
+  if (!access.contextName && contexts.length > 0) {
+    const sole = only(contexts)
+    return state(
+      `${code(file)} has no current context: choose ${listOf(contexts, 'or')}`,
+      sole && !useOf(run, 'kubeconfig') ? ['kubectl', 'config', 'use-context', sole] : undefined,
+    )
+  }
+  const cluster = config.contexts?.find(({ name }) => name === access.contextName)?.context.cluster ?? ''
+  if (!namesOf(config.clusters).includes(cluster) && !useOf(run, 'server'))
+    return state(
+      `The context ${code(access.contextName)} ${cluster ? `names the cluster ${code(cluster)}, which ${code(file)} does not have` : 'names no cluster'}`,
+    )
+  const { hostname, port } = new URL(access.server)
+  const isOurs = run.cluster.machines.some(
+    ({ name, address, isControlPlane }) =>
+      isControlPlane && [name, address, 'localhost', '127.0.0.1'].includes(hostname),
+  )
+  if ((isOurs && port === '6443') || access.server === run.apiUrl) {
+    if (causeOf(run.client?.error)?.reason !== 'refused') return undefined
+    return state(
+      `The address is right, but no API server listens there: ${code('crictl ps -a --name kube-apiserver')} on ${code(controlPlaneOf(run))} shows its container`,
+    )
+  }
+  if (port === '6443' && !/^[\d.]+$/.test(hostname)) return undefined
+  const source = useOf(run, 'server') ? code('--server') : `The context ${code(access.contextName)} in ${code(file)}`
+  return state(`${source} points at ${code(access.server)}, and the API server is at ${code(run.apiUrl)}`)
+}
+
+/** `--as` with a ServiceAccount's name in the wrong form, or with one that does not exist. */
+export function wrongAccount(run: KubectlRun): Advice | undefined {
+  const user = useOf(run, 'as')?.value ?? ''
+  const accounts = run.cluster
+    .list('ServiceAccount')
+    .map(({ metadata: { namespace = '', name } }) => ({ namespace, name, user: serviceAccountName(namespace, name) }))
+  if (user === '' || accounts.some((each) => each.user === user)) return undefined
+  const bindings = [
+    ...run.cluster.list<RoleBinding>('RoleBinding'),
+    ...run.cluster.list<RoleBinding>('ClusterRoleBinding'),
+  ]
+  if (bindings.some(({ subjects }) => subjects?.some(({ kind, name }) => kind === 'User' && name === user)))
+    return undefined
+  const parts = user.split(/[:/]/)
+  const named = accounts.filter(({ name }) => name === parts.at(-1))
+  const meant = only(named.filter(({ namespace }) => parts.includes(namespace))) ?? only(named)
+  const account =
+    meant?.user ??
+    (user.startsWith(serviceAccountPrefix)
+      ? only(
+          nearestNames(
+            user,
+            accounts.map((each) => each.user),
+          ),
+        )
+      : undefined)
+  return account && !run.isDestructive
+    ? state(`The ServiceAccount's user name is ${code(account)}`, withFlag(run, 'as', account))
+    : undefined
+}
+
+export function forbidden(run: KubectlRun, { record }: ClientRefusal): Advice | undefined {
+  const { cluster } = run
+  const request = record.attributes
+  if (!request) return undefined
+  const { user, verb, resource, subresource, namespace, isResource, path } = request
+  const bindings = [...cluster.list<RoleBinding>('RoleBinding'), ...cluster.list<RoleBinding>('ClusterRoleBinding')]
+  const grants = new Grants(
+    bindings,
+    (home, name) => cluster.get<ClusterRole>(home ? 'Role' : 'ClusterRole', home, name)?.rules,
+  )
+  const what = isResource ? [resource, subresource].filter(Boolean).join('/') : path
+  const problem = `${code(user.name)} may not ${plain(verb)} ${code(what)} ${namespace ? `in ${code(namespace)}` : 'across the cluster'}`
+  const homes = [...grants.of(user)].filter(
+    (grant) => grant.namespace && grants.allowingRule(grant, { ...request, namespace: grant.namespace }),
+  )
+  const home = only([...new Set(homes.map((grant) => grant.namespace))])
+  if (home && namespace && !run.isDestructive && !useOf(run, 'namespace'))
+    return inNamespace(run, `${problem}, only in ${code(home)}`, home)
+  const nearby = nearestRule(grants, user, request)?.sentence.replace(/\.$/, '')
+  const binding = namespace ? 'RoleBinding or ClusterRoleBinding' : 'ClusterRoleBinding'
+  return wrongAccount(run) ?? state(`${problem}: ${nearby ? plain(nearby) : `no ${binding} grants it`}`)
+}
+
+export function unauthenticated(run: KubectlRun): Advice {
+  const source = useOf(run, 'token') ? code('--token') : `the context ${code(run.access?.contextName ?? '')}`
+  const contexts = namesOf(configOf(run).config(globalValues(run)).contexts).filter(
+    (name) => name !== run.access?.contextName,
+  )
+  const others =
+    contexts.length > 0 && !useOf(run, 'token') ? `; the kubeconfig also has ${listOf(contexts, 'and', 3)}` : ''
+  return state(`The API server does not accept the credentials of ${source}${others}`)
+}

@@ -1,0 +1,150 @@
+/** Too few or too many arguments, or one in the wrong form. */
+import type { PodSpec } from '../../../api/generated/types.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import { code, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import { usageOf, useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { unflagged } from './required-flags.ts'
+import { nameIn, resourceIn, takesPod, type KubectlRun } from './run.ts'
+
+type Workload = KubeObject & { readonly spec?: PodSpec & { readonly template?: { readonly spec?: PodSpec } } }
+
+/** `kubectl exec deploy web ls`. */
+function splitTarget(run: KubectlRun): Advice | undefined {
+  const { argv, args, end } = run
+  const [first, second, third] = args
+  const type = resourceIn(run)
+  if (!takesPod(run) || !type || !first || !second || first.text.includes('/')) return undefined
+  const target = type.kind === 'Pod' ? second.text : `${first.text}/${second.text}`
+  const words = argv.toSpliced(second.index, 1).with(first.index, target)
+  const isUndashed = run.verb === 'exec' && end === argv.length && third
+  return syntax(
+    `${code(run.name)} takes its target as one word: ${code(target)}`,
+    isUndashed ? words.toSpliced(third.index - 1, 0, '--') : words,
+  )
+}
+
+function missingDashes({ argv, args, flags, end, verb }: KubectlRun): Advice | undefined {
+  const second = args[1]
+  if (verb !== 'exec' || !second || end < argv.length) return undefined
+  const later = flags
+    .filter(({ index }) => index > second.index)
+    .flatMap(({ index, length }) => argv.slice(index, index + length))
+  const words = args.slice(1).map(({ text }) => text)
+  // No shell splits a quoted command line.
+  const isLine = words.length === 1 && second.text.includes(' ')
+  const asLine = /^[\w./:=, -]+$/.test(second.text) ? second.text.trim().split(/ +/) : ['sh', '-c', second.text]
+  const command = isLine ? asLine : words
+  return syntax("The container's command comes after `--`", [
+    ...argv.slice(0, second.index),
+    ...later,
+    '--',
+    ...command,
+  ])
+}
+
+function repeatedType(run: KubectlRun): Advice | undefined {
+  const [first, second] = run.args
+  const type = resourceIn(run)
+  if (
+    !type ||
+    !first ||
+    !second?.text.includes('/') ||
+    type !== run.cluster.resourceNamed(second.text.split('/')[0] ?? '')
+  )
+    return undefined
+  return syntax(`${code(second.text)} already names its type`, run.argv.toSpliced(first.index, 1))
+}
+
+function spacedFields({ argv, args, verb }: KubectlRun): Advice | undefined {
+  if (verb !== 'explain' || !args[0] || args.length < 2) return undefined
+  return syntax('`kubectl explain` joins a type and its fields with dots', [
+    ...argv.slice(0, args[0].index),
+    args.map(({ text }) => text).join('.'),
+  ])
+}
+
+/** `-l app = web` and `-l app=web tier=db`. */
+function spacedSelector(run: KubectlRun): Advice | undefined {
+  const use = useOf(run, 'selector')
+  const start = use ? use.index + use.length : 0
+  const rest = run.args.filter(({ index }) => index >= start).map(({ text }) => text)
+  if (use?.length !== 2 || !rest.join('').includes('=') || run.argv[start] !== rest[0]) return undefined
+  const selector = [use.value, ...rest]
+    .join(' ')
+    .replace(/ *(!?=|,) */g, '$1')
+    .replaceAll(' ', ',')
+  return syntax(
+    'A selector has no spaces, and commas between its terms',
+    withFlag(run, 'selector', selector).toSpliced(start, rest.length),
+  )
+}
+
+function imageWithoutContainer(run: KubectlRun): Advice | undefined {
+  const [image, type] = [run.args.at(-1), resourceIn(run)]
+  if (
+    run.name !== 'kubectl set image' ||
+    !type ||
+    !image ||
+    image.text.includes('=') ||
+    image.text.endsWith(nameIn(run))
+  )
+    return undefined
+  const spec = run.cluster.get<Workload>(type, run.namespace, nameIn(run))?.spec
+  const container = only((spec?.template?.spec ?? spec)?.containers ?? [])
+  const pair = `${container?.name}=${image.text}`
+  return container && state(`An image is set for a container, as in ${code(pair)}`, run.argv.with(image.index, pair))
+}
+
+/** Says what is missing, as far as the usage line tells. */
+function missingPart(run: KubectlRun): Advice {
+  const { argv, args, cluster, command, end } = run
+  const use = usageOf(run) ?? run.name
+  const type = resourceIn(run)
+  const needs = `${code(run.name)} needs`
+  const pair = /\b(KEY|CONTAINER_NAME)_1=(\S+)/.exec(command.use ?? '')?.[0].replace(/_1|CONTAINER_(?=IMAGE)/g, '')
+  const targets = args.filter(({ text }) => !pair || !/=|-$/.test(text))
+  if (run.verb === 'exec' && args.length === 1 && end >= argv.length - 1)
+    return syntax(`${needs} a command to run in the container, such as ${code('-- sh')}`)
+  if (targets.length === 0 && takesPod(run))
+    return syntax(`${needs} a pod's name, or a workload such as ${code('deployment/NAME')}`)
+  if (targets.length === 0 && /\b(?:TYPE|RESOURCE)\b/.test(use))
+    return syntax(`${needs} a resource type, such as ${code('pods')} or ${code('deployment/NAME')}`)
+  if (targets.length === 0 && /^\S+ NAME\b/.test(command.use ?? '')) return syntax(`${needs} a name: ${code(use)}`)
+  if (type && targets.length === 1 && !args[0]?.text.includes('/') && !takesPod(run)) {
+    const names = run.isDestructive ? [] : cluster.names(type, run.namespace)
+    const text = `${needs} a name after ${code(args[0]?.text ?? '')}`
+    return names.length > 0 ? state(`${text}, such as ${listOf(names, 'or', 3)}`) : syntax(text)
+  }
+  return syntax(
+    pair && targets.length === args.length ? `${needs} ${code(pair)} after the object` : `The form is ${code(use)}`,
+  )
+}
+
+export function wrongArguments(run: KubectlRun): Diagnosis {
+  const last = run.args.at(-1)?.text
+  const rules = [splitTarget, missingDashes, repeatedType, spacedFields, spacedSelector, imageWithoutContainer]
+  const certain = rules.map((rule) => rule(run)).find(Boolean)
+  const pairs = last?.includes('=') ? unflagged(run, ['from-literal']) : []
+  const files = last === '-' || (last && run.files.kindOf(last)) ? unflagged(run, ['filename', 'kustomize']) : []
+  return {
+    repairs: [certain ? [certain] : [], files, pairs],
+    certain: certain ?? only(files),
+    otherwise: missingPart(run),
+  }
+}
+
+export function wrongForm(run: KubectlRun, value: string, form: string): Diagnosis {
+  const otherwise = syntax(`${code(value)} must have the form ${code(form)}`)
+  const completed: Readonly<Record<string, string>> = {
+    'NAMESPACE:NAME': value.includes('/') ? value.replace('/', ':') : `${run.namespace}:${value}`,
+    'condition=TYPE': `condition=${value}`,
+    'KEY=VALUE': value.replace(':', '='),
+  }
+  const meant = completed[form]
+  if (!meant || value === '' || value.includes('=')) return { repairs: [], otherwise }
+  const argv = run.argv.map((word) =>
+    word === value || word.endsWith(`=${value}`) ? word.slice(0, -value.length) + meant : word,
+  )
+  return { repairs: [[{ ...otherwise, argv }]], otherwise }
+}

@@ -1,0 +1,153 @@
+/** A list that found nothing. */
+import { parseFieldSelector } from '../../../api/machinery/fields.ts'
+import { matchesSelector, parseSelector } from '../../../api/machinery/labels.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import { labelMisses } from '../../../api/machinery/selector-misses.ts'
+import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { code, listOf, only, plain, state, syntax, type Advice } from '../base/advice.ts'
+import { replacements } from '../base/choices.ts'
+import type { Resource } from '../base/cluster-state.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import { useOf, withFlag, withWords } from '../../../api/machinery/flags/reading.ts'
+import { inNamespace } from './namespaces.ts'
+import { hasFlag, type KubectlRun } from './run.ts'
+import { fieldText, selectableFields } from './trial-api.ts'
+
+const namespacesOf = (objects: readonly KubeObject[]): string[] => [
+  ...new Set(objects.map(({ metadata }) => metadata.namespace ?? '')),
+]
+
+function labelSlips(run: KubectlRun, resource: Resource, here: readonly KubeObject[], selector: string): Diagnosis {
+  const labels = [
+    ...new Set(here.flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')))),
+  ]
+  const terms = selector.split(',')
+  const problem = (term: string): string => `No ${plain(resource.kind)} here has the label ${code(term)}`
+  const replaced = (term: string, label: string): Advice =>
+    state(
+      `${problem(term)}: the nearest is ${code(label)}`,
+      withFlag(run, 'selector', terms.map((each) => (each === term ? label : each)).join(',')),
+    )
+  const missing = terms.filter((term) => /^[\w./-]+=[\w.-]*$/.test(term) && !labels.includes(term))
+  const part = (label: string, index: number): string => label.split('=')[index] ?? ''
+  const typos = missing.flatMap((term) => {
+    const misses = here.flatMap(({ metadata }) => labelMisses(parseSelector(term), metadata.labels))
+    const near = new Set(misses.flatMap(({ typo, found }) => (typo && found) || []))
+    return [...near].map((label) => replaced(term, label))
+  })
+  const inSets = here.flatMap(({ metadata }) =>
+    selector.includes('(') ? labelMisses(parseSelector(selector), metadata.labels) : [],
+  )
+  for (const { wanted, found = '', typo } of new Map(inSets.map((miss) => [miss.typo?.meant, miss])).values())
+    if (typo)
+      typos.push(
+        ...replacements(run.argv, typo.written, typo.meant)
+          .slice(0, 1)
+          .map((argv) => state(`${problem(wanted)}: the nearest is ${code(found)}`, argv)),
+      )
+  const use = useOf(run, 'selector')
+  const isField = use && terms.every((each) => selectableFields(resource).includes(each.replace(/[!=].*/s, '')))
+  const asField = isField
+    ? [
+        syntax(
+          `${code(selector)} is about a field, not a label: use ${code('--field-selector')}`,
+          run.argv.toSpliced(use.index, use.length, `--field-selector=${selector}`),
+        ),
+      ]
+    : []
+  const otherKeys = terms.flatMap((term) =>
+    labels
+      .filter((label) => label !== term && !labels.includes(term) && part(label, 1) === term.split('=').at(-1))
+      .map((label) => replaced(term, label)),
+  )
+  const matching = run.cluster
+    .list(resource)
+    .filter(({ metadata }) => matchesSelector(parseSelector(selector), metadata.labels))
+  const homes = namespacesOf(matching).filter((each) => each !== run.namespace)
+  const moved = homes.map((each) =>
+    inNamespace(run, `The ${plain(resource.plural)} with ${code(selector)} are in the namespace ${code(each)}`, each),
+  )
+  const [term] = missing
+  const sameKey = labels.filter((label) => term && part(label, 0) === part(term, 0))
+  const others =
+    sameKey.length > 0 ? `, only ${listOf(sameKey, 'and', 4)}` : `: ${code('--show-labels')} shows their labels`
+  // A script asks for names or values, and often expects none.
+  const isForScript = run.exitCode === 0 && /^(?:name|jsonpath|go-template)/.test(useOf(run, 'output')?.value ?? '')
+  const facts = [
+    homes.length > 1 && `The ${plain(resource.plural)} with ${code(selector)} are in the namespaces ${listOf(homes)}`,
+    term && here.length > 0 && !isForScript && problem(term) + others,
+    !term &&
+      terms.length > 1 &&
+      here.length > 0 &&
+      !isForScript &&
+      `A comma means "and", and no ${plain(resource.kind)} here has all of ${listOf(terms)}`,
+  ]
+  const fact = run.isDestructive ? undefined : facts.find((each) => typeof each === 'string')
+  return { repairs: [moved, asField, typos, otherKeys], otherwise: fact ? state(fact) : undefined }
+}
+
+function fieldSlips(run: KubectlRun, resource: Resource, here: readonly KubeObject[], selector: string): Diagnosis {
+  const repairs = parseFieldSelector(selector).terms.flatMap(({ field, value }) =>
+    nearestNames(
+      value,
+      here.map((object) => fieldText(resource, object, field) ?? ''),
+    ).map((each) =>
+      state(
+        `No ${plain(resource.kind)} has ${code(`${field}=${value}`)}: the nearest value is ${code(each)}`,
+        withFlag(
+          run,
+          'field-selector',
+          selector.replace(`=${value}`, () => `=${each}`),
+        ),
+      ),
+    ),
+  )
+  return { repairs: [repairs] }
+}
+
+export function emptyList(run: KubectlRun, resource: Resource): Diagnosis | undefined {
+  const { cluster, namespace } = run
+  const isEverywhere = useOf(run, 'all-namespaces') !== undefined
+  const here = cluster.list(resource, isEverywhere ? undefined : namespace)
+  const [labels, fields] = [useOf(run, 'selector')?.value, useOf(run, 'field-selector')?.value]
+  if (fields) return fieldSlips(run, resource, here, fields)
+  if (labels) return labelSlips(run, resource, here, labels)
+  const homes = namespacesOf(cluster.list(resource)).filter((each) => !isSystemNamespace(each))
+  if (here.length > 0 || homes.length === 0 || useOf(run, 'namespace') || resource.kind === 'Event') return undefined
+  const fact = `The namespace ${code(namespace)} has no ${plain(resource.plural)}, but ${listOf(homes, 'and', 3)} ${homes.length > 1 ? 'have' : 'has'}`
+  const home = only(homes)
+  if (home) return { repairs: [[inNamespace(run, fact, home)]] }
+  return {
+    repairs: [hasFlag(run, 'all-namespaces') ? [state(`${fact}: add ${code('-A')}`, withWords(run, '-A'))] : []],
+  }
+}
+
+/** A selector that the API server cannot read. */
+export function wrongSelector(run: KubectlRun, resource: Resource): Diagnosis | undefined {
+  const [labels, fields] = [useOf(run, 'selector')?.value, useOf(run, 'field-selector')?.value]
+  const known = selectableFields(resource)
+  const field = fields
+    ?.split(',')
+    .map((term) => term.replace(/[!=].*/s, ''))
+    .find((each) => !known.includes(each))
+  if (fields && field !== undefined) {
+    const problem = `${code(field)} cannot select ${plain(resource.plural)}`
+    const meant = [
+      ...nearestNames(field, known),
+      ...known.filter((each) => each.toLowerCase().endsWith(`.${field.replace(/.*\./, '').toLowerCase()}`)),
+    ]
+    const repairs = meant.map((each) =>
+      syntax(`${problem}: the field is ${code(each)}`, withFlag(run, 'field-selector', fields.replace(field, each))),
+    )
+    return { repairs: [repairs], otherwise: syntax(`${problem}: only ${listOf(known, 'and', 10)} can`) }
+  }
+  if (!labels) return undefined
+  const text = `A label selector is written ${code('KEY=VALUE')}, with commas between several`
+  return {
+    repairs: [
+      [syntax(text, withFlag(run, 'selector', labels.replace(/: ?/g, '=').replace(/ *(?:&&?|;| and ) */g, ',')))],
+    ],
+    otherwise: syntax(text),
+  }
+}

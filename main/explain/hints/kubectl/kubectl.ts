@@ -1,0 +1,219 @@
+import { ConnectionError } from '../../../cli/common/connection/connection-error.ts'
+import { mistakeOf, type Mistake } from '../../../cli/common/mistake.ts'
+import { code, state, syntax, type Advice } from '../base/advice.ts'
+import { unknownChoice } from '../base/choices.ts'
+import { missingFile } from '../base/missing-file.ts'
+import { missingPlugin } from '../base/not-installed.ts'
+import type { Scene } from '../base/scene.ts'
+import { atLine, textOf, unreadable } from '../manifest/manifests.ts'
+import { say, type Diagnosis } from '../syntax/diagnosis.ts'
+import { subcommandOf, useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { noConnection, wrongAccount } from './access.ts'
+import { choose, mayOffer, moves, type Try } from './choose.ts'
+import { emptyList } from './empty.ts'
+import { missingNamespace } from './namespaces.ts'
+import { brokenTemplate, wrongPath } from './paths.ts'
+import { podAdvice, silentContainer } from './pods.ts'
+import { decisiveRefusal, refused, wrongPatch } from './refusals.ts'
+import { kubectlRun, resourceIn, scopeWords, type KubectlRun } from './run.ts'
+import { tryKubectl, type Trial } from './trial.ts'
+import { unknownType, unsupportedKind } from './types.ts'
+import { wrongArguments, wrongForm } from './arguments.ts'
+import { wrongSyntax } from './commands.ts'
+import { addedFlag, missingFlag, namedEverywhere } from './required-flags.ts'
+import { missingRevision, timedOut, undrainable } from './waits.ts'
+import { unflaggedNamespaces } from '../syntax/namespace-flag.ts'
+import { unquotedValue } from './quoting.ts'
+import { missingMetrics } from './metrics.ts'
+
+/** The commands for which finding nothing is no error. */
+const listingVerbs = ['get', 'describe', 'logs', 'rollout', 'label', 'annotate']
+
+const findsSomething = ({ passed, calls }: Trial): boolean => passed && calls.some(({ isEmptyList }) => !isEmptyList)
+const printsSomething = ({ passed, output }: Trial): boolean => passed && output.trim() !== ''
+
+export async function kubectlAdvice(scene: Scene): Promise<Advice | undefined> {
+  const run = kubectlRun(scene)
+  const refusal = decisiveRefusal(run)
+  const attempt: Try = (argv) => tryKubectl(scene, argv, refusal?.error.reason === 'Invalid')
+  if (useOf(run, 'help')) return undefined
+  const word = run.command === run.root ? run.args[0]?.text : undefined
+  // Without an error of kubectl's own, the status is that of a plugin.
+  if (word && !run.client?.error) return undefined
+  const plugin = word && !isMeantAsType(run, word) && missingPlugin('kubectl', word)
+  if (plugin) return syntax(plugin)
+  if (run.exitCode === 0) return quietMistake(run, attempt)
+  const mistake = mistakeOf(run.client?.error)
+  if (mistake?.reason === 'no-objects') return foundNothing(run, attempt)
+  const diagnosis =
+    unquotedValue(run) ??
+    wrongSyntax(run) ??
+    brokenTemplate(run) ??
+    connection(run) ??
+    (mistake && fromMistake(run, mistake)) ??
+    manifestMistake(run, refusal?.error.code) ??
+    (refusal && refused(run, refusal)) ??
+    missingMetrics(run) ??
+    wrongPath(run)
+  // A template such as `.items[0]` fails on an empty list.
+  if (!diagnosis)
+    return (
+      unexplained(run) ??
+      (run.verb === 'get' && !refusal && useOf(run, 'selector') ? foundNothing(run, attempt) : undefined)
+    )
+  const { certain, otherwise } = diagnosis
+  // A trial proves nothing about a command that passes it unchanged.
+  if ((await attempt(run.argv)).passed) return certain && mayOffer(run, certain) ? certain : otherwise
+  const isAboutWords = !otherwise?.place && (!refusal || refusal.error.code === 404)
+  const namespaces = unflaggedNamespaces(run, run.cluster)
+  const likely = certain?.topic === 'syntax' ? [...diagnosis.repairs, namespaces] : [namespaces, ...diagnosis.repairs]
+  const repairs = isAboutWords ? [...likely, moves(run), diagnosis.guesses ?? []] : diagnosis.repairs
+  return choose(run, { ...diagnosis, repairs }, attempt, ({ passed }) => passed)
+}
+
+/** `kubectl ns` and `kubectl ns delete x` are likelier about the type than about the plugin of that name. */
+function isMeantAsType({ cluster, root, args }: KubectlRun, word: string): boolean {
+  return cluster.resourceNamed(word) !== undefined && (!args[1] || subcommandOf(root, args[1].text) !== undefined)
+}
+
+/** For a failure that carries no cause of its own, only the cluster's state can tell. */
+function unexplained(run: KubectlRun): Advice | undefined {
+  const { args, files, cluster } = run
+  if (run.name === 'kubectl auth can-i') {
+    const type = args[1]?.text.split('/')[0] ?? '*'
+    const isUnknown = !/^(?:|\*|users|groups)$/.test(type) && !cluster.resourceNamed(type)
+    return wrongAccount(run) ?? (isUnknown ? unknownType(run, type).certain : undefined)
+  }
+  const folder = run.verb === 'kustomize' ? (args[0]?.text ?? '.') : useOf(run, 'kustomize')?.value
+  if (folder !== undefined && !folder.includes('://')) return wrongKustomization(run, folder)
+  const file = useOf(run, 'filename')?.value
+  const bytes = file ? files.read(file) : undefined
+  if (file && bytes && textOf(bytes)?.trim() === '') return state(`${code(file)} is empty`)
+  const patched = run.verb === 'patch' ? resourceIn(run) : undefined
+  if (patched) return wrongPatch(run, patched)?.otherwise
+  return missingRevision(run) ?? podAdvice(run)
+}
+
+function wrongKustomization(run: KubectlRun, folder: string): Advice | undefined {
+  const kind = run.files.kindOf(folder)
+  if (!kind) return missingFile(run, folder)
+  if (kind === 'file')
+    return syntax(`Kustomize takes the folder that holds ${code('kustomization.yaml')}, and ${code(folder)} is a file`)
+  const hasOne = run.files.list(folder).some((name) => /^(?:kustomization\.ya?ml|Kustomization)$/.test(name))
+  return hasOne
+    ? undefined
+    : state(`${code(folder)} has no ${code('kustomization.yaml')}: plain manifests take ${code('-f')}`)
+}
+
+/** For `WORD kubectl …`, where the word belongs somewhere after `kubectl`. */
+export async function displacedKubectl(scene: Scene, advice: Advice): Promise<Advice> {
+  const [word = '', ...rest] = scene.argv
+  const lines = rest[0] === 'kubectl' ? rest.map((_, at) => rest.toSpliced(at + 1, 0, word)) : [advice.argv ?? []]
+  const run = kubectlRun({ ...scene, argv: lines[0] ?? [] })
+  const diagnosis = { repairs: [lines.map((argv) => ({ ...advice, argv }))] }
+  const attempt: Try = (argv) => tryKubectl(scene, argv, false)
+  return (await choose(run, diagnosis, attempt, ({ passed }) => passed)) ?? { ...advice, argv: undefined }
+}
+
+function connection(run: KubectlRun): Diagnosis | undefined {
+  return run.client?.error instanceof ConnectionError && run.access
+    ? { repairs: [], otherwise: noConnection(run, run.access) }
+    : undefined
+}
+
+function manifestMistake(run: KubectlRun, status: number | undefined): Diagnosis | undefined {
+  const { manifests, cluster } = run
+  for (const manifest of manifests) {
+    // A refusal for another reason comes first, unless kubectl could not even read the file.
+    if (
+      manifest.resource &&
+      manifest.problems.length === 0 &&
+      status !== undefined &&
+      ![400, 422, 500].includes(status)
+    )
+      continue
+    const folder = /^(?:(.*)\/)?kustomization\.ya?ml$/.exec(manifest.path)
+    if (folder) {
+      const text = `${code(manifest.path)} is a Kustomization, which is applied with ${code('-k')} and its folder`
+      const use = useOf(run, 'filename')
+      const argv = use && run.argv.toSpliced(use.index, use.length, '-k', folder[1] ?? '.')
+      return say(syntax(text, run.isDestructive ? undefined : argv))
+    }
+    const found = unreadable(cluster, manifest)
+    if (found) return say(atLine(manifest, found))
+  }
+  return undefined
+}
+
+function fromMistake(run: KubectlRun, mistake: Mistake): Diagnosis | undefined {
+  switch (mistake.reason) {
+    case 'arguments':
+      return wrongArguments(run)
+    case 'unknown-type':
+      return unknownType(run, mistake.name)
+    case 'unknown-choice': {
+      if (run.name === 'kubectl config use-context' && run.cluster.hasNamespace(mistake.value)) {
+        const argv = ['kubectl', 'config', 'set-context', '--current', `--namespace=${mistake.value}`]
+        return say(
+          state(`${code(mistake.value)} is a namespace, not a context: make it the current context's namespace`, argv),
+        )
+      }
+      const { repairs, otherwise } = unknownChoice(run.argv, mistake)
+      return { repairs: [repairs], certain: repairs.length === 1 ? repairs[0] : undefined, otherwise }
+    }
+    case 'wrong-form':
+      return wrongForm(run, mistake.value, mistake.form)
+    case 'missing-flag':
+      return missingFlag(run, mistake.names)
+    case 'named-everywhere':
+      return namedEverywhere(run)
+    case 'lone-flag':
+    case 'already-set':
+      return addedFlag(run, mistake)
+    case 'missing-file':
+      return say(missingFile(run, mistake.path))
+    case 'unsupported-kind':
+      return unsupportedKind(run, mistake.kind)
+    case 'other-namespace': {
+      const text = `The manifest puts its object in ${code(mistake.own)}, and ${code('-n')} says ${code(run.namespace)}`
+      return { repairs: [[state(text, withFlag(run, 'namespace', mistake.own))]], otherwise: state(text) }
+    }
+    case 'timeout':
+      return say(timedOut(run))
+    case 'undrainable':
+      return say(undrainable(run))
+    case 'paused': {
+      const text = `The Deployment ${code(mistake.name)} is paused: ${code('kubectl rollout resume')} must come first`
+      const first = ['kubectl', 'rollout', 'resume', `deployment/${mistake.name}`, ...scopeWords(run)]
+      return say({ ...state(text, run.argv), first })
+    }
+    case 'no-earlier-revision':
+      return say(state('Its pod template has never changed, so there is no earlier revision to go back to'))
+    case 'port-in-use': {
+      const text = `Port ${mistake.port} is in use on this machine, perhaps by an earlier ${code(run.name)}: stop that, or choose another port`
+      return say(state(text))
+    }
+    default:
+      return undefined
+  }
+}
+
+async function foundNothing(run: KubectlRun, attempt: Try): Promise<Advice | undefined> {
+  const { calls } = await attempt(run.argv)
+  const [first] = calls
+  const resource = first && run.cluster.resourceAt(first.info)
+  if (!resource || first.info.verb !== 'list') return undefined
+  const { namespace } = first.info
+  if (namespace && !run.cluster.hasNamespace(namespace))
+    return choose(run, missingNamespace(run, namespace), attempt, ({ passed }) => passed)
+  const diagnosis = calls.every(({ isEmptyList }) => isEmptyList) ? emptyList(run, resource) : undefined
+  return diagnosis && choose(run, diagnosis, attempt, findsSomething)
+}
+
+/** A command that succeeded, but printed nothing or asked for a field that cannot exist. */
+async function quietMistake(run: KubectlRun, attempt: Try): Promise<Advice | undefined> {
+  const path = wrongPath(run)
+  if (path) return choose(run, path, attempt, printsSomething)
+  if (run.client?.hasOutput || useOf(run, 'ignore-not-found')) return undefined
+  return (listingVerbs.includes(run.verb) ? await foundNothing(run, attempt) : undefined) ?? silentContainer(run)
+}

@@ -1,0 +1,49 @@
+import type { Pod } from '../../../api/generated/types.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import { isNotFound, StatusError } from '../../../api/machinery/status-error.ts'
+import { mistakeOf } from '../../../cli/common/mistake.ts'
+import { code, plain, state } from '../base/advice.ts'
+import { say, type Diagnosis } from '../syntax/diagnosis.ts'
+import { missingObject } from './names.ts'
+import type { KubectlRun } from './run.ts'
+
+interface ApiService extends KubeObject {
+  readonly spec?: { readonly group?: string }
+  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] }
+}
+
+const isAvailable = ({ status }: ApiService): boolean =>
+  status?.conditions?.some((each) => each.type === 'Available' && each.status === 'True') ?? false
+
+/** Why `kubectl top` has no numbers. metrics-server answers it, so the API server records no refusal. */
+export function missingMetrics(run: KubectlRun): Diagnosis | undefined {
+  const { cluster, namespace } = run
+  const error = run.client?.error
+  const resource = run.verb === 'top' ? cluster.resourceNamed(run.command.name) : undefined
+  const isUnavailable = error instanceof StatusError && error.code === 503
+  if (!resource || !(isNotFound(error) || isUnavailable || mistakeOf(error)?.reason === 'no-metrics')) return undefined
+  const needs = `${code('kubectl top')} needs metrics-server`
+  const services = cluster.list<ApiService>('APIService').filter(({ spec }) => spec?.group === 'metrics.k8s.io')
+  if (services.length === 0) return say(state(`${needs}, which you can install from its published manifest`))
+  if (isUnavailable || !services.some(isAvailable))
+    return say(
+      state(`${needs}, which is installed but does not answer: if its pod has just started, wait until it is Ready`),
+    )
+  const name = run.args[0]?.text
+  const objects = name
+    ? [cluster.get<Pod>(resource, namespace, name) ?? []].flat()
+    : cluster.list<Pod>(resource, namespace)
+  if (name && objects.length === 0) {
+    const { certain, otherwise } = missingObject(run, resource, namespace, name)
+    return say(certain ?? otherwise)
+  }
+  const runs = ({ status }: Pod): boolean => status?.containerStatuses?.some((each) => each.state?.running) ?? false
+  if (resource.kind === 'Pod' && objects.length > 0 && !objects.some(runs))
+    return say(
+      state(
+        `Only running containers have metrics, and ${name ? code(name) : `the namespace ${code(namespace)}`} has none`,
+      ),
+    )
+  const what = name ? code(name) : `these ${plain(resource.plural)}`
+  return say(state(`metrics-server has no measurements of ${what} yet: the first ones can take a minute`))
+}

@@ -1,0 +1,190 @@
+/** An object that does not exist. */
+import type { Pod } from '../../../api/generated/types.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { objectFormats } from '../../../cli/kubectl/printing/output.ts'
+import { code, listOf, only, plain, state, syntax, withArticle, type Advice } from '../base/advice.ts'
+import { workloadOf } from '../base/owners.ts'
+import { replacements } from '../base/choices.ts'
+import { namesOf, type ClusterState, type Resource } from '../base/cluster-state.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import { spelling, useOf, withWords } from '../../../api/machinery/flags/reading.ts'
+import { hasFlag, takesPod, typeWord, type KubectlRun } from './run.ts'
+import { inNamespace } from './namespaces.ts'
+
+const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job']
+/** Kinds whose objects only repeat the name of another object. */
+const derivedKinds = ['Endpoints', 'Event', 'CSINode', 'Lease']
+
+/** The kinds that have an object of this name. */
+export function kindsWith(cluster: ClusterState, namespace: string, name: string): Resource[] {
+  return cluster.resources.filter(
+    (each) =>
+      !derivedKinds.includes(each.kind) &&
+      cluster.resourceOfKind(each.kind) === each &&
+      cluster.get(each, namespace, name),
+  )
+}
+
+/** Points the command at another object, in the form that the command takes. */
+export function retargeted(run: KubectlRun, name: string, resource: Resource, to = name): string[] | undefined {
+  const { argv, args } = run
+  const word = args.find(({ text }) => text === name || text.endsWith(`/${name}`))
+  if (!word) return undefined
+  if (word.text !== name || takesPod(run)) return argv.with(word.index, `${typeWord(resource)}/${to}`)
+  return args[0] && args[0] !== word ? argv.with(args[0].index, typeWord(resource)).with(word.index, to) : undefined
+}
+
+/** A word that kubectl took for a name, and that was meant as something else. */
+function misreadWord(run: KubectlRun, resource: Resource, name: string): Advice[] {
+  const { argv, args, cluster, declared } = run
+  const at = args.findIndex(({ text }) => text === name)
+  const [word, previous, next] = [args[at], args[at - 1], args[at + 1]]
+  if (!word) return []
+  const taken = `kubectl took ${code(name)} for the name of ${withArticle(resource.kind)}`
+  const instead = (remedy: string, ...words: string[]): Advice =>
+    syntax(`${taken}: ${remedy}`, argv.toSpliced(word.index, 1, ...words))
+  const found: Advice[] = []
+  const type = cluster.resourceNamed(name)
+  if (type && next && at === 0) {
+    const target = type === resource ? next.text : `${name}/${next.text}`
+    found.push(syntax(`${taken}: write ${code(target)}`, argv.toSpliced(next.index, 1).with(word.index, target)))
+  }
+  if (type && previous && at === 1 && run.verb === 'get' && type !== resource && type.kind !== 'Namespace')
+    found.push(
+      syntax(
+        `${taken}: join types with a comma`,
+        argv.toSpliced(word.index, 1).with(previous.index, `${previous.text},${name}`),
+      ),
+    )
+  if (/^[\w./-]+!?=[\w.,=/!-]*$/.test(name) && hasFlag(run, 'selector'))
+    found.push(instead(`a label selector needs ${code('-l')}`, '-l', name))
+  if (hasFlag(run, 'output') && [...objectFormats, 'wide'].includes(name.replace(/=.*/s, '')))
+    found.unshift(instead(`an output format needs ${code('-o')}`, '-o', name))
+  const flag = declared.find((each) => [each.name, each.short].includes(name.replace(/=.*/s, '')))
+  if (flag)
+    found.unshift(
+      instead(
+        `the flag is ${code(spelling(flag))}`,
+        `${flag.name.length > 1 && name.startsWith(flag.name) ? '--' : '-'}${name}`,
+      ),
+    )
+  if (name === 'all' && run.verb === 'get') found.push(instead(`${code('-A')} lists all namespaces`, '-A'))
+  return found.slice(0, 1)
+}
+
+function otherKinds(
+  run: KubectlRun,
+  resource: Resource,
+  namespace: string,
+  name: string,
+): { repairs: Advice[]; fact: string | undefined } {
+  const kinds = kindsWith(run.cluster, namespace, name).filter(({ kind }) => kind !== 'Namespace')
+  const workloads = kinds.filter(({ kind }) => workloadKinds.includes(kind))
+  const typed = run.args[0]?.text.split('/')[0] ?? ''
+  const nearKinds = kinds.filter((each) => nearestNames(typed, namesOf(each)).length > 0)
+  const isAboutPods = resource.kind === 'Pod' || workloadKinds.includes(resource.kind)
+  const likely = nearKinds.length > 0 || !isAboutPods ? nearKinds : workloads
+  const factOf = (each: Resource): string =>
+    `${code(name)} is ${withArticle(each.kind)}, not ${withArticle(resource.kind)}`
+  const repairs = likely.flatMap((each) => {
+    const argv = retargeted(run, name, each)
+    return argv ? [state(`${factOf(each)}: name it as ${code(`${typeWord(each)}/${name}`)}`, argv)] : []
+  })
+  const first = workloads[0] ?? kinds[0]
+  return { repairs, fact: first && factOf(first) }
+}
+
+/** Pods whose generated names begin as this one does. */
+function similarPods({ cluster }: KubectlRun, namespace: string, name: string): string[] {
+  const pods = cluster.list<Pod>('Pod', namespace).filter(({ metadata }) => !metadata.deletionTimestamp)
+  const starting = pods.filter(({ metadata }) => metadata.name.startsWith(name))
+  const successors = pods.filter((pod) => name.startsWith(`${workloadOf(cluster, pod)?.name ?? '/'}-`))
+  return (starting.length > 0 ? starting : successors).map(({ metadata }) => metadata.name)
+}
+
+export function missingObject(run: KubectlRun, resource: Resource, namespace: string, name: string): Diagnosis {
+  const { cluster, argv, end } = run
+  const problem = `There is no ${plain(resource.kind)} ${code(name)}${resource.namespaced ? ` in the namespace ${code(namespace)}` : ''}`
+  const misread = misreadWord(run, resource, name)
+  if (run.isDestructive) {
+    const list = `kubectl get ${resource.plural}${resource.namespaced ? ' -A' : ''}`
+    return {
+      repairs: [misread.filter(({ argv: words }) => !words?.includes('-l'))],
+      otherwise: state(`${problem}: ${code(list)} lists what exists`),
+    }
+  }
+  const renamed = (text: string, to: string): Advice[] =>
+    replacements(argv, name, to).map((words) => state(text, words))
+  const elsewhere = cluster
+    .list(resource)
+    .filter(({ metadata }) => metadata.name === name)
+    .map(({ metadata }) => metadata.namespace ?? '')
+  const behindDashes = argv.findIndex(
+    (word, index) => index > end && /^(?:-n|--namespace)$/.test(word) && elsewhere.includes(argv[index + 1] ?? ''),
+  )
+  const misplaced =
+    behindDashes < 0
+      ? []
+      : [
+          syntax(
+            `Everything after ${code('--')} goes to the container, so ${code('-n')} must come before it`,
+            argv.toSpliced(behindDashes, 2).toSpliced(end, 0, ...argv.slice(behindDashes, behindDashes + 2)),
+          ),
+        ]
+  const moved = elsewhere.map((each) => inNamespace(run, `${code(name)} is in the namespace ${code(each)}`, each))
+  const typos = nearestNames(name, cluster.names(resource, namespace)).flatMap((each) =>
+    renamed(`${problem}: the nearest name is ${code(each)}`, each),
+  )
+  const kinds = otherKinds(run, resource, namespace, name)
+  const pods = resource.kind === 'Pod' ? similarPods(run, namespace, name) : []
+  const fullName =
+    only(pods) === undefined ? [] : renamed(`${problem}: its full name is ${code(pods[0] ?? '')}`, pods[0] ?? '')
+  const owners =
+    useOf(run, 'namespace') || !takesPod(run)
+      ? []
+      : workloadKinds.flatMap((kind) =>
+          cluster
+            .list(kind)
+            .filter(({ metadata }) => metadata.name === name)
+            .map((object) => ({ kind, object })),
+        )
+  const farWorkloads = owners.flatMap(({ kind, object: { metadata } }) => {
+    const [type, home = ''] = [cluster.resourceOfKind(kind), metadata.namespace]
+    const words = type && retargeted(run, name, type)
+    return words
+      ? [
+          state(
+            `${code(name)} is ${withArticle(kind)} in the namespace ${code(home)}`,
+            withWords({ ...run, argv: words }, '-n', home),
+          ),
+        ]
+      : []
+  })
+  const relatives = resource.kind === 'Pod' && pods.length === 0 ? cluster.podsCalled(name) : []
+  const home = only([
+    ...new Set(
+      relatives
+        .filter(({ metadata }) => metadata.name.startsWith(`${name}-`))
+        .map(({ metadata }) => metadata.namespace),
+    ),
+  ])
+  const farFact =
+    home && home !== namespace && `The pods whose names begin with ${code(name)} are in the namespace ${code(home)}`
+  const farPods = farFact && !takesPod(run) ? [inNamespace(run, farFact, home)] : []
+  const names = cluster.names(resource, namespace)
+  const facts = [
+    elsewhere.length > 0 &&
+      `${code(name)} is in the namespace${elsewhere.length > 1 ? 's' : ''} ${listOf(elsewhere)}, not in ${code(namespace)}`,
+    pods.length > 0 && `${problem}: pods get generated names, such as ${listOf(pods, 'and', 2)}`,
+    kinds.fact,
+    farFact,
+    names.length > 0 && `${problem}, only ${listOf(names, 'and', 4)}`,
+  ]
+  const byPod = takesPod(run) ? [kinds.repairs, fullName] : [fullName, kinds.repairs]
+  const isListing = resource.kind === 'Pod' && pods.length > 1 && run.verb === 'get'
+  return {
+    repairs: [misplaced, moved, misread, typos, ...(isListing ? [] : byPod), farWorkloads, farPods],
+    certain: only(misplaced) ?? only(misread) ?? only(moved) ?? only(typos),
+    otherwise: state(facts.find((fact) => typeof fact === 'string') ?? `${problem}, nor any other`),
+  }
+}

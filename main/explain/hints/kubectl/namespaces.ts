@@ -1,0 +1,61 @@
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { code, listOf, only, state, syntax, withArticle, type Advice } from '../base/advice.ts'
+import type { Resource } from '../base/cluster-state.ts'
+import { atField } from '../manifest/manifests.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { hasFlag, type KubectlRun } from './run.ts'
+
+export function inNamespace(run: KubectlRun, fact: string, namespace: string): Advice {
+  const action = useOf(run, 'namespace') ? 'use' : 'add'
+  return state(`${fact}: ${action} ${code(`-n ${namespace}`)}`, withFlag(run, 'namespace', namespace))
+}
+
+/** Only a path given with `--raw` can name a namespaced object without its namespace. */
+export function pathWithoutNamespace(run: KubectlRun, resource: Resource, name: string): Diagnosis | undefined {
+  const path = useOf(run, 'raw')?.value
+  if (!path) return undefined
+  const homes = run.cluster.list(resource).filter(({ metadata }) => metadata.name === name)
+  const home = only(homes)?.metadata.namespace
+  const [type, prefix] = [`/${resource.plural}`, `/namespaces/${home ?? 'NAMESPACE'}`]
+  const text = `The path of ${withArticle(resource.kind)} names its namespace: put ${code(prefix)} before ${code(type)}`
+  const repairs = home ? [state(text, withFlag(run, 'raw', path.replace(type, prefix + type)))] : []
+  return { repairs: [repairs], otherwise: state(text) }
+}
+
+export function missingNamespace(run: KubectlRun, namespace: string): Diagnosis {
+  const { cluster, argv } = run
+  const all = cluster.names('Namespace')
+  const use = useOf(run, 'namespace')
+  const problem = `There is no namespace ${code(namespace)}`
+  const near = run.isDestructive ? [] : nearestNames(namespace, all)
+  const isCreating = ['apply', 'create', 'run'].includes(run.verb)
+  const otherwise = isCreating
+    ? `create it first with ${code(`kubectl create namespace ${namespace}`)}`
+    : `${code('kubectl get namespaces')} lists them`
+  const remedy = near.length > 0 ? `the nearest is ${listOf(near, 'or')}` : otherwise
+  const manifest = run.manifests.find(({ entries }) =>
+    entries.some(({ path, node }) => path === 'metadata.namespace' && node.text === namespace),
+  )
+  if (manifest)
+    return {
+      repairs: [],
+      otherwise: atField(
+        manifest,
+        'metadata.namespace',
+        `there is no namespace ${code(namespace)}; ${remedy}`,
+        'cluster',
+      ),
+    }
+  if (!use) {
+    const text = `The current context uses the namespace ${code(namespace)}, which does not exist`
+    const switchTo = ['kubectl', 'config', 'set-context', '--current', `--namespace=${only(near) ?? 'default'}`]
+    return { repairs: [], otherwise: state(text, run.isDestructive ? undefined : switchTo) }
+  }
+  const typos = near.map((each) => state(`${problem}: the nearest is ${code(each)}`, withFlag(run, 'namespace', each)))
+  const everywhere = /^(?:all|\*|all-namespaces)$/.test(namespace) && hasFlag(run, 'all-namespaces')
+  const repairs = everywhere
+    ? [syntax(`${problem}: ${code('-A')} means all namespaces`, argv.toSpliced(use.index, use.length, '-A'))]
+    : typos
+  return { repairs: [repairs], certain: only(repairs), otherwise: state(`${problem}: ${remedy}`) }
+}

@@ -1,0 +1,115 @@
+/** A pod that is not in the state which the command needs. */
+import type { Pod } from '../../../api/generated/types.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { blockingInit } from '../../diagnosis/judges/container.ts'
+import { code, listOf, only, plain, state, syntax, type Advice } from '../base/advice.ts'
+import { nameInPod } from '../base/service-names.ts'
+import { useOf, withFlag, without, withWords } from '../../../api/machinery/flags/reading.ts'
+import { workloadOf } from '../base/owners.ts'
+import { takesPod, type KubectlRun } from './run.ts'
+
+const shells = ['bash', 'sh', 'ash', 'zsh']
+const baseName = (path: string): string => path.split('/').at(-1) ?? ''
+
+export function podOf(run: KubectlRun): Pod | undefined {
+  const { cluster, namespace, args } = run
+  const [type, name] = (args[0]?.text.includes('/') ? args[0].text : `pod/${args[0]?.text}`).split('/')
+  const resource = cluster.resourceNamed(type ?? '')
+  if (resource?.kind === 'Pod') return cluster.get<Pod>(resource, namespace, name ?? '')
+  return cluster.list<Pod>('Pod', namespace).find((pod) => workloadOf(cluster, pod)?.name === name)
+}
+
+function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
+  const { name } = pod.metadata
+  const { containerStatuses = [], initContainerStatuses = [], phase } = pod.status ?? {}
+  const chosen = useOf(run, 'container')?.value ?? pod.spec?.containers[0]?.name
+  const status = [...containerStatuses, ...initContainerStatuses].find((each) => each.name === chosen)
+  const describe = code(`kubectl describe pod ${name}${useOf(run, 'namespace') ? ` -n ${run.namespace}` : ''}`)
+  const previous = useOf(run, 'previous')
+  if (previous && status && !status.lastState?.terminated)
+    return state(`${code(status.name)} has not restarted, so it has no previous log`, without(run, previous))
+  if (status?.state?.running) return undefined
+  const init = phase === 'Succeeded' ? undefined : blockingInit(pod)
+  if (init && init !== status)
+    return state(
+      `${code(name)} is still waiting for its init container ${code(init.name)}`,
+      run.verb === 'logs' ? withFlag(run, 'container', init.name) : undefined,
+    )
+  if (phase === 'Succeeded' || phase === 'Failed')
+    return run.verb === 'logs'
+      ? undefined
+      : state(`${code(name)} has finished, so nothing runs in it: a pod lives only as long as its command`)
+  if (!pod.spec?.nodeName)
+    return state(`${code(name)} has no node yet, so no container has started: ${describe} says why`)
+  const reason = status?.state?.waiting?.reason ?? status?.state?.terminated?.reason ?? 'ContainerCreating'
+  return state(
+    `The container ${code(chosen ?? '')} is not running (${plain(reason)}): ${reason === 'ContainerCreating' ? 'wait for it to start' : `${describe} says why`}`,
+  )
+}
+
+function missingProgram(run: KubectlRun): Advice | undefined {
+  const { argv, end } = run
+  const command = argv[end + 1] ?? ''
+  const missing = run.missingExecutables.find((each) => each.command === command)
+  if (!missing) return undefined
+  if (/[\s|;]/.test(command))
+    return syntax(
+      `${code(command)} was taken as one program's name: a command line needs ${code('sh -c')}`,
+      argv.toSpliced(end + 1, 0, 'sh', '-c'),
+    )
+  if (command.startsWith('-'))
+    return syntax(`${code(command)} belongs before ${code('--')}`, argv.with(end, command).with(end + 1, '--'))
+  const programs = missing.programs()
+  const problem = `The container's image has no ${code(command)}`
+  const name = baseName(command)
+  const others = otherContainers(run)
+  if (shells.includes(name)) {
+    const shell = shells.find((each) => programs.includes(each))
+    return shell
+      ? state(`${problem}, but it has ${code(shell)}`, argv.with(end + 1, shell))
+      : state(`${problem}, nor another shell: ${code('kubectl debug')} can add one`)
+  }
+  const near = programs.includes(name) ? name : only(nearestNames(name, programs))
+  if (near && name.length > 2) return state(`${problem}: the nearest is ${code(near)}`, argv.with(end + 1, near))
+  if (others.length > 0)
+    return state(`The pod's first container has no ${code(command)}: ${code('-c')} selects ${listOf(others, 'or')}`)
+  const other = { curl: 'wget', wget: 'curl', dig: 'nslookup' }[name]
+  return state(
+    other && programs.includes(other)
+      ? `${problem}, but it has ${code(other)}`
+      : `${problem}: only the image's own programs can run in it`,
+  )
+}
+
+/** For `logs`, `exec`, `attach` and `port-forward`. */
+export function podAdvice(run: KubectlRun): Advice | undefined {
+  const inContainer = ['exec', 'run'].includes(run.verb) ? nameInPod(run, run.end + 1, run.namespace) : undefined
+  const pod = takesPod(run) ? podOf(run) : undefined
+  return missingProgram(run) ?? (pod && notRunning(run, pod)) ?? inContainer
+}
+
+/** The containers that kubectl passed over, because `-c` chose none. */
+function otherContainers(run: KubectlRun): string[] {
+  const isChosen = useOf(run, 'container') ?? useOf(run, 'all-containers') ?? run.args[1]
+  return isChosen
+    ? []
+    : (podOf(run)
+        ?.spec?.containers.slice(1)
+        .map(({ name }) => name) ?? [])
+}
+
+/** An empty log in a pod with more containers, or a shell that ends at once. */
+export function silentContainer(run: KubectlRun): Advice | undefined {
+  const others = run.verb === 'logs' ? otherContainers(run) : []
+  const other = only(others)
+  if (others.length > 0)
+    return state(
+      `That is the first container's log, which is empty: ${code('-c')} selects ${listOf(others, 'or')}`,
+      other ? withFlag(run, 'container', other) : undefined,
+    )
+  const isBareShell = run.argv.length === run.end + 2 && shells.includes(baseName(run.argv.at(-1) ?? ''))
+  const hasInput = run.flags.some(({ text }) => /^(?:-\w*i|--stdin)/.test(text))
+  return run.verb === 'exec' && isBareShell && !hasInput
+    ? syntax(`Without ${code('-it')} the shell gets no input, and ends at once`, withWords(run, '-it'))
+    : undefined
+}

@@ -1,0 +1,31 @@
+import { read } from '../../../api/machinery/flags/reading.ts'
+import { code, syntax } from '../base/advice.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import type { KubectlRun } from './run.ts'
+
+/** Flags whose values often have spaces. */
+const textFlags = ['schedule', 'from-literal', 'env', 'description', 'annotations', 'annotation']
+
+/** A value that the shell has split at its spaces. The typed words are read, because `*` has become file names since. */
+export function unquotedValue({ root, typedWords, end, argv }: KubectlRun): Diagnosis | undefined {
+  if (typedWords.length === 0 || typedWords.some(({ text }) => /[$`]/.test(text))) return undefined
+  const words = typedWords.map(({ value }) => value).with(0, argv[0] ?? '')
+  const typed = read(root, words)
+  for (const { flag, index, length, value } of typed.flags) {
+    const last = index + length - 1
+    if (!flag || !textFlags.includes(flag.name) || !value || /["']/.test(typedWords[last]?.text ?? '')) continue
+    let count = 0
+    while (typed.args.some((word) => word.index === last + count + 1)) count++
+    const rest = words.slice(last + 1, last + 1 + count)
+    const isWhole = flag.name === 'schedule' ? count === 4 : count > 0 && count < typed.args.length
+    // Another pair needs a flag of its own.
+    if (!isWhole || rest.some((word) => word.includes('='))) continue
+    const files = end === typed.end ? '' : `, and replaced ${code('*')} with file names`
+    const certain = syntax(
+      `The shell split the value of ${code(`--${flag.name}`)} at its spaces${files}: put it in quotes`,
+      words.toSpliced(last, count + 1, [words[last], ...rest].join(' ')),
+    )
+    return { repairs: [[certain]], certain, otherwise: syntax(certain.text) }
+  }
+  return undefined
+}

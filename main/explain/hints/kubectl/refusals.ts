@@ -1,0 +1,168 @@
+/** A request that the API server refused. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
+import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
+import { controllerOf } from '../../../api/machinery/object.ts'
+import { hasCause, StatusError } from '../../../api/machinery/status-error.ts'
+import { failureIn } from '../../../api/machinery/typed-failure.ts'
+import type { ClientRefusal } from '../../../control-plane/apiserver/pipeline/client-refusal.ts'
+import { rejectedWriteOf } from '../../../control-plane/apiserver/registry/rejected-write.ts'
+import { causeOf } from '../../../kernel/failure-cause.ts'
+import { code, plain, state, syntax, type Advice } from '../base/advice.ts'
+import { replacements } from '../base/choices.ts'
+import type { Resource } from '../base/cluster-state.ts'
+import { entryNear, examine } from '../manifest/document.ts'
+import { misspelling, schemaProblem } from '../manifest/fields.ts'
+import { invalidField } from '../manifest/invalid.ts'
+import { layoutSlip } from '../manifest/layout.ts'
+import { atField, atLine, nameIn, type Manifest } from '../manifest/manifests.ts'
+import { say, type Diagnosis } from '../syntax/diagnosis.ts'
+import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { forbidden, unauthenticated } from './access.ts'
+import { admissionText } from './admission.ts'
+import { wrongSelector } from './empty.ts'
+import { missingObject } from './names.ts'
+import { missingNamespace, pathWithoutNamespace } from './namespaces.ts'
+import type { KubectlRun } from './run.ts'
+import { unsupportedKind } from './types.ts'
+
+type Refusal = ClientRefusal & { readonly error: StatusError }
+
+/** The refusal that ended the run. `apply` and `diff` also look for objects that need not exist. */
+export function decisiveRefusal({ refusals, verb, cluster }: KubectlRun): Refusal | undefined {
+  const all = refusals.filter((each): each is Refusal => each.error instanceof StatusError)
+  const isLookup = ({ error, info }: Refusal): boolean => error.code === 404 && info.verb === 'get'
+  const isStillMissing = ({ info }: Refusal): boolean => {
+    const resource = cluster.resourceAt(info)
+    return resource !== undefined && (info.subresource !== '' || !cluster.get(resource, info.namespace, info.name))
+  }
+  return (
+    all.find((each) => !isLookup(each)) ?? (['apply', 'diff'].includes(verb) ? undefined : all.find(isStillMissing))
+  )
+}
+
+function manifestFor({ manifests }: KubectlRun, resource: Resource, name: string): Manifest | undefined {
+  const ofKind = manifests.filter((each) => each.resource?.kind === resource.kind)
+  return ofKind.find((each) => nameIn(each) === name) ?? (ofKind.length === 1 ? ofKind[0] : undefined)
+}
+
+function alreadyExists(run: KubectlRun, resource: Resource, namespace: string, name: string): Advice {
+  const fact = `The ${plain(resource.kind)} ${code(name)} already exists${namespace ? ` in ${code(namespace)}` : ''}`
+  const [command] = run.path
+  if (run.name === 'kubectl create' && command)
+    return state(`${fact}: ${code('kubectl apply')} updates it from the file`, run.argv.with(command.index, 'apply'))
+  const object = run.cluster.get(resource, namespace, name)
+  if (object?.metadata.deletionTimestamp) return state(`${fact}, and is still terminating: wait until it is gone`)
+  if (run.verb === 'expose') return state(`${fact}: give the new one another name with ${code('--name')}`)
+  if (resource.kind === 'Namespace') return state(`${fact}, so you can use it as it is`)
+  const change =
+    object && !controllerOf(object) ? `, or change it with ${code(`kubectl edit ${resource.singular} ${name}`)}` : ''
+  return state(`${fact}: choose another name${change}`)
+}
+
+function invalid(run: KubectlRun, resource: Resource, { error }: Refusal): Diagnosis | undefined {
+  const write = rejectedWriteOf(error)
+  const [cause] = error.status.details?.causes ?? []
+  // Allocators, such as that of node ports, report a field without the object.
+  const allocated = cause?.field
+    ? { field: cause.field, text: `${code(cause.field)} is refused: ${plain(cause.message ?? '').replace(/\.$/, '')}` }
+    : undefined
+  const found = write ? invalidField(run.cluster, resource, write) : allocated
+  if (!found) return undefined
+  const { field, text, isImmutable, slip } = { isImmutable: false, slip: undefined, ...found }
+  const manifest = manifestFor(run, resource, error.status.details?.name ?? '')
+  if (!manifest) {
+    const repairs = slip ? replacements(run.argv, ...slip).map((argv) => syntax(capitalized(text), argv)) : []
+    return { repairs: [repairs], otherwise: (isImmutable ? state : syntax)(capitalized(text)) }
+  }
+  const near = manifest.problems[0]?.line ?? entryNear(manifest, field)?.line ?? 0
+  const layout = isImmutable || slip ? undefined : layoutSlip(run.cluster, manifest, near)
+  return say(
+    layout ? atLine(manifest, layout) : atField(manifest, field, text, isImmutable || !write ? 'cluster' : 'syntax'),
+  )
+}
+
+/** A patch that is no JSON, is of another type, or does not fit the schema. */
+export function wrongPatch(run: KubectlRun, resource: Resource): Diagnosis | undefined {
+  const text = useOf(run, 'patch')?.value
+  const type = useOf(run, 'type')?.value ?? 'strategic'
+  if (run.verb !== 'patch' || text === undefined) return undefined
+  if (/^[^{[\n]*\\n/.test(text) && !text.includes('\n'))
+    return say(
+      syntax(`The shell passes ${code('\\n')} on as two characters: write the patch as JSON, or on several lines`),
+    )
+  let patch: unknown
+  try {
+    patch = /^\s*\{/.test(text) ? parseJson(text) : parseYaml(text)
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error
+    const open = text.split('{').length - text.split('}').length
+    if (!text.includes('"'))
+      return say(
+        syntax(
+          'The patch must be JSON with its keys in double quotes: put single quotes around all of it, or the shell removes them',
+        ),
+      )
+    if (open <= 0) return say(syntax('The patch is not valid JSON: check its quotes, commas and brackets'))
+    const lacking = `The patch lacks ${open === 1 ? 'a closing brace' : `${open} closing braces`}`
+    return { repairs: [[syntax(lacking, withFlag(run, 'patch', text + '}'.repeat(open)))]], otherwise: syntax(lacking) }
+  }
+  const retyped = (sentence: string, to: string): Diagnosis => ({
+    repairs: [[syntax(sentence, withFlag(run, 'type', to))]],
+    otherwise: syntax(sentence),
+  })
+  if (Array.isArray(patch))
+    return type === 'json'
+      ? undefined
+      : retyped(`A list of operations is a JSON patch: add ${code('--type=json')}`, 'json')
+  if (type === 'json')
+    return retyped(`${code('--type=json')} takes a list of operations, and this is a merge patch`, 'merge')
+  if (type === 'strategic' && !resource.builtIn)
+    return retyped(`A custom resource needs ${code('--type=merge')}`, 'merge')
+  const apiVersion = [resource.group, resource.version].filter(Boolean).join('/')
+  const document = examine(run.cluster, [JSON.stringify({ apiVersion, kind: resource.kind, ...(patch as object) })])
+  const problem = document.problems.find(({ key }) => !key.startsWith('$'))
+  return problem && say(syntax(`In the patch, ${(misspelling(problem) ?? schemaProblem(document, problem)).text}`))
+}
+
+export function refused(run: KubectlRun, refusal: Refusal): Diagnosis | undefined {
+  const { error, info } = refusal
+  const { cluster } = run
+  if (error.code === 401) return say(unauthenticated(run))
+  if (causeOf(error)?.reason === 'forbidden') return say(forbidden(run, refusal))
+  const resource = cluster.resourceAt(info)
+  if (!resource) return undefined
+  const namespace = resource.namespaced ? info.namespace : ''
+  const name = info.name || (error.status.details?.name ?? '')
+  const manifest = manifestFor(run, resource, name)
+  if (hasCause(error, 'NamespaceTerminating'))
+    return say(state(`The namespace ${code(namespace)} is being deleted, so nothing new can be created in it`))
+  const admission = failureIn(error, 'admission')
+  const rule = admission && admissionText(cluster, namespace, admission)
+  if (rule)
+    return say(
+      manifest && rule.field ? atField(manifest, rule.field, rule.text, 'cluster') : state(capitalized(rule.text)),
+    )
+  switch (error.reason) {
+    case 'NotFound':
+      if (namespace && !cluster.hasNamespace(namespace)) return missingNamespace(run, namespace)
+      if (resource.namespaced && !namespace) return pathWithoutNamespace(run, resource, name)
+      if (!cluster.get(resource, namespace, name)) return missingObject(run, resource, namespace || run.namespace, name)
+      return info.subresource === 'scale' ? unsupportedKind(run, resource.kind) : undefined
+    case 'AlreadyExists':
+      return say(alreadyExists(run, resource, namespace, name))
+    case 'Conflict':
+      if (!manifest?.entries.some(({ path }) => path === 'metadata.resourceVersion')) return undefined
+      return say(
+        atField(
+          manifest,
+          'metadata.resourceVersion',
+          'the object has changed since this copy was saved: remove this line, or export it again',
+          'cluster',
+        ),
+      )
+    default:
+      if (info.verb === 'list' && error.code === 400) return wrongSelector(run, resource)
+      return wrongPatch(run, resource) ?? (error.reason === 'Invalid' ? invalid(run, resource, refusal) : undefined)
+  }
+}

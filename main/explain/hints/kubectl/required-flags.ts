@@ -1,0 +1,65 @@
+/** A flag that the command needs, or cannot take together with the rest. */
+import type { Mistake } from '../../../cli/common/mistake.ts'
+import { code, listOf, state, syntax, type Advice } from '../base/advice.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import { helpOf } from '../syntax/flags.ts'
+import { flagWords, spelling, useOf, without, withWords } from '../../../api/machinery/flags/reading.ts'
+import { inNamespace } from './namespaces.ts'
+import { nameIn, resourceIn, type KubectlRun } from './run.ts'
+
+/** Takes the last argument for the value of one of these flags. */
+export function unflagged(run: KubectlRun, names: readonly string[]): Advice[] {
+  const word = run.args.at(-1)
+  if (!word) return []
+  const isKustomization = run.files.kindOf(`${word.text}/kustomization.yaml`) !== undefined
+  return run.declared
+    .filter(({ name }) => names.includes(name) && name !== (isKustomization ? 'filename' : 'kustomize'))
+    .map((flag) => {
+      const words = word.text.startsWith(`${flag.name}=`) ? [`--${word.text}`] : flagWords(flag, word.text)
+      return syntax(
+        `${code(run.name)} takes ${code(word.text)} as ${code(words.join(' '))}`,
+        run.argv.toSpliced(word.index, 1, ...words),
+      )
+    })
+}
+
+export function missingFlag(run: KubectlRun, names: readonly string[]): Diagnosis {
+  const flags = names.flatMap((name) => run.declared.find((flag) => flag.name === name) ?? [])
+  const help = flags[0] && flags.length === 1 ? helpOf(flags[0]) : ''
+  const isBehind = run.argv.slice(run.end).some((word) => names.some((name) => word.startsWith(`--${name}`)))
+  const text = `${code(run.name)} needs ${listOf(flags.map(spelling), 'or')}${isBehind ? ` before ${code('--')}` : help}`
+  const switches = flags
+    .filter(({ type }) => type === 'bool')
+    .map((flag) => syntax(text, withWords(run, spelling(flag))))
+  return { repairs: [switches, unflagged(run, names)], otherwise: syntax(text) }
+}
+
+/** `kubectl get pod web -A`. */
+export function namedEverywhere(run: KubectlRun): Diagnosis {
+  const [type, name, everywhere] = [resourceIn(run), nameIn(run), useOf(run, 'all-namespaces')]
+  const problem = `${code('-A')} works only without a name`
+  const otherwise = syntax(`${problem}: give the object's namespace with ${code('-n')}`)
+  if (!type || !everywhere) return { repairs: [], otherwise }
+  const rest = { ...run, argv: without(run, everywhere), end: run.end - 1, flags: [] }
+  const repairs = run.cluster
+    .list(type)
+    .filter(({ metadata }) => metadata.name === name)
+    .map(({ metadata: { namespace = '' } }) =>
+      inNamespace(rest, `${problem}, and ${code(name)} is in ${code(namespace)}`, namespace),
+    )
+  return { repairs: [repairs], otherwise }
+}
+
+export function addedFlag(
+  run: KubectlRun,
+  mistake: Extract<Mistake, { reason: 'lone-flag' | 'already-set' }>,
+): Diagnosis {
+  const certain =
+    mistake.reason === 'lone-flag'
+      ? syntax(`${code(mistake.flag)} works only together with ${code(mistake.needs)}`, withWords(run, mistake.needs))
+      : state(
+          `${code(mistake.key)} already has a value: add ${code('--overwrite')} to replace it`,
+          withWords(run, '--overwrite'),
+        )
+  return { repairs: [[certain]], certain }
+}

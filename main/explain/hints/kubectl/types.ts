@@ -1,0 +1,138 @@
+/** A word that is no resource type, and a kind that a command does not work on. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { code, listOf, only, plain, state, syntax, withArticle, type Advice } from '../base/advice.ts'
+import { replacements } from '../base/choices.ts'
+import { namesOf } from '../base/cluster-state.ts'
+import { missingType } from '../base/not-installed.ts'
+import { pathsToCommand } from '../syntax/commands.ts'
+import { staticManifestOf, workloadOf } from '../base/owners.ts'
+import type { Pod } from '../../../api/generated/types.ts'
+import type { Diagnosis } from '../syntax/diagnosis.ts'
+import { kindsWith, retargeted } from './names.ts'
+import { nameIn, resourceIn, type KubectlRun, typeWord } from './run.ts'
+
+/** `get logs` for `logs`, and `get contexts` for `config get-contexts`. */
+function otherCommands({ argv, root, path, args, verb }: KubectlRun, word: string): Advice[] {
+  const [command, first] = [path[0], args[0]]
+  if (!command || first?.text !== word || path.length > 1) return []
+  const names = [word, `${word}s`, `${verb}-${word}`, `${verb}-${word}s`]
+  return names
+    .flatMap((name) => pathsToCommand(root, name))
+    .map((words) =>
+      syntax(
+        `${code(word)} is no resource type: the command is ${code(`kubectl ${words.join(' ')}`)}`,
+        argv.toSpliced(first.index, 1).toSpliced(command.index, 1, ...words),
+      ),
+    )
+}
+
+export function unknownType(run: KubectlRun, typed: string): Diagnosis {
+  const { cluster, argv, args, namespace } = run
+  const [word = '', ...group] = typed.split('.')
+  const problem = `There is no resource type ${code(typed)}`
+  const missing = run.files.kindOf(typed) === 'file' ? undefined : missingType(cluster, typed)
+  if (missing) return { repairs: [], otherwise: state(`${problem}: ${missing}`) }
+  const known = [...cluster.resources.flatMap(namesOf), 'all']
+  // Every two-letter word is one slip from some short name, so the types that it begins are likelier.
+  const begun =
+    word.length === 2 ? cluster.resources.filter(({ plural, group }) => !group && plural.startsWith(word)) : []
+  const likeliest = begun.length > 0 ? begun.map(({ plural }) => plural) : nearestNames(word, known)
+  const near = known.includes(word) ? [] : likeliest
+  const replaced = (to: string): Advice[] =>
+    replacements(argv, word, to).map((words) => syntax(`${problem}: the nearest is ${code(to)}`, words))
+  const typos = near.flatMap(replaced)
+  const isOneType = new Set(near.map((each) => cluster.resourceNamed(each))).size === 1
+  const joined = word.replace(/[-_]/g, '')
+  const spelled =
+    word.length < 4
+      ? []
+      : cluster.resources.filter(
+          (each) => each.plural.startsWith(joined) || namesOf(each).includes(joined.replace(/s$/, '')),
+        )
+  const ungrouped =
+    group.length > 0 && known.includes(word)
+      ? replacements(argv, typed, word).map((words) =>
+          syntax(`${problem}: ${code(word)} is in another API group`, words),
+        )
+      : []
+  const [first, second] = args
+  const twoWords = first?.text === typed && second && cluster.resourceNamed(typed + second.text)
+  const split = twoWords
+    ? [
+        syntax(
+          `${code(typed + second.text)} is one word`,
+          argv.toSpliced(second.index, 1).with(first.index, typed + second.text),
+        ),
+      ]
+    : []
+  const kinds = first?.text === typed && !run.isDestructive ? kindsWith(cluster, namespace, typed) : []
+  const untyped = first
+    ? kinds.map((each) =>
+        state(
+          `${code(typed)} is the name of ${withArticle(each.kind)}, and its type comes first`,
+          argv.toSpliced(first.index, 0, typeWord(each)),
+        ),
+      )
+    : []
+  const isFile = first?.text === typed && run.files.kindOf(typed) === 'file'
+  const file = isFile
+    ? [
+        syntax(
+          `${code(typed)} is a file, so it needs ${code('-f')} in front of it`,
+          argv.toSpliced(first.index, 0, '-f'),
+        ),
+      ]
+    : []
+  const isDropped = second !== undefined && cluster.resourceNamed(second.text) !== undefined
+  const otherwise =
+    kinds.length > 0
+      ? state(`${code(typed)} is a name, and its type comes first: ${listOf(kinds.map(typeWord), 'or')}`)
+      : syntax(
+          `${problem}: ${near.length > 0 ? `the nearest is ${listOf(near, 'or')}` : `${code('kubectl api-resources')} lists them`}`,
+        )
+  return {
+    repairs: [
+      file,
+      split,
+      ungrouped,
+      otherCommands(run, typed),
+      isDropped ? [] : untyped,
+      typos,
+      spelled.flatMap(({ plural }) => replaced(plural)),
+    ],
+    certain: only(file) ?? (isOneType && word.length > 3 && kinds.length === 0 ? typos[0] : undefined),
+    otherwise,
+  }
+}
+
+/** `kubectl scale pod`, `kubectl rollout restart pod` and the like. */
+export function unsupportedKind(run: KubectlRun, kind: string): Diagnosis {
+  const { cluster, namespace, name: command } = run
+  const name = nameIn(run)
+  const object = cluster.get(resourceIn(run) ?? kind, namespace, name)
+  const problem = `${code(command)} does not work on ${withArticle(kind)}`
+  const manifest = object && staticManifestOf(object as Pod)
+  if (manifest)
+    return {
+      repairs: [],
+      otherwise: state(`${problem}: ${code(name)} is a static pod, which restarts when you change ${manifest}`),
+    }
+  const owner = object && workloadOf(cluster, object)
+  const namesakes = kindsWith(cluster, namespace, name)
+    .filter((each) => each.kind !== kind)
+    .map((resource) => ({ resource, name }))
+  const repairs = (owner ? [owner] : namesakes).flatMap(({ resource, name: to }) => {
+    const argv = retargeted(run, name, resource, to)
+    return argv ? [state(`${problem}: use ${owner ? 'its' : 'the'} ${plain(resource.kind)} ${code(to)}`, argv)] : []
+  })
+  const scalable = cluster.resources.filter(({ subresources }) => subresources.includes('scale')).map(typeWord)
+  const isScaling = run.verb.endsWith('scale')
+  const remedy = isScaling ? `, which has no replicas: it takes ${listOf(scalable, 'or')}` : ''
+  const single =
+    kind === 'Pod' &&
+    object &&
+    !owner &&
+    `${problem}, and ${code(name)} has no Deployment or other controller that could ${isScaling ? 'add replicas' : 'replace it'}`
+  return { repairs: [repairs], otherwise: single ? state(single) : syntax(capitalized(problem + remedy)) }
+}

@@ -1,0 +1,102 @@
+import { programOf } from '../../node/runtime/processes/user-commands.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { ClientRefusal } from '../../control-plane/apiserver/pipeline/client-refusal.ts'
+import type { ClientWrite } from '../../control-plane/apiserver/registry/client-write.ts'
+import { remedyTypes } from '../diagnosis/remedies/table.ts'
+import { typeName } from '../objects/relations/object-reader.ts'
+import { watchLines, type CommandRun, type LineReport } from '../../node-commands/host/line-reports.ts'
+import type { MissingExecutable } from '../../node/runtime/missing-executable.ts'
+
+export type HintedCluster = Pick<Cluster, 'kernel' | 'nodes' | 'load' | 'options' | 'server' | 'images' | 'observer'>
+
+/** A command line, with what the cluster's components reported since a line last started. */
+export interface FinishedLine extends LineReport {
+  readonly refusals: readonly ClientRefusal[]
+  readonly writes: readonly ClientWrite[]
+  readonly missingExecutables: readonly MissingExecutable[]
+}
+
+const eventsMax = 100
+/** Output formats that print nothing, or `<none>`, for a wrong path. */
+const pathFlags = /jsonpath|custom-columns|^--sort-by/
+/** A value in typographic quotes, which kubectl may well accept. */
+const quotedValue = /(?:^|=)[‘“]/
+
+/** Whether a run failed, or may have found nothing by mistake. It is cheap, so that working commands cost nothing. */
+export function isWorthExamining({ exitCode, client, argv }: CommandRun): boolean {
+  if (exitCode !== 0 || client?.missesPods) return true
+  const program = programOf(argv)
+  if (program === 'kubectl')
+    return !client?.hasOutput || argv.some((word) => pathFlags.test(word) || quotedValue.test(word))
+  return (
+    program === 'journalctl' ||
+    (program === 'crictl' && argv.includes('--name')) ||
+    (program === 'helm' && /^(?:list|ls)$/.test(argv[1] ?? ''))
+  )
+}
+
+/** Words with which kubectl can succeed, write nothing, and still not do what was meant. */
+const slipperyWords = /^(?:\s*|--|patch|apply|create|replace|set-context|--dry-run.*)$/
+
+/** Whether a client that succeeded may have missed its aim. It is cheap, and false for a plain read. */
+export function mayMissAim({ exitCode, client, argv }: CommandRun, { text, writes }: FinishedLine): boolean {
+  if (exitCode !== 0 || !client) return false
+  if (client.rendering || writes.some(({ session }) => session === client.session)) return true
+  return (
+    programOf(argv) === 'kubectl' &&
+    (/>|-f[ =]?-/.test(text) ||
+      argv.some((word) => slipperyWords.test(word)) ||
+      argv.filter((word) => /^(?:-l|--(?:field-)?selector)/.test(word)).length > 1)
+  )
+}
+
+/** Reads that may show an object waiting for what the lab lacks. A built-in kind without a remedy costs nothing. */
+export function mayShowWait({ argv }: CommandRun, { load }: HintedCluster): boolean {
+  if (programOf(argv) !== 'kubectl' || !argv.some((word) => /^(?:get|describe|wait)$/.test(word))) return false
+  const words = new Set(argv.flatMap((word) => word.toLowerCase().split(/[,/.]/)))
+  return (
+    words.has('all') ||
+    load.objects
+      .kinds()
+      .some(
+        (kind) =>
+          (kind.custom || remedyTypes.includes(typeName(kind))) &&
+          [kind.kind.toLowerCase(), kind.plural, ...(kind.shortNames ?? [])].some((name) => words.has(name)),
+      )
+  )
+}
+
+/** False for a line that worked and shows nothing suspect, for which no rule is loaded. */
+export const mayNeedHint = (line: FinishedLine, cluster: HintedCluster): boolean =>
+  line.exitCode !== 0 ||
+  line.runs.some((run) => isWorthExamining(run) || mayMissAim(run, line) || mayShowWait(run, cluster))
+
+/** Calls the listeners inside events. Returns a function that stops them. */
+export function logLines(
+  { kernel }: HintedCluster,
+  started: () => void,
+  ended: (line: FinishedLine) => void,
+): () => void {
+  let refusals: ClientRefusal[] = []
+  let writes: ClientWrite[] = []
+  let missingExecutables: MissingExecutable[] = []
+  const keep = <T>(list: T[], event: T): void => void (list.push(event) > eventsMax && list.shift())
+  const stopEvents = [
+    kernel.trace.on<ClientRefusal>('client-refusal', (_, event) => keep(refusals, event)),
+    kernel.trace.on<ClientWrite>('client-write', (_, event) => keep(writes, event)),
+    kernel.trace.on<MissingExecutable>('missing-executable', (_, event) => keep(missingExecutables, event)),
+  ]
+  const stopLines = watchLines(kernel, {
+    started() {
+      refusals = []
+      writes = []
+      missingExecutables = []
+      started()
+    },
+    ended: (report) => ended({ ...report, refusals, writes: [...writes], missingExecutables }),
+  })
+  return () => {
+    for (const stop of stopEvents) stop()
+    stopLines()
+  }
+}

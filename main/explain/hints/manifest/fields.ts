@@ -1,0 +1,121 @@
+/** Says what the schema needs at a line. */
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { groupVersionOf } from '../../../cli/common/connection/mapper.ts'
+import { code, listOf, only, plain, withArticle } from '../base/advice.ts'
+import { namesOf, type ClusterState } from '../base/cluster-state.ts'
+import { missingKind } from '../base/not-installed.ts'
+import { pathsTo, type Shape } from '../base/shape.ts'
+import type { Document, Problem } from './document.ts'
+import type { LineAdvice } from './layout.ts'
+
+const scalarNouns = {
+  string: 'a string',
+  integer: 'a whole number',
+  number: 'a number',
+  boolean: '`true` or `false`',
+  'string or number': 'a string or a number',
+}
+
+/** For a document whose `apiVersion` and `kind` name no resource. */
+export function typeProblem(cluster: ClusterState, { value, entries }: Document): LineAdvice | undefined {
+  const top = entries.filter(({ parent }) => parent === '')
+  const lineOf = (key: string): number => top.find((entry) => entry.key === key)?.line ?? 0
+  const [kind, apiVersion] = [value['kind'], value['apiVersion']]
+  const versions = cluster.resources.filter((each) => each.kind === kind).map(groupVersionOf)
+  for (const key of ['apiVersion', 'kind']) {
+    if (typeof value[key] === 'string') continue
+    const typo = only(
+      nearestNames(
+        key,
+        top.map((entry) => entry.key),
+      ),
+    )
+    if (typo) return { line: lineOf(typo), text: `${code(typo)} must be spelled ${code(key)}` }
+    if (top.length === 0)
+      return { line: 0, text: 'a manifest starts with `apiVersion` and `kind`, and this is no manifest' }
+    if (!top.some((entry) => /^(?:apiVersion|kind|metadata|spec)$/i.test(entry.key)))
+      return {
+        line: top[0]?.line ?? 0,
+        text: 'this is no Kubernetes object, but other YAML, such as the values of a Helm chart',
+      }
+    const wanted = key === 'apiVersion' && versions[0] ? `apiVersion: ${versions[0]}` : key
+    return { line: top[0]?.line ?? 0, text: `this object needs ${code(wanted)}` }
+  }
+  if (typeof kind !== 'string' || kind.endsWith('List')) return undefined
+  const missing = missingKind(cluster, String(apiVersion), kind)
+  if (missing)
+    return {
+      line: lineOf('kind'),
+      text: `this cluster has no kind ${code(kind)}${versions[0] ? ` in ${code(String(apiVersion))}` : ''}: ${missing}`,
+    }
+  if (kind === 'Kustomization')
+    return { line: lineOf('kind'), text: 'a Kustomization is applied with `-k` and its folder, not with `-f`' }
+  if (versions[0]) {
+    const wanted = only(nearestNames(String(apiVersion), versions)) ?? versions[0]
+    return {
+      line: lineOf('apiVersion'),
+      text: `${withArticle(kind)} needs ${code(`apiVersion: ${wanted}`)}, not ${code(String(apiVersion))}`,
+    }
+  }
+  const inVersion = cluster.resources.filter((each) => groupVersionOf(each) === apiVersion)
+  const isForeign = inVersion.length === 0 && String(apiVersion).includes('.')
+  const candidates = isForeign ? [] : cluster.resources
+  const named = candidates.find((each) => namesOf(each).includes(kind.toLowerCase()))?.kind
+  const meant =
+    named ??
+    only(
+      nearestNames(
+        kind,
+        candidates.map((each) => each.kind),
+      ),
+    )
+  if (meant) return { line: lineOf('kind'), text: `the kind is spelled ${code(meant)}, not ${code(kind)}` }
+  const remedy =
+    inVersion.length > 0
+      ? `${code(String(apiVersion))} has ${listOf(inVersion.map((each) => each.kind))}`
+      : 'install its CustomResourceDefinition first'
+  return { line: lineOf('kind'), text: `this cluster has no kind ${code(kind)}: ${remedy}` }
+}
+
+/** The field that an unknown one is a misspelling of. */
+export function misspelling(problem: Problem): LineAdvice | undefined {
+  if (problem.type !== 'unknown-field') return undefined
+  const meant = only(nearestNames(problem.key, problem.within.fields.keys()))
+  const owner = problem.parent ? code(problem.parent) : 'the object'
+  return meant
+    ? { line: problem.line, text: `${owner} has no field ${code(problem.key)}: it is spelled ${code(meant)}` }
+    : undefined
+}
+
+function needs(wanted: Shape, { node }: Problem): string {
+  if (wanted.is === 'list') return `is a list, so each of its items starts with ${code('- ')}`
+  if (wanted.is !== 'scalar') {
+    const example =
+      wanted.is === 'object'
+        ? `fields such as ${code(wanted.required[0] ?? [...wanted.fields.keys()][0] ?? '')}`
+        : code('key: value')
+    return node.kind === 'sequence'
+      ? `is not a list: it takes ${example}, without dashes`
+      : `takes ${example}, not a single value`
+  }
+  if (node.kind === 'plain' && wanted.type === 'string')
+    return `must be a string, so put it in quotes: ${code(`"${node.text}"`)}`
+  const isQuoted = node.kind === 'string' && /^(?:-?[\d.]+|true|false)$/.test(node.text)
+  return `must be ${scalarNouns[wanted.type]}${isQuoted ? ', so remove its quotes' : ''}`
+}
+
+export function schemaProblem({ resource, entries }: Document, problem: Problem): LineAdvice {
+  const { line, key, parent, path } = problem
+  if (problem.type === 'wrong-type') return { line, text: `${code(path)} ${needs(problem.wanted, problem)}` }
+  if (problem.type === 'repeated') return { line, text: `${code(path)} is set twice, and only this one counts` }
+  const owner = parent ? code(parent) : withArticle(resource?.kind ?? 'object')
+  const below = pathsTo(problem.within, key).map((each) => (parent + each).replace(/^\./, ''))
+  const anywhere = resource ? pathsTo(resource.shape(), key).map((each) => each.slice(1)) : []
+  const has = (home: string): boolean =>
+    entries.some((entry) => home.startsWith(`${entry.path.replace(/\[\d+\]/g, '[]')}.${key}`))
+  const homes = [below, anywhere].map((paths) => (paths.some(has) ? paths.filter(has) : paths))
+  const home = homes.find((paths) => paths.length > 0 && paths.length <= 2)
+  if (home) return { line, text: `${owner} has no field ${code(key)}: it belongs at ${listOf(home, 'or')}` }
+  const explained = plain(`${resource?.singular}.${parent.replace(/\[\d+\]/g, '')}`.replace(/\.$/, ''))
+  return { line, text: `${owner} has no field ${code(key)}: ${code(`kubectl explain ${explained}`)} lists its fields` }
+}

@@ -1,0 +1,156 @@
+/** Finds a slip in indentation or punctuation, by trying small edits until the document fits its schema. */
+import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import { code } from '../base/advice.ts'
+import type { ClusterState } from '../base/cluster-state.ts'
+import { validationErrors } from '../base/validation.ts'
+import { examine, type Document } from './document.ts'
+
+interface Edit {
+  readonly line: number
+  readonly replacement: readonly string[]
+  readonly text: string
+  readonly isShift?: boolean
+  readonly isPunctuation?: boolean
+}
+
+export interface LineAdvice {
+  /** Counts from 0. */
+  readonly line: number
+  readonly text: string
+}
+
+/** A parser notices a wrong indentation up to a few lines later. */
+const linesBefore = 6
+const linesMax = 400
+const shifts = [-1, 1, -2, 2, -3, 3, -4, 4, -6, 6, -8, 8]
+
+const indentOf = (line: string): number => line.search(/\S|$/)
+const isContent = (line: string): boolean => /^\s*[^\s#]/.test(line)
+const spaces = (count: number): string => (count === 1 ? '1 space' : `${count} spaces`)
+const labelOf = (line: string): string => code(/^(?:- )?[^\s:]*/.exec(line.trim())?.[0].replace('{', '') ?? '')
+
+/** The number of lines from `at` on, up to the first that ends the block. */
+function blockLength(lines: readonly string[], at: number, ends: (line: string) => boolean): number {
+  const rest = lines.slice(at + 1)
+  const end = rest.findIndex((line) => isContent(line) && ends(line))
+  return rest.slice(0, end < 0 ? undefined : end).findLastIndex(isContent) + 2
+}
+
+function* shiftsAt(lines: readonly string[], line: number): Generator<Edit> {
+  const own = lines[line] ?? ''
+  const indent = indentOf(own)
+  const isItem = (text: string): boolean => text.trim().startsWith('-')
+  const withChildren = blockLength(
+    lines,
+    line,
+    (next) => indentOf(next) < indent + (isItem(next) && !isItem(own) ? 0 : 1),
+  )
+  const withSiblings = blockLength(lines, line, (next) => indentOf(next) < indent)
+  for (const count of new Set([1, withChildren, withSiblings]))
+    for (const shift of new Set([...shifts, -indent, indentOf(lines[line - 1] ?? '') - indent])) {
+      // A parser stops where the indentation of the first line ends, and ignores the rest.
+      if (shift === 0 || indent + shift < 0 || (shift > 0 && line === lines.findIndex(isContent))) continue
+      const moved = (text: string): string => ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.trimStart()
+      const below = count === 2 ? 'line below it moves' : `${count - 1} lines below it move`
+      const amount =
+        indent + shift === 0 ? 'must not be indented' : `needs ${spaces(indent + shift)} of indentation, not ${indent}`
+      const text = `${labelOf(own)} ${amount}${count > 1 ? `, and the ${below} with it` : ''}`
+      yield { line, replacement: lines.slice(line, line + count).map(moved), text, isShift: count === 1 }
+    }
+}
+
+function* punctuationAt(lines: readonly string[], line: number): Generator<Edit> {
+  const own = lines[line] ?? ''
+  const label = labelOf(own)
+  const item = `${label} starts a list item, so it needs ${code('- ')} in front of it`
+  const edits: [RegExp, string, string][] = [
+    [/^( *) {2}(?=\w)/, '$1- ', item],
+    [/^( *)(?=\w)/, '$1- ', item],
+    [/^( *)- /, '$1  ', `${label} is not a new list item: replace its dash with a space`],
+    [/^( *)- /, '$1', `${label} is not a list item: remove its dash`],
+    [/^( *)-(?=[\w"'])/, '$1- ', 'the dash of a list item needs a space after it'],
+    [/^([ -]*[\w./-]+):(?=\S)/, '$1: ', `${label} needs a space after its colon`],
+    [
+      /^([ -]*\w[\w./-]*)(?: *[=;] *| +|$)(?!.*: )/,
+      '$1: ',
+      `${code(/\w[\w./-]*/.exec(own)?.[0] ?? '')} needs a colon after it`,
+    ],
+    [/^([ -]*[\w./-]+: +)([*@%`][^']*|[^'"\s][^']*: [^']*)$/, "$1'$2'", `the value of ${label} needs quotes`],
+    [/^([^"]*"[^"]*?)(\]?)$/, '$1"$2', 'a quote is not closed'],
+    [/^([^']*'[^']*?)(\]?)$/, "$1'$2", 'a quote is not closed'],
+    [/^(.*\{[^}]*)$/, '$1}', `a ${code('{')} is not closed`],
+    [/^(.*\[[^\]]*)$/, '$1]', `a ${code('[')} is not closed`],
+  ]
+  for (const [pattern, replacement, text] of edits)
+    if (pattern.test(own)) yield { line, replacement: [own.replace(pattern, replacement)], text, isPunctuation: true }
+}
+
+function invalidCount({ resource, value }: Document): number {
+  try {
+    return resource ? validationErrors(resource, value).length : 0
+  } catch (error) {
+    if (error instanceof DecodeError) return 1
+    throw error
+  }
+}
+
+/** Lower is better. A key without a value is valid, but is usually what a wrong indentation leaves behind. */
+function costOf(document: Document): number {
+  const { errorLine, resource, problems, entries } = document
+  if (errorLine !== undefined) return Infinity
+  const empty = entries.filter(({ node }) => node.kind === 'plain' && node.text === '').length
+  if (!resource) return 1_000 + empty
+  return (problems.length > 0 ? 100 * problems.length : 2 * invalidCount(document)) + empty
+}
+
+/** The first line whose typographic quotes do harm. In a comment or a sentence, they are only text. */
+export function typographicQuotes(cluster: ClusterState, document: Document): LineAdvice | undefined {
+  const { lines } = document
+  const straight = lines.map((line) => line.replace(/[“”„]/g, '"').replace(/(?<!\p{L})[‘’]|[‘’](?!\p{L})/gu, "'"))
+  const changed = [...lines.keys()].filter((at) => straight[at] !== lines[at])
+  if (changed.length === 0 || lines.length > linesMax) return undefined
+  const cost = costOf(examine(cluster, straight))
+  if (cost >= costOf(document)) return undefined
+  const line = changed.find((at) => costOf(examine(cluster, straight.with(at, lines[at] ?? ''))) > cost)
+  return line === undefined
+    ? undefined
+    : { line, text: 'typographic quotes count as part of the text: type straight ones' }
+}
+
+/** The one edit near a line that does the document most good. */
+export function layoutSlip(cluster: ClusterState, document: Document, near: number): LineAdvice | undefined {
+  const { lines } = document
+  if (lines.length > linesMax) return undefined
+  const before = costOf(document)
+  const tried: { edit: Edit; result: Document; cost: number }[] = []
+  for (let line = Math.max(0, near - linesBefore); line <= near + 2; line++) {
+    if (!isContent(lines[line] ?? '')) continue
+    for (const edit of [...punctuationAt(lines, line), ...shiftsAt(lines, line)]) {
+      const { length } = edit.replacement
+      const result = examine(cluster, lines.toSpliced(line, length, ...edit.replacement))
+      const cost = costOf(result)
+      // A changed dash or colon that leaves other problems is more likely a new mistake than a repair.
+      const isClean = !result.problems.some(
+        (each) => edit.isPunctuation || each.line === near || (each.line >= line && each.line < line + length),
+      )
+      // Among equal results, prefer even indentation and then the smaller edit.
+      const unevenness = result.lines.filter((each) => isContent(each) && indentOf(each) % 2 === 1).length
+      if (cost <= before - 2 && cost < Infinity && isClean)
+        tried.push({ edit, result, cost: cost + unevenness / 1_000 + length / 1_000_000 })
+    }
+  }
+  const least = Math.min(...tried.map(({ cost }) => cost))
+  const best = tried.filter(({ cost }) => cost === least)
+  const [first] = best
+  // An edit that only trades one validation error for another explains nothing.
+  if (!first || (before < 100 && first.cost >= 2)) return undefined
+  const { line, text, isShift } = first.edit
+  if (new Set(best.map(({ result }) => JSON.stringify(result.value))).size > 1) {
+    const isOneLine = best.every(({ edit }) => edit.line === line)
+    return isOneLine
+      ? { line, text: `${labelOf(lines[line] ?? '')} must line up with the fields that it belongs with` }
+      : undefined
+  }
+  const parent = first.result.entries.find((entry) => entry.line === line)?.parent
+  return { line, text: isShift && parent ? `${text}, to belong to ${code(parent)}` : text }
+}

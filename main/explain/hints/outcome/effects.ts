@@ -1,0 +1,91 @@
+/** Correct commands that do more or less than beginners expect. The user may have meant them, so none is corrected. */
+import type { Node, Pod, Service } from '../../../api/generated/types.ts'
+import { matchesSelector, selectorFromSet } from '../../../api/machinery/labels.ts'
+import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
+import { isMirrorPod, isPodReady } from '../../../api/machinery/pod.ts'
+import { toleratesTaint } from '../../../api/machinery/taints.ts'
+import { valueAt } from '../../objects/field-path.ts'
+import { isSystemNamespace } from '../../objects/workloads.ts'
+import { code, plain, type Advice } from '../base/advice.ts'
+import type { ClusterState } from '../base/cluster-state.ts'
+import { workloadOf } from '../base/owners.ts'
+import type { Write } from '../base/scene.ts'
+import type { KubectlRun } from '../kubectl/run.ts'
+import { firstOf } from './slip.ts'
+
+type EffectRule = (write: Write, run: KubectlRun) => string | undefined
+
+const isLive = ({ metadata, status }: Pod): boolean =>
+  !metadata.deletionTimestamp && status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
+
+function workloadText(cluster: ClusterState, pod: KubeObject): string | undefined {
+  const workload = workloadOf(cluster, pod)
+  return workload && `${plain(workload.resource.kind)} ${code(workload.name)}`
+}
+
+/** A pod without a controller, whose new labels put it among one workload's pods in a Service. */
+const strayPod: EffectRule = ({ resource, before, after }, { cluster }) => {
+  const { name, namespace = '' } = after.metadata
+  const pod = resource.kind === 'Pod' ? cluster.get<Pod>('Pod', namespace, name) : undefined
+  if (!pod || !isLive(pod) || controllerOf(pod)) return undefined
+  return firstOf(cluster.list<Service>('Service', namespace), ({ metadata, spec }) => {
+    const labels = spec?.type === 'ExternalName' ? {} : (spec?.selector ?? {})
+    const selector = selectorFromSet(labels)
+    const selects = (each: KubeObject): boolean => matchesSelector(selector, each.metadata.labels)
+    const added = Object.keys(labels).find((key) => before?.metadata.labels?.[key] !== labels[key])
+    if (added === undefined || !selects(after)) return undefined
+    const others = cluster
+      .list<Pod>('Pod', namespace)
+      .filter((each) => each.metadata.name !== name && isLive(each) && selects(each))
+    const [workload, ...more] = new Set(others.map((each) => workloadText(cluster, each)))
+    if (!workload || more.length > 0) return undefined
+    return `The Service ${code(metadata.name)} now selects ${code(name)}, beside the pods of the ${workload}: to keep it out, remove its label ${code(added)}`
+  })
+}
+
+/** All pods of a workload were deleted. For failing pods and the system's own, that is the usual way to restart them. */
+const deletedReplicas: EffectRule = ({ resource, after }, { cluster, verb, writes }) => {
+  const { namespace = '' } = after.metadata
+  if (verb !== 'delete' || resource.kind !== 'Pod' || isSystemNamespace(namespace)) return undefined
+  const owner = workloadOf(cluster, after)
+  const workload = owner?.resource.builtIn && cluster.get(owner.resource, namespace, owner.name)
+  if (!owner || !workload || workload.metadata.deletionTimestamp) return undefined
+  const replicas = valueAt(workload, 'spec.replicas')
+  const deleted = writes.filter(
+    ({ before }) => before && controllerOf(before)?.uid === controllerOf(after)?.uid && isPodReady(before as Pod),
+  )
+  if (typeof replicas !== 'number' || replicas === 0 || deleted.length < replicas) return undefined
+  const kind = plain(owner.resource.kind)
+  return `The ${kind} ${code(owner.name)} still wants ${replicas === 1 ? 'a pod' : `${replicas} pods`}: to remove ${replicas === 1 ? 'it' : 'them'} for good, delete the ${kind} or scale it to 0`
+}
+
+/** A new NoSchedule taint on a node that runs pods which do not tolerate it. */
+const stayingPods: EffectRule = ({ resource, before, after }, { cluster, verb }) => {
+  if (verb !== 'taint' || resource.kind !== 'Node') return undefined
+  const old = (before as Node | undefined)?.spec?.taints ?? []
+  const taints = (after as Node).spec?.taints ?? []
+  const added = taints.find(({ key, effect }) => effect === 'NoSchedule' && !old.some((each) => each.key === key))
+  if (!added || taints.some(({ effect }) => effect === 'NoExecute')) return undefined
+  const [first, ...more] = cluster
+    .list<Pod>('Pod')
+    .filter((pod) => pod.spec?.nodeName === after.metadata.name && isLive(pod))
+    .filter(
+      (pod) =>
+        !isSystemNamespace(pod.metadata.namespace ?? '') &&
+        !isMirrorPod(pod) &&
+        controllerOf(pod)?.kind !== 'DaemonSet',
+    )
+    .filter(({ spec }) => !spec?.tolerations?.some((each) => toleratesTaint({ ...each, effect: undefined }, added)))
+  if (!first) return undefined
+  const staying =
+    more.length > 0 ? `pods such as ${code(first.metadata.name)} stay` : `${code(first.metadata.name)} stays`
+  return `${code('NoSchedule')} keeps only new pods off ${code(after.metadata.name)}, so ${staying}: to evict pods too, use ${code('NoExecute')} or ${code('kubectl drain')}`
+}
+
+export function unexpectedEffect(run: KubectlRun, writes: readonly Write[]): Advice | undefined {
+  const text = firstOf(
+    writes.filter(({ resource }) => resource.builtIn),
+    (write) => firstOf([strayPod, deletedReplicas, stayingPods], (rule) => rule(write, run)),
+  )
+  return text === undefined ? undefined : { topic: 'effect', text }
+}

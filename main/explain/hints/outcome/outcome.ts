@@ -1,0 +1,154 @@
+/** Hints for a command that has succeeded, from what it stored. The same rules judge what a correction would store. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { read, useOf, withWords } from '../../../api/machinery/flags/reading.ts'
+import type { Rendering } from '../../../cli/helm/machine.ts'
+import { programOf } from '../../../node/runtime/processes/user-commands.ts'
+import { pathText } from '../../objects/field-path.ts'
+import { code, plain, syntax, type Advice } from '../base/advice.ts'
+import type { Scene, Write } from '../base/scene.ts'
+import { wrongPatch } from '../kubectl/refusals.ts'
+import { filenamesIn, kubectlRun, resourceIn, scopeWords, type KubectlRun } from '../kubectl/run.ts'
+import { tryKubectl } from '../kubectl/trial.ts'
+import { atField, manifestsOf, nameIn } from '../manifest/manifests.ts'
+import { helmTree } from '../tools/helm.ts'
+import { execScript, flagsBehindDashes, wrongWords } from './container-command.ts'
+import { unexpectedEffect } from './effects.ts'
+import { valuesAdvice } from './helm-values.ts'
+import {
+  changedDownstream,
+  lostInManifest,
+  patchedContainers,
+  ignoredFlag,
+  replacedList,
+  resetReplicas,
+} from './overwritten.ts'
+import { emptyBinding, emptyContext, emptyRule, emptyService, ignoredNamespace, missingKey } from './references.ts'
+import { firstOf, type Slip, type WriteRule } from './slip.ts'
+import { joinedPairs, keptQuotes, wholeFile, wrongEncoding, wrongUnit } from './values.ts'
+
+const writeRules: readonly WriteRule[] = [
+  wrongUnit,
+  joinedPairs,
+  keptQuotes,
+  wrongEncoding,
+  wholeFile,
+  wrongWords,
+  patchedContainers,
+  replacedList,
+  resetReplicas,
+  changedDownstream,
+  missingKey,
+  emptyBinding,
+  emptyRule,
+  emptyService,
+  ignoredNamespace,
+]
+
+const writesMax = 30
+/** Kinds in which the fields that a generator sets cannot change. */
+const fixedKinds = ['Pod', 'Job']
+
+function slipIn(run: KubectlRun, writes: readonly Write[]): (Slip & { readonly write: Write }) | undefined {
+  const examined = writes.filter(({ resource }) => resource.builtIn && resource.kind !== 'CustomResourceDefinition')
+  return firstOf(examined.slice(0, writesMax), (write) => {
+    const slip = firstOf(writeRules, (rule) => rule(write, run))
+    return slip && { ...slip, write }
+  })
+}
+
+/** Whether a command does its work, and leaves none of these slips. */
+async function reaches(scene: Scene, argv: readonly string[]): Promise<boolean> {
+  const { passed, writes } = await tryKubectl(scene, argv, false)
+  return passed && !slipIn(kubectlRun({ ...scene, argv }), writes)
+}
+
+/** Adds a correction that also repairs what the command has already stored. */
+async function repaired(run: KubectlRun, { topic, text, argv }: Slip, write: Write | undefined): Promise<Advice> {
+  const advice = { topic, text: capitalized(text) }
+  if (!argv || argv.join('\0') === run.argv.join('\0')) return advice
+  const created = write && !write.before ? write : undefined
+  if (!created) return (await reaches(run, argv)) ? { ...advice, argv } : advice
+  const { kind } = created.resource
+  const meant = kubectlRun({ ...run, argv })
+  const leftover = `the ${plain(kind)} ${code(created.after.metadata.name)}`
+  // The command was meant to create nothing, or to create it elsewhere.
+  if (useOf(meant, 'dry-run') || meant.namespace !== run.namespace)
+    return {
+      topic,
+      text: `${advice.text}, and ${leftover} was created by mistake`,
+      argv: (await reaches(run, argv)) ? argv : undefined,
+    }
+  if (fixedKinds.includes(kind)) return { topic, text: `${advice.text}. Delete ${leftover} before you try again` }
+  const manifest = useOf(meant, 'output') ? undefined : withWords(meant, '--dry-run=client', '-o', 'yaml')
+  if (!manifest || !(await tryKubectl(run, manifest, false)).passed) return advice
+  // A binding's role cannot change, but `auth reconcile` creates the binding anew.
+  const store = kind.endsWith('RoleBinding') ? ['auth', 'reconcile', '--remove-extra-subjects'] : ['replace']
+  return { ...advice, argv: manifest, pipe: ['kubectl', ...store, ...scopeWords(run), '-f', '-'] }
+}
+
+/** A patch with a field that the API server drops. */
+function ignoredPatch(run: KubectlRun): Advice | undefined {
+  const resource = run.verb === 'patch' ? resourceIn(run) : undefined
+  if (!resource || useOf(run, 'subresource')) return undefined
+  const isStatus =
+    run.writes.length === 0 && /^\s*\{\s*"status"\s*:|"path"\s*:\s*"\/status\//.test(useOf(run, 'patch')?.value ?? '')
+  if (isStatus && resource.subresources.includes('status'))
+    return syntax(
+      `A patch of the object ignores its ${code('status')}: add ${code('--subresource=status')}`,
+      withWords(run, '--subresource=status'),
+    )
+  return resource.builtIn ? wrongPatch(run, resource)?.otherwise : undefined
+}
+
+function helmOutcome(scene: Scene): Advice | undefined {
+  const reading = read(helmTree, scene.argv)
+  const rendering = scene.client?.rendering as Rendering | undefined
+  const unit = firstOf(
+    scene.writes.filter(({ resource }) => resource.kind !== 'CustomResourceDefinition').slice(0, writesMax),
+    (write) => wrongUnit(write, scene),
+  )
+  return (rendering && valuesAdvice(reading, rendering)) ?? (unit && syntax(capitalized(unit.text)))
+}
+
+export async function missedAim(scene: Scene): Promise<Advice | undefined> {
+  if (programOf(scene.argv) === 'helm') return helmOutcome(scene)
+  if (programOf(scene.argv) !== 'kubectl') return undefined
+  const typed = kubectlRun(scene)
+  const run = { ...typed, manifests: manifestsOf(scene, filenamesIn(typed)) }
+  if (useOf(run, 'help')) return undefined
+  const ofWords = flagsBehindDashes(run) ?? execScript(run) ?? emptyContext(run)
+  if (ofWords) return repaired(run, ofWords, run.writes[0])
+  const lost = lostInManifest(run) ?? ignoredFlag(run) ?? ignoredPatch(run)
+  const slip = lost ? undefined : slipIn(run, run.writes)
+  if (!slip) return lost ?? unexpectedEffect(run, run.writes.slice(0, writesMax))
+  const { resource, after } = slip.write
+  const manifest = run.manifests.find(
+    (each) => each.resource?.kind === resource.kind && nameIn(each) === after.metadata.name,
+  )
+  if (!manifest) return repaired(run, slip, slip.write)
+  return atField(manifest, pathText(slip.path ?? []).replaceAll('"', ''), slip.text, slip.topic)
+}
+
+/** A container's program that failed because of the words it got. */
+export function wrongExec(scene: Scene): Promise<Advice> | undefined {
+  const run = kubectlRun(scene)
+  const slip = run.verb === 'exec' ? (flagsBehindDashes(run) ?? execScript(run)) : undefined
+  return slip && repaired(run, slip, undefined)
+}
+
+/** Checks the correction of a failed command for a second mistake, with which it would only pass. */
+export async function reachingAim(scene: Scene, advice: Advice | undefined): Promise<Advice | undefined> {
+  if (!advice?.argv || advice.first || advice.machine !== undefined || programOf(advice.argv) !== 'kubectl')
+    return advice
+  const run = kubectlRun({ ...scene, argv: advice.argv })
+  if (!/^(?:create|run|expose|set|patch|annotate)$/.test(run.verb) || useOf(run, 'filename')) return advice
+  const { writes } = await tryKubectl(scene, advice.argv, false)
+  const slip = flagsBehindDashes(run) ?? slipIn(run, writes)
+  if (!slip) return advice
+  const argv = slip.argv && (await reaches(scene, slip.argv)) ? slip.argv : undefined
+  return {
+    topic: slip.topic === 'cluster' ? 'cluster' : advice.topic,
+    text: `${advice.text}. Also, ${slip.text}`,
+    argv,
+  }
+}

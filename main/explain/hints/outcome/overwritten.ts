@@ -1,0 +1,183 @@
+/** What a command has replaced or dropped without a word. */
+import type { Container, HorizontalPodAutoscaler, Pod } from '../../../api/generated/types.ts'
+import { spelling, useOf, withFlag, without } from '../../../api/machinery/flags/reading.ts'
+import { jsonEqual } from '../../../api/machinery/equality.ts'
+import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
+import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
+import { isObject } from '../../../api/machinery/json-value.ts'
+import { fieldAt, valueAt } from '../../objects/field-path.ts'
+import { code, listOf, only, plain, syntax, type Advice } from '../base/advice.ts'
+import { changeAtSource, staticManifestOf } from '../base/owners.ts'
+import type { KubectlRun } from '../kubectl/run.ts'
+import { atField, atLine, nameIn, unreadable } from '../manifest/manifests.ts'
+import { firstOf, type Slip, type WriteRule } from './slip.ts'
+
+/** kubectl keeps the last of two equal keys, and applies the second of two equal objects over the first. */
+export function lostInManifest({ manifests, cluster, verb }: KubectlRun): Advice | undefined {
+  if (!['apply', 'create', 'replace'].includes(verb)) return undefined
+  return firstOf(manifests, (manifest) => {
+    const { problems, entries, value, resource } = manifest
+    const repeated = problems.filter(({ type }) => type === 'repeated')
+    const second = repeated.find(({ path }) => /^(?:apiVersion|kind)$/.test(path))
+    if (second)
+      return atLine(manifest, {
+        line: second.line,
+        text: `a second object starts here and has replaced the first: put a line with ${code('---')} above it`,
+      })
+    const lost = firstOf(repeated, ({ path, line, key, node }) => {
+      const first = entries.find((each) => each.path === path)
+      const isSame = first?.node.children.length === 0 && first.node.text === node.text
+      return first && !isSame
+        ? {
+            line,
+            text: `this ${code(key)} has replaced the one in line ${manifest.offset + first.line + 1}: merge them, or start a new list item with ${code('-')}`,
+          }
+        : undefined
+    })
+    // With --validate=false or warn, the API server drops what it does not know.
+    const dropped =
+      resource?.builtIn && problems.some(({ type }) => type === 'unknown-field')
+        ? unreadable(cluster, manifest)
+        : undefined
+    const found = lost ?? dropped
+    if (found) return atLine(manifest, found)
+    const idOf = (each: typeof value): string =>
+      JSON.stringify([each['kind'], valueAt(each, 'metadata.namespace'), valueAt(each, 'metadata.name')])
+    const twin = manifests.slice(0, manifests.indexOf(manifest)).find((each) => idOf(each.value) === idOf(value))
+    if (!twin || !resource || !nameIn(manifest) || jsonEqual(twin.value, value)) return undefined
+    return atField(
+      manifest,
+      'metadata.name',
+      `an earlier ${plain(resource.kind)} has this name too, and this one has replaced it: give each its own name`,
+    )
+  })
+}
+
+/** A flag that had no effect: an empty selector, or the first of two that take one value. */
+export function ignoredFlag(run: KubectlRun): Advice | undefined {
+  if (useOf(run, 'selector')?.value?.trim() === '')
+    return syntax(`An empty selector selects everything: give ${code('-l')} a label`)
+  return firstOf(['selector', 'field-selector', 'labels', 'patch', 'image', 'port'], (name) => {
+    const [first, second, third] = run.flags.filter(
+      ({ flag }) => flag?.name === name && /^(?:string|int)$/.test(flag.type),
+    )
+    if (!first?.flag || !second || first.value === second.value) return undefined
+    const problem = `Only the last ${code(spelling(first.flag))} counts, so ${code(first.value ?? '')} was ignored`
+    if (!/selector|labels/.test(name)) return syntax(problem)
+    const argv = without({ ...run, argv: withFlag(run, name, `${first.value},${second.value}`) }, first)
+    const isOneKey = first.value?.split('=')[0] === second.value?.split('=')[0]
+    if (isOneKey && name === 'selector') return syntax(`${problem}: several values are written ${code('KEY in (A,B)')}`)
+    return syntax(`${problem}: join them with a comma`, run.verb === 'get' && !third ? argv : undefined)
+  })
+}
+
+const containersOf = (object: KubeObject | undefined): readonly Container[] =>
+  firstOf(
+    ['spec.template.spec', 'spec.jobTemplate.spec.template.spec'],
+    (path) => valueAt(object, `${path}.containers`) as Container[] | undefined,
+  ) ?? []
+
+const repositoryOf = ({ image = '' }: Container): string => image.replace(/[:@][^/]*$/, '')
+
+/** A patch that was to change one container, and has replaced the list or added to it. */
+export const patchedContainers: WriteRule = ({ before, after, resource }, run) => {
+  if (run.verb !== 'patch') return undefined
+  const [old, now] = [containersOf(before), containersOf(after)]
+  const type = useOf(run, 'type')?.value ?? 'strategic'
+  const isNew = ({ name }: Container): boolean => !old.some((each) => each.name === name)
+  if (type === 'strategic') {
+    const added = only(now.filter(isNew))
+    const namesake = added && only(old.filter((each) => repositoryOf(each) === repositoryOf(added)))
+    if (!added || !namesake || added.command || added.args || now.length <= old.length) return undefined
+    return {
+      topic: 'cluster',
+      text: `the patch added a second container, because containers are matched by name and the ${plain(resource.kind)}'s is ${code(namesake.name)}, not ${code(added.name)}: undo it, and patch that one`,
+    }
+  }
+  const lost = firstOf(type === 'merge' ? old : [], (container) => {
+    const kept = now.find(({ name }) => name === container.name)
+    const fields = kept ? Object.keys(container).filter((key) => !(key in kept)) : []
+    return fields.length > 0 ? `${code(container.name)} lost its ${listOf(fields)}` : undefined
+  })
+  return lost
+    ? {
+        topic: 'cluster',
+        text: `${code('--type=merge')} replaces whole lists, so ${lost}: undo it, and patch without ${code('--type')}`,
+      }
+    : undefined
+}
+
+/** A JSON patch's `add` on a list's own path replaces the list. */
+export const replacedList: WriteRule = ({ before }, run) => {
+  const text = run.verb === 'patch' && useOf(run, 'type')?.value === 'json' ? useOf(run, 'patch')?.value : undefined
+  const operations: unknown = text && parseYaml(text)
+  return firstOf(
+    Array.isArray(operations) ? operations.filter(isObject) : [],
+    ({ op, path, value }): Slip | undefined => {
+      const old = op === 'add' && typeof path === 'string' ? fieldAt(before, path.split('/').slice(1)) : undefined
+      const idOf = (item: unknown): unknown => (isObject(item) ? (item['name'] ?? item['key'] ?? item) : item)
+      if (
+        !Array.isArray(old) ||
+        !Array.isArray(value) ||
+        old.length === 0 ||
+        old.some((item) => value.some((each) => jsonEqual(idOf(each), idOf(item))))
+      )
+        return undefined
+      return {
+        topic: 'cluster',
+        text: `${code('add')} replaced the list that was there: undo it, and append one item with the path ${code(`${String(path)}/-`)}`,
+      }
+    },
+  )
+}
+
+/** A field that leaves an applied manifest goes back to its default. */
+export const resetReplicas: WriteRule = ({ before, after, resource }, { verb, manifests }) => {
+  const [old, now] = [valueAt(before, 'spec.replicas'), valueAt(after, 'spec.replicas')]
+  const manifest = manifests.find(
+    (each) => each.resource?.kind === resource.kind && nameIn(each) === after.metadata.name,
+  )
+  if (
+    verb !== 'apply' ||
+    !manifest ||
+    typeof old !== 'number' ||
+    old === now ||
+    valueAt(manifest.value, 'spec.replicas') !== undefined
+  )
+    return undefined
+  return {
+    topic: 'cluster',
+    text: `${code('replicas')} has left the manifest, so it went from ${old} back to ${String(now)}: scale it again, and later applies leave it alone`,
+    path: ['spec'],
+  }
+}
+
+/** A change that the object's manager takes back, or never sees. */
+export const changedDownstream: WriteRule = ({ before, after, resource }, { cluster, verb }) => {
+  const { name, namespace = '' } = after.metadata
+  const changed = (path: string): boolean =>
+    before !== undefined && !jsonEqual(valueAt(before, path) ?? null, valueAt(after, path) ?? null)
+  if (!changed('spec')) return undefined
+  if (resource.kind === 'Pod' && staticManifestOf(after as Pod))
+    return {
+      topic: 'cluster',
+      text: `the kubelet ignores this change to ${code(name)}: ${changeAtSource(cluster, after)}`,
+    }
+  const owner = controllerOf(after)
+  if (resource.kind === 'ReplicaSet' && owner?.kind === 'Deployment')
+    return {
+      topic: 'cluster',
+      text: `the Deployment ${code(owner.name)} manages this ReplicaSet, and undoes the change: change the Deployment instead`,
+    }
+  const replicas = Number(valueAt(after, 'spec.replicas'))
+  if (verb !== 'scale' || replicas === 0) return undefined
+  const scaler = cluster
+    .list<HorizontalPodAutoscaler>('HorizontalPodAutoscaler', namespace)
+    .find(({ spec }) => spec?.scaleTargetRef.kind === resource.kind && spec.scaleTargetRef.name === name)
+  if (!scaler?.spec || (replicas >= (scaler.spec.minReplicas ?? 1) && replicas <= scaler.spec.maxReplicas))
+    return undefined
+  return {
+    topic: 'cluster',
+    text: `the HorizontalPodAutoscaler ${code(scaler.metadata.name)} keeps ${code(name)} between ${scaler.spec.minReplicas ?? 1} and ${scaler.spec.maxReplicas} replicas: change its ${code('minReplicas')} or ${code('maxReplicas')} instead`,
+  }
+}

@@ -1,0 +1,184 @@
+import { FlagError, parseFlags } from '../../../api/machinery/flags/parse.ts'
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { code, listOf, only, plain, syntax, type Advice } from '../base/advice.ts'
+import type { Diagnosis } from './diagnosis.ts'
+import {
+  spelling,
+  takesValue,
+  type CommandNode,
+  type DeclaredFlag,
+  type FlagUse,
+  type Reading,
+} from '../../../api/machinery/flags/reading.ts'
+
+const valueNouns: Partial<Record<DeclaredFlag['type'], string>> = {
+  bool: '`true` or `false`',
+  int: 'a whole number',
+  float: 'a number',
+  duration: 'a duration with its unit, such as `30s`',
+}
+
+/** A flag's help, as a clause. */
+export function helpOf({ help }: DeclaredFlag): string {
+  const clause = help?.replace(/ \(required\)|[;.] .*|\.$/s, '')
+  return clause ? ` (${plain(clause.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase()))})` : ''
+}
+
+const nameIn = (word: string): string => word.replace(/^-+|=.*/gs, '')
+
+function commandsWith(command: CommandNode, name: string, path: string): string[] {
+  return command.subcommands
+    .filter(({ hidden }) => !hidden)
+    .flatMap((next) => [
+      ...(next.flags.some((flag) => (name.length > 1 ? flag.name : flag.short) === name)
+        ? [`${path} ${next.name}`]
+        : []),
+      ...commandsWith(next, name, `${path} ${next.name}`),
+    ])
+}
+
+/** Dashes that a web page or a word processor has changed. */
+function typographicDash({ argv, args }: Reading): Diagnosis | undefined {
+  const word = args.find(({ text }) => /^-?[\u2010-\u2015\u2212]/.test(text))
+  if (!word) return undefined
+  const rest = word.text.replace(/^[-\u2010-\u2015\u2212]+/, '')
+  const fixed = (/^(?:\w|it|ti)(?:=|$)/.test(rest) ? '-' : '--') + rest
+  const certain = syntax(
+    `${code(word.text)} starts with a typographic dash: type ${code(fixed)}`,
+    argv.with(word.index, fixed),
+  )
+  return { repairs: [[certain]], certain }
+}
+
+/** A command of several lines that was pasted as one. Its backslashes now escape spaces. */
+function escapedSpace({ argv, args }: Reading): Diagnosis | undefined {
+  const indexes = args.filter(({ text }) => /^ (?:-|$)/.test(text)).map(({ index }) => index)
+  if (indexes.length === 0) return undefined
+  const certain = syntax(
+    'A backslash continues a command only at the end of a line, and here it makes a space part of the next word',
+    argv.flatMap((word, index) => (indexes.includes(index) ? word.trimStart() || [] : word)),
+  )
+  return { repairs: [[certain]], certain }
+}
+
+/** `-namespace` reads as `-n amespace`. */
+function singleDash({ argv, flags, declared }: Reading): Diagnosis | undefined {
+  const use = flags.find(({ text }) => /^-\w[\w-]{2}/.test(text) && declared.some(({ name }) => name === nameIn(text)))
+  if (!use) return undefined
+  const certain = syntax(
+    `A flag's long name takes two dashes: ${code(`--${nameIn(use.text)}`)}`,
+    argv.with(use.index, `-${use.text}`),
+  )
+  return { repairs: [[certain]], certain }
+}
+
+function unknownFlag(reading: Reading, use: FlagUse): Diagnosis {
+  const { argv, declared, root, name: command } = reading
+  const name = nameIn(use.text)
+  const typed = use.text.replace(/=.*/s, '')
+  const problem = `${code(command)} has no flag ${code(typed)}`
+  const rename = (to: string, remedy = `the nearest is ${code(to)}`): Advice =>
+    syntax(`${problem}: ${remedy}`, argv.with(use.index, to + use.text.slice(typed.length)))
+  const names = declared.map((flag) => flag.name)
+  const letters = [...name].every((letter) => declared.some(({ short }) => short === letter))
+  const dashes = [
+    ...(typed.startsWith('--') && name.length <= 2 && letters ? [rename(`-${name}`, `write ${code(`-${name}`)}`)] : []),
+    ...(typed.startsWith('---') && names.includes(name) ? [rename(`--${name}`)] : []),
+    ...declared
+      .filter(({ short }) => name.length === 1 && short !== name && short?.toLowerCase() === name.toLowerCase())
+      .map((flag) => rename(spelling(flag))),
+  ]
+  const typos = name.length > 1 ? nearestNames(name, names).map((each) => rename(`--${each}`)) : []
+  const unspaced = declared
+    .filter((flag) => takesValue(flag) && name.length > flag.name.length && use.text.startsWith(`--${flag.name}`))
+    .map(({ name: each }) =>
+      syntax(
+        `${code(`--${each}`)} needs ${code('=')} before its value`,
+        argv.with(use.index, `--${each}=${use.text.slice(each.length + 2).replace(/^[-:]/, '')}`),
+      ),
+    )
+  const partial = names
+    .filter(
+      (each) =>
+        name.length > 2 &&
+        (each.startsWith(name) || each.endsWith(`-${name}`) || each.replaceAll('-', '') === name.toLowerCase()),
+    )
+    .map((each) => rename(`--${each}`))
+  const positional = reading.command.use?.split(/[^A-Z]+/).includes(name.toUpperCase())
+    ? [
+        syntax(
+          `${problem}: give the ${plain(name)} as an argument`,
+          argv.toSpliced(use.index, 1, ...use.text.split(/=(.*)/s).slice(1, 2)),
+        ),
+      ]
+    : []
+  const firstWords = names.filter((each) => each.startsWith(`${name}-`)).map((each) => rename(`--${each}`))
+  const owners = commandsWith(root, name, root.name)
+  const remedy =
+    owners.length > 0 && owners.length <= 3
+      ? `it belongs to ${listOf(owners)}`
+      : `${code(`${command} --help`)} lists its flags`
+  return {
+    repairs: [dashes, name.length > 1 ? positional : [], typos, firstWords, partial, unspaced],
+    certain: only(dashes) ?? (name.length > 3 ? only(typos) : undefined),
+    otherwise: syntax(`${problem}: ${remedy}`),
+  }
+}
+
+function isAccepted(flag: DeclaredFlag, value: string): boolean {
+  try {
+    parseFlags([flag], [`--${flag.name}=${value}`])
+    return true
+  } catch (error) {
+    if (error instanceof FlagError) return false
+    throw error
+  }
+}
+
+function wrongValue({ argv }: Reading, { flag, text, value, index, length }: FlagUse): Diagnosis | undefined {
+  if (!flag) return undefined
+  const typed = code(length === 2 ? text : text.replace(/=.*/s, ''))
+  const advise = (sentence: string, ...repairs: Advice[]): Diagnosis => ({
+    repairs: [repairs],
+    otherwise: syntax(sentence),
+  })
+  if (value === undefined) return takesValue(flag) ? advise(`${typed} needs a value${helpOf(flag)}`) : undefined
+  if (length === 2 && /^-(?:-|[a-z]|$)/i.test(value) && (value !== '-' || flag.name !== 'filename'))
+    return advise(`${typed} needs a value${helpOf(flag)}, and took ${code(value)} for it`)
+  const noun = valueNouns[flag.type]
+  if (!noun || isAccepted(flag, value)) return undefined
+  const sentence = `${typed} takes ${noun}, not ${code(value)}`
+  const last = index + length - 1
+  const withUnit = flag.type === 'duration' && /^\d+$/.test(value)
+  return withUnit ? advise(sentence, syntax(sentence, argv.with(last, `${argv[last]}s`))) : advise(sentence)
+}
+
+/** `--dry-run client` leaves `client` as an argument. */
+function detachedValue({ argv, flags, args }: Reading): Diagnosis | undefined {
+  for (const { flag, index, text, value } of flags) {
+    const next = args.find((word) => word.index === index + 1)?.text
+    if (!flag || takesValue(flag) || value !== undefined || next === undefined) continue
+    const isItsValue = flag.type === 'bool' ? /^(?:true|false)$/.test(next) : flag.help?.split(/\W+/).includes(next)
+    if (!isItsValue) continue
+    const certain = syntax(
+      `${code(text)} takes its value after ${code('=')}`,
+      argv.toSpliced(index, 2, `${text}=${next}`),
+    )
+    return { repairs: [[certain]], certain }
+  }
+  return undefined
+}
+
+/** A mistake in the spelling of the line's dashes, which can hide the command. */
+export function wrongDashes(reading: Reading): Diagnosis | undefined {
+  return typographicDash(reading) ?? escapedSpace(reading) ?? singleDash(reading)
+}
+
+/** The first flag that is not declared, or whose value is missing or of the wrong type. */
+export function wrongFlag(reading: Reading): Diagnosis | undefined {
+  for (const use of reading.flags) {
+    const found = use.flag ? wrongValue(reading, use) : unknownFlag(reading, use)
+    if (found) return found
+  }
+  return detachedValue(reading)
+}

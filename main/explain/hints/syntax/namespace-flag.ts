@@ -1,0 +1,29 @@
+import { code, state, type Advice } from '../base/advice.ts'
+import type { ClusterState } from '../base/cluster-state.ts'
+import { useOf, type Reading } from '../../../api/machinery/flags/reading.ts'
+
+/** Corrections for a namespace's name whose `-n` is missing or damaged. */
+export function unflaggedNamespaces(reading: Reading, cluster: ClusterState): Advice[] {
+  const { argv, args, flags } = reading
+  const given = useOf(reading, 'namespace')
+  if (given && cluster.hasNamespace(given.value ?? '')) return []
+  return args
+    .filter(({ text }) => cluster.hasNamespace(text))
+    .flatMap(({ index, text }) => {
+      const before = argv[index - 1] ?? ''
+      const use = flags.find((each) => each.index === index - 1)
+      const isDamaged = use ? !use.flag || use === given : /^(?:-|n|namespace)$/.test(before)
+      if (isDamaged)
+        return [
+          state(`The namespace ${code(text)} needs ${code('-n')}, not ${code(before)}`, argv.with(index - 1, '-n')),
+        ]
+      return given
+        ? []
+        : [
+            state(
+              `${code(text)} is a namespace, so it needs ${code('-n')} in front of it`,
+              argv.toSpliced(index, 0, '-n'),
+            ),
+          ]
+    })
+}

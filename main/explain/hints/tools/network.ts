@@ -1,0 +1,107 @@
+/** A node's network clients, pointed at names and ports that exist only for pods. */
+import type { Pod, Service } from '../../../api/generated/types.ts'
+import { endpointGap, listenerGap } from '../../diagnosis/judges/connection.ts'
+import { code, listOf, only, state, type Advice } from '../base/advice.ts'
+import type { Scene } from '../base/scene.ts'
+import { addressesIn, portsOf, servicesNamed, webClients, wrongPort, type Address } from '../base/service-names.ts'
+
+/** curl's and wget's exit codes for a name that does not resolve and a connection that fails. */
+const networkFailures: Readonly<Record<string, readonly number[]>> = { curl: [6, 7, 28], wget: [1, 4] }
+
+function serviceName({ argv, cluster }: Scene, address: Address, services: readonly Service[]): Advice {
+  const [client = ''] = argv
+  const fact = `Service names such as ${code(address.host)} resolve only in pods, because a node does not use the cluster's DNS`
+  const service = only(services) ?? services.find(({ metadata }) => metadata.namespace === 'default')
+  const ip = service?.spec?.clusterIP
+  if (!service || !ip || ip === 'None' || client === 'ping') return state(fact)
+  if (['nslookup', 'dig', 'host'].includes(client)) {
+    const dns = cluster.get<Service>('Service', 'kube-system', 'kube-dns')?.spec?.clusterIP
+    const name = `${service.metadata.name}.${service.metadata.namespace}.svc.${cluster.domain}`
+    return dns ? state(`${fact}: ask it directly`, [client, name, client === 'dig' ? `@${dns}` : dns]) : state(fact)
+  }
+  const ports = portsOf(service)
+  const port = address.port !== undefined && ports.includes(address.port) ? address.port : only(ports)
+  return state(`${fact}: use its cluster IP`, argv.with(address.index, address.with(ip, port)))
+}
+
+function clusterIp(scene: Scene, address: Address, service: Service): Advice | undefined {
+  const { name, namespace } = service.metadata
+  if (scene.argv[0] === 'ping')
+    return state(
+      `${code(address.host)} is the cluster IP of ${code(name)}, which answers only on its ports and not to ping`,
+    )
+  const port = service.spec?.ports?.find((each) => each.port === address.port)
+  const gap = endpointGap(service, scene.cluster.list<Pod>('Pod', namespace), port)
+  const texts = {
+    'no-selector': undefined,
+    'no-pods': `The selector of the Service ${code(name)} matches no pod`,
+    'no-port': `No pod behind the Service ${code(name)} has a port named ${code(port?.targetPort ?? '')}`,
+    'not-ready': `The Service ${code(name)} has no ready pod behind it`,
+  }
+  const text = gap && texts[gap]
+  return wrongPort(scene.argv, address, service) ?? (text ? state(text) : undefined)
+}
+
+function podPort(scene: Scene, address: Address, { metadata }: Pod): Advice | undefined {
+  const { argv } = scene
+  const { host, port = 0 } = address
+  const gap = listenerGap(scene.socketsAt(host), { protocol: 'tcp', address: host, port })
+  if (!webClients.includes(argv[0] ?? '') || !gap || gap.type === 'no-ports') return undefined
+  const listens = `The pod ${code(metadata.name)} listens`
+  if (gap.type === 'other-address') return state(`${listens} on the port ${code(port)} only at ${code(gap.address)}`)
+  const sole = only(gap.ports)
+  const text = `${listens} on the port ${listOf(gap.ports.map(String))}, not ${code(port)}`
+  return state(text, sole ? argv.with(address.index, address.with(host, sole)) : undefined)
+}
+
+function nodeAddress({ argv, cluster }: Scene, address: Address): Advice | undefined {
+  const ports = cluster
+    .list<Service>('Service')
+    .flatMap((service) => (service.spec?.ports ?? []).map((port) => ({ service, ...port })))
+  const match = only(
+    ports.filter(
+      ({ port, service }) =>
+        port === address.port && service.metadata.namespace !== 'kube-system' && service.metadata.name !== 'kubernetes',
+    ),
+  )
+  if (!match || !webClients.includes(argv[0] ?? '')) return undefined
+  const { service, nodePort, port } = match
+  const fact = `${code(port)} is the port of the Service ${code(service.metadata.name)} at its cluster IP, not on a node`
+  const ip = service.spec?.clusterIP ?? 'None'
+  if (nodePort)
+    return state(
+      `${fact}: its node port is ${code(nodePort)}`,
+      argv.with(address.index, address.with(address.host, nodePort)),
+    )
+  return state(fact, ip === 'None' ? undefined : argv.with(address.index, address.with(ip, port)))
+}
+
+export function networkAdvice(scene: Scene): Advice | undefined {
+  const { argv, cluster, exitCode = 0 } = scene
+  if (networkFailures[argv[0] ?? '']?.includes(exitCode) === false) return undefined
+  for (const address of addressesIn(argv, 0)) {
+    const { host } = address
+    if (['localhost', '127.0.0.1', ...cluster.machines.flatMap(({ name, address: own }) => [name, own])].includes(host))
+      return nodeAddress(scene, address)
+    const atIp = cluster.list<Service>('Service').find(({ spec }) => spec?.clusterIP === host)
+    if (atIp) return clusterIp(scene, address, atIp)
+    const podAtIp = cluster.list<Pod>('Pod').find(({ status, spec }) => status?.podIP === host && !spec?.hostNetwork)
+    if (podAtIp) return podPort(scene, address, podAtIp)
+    const isResolved = argv[0] === 'curl' && exitCode !== 6
+    const services = isResolved ? [] : servicesNamed(cluster, host)
+    if (services.length > 0) return serviceName(scene, address, services)
+    const pod = isResolved ? undefined : only(cluster.list<Pod>('Pod').filter(({ metadata }) => metadata.name === host))
+    const ip = pod?.status?.podIP
+    if (ip)
+      return state(
+        `A pod's name is no host name: ${code(host)} has the address ${code(ip)}`,
+        argv.with(address.index, address.with(ip)),
+      )
+    const homes = cluster.list('Deployment').filter(({ metadata }) => metadata.name === host && !isResolved)
+    if (homes.length > 0)
+      return state(
+        `${code(host)} is a Deployment without a Service, so it has no host name: ${code('kubectl expose')} gives it a Service`,
+      )
+  }
+  return undefined
+}

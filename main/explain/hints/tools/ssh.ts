@@ -1,0 +1,23 @@
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { code, listOf, only, state, type Advice } from '../base/advice.ts'
+import type { Scene } from '../base/scene.ts'
+
+/** ssh's exit code for its own errors. */
+const sshFailure = 255
+
+export function sshAdvice({ argv, exitCode, cluster, isDestructive }: Scene): Advice | undefined {
+  const index = argv.findIndex((word, at) => at > 0 && !word.startsWith('-') && !/^-[oilpF]$/.test(argv[at - 1] ?? ''))
+  const [, user = '', host = ''] = /^(.*@)?(.*)$/s.exec(argv[index] ?? '') ?? []
+  const names = cluster.machines.map(({ name }) => name)
+  if (exitCode !== sshFailure || index < 0 || names.includes(host) || host.includes('.')) return undefined
+  const pod = only(cluster.list('Pod').filter(({ metadata }) => metadata.name === host))
+  if (pod) {
+    const { namespace = 'default' } = pod.metadata
+    const exec = ['kubectl', 'exec', '-it', host, ...(namespace === 'default' ? [] : ['-n', namespace]), '--', 'sh']
+    return state(`${code(host)} is a pod, which has no ssh server: use ${code('kubectl exec')}`, exec)
+  }
+  const meant = isDestructive ? undefined : only(nearestNames(host, names))
+  if (meant)
+    return state(`There is no machine ${code(host)}: the nearest is ${code(meant)}`, argv.with(index, user + meant))
+  return state(`There is no machine ${code(host)}: this lab has ${listOf(names)}`)
+}

@@ -1,0 +1,129 @@
+/** What to edit when a component cannot use an API server that works. */
+import type { FailingCall } from '../../../../api/client/failing-calls.ts'
+import { nearestName } from '../../../../api/machinery/nearest-name.ts'
+import { readFile } from '../facts/files.ts'
+import { isField } from '../facts/file-fields.ts'
+import { apiIdentityOf, kubeconfigOf } from '../facts/identity.ts'
+import { isPlaced, type PlacedInstance } from '../facts/instances.ts'
+import { flagsOf, kubeconfigPathOf, mountedFile, valueOf } from '../facts/settings.ts'
+import { sourcesOf } from '../facts/sources.ts'
+import { blameOn } from './exit-causes.ts'
+import { code, type Context } from './fault.ts'
+import { findSetting, flagPlace, placesIn, suggestion, titleOf, wholeFile, type Blame } from './places.ts'
+
+const pki = '/etc/kubernetes/pki'
+
+/** A flag that names another certificate or key than the one that kubeadm gave the other side. */
+export function blameOtherFile(
+  context: Context,
+  instance: PlacedInstance | undefined,
+  flag: string,
+  file: string,
+): Blame | undefined {
+  if (!instance || context.cluster.isByHand) return undefined
+  const wanted = `${pki}/${file}`
+  const paths = flagsOf(instance).filter(({ name }) => name === flag)
+  const texts = paths.map(({ value }) => mountedFile(context.cluster, instance, value).text ?? '')
+  if (texts.join().includes(readFile(instance.node, wanted)?.trim() ?? '')) return undefined
+  return blameOn(flagPlace(context, instance, flag), `, but needs ${code(wanted)}.`, wanted)
+}
+
+function inKubeconfig(
+  { cluster }: Context,
+  instance: PlacedInstance,
+  why: string,
+  ...fields: string[]
+): Blame | undefined {
+  const source = sourcesOf(cluster, instance).find(({ role }) => role === 'kubeconfig')
+  if (!source) return undefined
+  const [place] = placesIn(source, (field) => fields.some((name) => isField(field, name)))
+  const lacks = `${titleOf(source)} has no ${code(fields[0] ?? '')}.`
+  return blameOn(place, why) ?? { headline: lacks, suspects: [wholeFile(source)] }
+}
+
+const firstOf = ({ instances }: Context, component: 'api-server' | 'controllers'): PlacedInstance | undefined =>
+  instances[component].find(isPlaced)
+
+export function blameConnection(context: Context, instance: PlacedInstance, { cause }: FailingCall): Blame | undefined {
+  const server = firstOf(context, 'api-server')
+  if (!cause || !server) return undefined
+  if (cause.reason === 'untrusted' && cause.problem === 'unknown-authority')
+    return (
+      (instance.pod && !instance.manifest
+        ? blameOtherFile(context, firstOf(context, 'controllers'), '--root-ca-file', 'ca.crt')
+        : undefined) ??
+      inKubeconfig(
+        context,
+        instance,
+        ', which is not the CA of the API server’s certificate.',
+        'certificate-authority',
+        'certificate-authority-data',
+      )
+    )
+  const config = sourcesOf(context.cluster, instance).find(({ role }) => role === 'config')
+  if (instance.component === 'kube-proxy' && config && !kubeconfigPathOf(context.cluster, instance)) {
+    const lacks = `${titleOf(config)} has no ${code('clientConnection.kubeconfig')}`
+    return {
+      headline: `${lacks}, so kube-proxy calls a Service that only it can route.`,
+      suspects: [wholeFile(config)],
+    }
+  }
+  const port = valueOf(flagsOf(server), '--secure-port') ?? '6443'
+  const address = `https://${server.node.spec.address}:${port}`
+  const dialed = kubeconfigOf(context.cluster, instance)?.server
+  const isRight = dialed === address || dialed === `https://${server.name}:${port}` || dialed === context.cluster.apiUrl
+  if (isRight || (cause.reason === 'untrusted' && cause.problem !== 'name')) return undefined
+  return inKubeconfig(context, instance, `, but the API server is at ${code(address)}.`, 'cluster.server')
+}
+
+/** The API server does not know the client. */
+export function blameCredentials(context: Context, instance: PlacedInstance): Blame | undefined {
+  const config = kubeconfigOf(context.cluster, instance)
+  if (config && Object.keys(config.user).length === 0) {
+    const source = sourcesOf(context.cluster, instance).find(({ role }) => role === 'kubeconfig')
+    const users = source ? placesIn(source, (field) => isField(field, 'users.name')).map(({ value }) => value) : []
+    const advice = suggestion(nearestName(config.names?.user ?? '', users))
+    return inKubeconfig(context, instance, `, but no credentials for that user.${advice}`, 'context.user')
+  }
+  if (
+    config &&
+    !config.user.token &&
+    !config.user.tokenFile &&
+    !config.user['client-certificate'] &&
+    !config.user['client-certificate-data']
+  )
+    return inKubeconfig(context, instance, '.', 'client-certificate-data')
+  const server = firstOf(context, 'api-server')
+  const token = apiIdentityOf(context.cluster, instance, [])?.token
+  if (!server || !(token ?? instance.component === 'controllers')) return undefined
+  const issuers = flagsOf(server).flatMap(({ name, value }) => (name === '--service-account-issuer' ? value : []))
+  if (token && !issuers.includes(token.issuer)) {
+    const why = `, but the pods’ tokens are from ${code(token.issuer)}.`
+    return blameOn(flagPlace(context, server, '--service-account-issuer'), why, token.issuer)
+  }
+  return (
+    blameOtherFile(context, server, '--service-account-key-file', 'sa.pub') ??
+    blameOtherFile(context, server, '--service-account-signing-key-file', 'sa.key')
+  )
+}
+
+/** A refusal that no role or binding can end. */
+export function blameAuthorizer(context: Context, instance: PlacedInstance, user: string): Blame | undefined {
+  const server = firstOf(context, 'api-server')
+  const modes = server && valueOf(flagsOf(server), '--authorization-mode')?.split(',')
+  const needed = user.startsWith('system:node:') ? 'Node' : 'RBAC'
+  if (server && modes && !modes.includes(needed))
+    return blameOn(findSetting(context, server, '--authorization-mode'), `, without ${code(needed)}.`)
+  const own = { controllers: 'system:kube-controller-manager', scheduler: 'system:kube-scheduler' }
+  const usual =
+    instance.component === 'controllers' || instance.component === 'scheduler' ? own[instance.component] : undefined
+  if (usual && user !== usual && Object.values(own).includes(user))
+    return blameOn(findSetting(context, instance, '--kubeconfig'), `, which makes it ${code(user)}.`)
+  const flag = '--use-service-account-credentials'
+  if (instance.component === 'controllers' && user === usual && valueOf(flagsOf(instance), flag) !== 'true')
+    return blameOn(flagPlace(context, instance, flag), ', so its controllers do not get their own roles.', 'true')
+  const name = instance.component === 'kubelet' ? findSetting(context, instance, '--hostname-override') : undefined
+  return name && needed === 'Node' && user !== `system:node:${name.value}`
+    ? blameOn(name, `, but its certificate is for ${code(user)}.`)
+    : undefined
+}

@@ -1,0 +1,201 @@
+/** Turns the reason that a program gave for its exit into the line to edit. */
+import { nearestName } from '../../../../api/machinery/nearest-name.ts'
+import type { FailureCause } from '../../../../kernel/failure-cause.ts'
+import { lastFailureOf, type LastFailure } from '../../../../kernel/last-failures.ts'
+import { fileFields, isField } from '../facts/file-fields.ts'
+import { editsOf, findFile } from '../facts/files.ts'
+import type { PlacedInstance } from '../facts/instances.ts'
+import { mountedFile, settingsOf } from '../facts/settings.ts'
+import { nodeFile, sourceAt } from '../facts/sources.ts'
+import { code, type Context } from './fault.ts'
+import {
+  findPlaces,
+  findSetting,
+  flagPlace,
+  lineOf,
+  nearestPath,
+  placesIn,
+  suggestion,
+  suspectsOf,
+  titleOf,
+  wholeFile,
+  type Blame,
+  type Place,
+} from './places.ts'
+
+type Cause<R> = Extract<FailureCause, { reason: R }>
+
+export const checkedAtExit = ['its node is on', 'its command starts', 'it named no flag or file as the reason']
+
+/** Undefined if it has not failed since `time`. */
+export function failureSince({ node, process }: PlacedInstance, time: number): LastFailure | undefined {
+  const failure = lastFailureOf(node.machine.stack, process)
+  return failure && failure.time >= time ? failure : undefined
+}
+
+export function blameOn(place: Place | undefined, why: string, wanted?: string): Blame | undefined {
+  return place && { headline: `${place.says}${why}`, suspects: [place.suspect], wanted }
+}
+
+export function blameExit(
+  context: Context,
+  found: PlacedInstance,
+  failure: LastFailure | undefined,
+): Blame | undefined {
+  if (!failure?.cause) return undefined
+  const { cause, time } = failure
+  const instance = { ...found, asOf: time }
+  switch (cause.reason) {
+    case 'unknown-flag': {
+      const advice = suggestion(nearestName(cause.setting, cause.known))
+      return blameOn(findSetting(context, instance, cause.setting), `, which is not a flag of this program.${advice}`)
+    }
+    case 'invalid-setting': {
+      const place = findSetting(context, instance, cause.setting)
+      return blameOn(place, `, which is not valid.${place ? choices(place.value, cause.known) : ''}`)
+    }
+    case 'missing-setting':
+      return blameLostFlag(context, instance, cause.setting)
+    case 'stray-argument':
+      return blameOn(findPlaces(context, instance, ({ value }) => value === cause.value)[0], ', which is not a flag.')
+    case 'missing-file':
+      return blameVolume(context, instance, cause.path) ?? blameMissingFile(context, instance, cause.path)
+    case 'invalid-file':
+      return blameVolume(context, instance, cause.path) ?? blameInvalidFile(context, instance, cause)
+    case 'invalid-pair':
+      return blamePair(context, instance, cause)
+    case 'cannot-listen':
+      return blameListener(context, instance, cause)
+    case 'forwarding-loop': {
+      const source = sourceAt(context.cluster, instance, cause.path)
+      return blameOn(source && lineOf(source, cause.line), ', which sends queries back to CoreDNS.')
+    }
+    case 'swap':
+      return { headline: `Swap is on on ${instance.name}, and ${code('failSwapOn')} is not false.`, suspects: [] }
+    default:
+      return undefined
+  }
+}
+
+/** For a flag that the program did not get. A unit can have it in a variable that its command does not use. */
+export function blameLostFlag(context: Context, instance: PlacedInstance, flag: string): Blame | undefined {
+  const place = flagPlace(context, instance, flag)
+  return blameOn(place, place?.value ? ', but that does not reach the command line.' : ', which the program needs.')
+}
+
+function choices(value: string, known: readonly string[] = []): string {
+  const slips = value.split(',').flatMap((each) => (known.includes(each) ? [] : (nearestName(each, known) ?? [])))
+  if (slips[0]) return suggestion(slips[0])
+  return known.length > 0 && known.length <= 6 ? ` It can be ${known.map(code).join(' or ')}.` : ''
+}
+
+const referrersOf = (context: Context, instance: PlacedInstance, path: string): Place[] =>
+  findPlaces(context, instance, ({ name, value }) => value === path && !/mountPath$|hostPath\.path$/.test(name))
+
+/** The node has the file, but the pod's volumes give the container another one, or none. */
+function blameVolume(context: Context, instance: PlacedInstance, path: string): Blame | undefined {
+  if (!instance.manifest || !findFile(instance.node, path)) return undefined
+  const { hostPath } = mountedFile(context.cluster, instance, path)
+  if (hostPath === path) return undefined
+  const covers = (folder: string, file: string): boolean => `${file}/`.startsWith(`${folder.replace(/\/$/, '')}/`)
+  const places = (name: string): Place[] => findPlaces(context, instance, (field) => isField(field, name))
+  if (hostPath) {
+    const volume = places('hostPath.path').filter(({ value }) => covers(value, hostPath))
+    const place = volume.sort((a, b) => b.value.length - a.value.length)[0]
+    return blameOn(place, `, so the container gets ${code(hostPath)} in place of the node’s ${code(path)}.`)
+  }
+  const volumes = instance.pod?.spec?.volumes
+  const volume = Array.isArray(volumes) && volumes.find((each) => covers(String(each?.hostPath?.path), path))
+  const mounts = instance.pod?.spec?.containers[0]?.volumeMounts
+  const index = volume && Array.isArray(mounts) ? mounts.findIndex((each) => each?.name === volume.name) : -1
+  const mount = findSetting(context, instance, `spec.containers[0].volumeMounts[${index}].mountPath`)
+  if (mount) return blameOn(mount, `, so the container lacks the node’s ${code(path)}.`)
+  return blameOn(referrersOf(context, instance, path)[0], '. The node has that file, but no volume of the pod does.')
+}
+
+/** The files that kubeadm and the kubelet write. */
+const standardFile = new RegExp(
+  '^/etc/kubernetes/((admin|kubelet|scheduler|controller-manager)\\.conf|pki/sa\\.(key|pub)|' +
+    'pki/(ca|apiserver(-(etcd|kubelet)-client)?|front-proxy-(ca|client)|etcd/(ca|server|peer))\\.(crt|key))$|' +
+    '^/var/lib/kubelet/(config\\.yaml|pki/kubelet-client-current\\.pem)$',
+)
+
+function blameMissingFile(context: Context, instance: PlacedInstance, path: string): Blame | undefined {
+  const referrers = referrersOf(context, instance, path)
+  const [referrer] = referrers
+  const source = sourceAt(context.cluster, instance, path)
+  const hostPath = mountedFile(context.cluster, instance, path).hostPath ?? path
+  const near = source?.key === undefined ? nearestPath(instance.node, hostPath) : undefined
+  const file = source ? wholeFile(source) : { target: nodeFile(instance.node, path) }
+  const hasExisted =
+    source?.key !== undefined ||
+    standardFile.test(hostPath) ||
+    editsOf(instance.node).some((edit) => edit.path === hostPath && edit.before !== undefined)
+  // Several settings are unlikely to have the same slip. A file is the culprit only if it is known to have existed.
+  if (referrer && (!source || (!hasExisted && (referrers.length === 1 || !near))))
+    return {
+      headline: `${referrer.says}, which does not exist.${suggestion(near)}`,
+      suspects: [referrer.suspect, file],
+    }
+  const named = referrer ? ` ${referrer.says}.` : ''
+  return {
+    headline: `${titleOf(source ?? file)} is missing.${named}`,
+    suspects: [file, ...suspectsOf(referrer)],
+  }
+}
+
+function blameInvalidFile(context: Context, instance: PlacedInstance, cause: Cause<'invalid-file'>): Blame | undefined {
+  const { path, line, field, known } = cause
+  const source = sourceAt(context.cluster, instance, path)
+  if (!source) return undefined
+  if (line !== undefined) {
+    const place = lineOf(source, line)
+    const [word = ''] = place.value.split(/\s/)
+    // A parser may notice a mistake only on a later line.
+    return blameOn(
+      place,
+      known ? `, which is unknown.${choices(word, known)}` : ', at which the file stops being valid.',
+    )
+  }
+  const [place] = field ? placesIn(source, (each) => isField(each, field) || isField(each, `${field}-data`)) : []
+  if (place) return blameOn(place, `, which cannot be used.${choices(place.value, known)}`)
+  if (field) return { headline: `${titleOf(source)} has no usable ${code(field)}.`, suspects: [wholeFile(source)] }
+  const [referrer] = referrersOf(context, instance, path)
+  const isOtherKind = source.text?.includes('-----BEGIN') && referrer
+  if (isOtherKind)
+    return {
+      headline: `${referrer.says}, which is the wrong kind of file.`,
+      suspects: [referrer.suspect, wholeFile(source)],
+    }
+  const problem = fileFields(source.text ?? '').length === 0 ? 'is empty or unreadable' : 'is not valid'
+  return { headline: `${titleOf(source)} ${problem}.`, suspects: [wholeFile(source), ...suspectsOf(referrer)] }
+}
+
+function blamePair(context: Context, instance: PlacedInstance, { settings }: Cause<'invalid-pair'>): Blame | undefined {
+  const [certificate, key] = settings.map((name) => findSetting(context, instance, name))
+  if (!certificate || !key) return undefined
+  const files = [certificate, key].flatMap(({ value }) => sourceAt(context.cluster, instance, value) ?? [])
+  const stem = ({ value }: Place): string => value.replace(/\.\w+$/, '')
+  const isPair = stem(certificate) === stem(key) && certificate.value !== key.value
+  const [flags, contents] = [suspectsOf(certificate, key), files.map(wholeFile)]
+  return {
+    headline: `${certificate.says} and ${code(key.value)}, which are not a certificate and its key.`,
+    suspects: isPair ? [...contents, ...flags] : [...flags, ...contents],
+  }
+}
+
+function blameListener(context: Context, instance: PlacedInstance, cause: Cause<'cannot-listen'>): Blame | undefined {
+  const { address, port } = cause
+  const { stack } = instance.node.machine
+  const isOwn = stack.owns(address) || /^(?:0\.0\.0\.0|::|127\..*|)$/.test(address)
+  const setsListener = /listen|bind|address$|port$/i
+  const wrong = isOwn ? String(port) : address
+  const name = settingsOf(context.cluster, instance).findLast(
+    (setting) =>
+      setsListener.test(setting.name) &&
+      !setting.name.includes('advertise') &&
+      setting.value.split(/[^\w.]+/).includes(wrong),
+  )?.name
+  const why = isOwn ? `, but port ${port} is in use.` : `, but ${code(address)} is not an address of the node.`
+  return blameOn(name === undefined ? undefined : findSetting(context, instance, name), why)
+}

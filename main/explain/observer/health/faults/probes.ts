@@ -1,0 +1,104 @@
+import type { ProbeView } from '../../../../../preload/contract/topics/node.ts'
+import { runtimeState } from '../../../../node/runtime/state.ts'
+import { folderOf } from '../facts/cluster.ts'
+import { onNode } from '../facts/commands.ts'
+import { containersOf, podKey, type PlacedInstance } from '../facts/instances.ts'
+import { corefileLine, corefileOf } from './addons.ts'
+import { blameOn } from './exit-causes.ts'
+import { askKubelet, code, degraded, step, subjectOf, quoting, type Context, type Fault } from './fault.ts'
+import { blamed, findPlaces, findSetting, suspectsOf, titleOf, wholeFile, type Blame, type Place } from './places.ts'
+import { podFailure } from '../facts/pod-workers.ts'
+
+/** The flag that sets the port of a component's health checks, and its usual port. */
+const healthPorts = {
+  etcd: ['--listen-metrics-urls', 2381],
+  'api-server': ['--secure-port', 6443],
+  scheduler: ['--secure-port', 10_259],
+  controllers: ['--secure-port', 10_257],
+} as const
+
+export function probeFault(context: Context, instance: PlacedInstance): Fault | undefined {
+  const probe = instance.node.machine
+    .process('kubelet')
+    ?.view('probes')
+    ?.find(
+      ({ pod, result, run, lastOutput }) =>
+        pod === podKey(instance) && result.toLowerCase() !== 'success' && lastOutput && run >= 3,
+    )
+  const startedAt = containersOf(instance)[0]?.startedAt ?? context.now
+  if (!probe || (probe.lastAt ?? 0) - Math.max(startedAt, context.disturbedAt) < 20_000) return undefined
+  const cause = quoting(
+    `${subjectOf(instance)} fails its ${probe.type} probe`,
+    probe.lastOutput.replace(/^Get ".*?": /, ''),
+  )
+  const next = instance.manifest
+    ? step(
+        'Compare its ports and probes',
+        onNode(instance.node, 'grep', '-iE', 'port|probe|listen', `${folderOf(instance.node)}/${instance.manifest}`),
+      )
+    : askKubelet(instance)
+  const fault = blamed(degraded('probe', startedAt, cause, next, 'not ready'), blameProbe(context, instance, probe), [
+    'its process runs',
+    'the components that it needs work',
+  ])
+  // A static pod's clients connect to it whether or not it is ready.
+  return instance.manifest ? { ...fault, extent: 'probe' } : fault
+}
+
+function blameProbe(context: Context, instance: PlacedInstance, { type }: ProbeView): Blame | undefined {
+  const field = (name: string): Place | undefined =>
+    findSetting(context, instance, `spec.containers[0].${type}Probe.httpGet.${name}`)
+  const given = field('port')
+  const named = findPlaces(
+    context,
+    instance,
+    ({ name, value }) => /ports\[\d+\]\.name$/.test(name) && value === given?.value,
+  )[0]
+  const port = named ? findSetting(context, instance, named.name.replace(/name$/, 'containerPort')) : given
+  if (!port) return undefined
+  if (!/^\d+$/.test(port.value)) return blameOn(port, ', but no port of that name.')
+  if (instance.component === 'dns') return blamePlugin(context, instance, type, Number(port.value))
+  if (!Object.hasOwn(healthPorts, instance.component)) return undefined
+  const [flag, usual] = healthPorts[instance.component as keyof typeof healthPorts]
+  const setting = findSetting(context, instance, flag)
+  const served = Number(/\d+$/.exec(setting?.value ?? '')?.[0] ?? usual)
+  if (setting && served !== usual && served !== Number(port.value))
+    return { headline: `${setting.says}, but its probes call port ${port.value}.`, suspects: suspectsOf(setting, port) }
+  if (served !== Number(port.value))
+    return blameOn(port, `, but the component listens on port ${served}.`, String(served))
+  const failure = podFailure(context, instance, type)
+  if (failure?.reason === 'status' && failure.status === 404)
+    return blameOn(field('path'), ', which it does not serve.')
+  if (failure?.reason === 'not-tls' || failure?.status === 400)
+    return blameOn(field('scheme'), ', which it does not speak.')
+  const [host, bound] = [
+    field('host'),
+    instance.component === 'etcd' ? setting : findSetting(context, instance, '--bind-address'),
+  ]
+  if (!host || failure?.reason === 'status' || (bound?.value ?? '').includes(host.value)) return undefined
+  const isOwn = host.value === '127.0.0.1' || instance.node.machine.stack.owns(host.value)
+  if (!isOwn) return blameOn(host, ', which is not an address of the node.')
+  return (
+    bound && { headline: `${bound.says}, but its probes call ${code(host.value)}.`, suspects: suspectsOf(bound, host) }
+  )
+}
+
+/** CoreDNS's probes need the plugins `health` and `ready`. */
+function blamePlugin(
+  context: Context,
+  instance: PlacedInstance,
+  type: ProbeView['type'],
+  port: number,
+): Blame | undefined {
+  const stack = runtimeState(instance.node.machine).sandboxes.get(containersOf(instance)[0]?.sandboxId ?? '')?.stack
+  const source = corefileOf(context, instance)
+  if (!source || stack?.listening().some((socket) => socket.port === port)) return undefined
+  const plugin = type === 'readiness' ? 'ready' : 'health'
+  const line = corefileLine(context, instance, ([name]) => name === plugin)
+  if (!line)
+    return {
+      headline: `${titleOf(source)} has no ${code(plugin)} plugin, which the probe needs.`,
+      suspects: [wholeFile(source)],
+    }
+  return /:\d+/.test(line.value) ? blameOn(line, `, but the probe calls port ${port}.`) : undefined
+}

@@ -1,0 +1,29 @@
+import { loopsOf } from '../../../../api/client/loop/registry.ts'
+import { onNode } from '../facts/commands.ts'
+import { containersOf, runningProcess, type PlacedInstance } from '../facts/instances.ts'
+import { down, step, subjectOf, type Fault } from './fault.ts'
+
+export function frozenFault(instance: PlacedInstance): Fault | undefined {
+  const { component, node } = instance
+  const processes = component === 'dns' ? containersOf(instance)[0]?.processes : undefined
+  const [main] = processes?.living() ?? []
+  const since = (main?.stoppedBy ? main : runningProcess(instance))?.scope.frozenAt
+  if (since === undefined) return undefined
+  const subject = `${component === 'dns' ? 'CoreDNS' : instance.process} on ${node.spec.name}`
+  const fault = down(
+    'frozen',
+    since,
+    `${subject} is frozen by SIGSTOP. It does nothing until it gets SIGCONT or is killed.`,
+    step('Find the process in state T', onNode(node, 'ps', '-eo', 'pid,stat,comm')),
+    'frozen',
+  )
+  return { ...fault, machine: node.spec.name, id: `frozen/${component}/${node.spec.name}` }
+}
+
+/** For an instance whose container does not run. */
+export function heldKubeletFault(instance: PlacedInstance, since: number): Fault | undefined {
+  const { machine, spec } = instance.node
+  if (!loopsOf(machine.kernel).holds.has(`kubelet/${spec.name}`)) return undefined
+  const cause = `${subjectOf(instance)} cannot start, because the kubelet on ${spec.name} is held.`
+  return down('debugger', since, cause, step('List the holds', onNode(instance.node, 'orrery-debug', 'status')))
+}

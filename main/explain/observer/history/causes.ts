@@ -1,0 +1,241 @@
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import type { Pod } from '../../../api/generated/types.ts'
+import type { Command } from './command.ts'
+import type { Stories } from './stories.ts'
+import type { RecordStore } from './record-store.ts'
+import { standingOf, gone, type Standing } from './standing.ts'
+import { ServiceLoad, type Caller } from './service-load.ts'
+import { Waits } from './waits.ts'
+import { isRemoval, type WriteFacts } from './write-facts.ts'
+
+/** A pod or a node that fails this soon after it has settled fails in the same story. */
+const lingerMs = 60_000
+/** After this long without a record, a story takes no more from the timers that it started. */
+const idleMs = 600_000
+/** An autoscaler notices a new client within this time. */
+const loadMs = 180_000
+/** For this long, the cluster's own work counts as an effect of the repair that brought back its component. */
+const resumedMs = 180_000
+const openMax = 30_000
+
+interface Open {
+  readonly command: Command
+  readonly until: number
+  /** For a node: what happens to its pods follows from it. */
+  readonly reachesPods: boolean
+}
+
+export const isNewer = (story: Command, other: Command | undefined): boolean =>
+  story !== other && (!other || story.startedAt >= other.startedAt)
+
+export const newer = (a: Command | undefined, b: Command | undefined): Command | undefined =>
+  a && b && b.startedAt > a.startedAt ? b : (a ?? b)
+
+/** Whether a component's write shows that a waiting object, or the owner of a new one, goes on. */
+export const isProgress = ({ effect, isTrigger }: WriteFacts): boolean =>
+  effect.type === 'phase'
+    ? effect.phase === 'Ready'
+    : (effect.type === 'updated' && isTrigger) ||
+      effect.type === 'created' ||
+      effect.type === 'bound' ||
+      effect.type === 'reached'
+
+const isFailureReport = ({ effect: { type } }: WriteFacts): boolean =>
+  type === 'warning' || type === 'waiting' || type === 'unschedulable'
+
+/** The kubelet finds a network plugin by polling, so no span leads from its pod to a Ready node. */
+const installsCni = (pod: Pod | undefined): boolean =>
+  pod?.spec?.volumes?.some(({ hostPath }) => hostPath?.path.startsWith('/etc/cni')) ?? false
+
+export const nodeKey = (machine: string): ObjectKey => `Node//${machine}`
+export const objectText = (key: ObjectKey): string => key.replace(/\/[^/]*\//, ' ')
+
+/**
+ * Decides which story a record belongs to. A span carries its story through requests, watches and queues. Probes,
+ * polls and missing heartbeats carry none, so an object also belongs to the story that changed it, until it settles.
+ * An object that waits moves to the story that supplies what it waits for.
+ */
+export class Causes {
+  /** Until then the lab is starting, and what happens is no story. */
+  startingUntil = Infinity
+  readonly waits = new Waits()
+  readonly load = new ServiceLoad()
+  /** Called before a story gets the autoscaling that its pod's calls led to. */
+  onLoad: ((story: Command, caller: Caller, spanId: number) => void) | undefined
+  readonly #commands: Stories
+  readonly #store: RecordStore
+  readonly #now: () => number
+  readonly #open = new Map<ObjectKey, Open>()
+  /** By node: the story that last stopped or started one of its processes. */
+  readonly #struck = new Map<ObjectKey, Pick<Open, 'command' | 'until'>>()
+  /** By program: the story that started it while no instance ran. */
+  readonly #restored = new Map<string, Pick<Open, 'command' | 'until'>>()
+
+  constructor(commands: Stories, store: RecordStore, now: () => number) {
+    this.#commands = commands
+    this.#store = store
+    this.#now = now
+  }
+
+  /** The story of work on an object. */
+  of(spanId: number, object: ObjectKey | undefined, machine?: string): Command | undefined {
+    const own = this.#ofSpan(spanId)
+    const node = !own && machine && object?.startsWith('Pod/') ? this.#openOf(nodeKey(machine)) : undefined
+    // A control plane's static pods fail with each other.
+    const isStatic =
+      this.#struck.size > 0 && machine && object?.startsWith('Pod/kube-system/') && object.endsWith(`-${machine}`)
+    const struck = isStatic ? this.ofMachine(nodeKey(machine)) : undefined
+    return newer(newer(newer(own, this.#openOf(object)?.command), struck), node?.reachesPods ? node.command : undefined)
+  }
+
+  /** As `of`, and what the span causes then belongs to that story too. */
+  claim(spanId: number, object: ObjectKey | undefined, machine?: string): Command | undefined {
+    const found = this.of(spanId, object, machine)
+    if (found && found !== this.#commands.ofSpan(spanId)) this.#commands.adopt(spanId, found)
+    return found
+  }
+
+  /** The story of a component's write. What the cluster does by itself begins one. */
+  ofWrite(spanId: number, program: string, reconcileId: number, write: WriteFacts): Command | undefined {
+    const own = this.#ofSpan(spanId)
+    const waited = this.waits.isEmpty ? undefined : this.#ofWaiting(spanId, reconcileId, write, own)
+    const caused = waited ?? this.#ofScaling(reconcileId || spanId, write, own)
+    if (caused) return caused
+    const title = this.#timerTitle(write, own)
+    const about = write.endpoints?.added[0] ?? write.endpoints?.removed[0] ?? write.object
+    const restored = this.#restored.get(program)
+    const isRestored = restored !== undefined && restored.until >= this.#now()
+    const other = isRestored && !title ? this.of(spanId, about, write.node) : undefined
+    if (isRestored && (title || other?.origin === 'cluster' || (other && isNewer(restored.command, other)))) {
+      this.#commands.adopt(reconcileId || spanId, restored.command)
+      if (write.effect.type === 'bound' && write.owner?.startsWith('Job/'))
+        this.expect(write.owner, restored.command, { isSettled: false })
+      return restored.command
+    }
+    const found = title ? undefined : this.claim(spanId, about, write.node)
+    if (found || this.#now() < this.startingUntil) return found
+    const begun = title ?? this.#failureTitle(write)
+    if (!begun) return undefined
+    const story = this.#commands.ofCluster(begun, this.#now(), idleMs)
+    this.#commands.adopt(reconcileId || spanId, story)
+    return story
+  }
+
+  /** Gives a write its standing, and keeps its object in the story until it settles. */
+  wrote(write: WriteFacts, command: Command, isUsers: boolean): void {
+    const { object, kind, effect, change, isTrigger } = write
+    // A pod whose probe keeps failing has not come to rest, although its status says nothing.
+    const warned = effect.type === 'warning' && kind === 'Event' ? this.#openOf(object) : undefined
+    if (warned && warned.until !== Infinity)
+      this.expect(object, warned.command, { isSettled: true }, warned.reachesPods)
+    // A new label does not make an object's old failure the story's own, and a heartbeat says nothing of a node.
+    if (effect.type === 'warning' || (!isTrigger && (isUsers || kind === 'Node'))) return
+    const standing = (write.standing = change?.after ? standingOf(change.after, this.#now()) : gone)
+    const known = this.#openOf(object)
+    if (
+      effect.type === 'bound' &&
+      this.unsettledIn(nodeKey(effect.node)) &&
+      installsCni(change?.after as Pod | undefined)
+    )
+      this.expect(nodeKey(effect.node), command, { isSettled: false })
+    // Its keeper may create it again, on a timer.
+    if (standing === gone && isUsers && kind !== 'Pod' && kind !== 'Node') this.expect(object, command, standing)
+    else if (standing === gone || (standing.isSettled && kind !== 'Pod' && kind !== 'Node')) this.#open.delete(object)
+    else if (isTrigger) this.expect(object, command, standing, effect.type === 'node' || known?.reachesPods)
+    else if (known ? known.until === Infinity || !standing.isSettled : !standing.isSettled)
+      this.expect(object, known?.command ?? command, standing, false)
+  }
+
+  /** What happens to the object next follows from `command`. */
+  expect(object: ObjectKey, command: Command, { isSettled }: Pick<Standing, 'isSettled'>, reachesPods = false): void {
+    this.#open.delete(object)
+    this.#open.set(object, { command, until: isSettled ? this.#now() + lingerMs : Infinity, reachesPods })
+    if (this.#open.size > openMax) this.#open.delete(this.#open.keys().next().value!)
+  }
+
+  /** The story in which the object has not settled. */
+  unsettledIn(object: ObjectKey | undefined): Command | undefined {
+    const open = this.#openOf(object)
+    return open?.until === Infinity ? open.command : undefined
+  }
+
+  /** Elections that concern the machine follow from `command` for a while. */
+  strike(machine: string, command: Command): void {
+    this.#struck.set(nodeKey(machine), { command, until: this.#now() + lingerMs })
+  }
+
+  /** Without `command`, the program would still be absent. */
+  restore(program: string, command: Command): void {
+    this.#restored.set(program, { command, until: this.#now() + resumedMs })
+  }
+
+  ofMachine(node: ObjectKey): Command | undefined {
+    const struck = this.#struck.get(node)
+    return struck && struck.until >= this.#now() ? struck.command : undefined
+  }
+
+  /** What an autoscaler does follows the story that started its workload's main client, or that deleted it. */
+  #ofLoad(workload: ObjectKey, direction: 'up' | 'down', spanId: number): Command | undefined {
+    const isServed = (pod: ObjectKey): boolean => this.#store.ownersOf(pod).includes(workload)
+    const isUp = direction === 'up'
+    const caller = isUp ? this.load.mainCaller(isServed, this.#now()) : this.load.formerCaller(isServed, this.#now())
+    const isTrigger = ({ object, effect }: WriteFacts): boolean =>
+      isUp || (object === caller?.client && isRemoval(effect.type))
+    const turn =
+      caller &&
+      [...this.#store.naming(caller.client)].findLast((each) => each.command && each.request?.writes.some(isTrigger))
+    const story = turn?.command
+    if (!caller || !story || this.#now() - story.activeAt > (isUp ? loadMs : idleMs)) return undefined
+    this.onLoad?.(story, isUp ? caller : { ...caller, callsPerSecond: 0 }, spanId)
+    this.#commands.adopt(spanId, story)
+    return story
+  }
+
+  #ofScaling(spanId: number, { object, effect }: WriteFacts, own: Command | undefined): Command | undefined {
+    if (own || effect.type !== 'scaled' || !effect.isAutoscaled) return undefined
+    return this.#ofLoad(object, effect.to < effect.from ? 'down' : 'up', spanId)
+  }
+
+  /** A failure that goes on stays in the story where it began, and progress belongs to the story that allowed it. */
+  #ofWaiting(spanId: number, reconcileId: number, write: WriteFacts, own: Command | undefined): Command | undefined {
+    const waiter = this.waits.of(write.effect.type === 'created' ? write.owner : write.object)
+    if (waiter && isFailureReport(write)) return waiter.story
+    if (!waiter?.supplier || !isProgress(write) || (own && isNewer(own, waiter.story))) return undefined
+    this.#commands.adopt(reconcileId || spanId, waiter.supplier)
+    return waiter.supplier
+  }
+
+  #openOf(object: ObjectKey | undefined): Open | undefined {
+    const open = object && this.#open.get(object)
+    if (!open || open.until >= this.#now()) return open
+    this.#open.delete(object)
+    return undefined
+  }
+
+  #ofSpan(spanId: number): Command | undefined {
+    const command = this.#commands.ofSpan(spanId)
+    return command && (command.running || this.#now() - command.activeAt < idleMs) ? command : undefined
+  }
+
+  /** A schedule and a metric are causes of their own, unless the story set them up. */
+  #timerTitle({ object, kind, owner, effect }: WriteFacts, own: Command | undefined): string | undefined {
+    if (effect.type === 'scaled' && effect.isAutoscaled && !own) return `Autoscaling of ${objectText(object)}`
+    if (effect.type !== 'created' || kind !== 'Job' || !owner?.startsWith('CronJob/')) return undefined
+    const title = objectText(owner)
+    for (const { command, request } of own ? this.#store.naming(owner) : [])
+      if (command === own && request?.userRoot) return undefined
+    return title
+  }
+
+  #failureTitle({ object, owner, effect }: WriteFacts): string | undefined {
+    const isFailure =
+      effect.type === 'phase'
+        ? effect.phase === 'Failed' || effect.phase === 'not ready'
+        : effect.type === 'exited' ||
+          (effect.type === 'node' && effect.state !== 'Ready') ||
+          (effect.type === 'warning' && effect.reason === 'Unhealthy')
+    if (!isFailure || object.startsWith('Pod/kube-system/')) return undefined
+    const nearest = owner ?? object
+    return `Failure of ${objectText(this.#store.ownersOf(nearest).at(-1) ?? nearest)}`
+  }
+}

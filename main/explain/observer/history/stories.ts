@@ -1,0 +1,157 @@
+import type { CommandSummary } from '../../../../preload/contract/history.ts'
+import type { ExactMoment } from '../../../../preload/contract/moment.ts'
+import type { Kernel } from '../../../kernel/kernel.ts'
+import { shortText } from '../../../kernel/short-text.ts'
+import type { Span } from '../../../kernel/trace.ts'
+import type { ProgramRun, UserCommand } from '../../../node/runtime/processes/user-commands.ts'
+import { Command, discoveryPath, textMax, titleOf } from './command.ts'
+
+// These limits are stated in docs/limits.md.
+const notableMax = 200
+const othersMax = 100
+const wordsMax = 60
+const rootsMax = 40
+/** An adopted span's descendants are among this many of the newest spans. */
+const adoptedMax = 5_000
+const errorLine = /^(?:error: |\s*\[ERROR [^\]]+\]: |(?=The connection to |Unable to connect |curl: |wget: ))(.+)/im
+
+/** The log's entries that begin a story, and which of them a span follows from. */
+export class Stories {
+  readonly listeners = new Set<() => void>()
+  readonly close: () => void = () => {}
+  readonly #kernel: Kernel
+  /** Oldest first. */
+  readonly #commands = new Map<string, Command>()
+  readonly #byRoot = new WeakMap<Span, Command>()
+  /** Parallel to the trace's ring of spans. */
+  readonly #bySpan: (Command | undefined)[] = []
+  /** The commands of one typed line by their words, so that a loop counts once. */
+  readonly #byLine = new WeakMap<object, Map<string, Command>>()
+  #outsideCount = 0
+
+  constructor(kernel: Kernel) {
+    const { trace } = (this.#kernel = kernel)
+    if (trace.keepsHistory)
+      this.close = trace.onSpan(({ id, parent }) => (this.#bySpan[this.#placeOf(id)] = this.ofSpan(parent)), 'start')
+  }
+
+  get(id: string): Command | undefined {
+    return this.#commands.get(id)
+  }
+
+  /** Newest first. */
+  list(): CommandSummary[] {
+    return [...this.#commands.values()].reverse().map((command) => command.summary())
+  }
+
+  ofSpan(spanId: number): Command | undefined {
+    return this.#kernel.trace.get(spanId) && this.#bySpan[this.#placeOf(spanId)]
+  }
+
+  /** The moment before the first command that sent one of these requests. */
+  before(rootIds: readonly number[]): ExactMoment | undefined {
+    return [...this.#commands.values()].find((each) => each.rootIds.some((id) => rootIds.includes(id)))?.entered
+  }
+
+  /** Moves a span, and what it has caused so far, to a story. */
+  adopt(spanId: number, command: Command): void {
+    const { trace } = this.#kernel
+    if (!trace.get(spanId) || trace.newest - spanId > adoptedMax) return
+    const moved = new Set([spanId])
+    for (let id = spanId + 1; id <= trace.newest; id++) if (moved.has(trace.get(id)!.parent)) moved.add(id)
+    for (const id of moved) this.#bySpan[this.#placeOf(id)] = command
+  }
+
+  ofRoot(root: Span | undefined): Command | undefined {
+    return root && this.#byRoot.get(root)
+  }
+
+  /** Adds what a client outside the lab did without a request to the API. */
+  addOutside(title: string, start: number): Command {
+    return this.#add(new Command(this.#kernel, { id: -++this.#outsideCount, start, where: '@outside' }, title))
+  }
+
+  addFault(title: string, start: number): Command {
+    return Object.assign(this.addOutside(title, start), { origin: 'fault' })
+  }
+
+  /** The story of something that the cluster does by itself. A repetition continues it. */
+  ofCluster(title: string, now: number, withinMs: number): Command {
+    for (const command of this.#commands.values())
+      if (command.origin === 'cluster' && command.title === title && now - command.activeAt < withinMs) return command
+    return Object.assign(this.addOutside(title, now), { origin: 'cluster' })
+  }
+
+  started(entry: Command, { line, argv: typed }: ProgramRun, tool: UserCommand): void {
+    if (typed[1]?.startsWith('__complete')) return
+    const argv = typed.slice(0, wordsMax).map((word) => shortText(word, textMax))
+    const words = argv.join('\0')
+    const ofLine = (line && this.#byLine.get(line)) ?? new Map<string, Command>()
+    const command = (entry.story = this.get(ofLine.get(words)?.id ?? '') ?? this.#add(entry))
+    if (command === entry) {
+      if (/^[a-z][a-z-]*$/.test(argv[1] ?? '')) command.title += ` ${argv[1]}`
+      command.start = { argv, line: line && { text: shortText(line.text, textMax) } }
+      command.lineId = line && ([...ofLine.values()][0] ?? command).id
+      if (line && ofLine.size < othersMax) this.#byLine.set(line, ofLine.set(words, command))
+    }
+    command.running = tool.span
+    command.exitCode = command.error = undefined
+    tool.id = command.id
+    command.isInterrupted = false
+    tool.onError = (output) => {
+      const text = errorLine.exec(output)?.[1]
+      command.error ??= text && shortText(text, textMax)
+    }
+    tool.onInterrupt = () => (command.isInterrupted = true)
+    tool.onExit = (exitCode) => {
+      if (command.running !== tool.span) return
+      Object.assign(command, { running: undefined, exitCode, endedAt: this.#kernel.now() })
+      this.changed()
+    }
+    this.#begins(tool.span, command)
+  }
+
+  requested({ story: command, entered }: Command, root: Span): void {
+    const { command: title, method } = root.attributes
+    if (!this.#commands.has(command.id)) this.#add(command)
+    command.entered ??= entered
+    if (command.rootIds.length === 0 && title !== undefined) command.title = String(title)
+    else if (!command.start && command.wrote && method !== 'GET' && !command.title.startsWith(titleOf(root)))
+      command.title = command.title.replace(/( and more)?$/, ' and more')
+    const [path = ''] = String(root.attributes.path ?? '').split('?')
+    const isListed = command.rootIds.length === 0 || !discoveryPath.test(path)
+    if (isListed && command.rootIds.length < rootsMax) command.rootIds.push(root.id)
+    if (method === 'DELETE' && command.deleted.length < rootsMax)
+      command.deleted.push(path.slice(path.lastIndexOf('/') + 1))
+    command.wrote ||= method !== 'GET' && method !== 'HEAD'
+    command.lastRequestAt = command.activeAt = root.start
+    command.hasEffects ||= method === undefined
+    this.#begins(root, command)
+  }
+
+  changed(): void {
+    for (const listener of this.listeners) listener()
+  }
+
+  #placeOf(spanId: number): number {
+    return (spanId - 1) % this.#kernel.trace.capacity
+  }
+
+  #begins(root: Span, command: Command): void {
+    this.#byRoot.set(root, command)
+    if (this.#kernel.trace.keepsHistory) this.#bySpan[this.#placeOf(root.id)] = command
+    this.changed()
+  }
+
+  /** Reads and the cluster's own stories cannot push out the commands that changed something. */
+  #add(command: Command): Command {
+    if (this.#commands.size >= notableMax + othersMax) {
+      const all = [...this.#commands.values()]
+      const others = all.filter(({ notable, origin }) => !notable || origin === 'cluster')
+      const [oldest] = others.length >= othersMax ? others : all
+      if (oldest) this.#commands.delete(oldest.id)
+    }
+    this.#commands.set(command.id, command)
+    return command
+  }
+}

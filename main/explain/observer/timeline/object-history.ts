@@ -1,0 +1,111 @@
+import type { KindInventory } from '../../../../preload/contract/time.ts'
+import type { Kind } from '../../../api/kinds/kind.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
+import type { CacheChange } from '../../../control-plane/apiserver/storage/cache-change.ts'
+import { cacheKey } from '../../../control-plane/apiserver/storage/keys.ts'
+import { withVersion } from '../../../control-plane/apiserver/storage/stored-objects.ts'
+import type { KeyValue } from '../../../control-plane/etcd/client.ts'
+import { VersionStore, type Retention } from '../../objects/version-store.ts'
+
+type Stored = Pick<KeyValue, 'value' | 'modRevision'>
+
+export interface ObjectVersion<T> {
+  readonly time: number
+  /** Undefined if it was deleted. */
+  readonly object: T | undefined
+}
+
+const openingBrace = 0x7b
+const encoder = new TextEncoder()
+const decoder = new TextDecoder()
+
+/**
+ * Past versions of objects, as the window's API server saw them. It shares etcd's bytes, so recording copies nothing.
+ */
+export class ObjectHistory {
+  readonly versions: VersionStore<Stored>
+  /** Keyed by machine and storage prefix. */
+  readonly #caches = new Map<string, Map<string, CacheChange>>()
+  #followed = ''
+
+  constructor(retention: Retention) {
+    this.versions = new VersionStore(retention)
+  }
+
+  /** Ignores a change on a machine other than `followed`. */
+  record(change: CacheChange, followed: string | undefined, now: number): void {
+    const { machine, kind, event } = change
+    let caches = this.#caches.get(machine)
+    if (!caches) this.#caches.set(machine, (caches = new Map<string, CacheChange>()))
+    if (!event) caches.set(kind.storagePrefix!, change)
+    if (machine !== followed) return
+    if (machine !== this.#followed) for (const each of caches.values()) this.#resync(each, now)
+    else if (event) this.#copy(change, cacheKey(event.object.metadata.namespace, event.object.metadata.name!), now)
+    else this.#resync(change, now)
+    this.#followed = machine
+  }
+
+  storedKind(group: string, plural: string): Kind | undefined {
+    const caches = [...(this.#caches.get(this.#followed)?.values() ?? [])]
+    return caches.find(({ kind }) => kind.group === group && kind.plural === plural)?.kind
+  }
+
+  /** Lists in key order. An empty namespace means all namespaces. */
+  list(storagePrefix: string, namespace: string, time: number): KubeObject[] {
+    return [...this.versions.at(storagePrefix, time)]
+      .filter(([key]) => !namespace || key.startsWith(`${namespace}/`))
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([, { value, modRevision }]) => withVersion(JSON.parse(decoder.decode(value)) as KubeObject, modRevision))
+  }
+
+  /** The versions up to `time` of each key that starts with `keyPrefix`. Undefined for more than `keysMax` keys. */
+  versionsOf<T>(
+    storagePrefix: string,
+    keyPrefix: string,
+    time: number,
+    keysMax: number,
+  ): ObjectVersion<T>[][] | undefined {
+    const keys = this.versions.under(storagePrefix, keyPrefix)
+    if (keys.length > keysMax) return undefined
+    return keys.map((versions) =>
+      versions
+        .filter((version) => version.time <= time)
+        .map(({ time, value }) => ({ time, object: value && (JSON.parse(decoder.decode(value.value)) as T) })),
+    )
+  }
+
+  inventory(since: number, time: number): KindInventory[] {
+    return [...(this.#caches.get(this.#followed) ?? [])].map(([storagePrefix, { kind }]) => {
+      const [unchanged, changed]: [string[], string[]] = [[], []]
+      for (const [key, stored] of this.versions.at(storagePrefix, time))
+        (stored === this.versions.get(storagePrefix, key, since) ? unchanged : changed).push(key)
+      return { storagePrefix, group: kind.group, kind: kind.kind, unchanged, changed }
+    })
+  }
+
+  /** The stored objects as a JSON array, with null for a key that had none. */
+  json(storagePrefix: string, keys: readonly string[], time: number): string {
+    const values = keys.map((key) => this.versions.get(storagePrefix, key, time)?.value)
+    return `[${values.map((value) => (value ? decoder.decode(value) : 'null')).join()}]`
+  }
+
+  #resync(change: CacheChange, now: number): void {
+    const known = this.versions.at(change.kind.storagePrefix!, now)
+    for (const key of new Set([...known.keys(), ...change.cache.keys()]))
+      if (known.get(key)?.value !== change.cache.entry(key)?.value) this.#copy(change, key, now)
+  }
+
+  #copy({ kind, cache }: CacheChange, key: string, now: number): void {
+    let stored: Stored | undefined = cache.entry(key)
+    // The history may outlive the encryption key, so encrypted values are stored decrypted.
+    if (stored && stored.value[0] !== openingBrace) {
+      try {
+        stored = { modRevision: stored.modRevision, value: encoder.encode(JSON.stringify(cache.get(key))) }
+      } catch {
+        // Skip a corrupt value: recording must not fail the API server.
+        stored = undefined
+      }
+    }
+    this.versions.set(kind.storagePrefix!, key, now, stored, stored?.value.length)
+  }
+}

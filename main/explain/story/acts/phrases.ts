@@ -1,0 +1,101 @@
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
+import { proseList } from '../../../api/machinery/prose-list.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { shortKind } from '../../objects/short-kind.ts'
+import { plural } from '../../../text/plural.ts'
+import type { Act, StoryEvent } from './event.ts'
+
+/** The events of one step. They have one actor and one type. */
+export interface Group<A extends Act = Act> {
+  /** Oldest first. */
+  readonly events: readonly StoryEvent<A>[]
+  /** The one that the picture shows, and whose values stand for all. */
+  readonly shown: StoryEvent<A>
+  /** Of distinct subjects. */
+  readonly count: number
+}
+
+/** A step's share of the chapter that tells how pods start or stop. */
+export type Clause = { readonly isDetail?: boolean } & (
+  | { readonly does: (pods: string) => string }
+  /** What the pods do, for one and for several. */
+  | { readonly is: readonly [one: string, many: string] }
+)
+
+/** A step in words. */
+export interface Words {
+  /** Names no cause. With a `noun`, it follows that: `scheduled`. */
+  readonly title: string
+  /** What the title counts: `Pod`. */
+  readonly noun?: string
+  readonly sentence: string
+  /** For the chapter, the longest first. By default the sentence. Without any, it is only a step. */
+  readonly forms?: readonly string[]
+  readonly clause?: Clause | undefined
+  /** Its title is the chapter's, although it is not the first step. */
+  readonly isHeading?: boolean
+  /** The verb with which a repetition counts it, for one and for several. */
+  readonly result?: readonly [one: string, many: string]
+}
+
+export function listed(values: readonly string[]): string {
+  const all = [...new Set(values)]
+  return proseList(all, all.length === 4 ? 4 : 3)
+}
+
+/** `Pod web`, or `3 Pods`. */
+export const named = ({ count, shown }: Group, noun: string): string =>
+  count > 1 ? `${count} ${plural(shortKind(noun))}` : `${shortKind(noun)} ${shown.subject}`
+
+/** `Pod a`, `Pods a and b`, `3 Pods`, or `Service a and 3 Pods`. */
+export function objectsText(objects: readonly ObjectKey[], namedMax = 2): string {
+  const kinds = groupBy([...new Set(objects)], (key) => [shortKind(kindOfKey(key))])
+  const texts = [...kinds].map(([kind, keys]) =>
+    keys.length > namedMax
+      ? `${keys.length} ${plural(kind)}`
+      : `${keys.length > 1 ? plural(kind) : kind} ${listed(keys.map(nameOfKey))}`,
+  )
+  return texts.length > 4 ? `${new Set(objects).size} objects` : proseList(texts, 4)
+}
+
+export const oneOr = ({ count }: Pick<Group, 'count'>, one: string, many: string): string => (count > 1 ? many : one)
+
+const properNames: Readonly<Record<string, string>> = {
+  etcd: 'etcd',
+  helm: 'Helm',
+  kubeadm: 'kubeadm',
+  'kube-proxy': 'kube-proxy',
+  coredns: 'CoreDNS',
+  orrery: 'Orrery',
+}
+
+/** An actor at the start of a sentence. */
+export const who = (actor: string): string => (Object.hasOwn(properNames, actor) ? properNames[actor]! : `The ${actor}`)
+export const whom = (actor: string): string => who(actor).replace(/^The /, 'the ')
+
+/** The form of a story's sentences. `subject` begins one. */
+export const reasoned = (subject: string, saw: string | undefined, does: string): string =>
+  saw ? `${subject} sees that ${saw}, so it ${does}.` : `${subject} ${does}.`
+
+/** With the reason, and without. */
+export const withForms = (
+  subject: string,
+  saw: string | undefined,
+  does: string,
+): Pick<Words, 'sentence' | 'forms'> => ({
+  sentence: reasoned(subject, saw, does),
+  forms: [reasoned(subject, saw, does), `${subject} ${does}.`],
+})
+
+/** Without its final period, and cut between words. */
+export const clipped = (text: string, lengthMax: number): string =>
+  text.length > lengthMax ? `${text.slice(0, lengthMax).replace(/[\s,;:]+\S*$/, '')} […]` : text.replace(/\.$/, '')
+
+/** A fault's title is quoted, since it is no name. */
+export const commandName = ({ title }: { readonly title: string }): string =>
+  /^[a-z]/.test(title) ? title : `“${title}”`
+
+export const titleOf = ({ noun, title }: Words): string => (noun ? `${noun} ${title}` : title)
+
+export const timesText = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)

@@ -1,0 +1,301 @@
+import type { EtcdWrite } from '../../../../preload/contract/topics/etcd.ts'
+import type { Pod } from '../../../api/generated/types.ts'
+import { shortText } from '../../../kernel/short-text.ts'
+import type { WriteFacts } from '../../observer/history/write-facts.ts'
+import { revisionOf, type ActOf, type Answer, type StoryEvent } from './event.ts'
+import { changesOf, changesText, updateText, valueText } from '../../objects/change-words.ts'
+import { pathText } from '../../objects/field-path.ts'
+import { gistText } from './new-object.ts'
+import { plural } from '../../../text/plural.ts'
+import { conditionsOf } from '../../objects/health.ts'
+import type { ApiObject } from '../../objects/object.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { shortKind } from '../../objects/short-kind.ts'
+import type { Rejection } from '../../observer/history/request-facts.ts'
+import { clipped, listed, named, objectsText, type Group, type Words } from './phrases.ts'
+
+const subresourceVerbs = new Map([
+  ['eviction', 'evict'],
+  ['log', 'fetch the logs of'],
+  ['exec', 'run a command in'],
+  ['attach', 'attach to'],
+  ['portforward', 'forward a port to'],
+])
+
+const writeVerbs: Readonly<Partial<Record<WriteFacts['effect']['type'], string>>> = {
+  created: 'create',
+  deleted: 'delete',
+  terminating: 'delete',
+  scaled: 'scale',
+  cordoned: 'cordon',
+  uncordoned: 'uncordon',
+}
+
+const isApproved = ({ change }: WriteFacts): boolean =>
+  !conditionsOf((change?.after ?? {}) as ApiObject).some(({ type }) => type === 'Denied')
+
+/** What the request did, whichever HTTP verb the client used for it. */
+function intentOf({ act, write }: StoryEvent<ActOf<'requested'>>): readonly [verb: string, target: string] {
+  const special = subresourceVerbs.get(act.subresource)
+  if (write?.effect.type === 'deleted' && /^(patch|update)$/.test(act.verb))
+    return ['remove the last finalizer of', objectsText([write.object])]
+  if (write && act.subresource === 'approval')
+    return [isApproved(write) ? 'approve' : 'deny', objectsText([write.object])]
+  if (write) return [special ?? writeVerbs[write.effect.type] ?? 'change', objectsText([write.object])]
+  return special ? [special, `Pod ${act.target.split('/')[1]}`] : [act.verb, act.target]
+}
+
+/** With the values, where the history still has the object's versions. */
+function detailedIntent(event: StoryEvent<ActOf<'requested'>>): string {
+  const { effect, change, sentFields, unsetFields = [] } = event.write ?? {}
+  const { before, after } = change ?? {}
+  const intent = intentOf(event).join(' ')
+  const [defaulted] = unsetFields.length > 0 ? changesOf(before, after, unsetFields) : []
+  if (
+    defaulted &&
+    /^(number|string|boolean)$/.test(typeof defaulted.after) &&
+    event.write!.kind !== 'Secret' &&
+    changesOf(before, after, sentFields).length === 1
+  )
+    return `remove the field ${pathText(defaulted.path)} from ${objectsText([event.write!.object])}, so it gets its default, ${valueText(defaulted.after, defaulted.path)}`
+  if (effect?.type === 'scaled' && (!change || changesOf(before, after).length === 1))
+    return `${intent} from ${effect.from} to ${effect.to}`
+  if (effect?.type === 'created') return `${intent}${after ? gistText(after) : ''}`
+  const isUpdate =
+    effect && event.act.subresource !== 'approval' && (effect.type === 'scaled' || !writeVerbs[effect.type])
+  return (isUpdate && before && after && updateText(before, after, false, sentFields)) || intent
+}
+
+const detailedMax = 3
+const refusalMax = 280
+
+function statusesText(events: readonly StoryEvent[]): string {
+  const statuses = new Map(
+    events.map((event) => [revisionOf(event), event.write?.change?.after?.metadata.labels?.status]),
+  )
+  const known = [...statuses].flatMap(([revision, status]) => (status ? `revision ${revision} as ${status}` : []))
+  return known.length > 0 ? `record ${listed(known)}` : 'store the release’s new status in its Secret'
+}
+
+/** Each verb with its objects, which are counted if there are many. */
+function summaries(events: readonly StoryEvent<ActOf<'requested'>>[]): string[] {
+  return [...groupBy(events, (event) => [intentOf(event)[0]])].map(([verb, own]) => {
+    const objects = own.flatMap(({ write }) => write?.object ?? [])
+    return `${verb} ${objects.length === own.length ? objectsText(objects) : listed(own.map((event) => intentOf(event)[1]))}`
+  })
+}
+
+/** With the values, and without. */
+function intentsOf(group: Group<ActOf<'requested'>>): readonly [detailed: string, plain: string] {
+  const own = group.events.filter((event) => revisionOf(event) === undefined)
+  const record = group.events.find((event) => revisionOf(event) !== undefined && event.write?.effect.type === 'created')
+  const isStatus = own.length === 0 && !record && group.shown.write?.effect.type === 'updated'
+  if (isStatus) return [statusesText(group.events), statusesText(group.events)]
+  const events = own.length > 0 || record ? own : group.events
+  const first = record ? [`record revision ${revisionOf(record)} of the release`] : []
+  const plain = [...first, ...summaries(events)].join(', and ')
+  const isDetailed =
+    events.length <= detailedMax && events.some((event) => detailedIntent(event) !== intentOf(event).join(' '))
+  return [isDetailed ? [...first, ...new Set(events.map(detailedIntent))].join(', and ') : plain, plain]
+}
+
+export function requestedWords(group: Group<ActOf<'requested'>>): Words {
+  const { actor, act, write } = group.shown
+  const client = actor === 'window' ? 'This window' : actor
+  const [detailed, plain] = intentsOf(group)
+  const title = act.isRetry ? 'Request repeated' : 'Request sent'
+  const sentence = `${client} asks ${act.isRetry ? 'again' : 'the API server'} to ${detailed}.`
+  if (act.isRetry) return { title, sentence, forms: [`${client} asks again to ${plain}, and now that is allowed.`] }
+  if (act.subresource === 'eviction') return { title, sentence, forms: [`${client} asks to ${plain}.`] }
+  const own = group.events.filter((event) => revisionOf(event) === undefined)
+  if (own.length === 0) return { title, sentence, forms: [`Helm ${plain.replace(/^\w+/, '$&s')}.`] }
+  const subject =
+    actor === 'helm'
+      ? group.shown.causes.some(({ failed, act: cause }) => failed || cause.type === 'decided')
+        ? 'Helm goes on to'
+        : 'You have Helm'
+      : write
+        ? 'You'
+        : 'You ask to'
+  const [long, short] = intentsOf({ ...group, events: own })
+  const intents = own.length > 1 && long.length > short.length * 2 ? [short] : [long, short]
+  return { title, sentence, forms: intents.map((intent) => `${subject} ${intent}.`) }
+}
+
+/** Why the API server refused, as a clause. */
+export function refusalText({ cause, detail }: Rejection): string {
+  // A webhook's or a policy's message begins by naming it again.
+  const own = detail.replace(/^.*?denied (the )?request: /s, '')
+  return clipped(own ? `${cause}: ${own}` : cause, refusalMax)
+}
+
+export function rejectedWords({ shown, count }: Group<ActOf<'rejected'>>): Words {
+  const { code, rejection } = shown.act
+  const refuses = `The API server refuses${count > 1 ? ` ${count} times` : ''}`
+  return {
+    noun: 'Request',
+    title: `rejected (${code})`,
+    isHeading: true,
+    sentence: `The API server rejects ${count > 1 ? `${count} requests, the first` : 'the request'} because ${rejection.cause}.`,
+    forms: [
+      `${refuses}, because ${refusalText(rejection)}.`,
+      rejection.obstacle
+        ? `${refuses}, because of ${objectsText([rejection.obstacle])}.`
+        : `${refuses}, with the status ${code}.`,
+    ],
+  }
+}
+
+export function relayedWords({ shown }: Group<ActOf<'relayed'>>): Words {
+  const { relay, error, exitCode } = shown.act.detail
+  const name = relay?.startsWith('the kubelet') ? 'the kubelet' : 'a backend'
+  if (error)
+    return {
+      title: `Relay to ${name} failed`,
+      isHeading: true,
+      sentence: `The API server allows the request and passes it to ${relay}, but the client gets an error: ${clipped(error, refusalMax)}.`,
+      // The end of a chain of errors is its cause.
+      forms: [
+        `It fails at ${relay}: ${clipped(error.split(': ').slice(-3).join(': '), refusalMax)}.`,
+        `It fails at ${relay}.`,
+      ],
+    }
+  const relayed = `The API server connects to ${relay} and relays its answer to the client.`
+  return {
+    title: exitCode ? `Relayed, exit code ${exitCode}` : `Relayed to ${name}`,
+    isHeading: true,
+    sentence: exitCode ? `${relayed} The command in the container exits with code ${exitCode}.` : relayed,
+    forms: [
+      `The API server passes that to ${relay}${exitCode ? `, and the command exits with code ${exitCode}` : ''}.`,
+    ],
+  }
+}
+
+const answers: Readonly<Record<Answer, readonly [title: string, does: string]>> = {
+  'stream error': ['Stream failed', 'ends the stream with an error'],
+  watch: ['Watch opened', 'streams each change as it happens'],
+  'dry run': ['Dry run', 'admits and validates the request, but stores nothing'],
+  unchanged: ['Nothing stored', 'answers without changing an object, so nothing reacts'],
+  'from memory': ['Read answered', 'authorizes the request and answers without reading etcd'],
+  'from cache': [
+    'Read answered',
+    'authorizes the request and answers from its watch cache, after checking with etcd that the cache is current',
+  ],
+  'from etcd': ['Read answered', 'authorizes the request and reads the stored state from etcd; nothing changes'],
+}
+
+export function answeredWords({ shown: { act } }: Group<ActOf<'answered'>>): Words {
+  const [title, does] = answers[act.how]
+  return { title, isHeading: true, sentence: `The API server ${does}${act.error && `: ${shortText(act.error, 200)}`}.` }
+}
+
+const storage: Readonly<
+  Partial<Record<WriteFacts['effect']['type'], readonly [outcome: string, does: string, where: string]>>
+> = {
+  created: ['stored', 'stores', 'in etcd'],
+  deleted: ['deleted', 'deletes', 'from etcd'],
+  terminating: ['terminating', 'marks', 'for deletion in etcd'],
+  cordoned: ['cordoned', 'marks', 'as unschedulable in etcd'],
+  uncordoned: ['uncordoned', 'marks', 'as schedulable in etcd'],
+}
+
+/** What a deletion waits for, or what a cordon or a taint means. '' for any other write. */
+export function consequenceText({ effect, change, isMirror, node }: WriteFacts): string {
+  const { finalizers = [], deletionGracePeriodSeconds: grace } = change?.after?.metadata ?? {}
+  switch (effect.type) {
+    case 'deleted':
+    case 'terminating':
+      if (isMirror) return 'The object only mirrors a static pod, so no container stops.'
+      if (finalizers.some((each) => !each.endsWith('/job-tracking')))
+        return `It stays Terminating until its finalizer, ${listed(finalizers)}, is removed.`
+      if (node && !change?.after && (change?.before as Pod | undefined)?.status?.phase === 'Running')
+        return 'The object goes at once, with no wait for the kubelet to confirm that its containers have stopped.'
+      return node && grace ? `The containers get up to ${grace} s to stop.` : ''
+    case 'cordoned':
+      return 'It gets no new pods.'
+    case 'uncordoned':
+      return 'It can get new pods again, but running pods are not moved to it.'
+    case 'untainted':
+      return 'New pods need no toleration for it now, and running pods are not moved.'
+    case 'tainted':
+      if (effect.taint.endsWith(':PreferNoSchedule'))
+        return 'The scheduler avoids it for pods that do not tolerate the taint.'
+      return `Only pods that tolerate the taint ${effect.taint.endsWith(':NoExecute') ? 'may stay there' : 'are scheduled there'}.`
+    default:
+      return ''
+  }
+}
+
+/** The API server's write for the user. */
+export function storedWords(group: Group): Words {
+  const write = group.shown.write!
+  const [outcome, does, where] = storage[write.effect.type] ?? ['updated', 'updates', 'in etcd']
+  const consequence = consequenceText(write)
+  return {
+    noun: write.kind,
+    title: outcome,
+    isHeading: true,
+    result: [`is ${outcome}`, `are ${outcome}`],
+    sentence:
+      `The API server authenticates, authorizes and admits the request, then ${does} ${named(group, write.kind)} ${where}. ${consequence}`.trim(),
+    forms: consequence && group.count === 1 ? [consequence] : [],
+  }
+}
+
+export function committedWords({ count, shown: { write } }: Group): Words {
+  return {
+    noun: 'Change',
+    title: 'committed',
+    sentence:
+      count > 1
+        ? `etcd commits ${count} changes, each as a new revision, and the API server passes them on to its watchers.`
+        : `etcd commits the change to ${write!.etcdKey} as revision ${write!.revision}, and the API server passes it on to its watchers.`,
+  }
+}
+
+function proposalText({ type, key, changedKeys, members }: EtcdWrite): string {
+  if (type === 'members')
+    return `change etcd’s members, which leaves ${listed(members.map(({ name }) => name || 'a new one'))} to vote`
+  if (type === 'compact') return 'compact etcd, which drops old revisions'
+  if (changedKeys === 0) return `send etcd a request (${type}) that changes no key`
+  const keys = changedKeys > 1 ? `${changedKeys} keys from ${key} on` : key
+  return `${type === 'deleteRange' ? 'delete' : 'write'} ${keys} directly in etcd, where no API server checks it`
+}
+
+export function proposedWords({ count, shown: { act, failed } }: Group<ActOf<'proposed'>>): Words {
+  const { client, index, key, revision, changedKeys, outcome } = act.entry
+  const result = changedKeys > 0 ? `It becomes revision ${revision}.` : 'It changes no key.'
+  return {
+    noun: 'Change',
+    title: failed ? 'refused' : 'committed',
+    sentence:
+      count > 1
+        ? `etcd commits ${count} entries from ${client}. No API server checks them.`
+        : `etcd commits ${client}${key && ` ${key}`} as entry #${index}, and no API server checks it. ${failed ? `It is refused: ${outcome}.` : result}`,
+    ...(count === 1 && !failed && { forms: [`You ${proposalText(act.entry)}.`] }),
+  }
+}
+
+export const reviewedWords = (group: Group<ActOf<'reviewed'>>): Words => ({
+  title: `${group.shown.act.isMutating ? 'Mutating' : 'Validating'} webhook called`,
+  sentence: `During admission, the API server asks ${named(group, 'webhook')} to review the object.`,
+})
+
+export const chargedWords = (group: Group): Words => ({
+  title: 'Quota charged',
+  sentence: `During admission, the API server adds to the usage of ${named(group, 'ResourceQuota')}.`,
+})
+
+export function mutatedWords({ shown, count }: Group<ActOf<'mutated'>>): Words {
+  const { plugin, before, after } = shown.act
+  const all = changesOf(JSON.parse(before), JSON.parse(after))
+  const content = all.filter(({ path }) => !path.includes('annotations'))
+  const changes = content.length > 0 ? content : all
+  const { kind } = shown.record.request!.writes.at(-1)!
+  const objects = count > 1 ? `the ${plural(shortKind(kind))}` : `${shortKind(kind)} ${shown.subject}`
+  return {
+    noun: kind,
+    title: 'changed by admission',
+    sentence: `Before storing ${objects}, admission (${plugin}) ${changesText(changes, kind, true) || 'rewrites it'}.`,
+  }
+}

@@ -1,0 +1,365 @@
+/** For each type of event: its weight and stage, what the time before it was spent on, and its words. */
+import { kindOfKey } from '../../../api/machinery/component-record.ts'
+import { cloudWords, decidedWords, resumedWords, unattendedWords } from './decisions.ts'
+import { isUsers, type Act, type ActOf, type Observation, type Role, type StoryEvent } from './event.ts'
+import {
+  allowedWords,
+  connectionWords,
+  endpointsWords,
+  loadedWords,
+  resolvedWords,
+  routesWords,
+  rulesWords,
+} from './network.ts'
+import { callWords, editedWords, laneWords, shutdownWords } from './node.ts'
+import { clipped, named, who, whom, type Group, type Words } from './phrases.ts'
+import { podStatusWords } from './pod-status.ts'
+import * as requests from './requests.ts'
+import {
+  callTraits,
+  decisionTraits,
+  minor,
+  phaseTraits,
+  requestTraits,
+  shutdownTraits,
+  trouble,
+  withWrite,
+  type Traits,
+} from './traits.ts'
+import * as writes from './writes.ts'
+import { sentencesOf } from '../../../text/sentences.ts'
+
+interface Entry<A extends Act = Act> {
+  /** By default, a main event with a stage of its own. */
+  readonly role?: Traits | ((event: Observation<A>) => Traits)
+  /** What the time before it was spent on, to follow a duration. */
+  readonly wait?: (event: Observation<A>) => string | undefined
+  /** What its actor always sees, and therefore does not record. */
+  readonly saw?: (event: Observation<A>) => string | undefined
+  /** For `StoryStep.variant`. */
+  readonly variant?: (act: A) => string
+  /** By default, it says that the actor updates the object. */
+  readonly words?: (group: Group<A>) => Words
+}
+
+const warningMax = 160
+const isPod = ({ write }: Observation): boolean => write?.kind === 'Pod'
+const direction = ({ from, to }: ActOf<'scaled'>): string => (to > from ? 'up' : 'down')
+const plainly =
+  (title: string, does: (objects: string) => string) =>
+  (group: Group): Words =>
+    writes.writeWords(group, title, does)
+
+const connection: Entry<ActOf<'picked' | 'arrived' | 'blocked'>> = {
+  role: ({
+    act: {
+      type,
+      connection: { client, dialed, obstacle },
+    },
+  }) => ({
+    failed: type === 'blocked',
+    isRoutine: type === 'picked',
+    variant: `${client.pod ?? client.machine} ${dialed} ${obstacle?.type ?? ''}`,
+  }),
+  wait: () => 'until the next call',
+  words: connectionWords,
+}
+
+const taint: Entry<ActOf<'tainted' | 'untainted'>> = {
+  // A built-in NoSchedule taint only mirrors a condition or a cordon.
+  role: ({ act }) => ({
+    variant: act.taint,
+    isRoutine: true,
+    ...(/^node\.kubernetes\.io\/.*:NoSchedule$/.test(act.taint) && minor),
+  }),
+  words: writes.taintWords,
+}
+
+const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
+  // The user's requests, and the API server's part in any request.
+  requested: {
+    role: (event) => ({ ...requestTraits(event), variant: event.act.isRetry ? 'again' : '' }),
+    wait: ({ act, actor }) => (act.isRetry ? 'until the request is allowed' : `until ${actor} asks again`),
+    words: requests.requestedWords,
+  },
+  rejected: {
+    role: (event) => {
+      const { code, isFatal, rejection } = event.act
+      const { stage } = requestTraits(event)
+      const failed = isFatal || rejection.obstacle !== undefined
+      return {
+        stage: rejection.obstacle ? `${stage} answer` : stage,
+        failed,
+        continues: true,
+        variant: `${code} ${stage}`,
+      }
+    },
+    words: requests.rejectedWords,
+  },
+  answered: {
+    role: (event) => ({ ...requestTraits(event), failed: event.act.how === 'stream error', variant: event.act.how }),
+    words: requests.answeredWords,
+  },
+  relayed: {
+    role: (event) => {
+      const { error, exitCode = 0, code } = event.act.detail
+      const failed = error !== '' || exitCode !== 0 || code >= 400
+      return { ...requestTraits(event), failed, variant: `${error !== ''} ${exitCode}` }
+    },
+    words: requests.relayedWords,
+  },
+  reviewed: { role: ({ act }) => ({ ...minor, variant: String(act.isMutating) }), words: requests.reviewedWords },
+  mutated: { role: ({ act }) => ({ weight: 'follows', variant: act.plugin }), words: requests.mutatedWords },
+  charged: { role: minor, words: requests.chargedWords },
+  committed: { role: minor, words: requests.committedWords },
+  proposed: {
+    role: ({ act: { entry } }) => {
+      const failed = entry.outcome !== 'ok' && entry.outcome !== 'compare failed'
+      return { failed, variant: String(failed) }
+    },
+    words: requests.proposedWords,
+  },
+
+  // Writes.
+  created: {
+    role: (event) => (event.write!.isMirror ? minor : isPod(event) ? { stage: 'pods' } : {}),
+    wait: ({ actor, write }) =>
+      actor === 'CronJob controller'
+        ? 'for the schedule'
+        : write!.owner?.startsWith('Job/')
+          ? 'of back-off'
+          : undefined,
+    words: writes.createdWords,
+  },
+  terminating: {
+    role: (event) => (isPod(event) ? { stage: 'removal' } : {}),
+    wait: ({ actor }) =>
+      actor.startsWith('ttl') ? 'of time to live' : actor === 'taint eviction controller' ? 'of toleration' : undefined,
+    words: plainly('terminating', (objects) => `deletes ${objects}`),
+  },
+  deleted: {
+    // One step for several pods must not come before the shutdown of the last.
+    role: ({ actor }) =>
+      actor === 'kubelet' ? { stage: 'stop', continues: true, settles: true } : { stage: `deletion by ${actor}` },
+    wait: ({ actor, write }) => (actor === 'kubelet' && !write!.isMirror ? 'for the containers to stop' : undefined),
+    words: writes.deletedWords,
+  },
+  updated: {
+    // A built-in controller's annotations are notes to itself. An operator's may be its whole work.
+    role: ({ write, picture, actor }) => ({
+      settles: true,
+      ...(!write!.isContent && (picture.component !== 'api-server' || actor === 'scheduler') && minor),
+    }),
+    words: writes.updatedWords,
+  },
+  'finalizer added': { role: minor, words: plainly('finalizer added', (objects) => `adds a finalizer to ${objects}`) },
+  'finalizer removed': {
+    role: minor,
+    words: plainly('finalizer removed', (objects) => `removes its finalizer from ${objects}`),
+  },
+  status: { role: { settles: true, ...minor }, words: writes.statusWords },
+  none: { role: { weight: 'link' } },
+  adopted: { words: writes.ownerWords },
+  released: { words: writes.ownerWords },
+  scaled: {
+    role: ({ act }) => ({ variant: direction(act) }),
+    wait: ({ act }) => (act.isAutoscaled && act.to < act.from ? 'of stabilization window' : undefined),
+    variant: direction,
+    words: writes.scaledWords,
+  },
+  warning: {
+    // The Node's own status says the same as these two.
+    role: (event) => ({
+      ...trouble(event),
+      variant: event.act.reason,
+      ...(/^(NodeNotReady|Rebooted)$/.test(event.act.reason) && minor),
+    }),
+    wait: ({ act }) => (act.reason === 'Unhealthy' ? 'until a probe fails' : undefined),
+    words: ({ shown: { act, actor } }) => ({
+      title: `Warning: ${act.reason}`,
+      sentence: `${who(actor)} reports: ${act.message}.`,
+      forms: [`${who(actor)} reports: ${clipped(act.message, warningMax)}.`, `${who(actor)} reports ${act.reason}.`],
+    }),
+  },
+  bound: { role: { stage: 'scheduling' }, saw: () => 'the pod has no node', words: writes.boundWords },
+  unschedulable: {
+    role: (event) => ({ ...trouble(event), continues: false }),
+    words: (group) => {
+      const finds = `${who(group.shown.actor)} finds no node for ${named(group, 'Pod')}`
+      const sentence = `${finds}: ${group.shown.act.message}.`
+      return { noun: 'Pod', title: 'unschedulable', isHeading: true, sentence, forms: [sentence, `${finds}.`] }
+    },
+  },
+  exited: {
+    role: (event) => ({ ...trouble(event), variant: `${event.act.reason} ${event.act.exitCode}`, continues: false }),
+    wait: () => 'while the pod runs',
+    variant: ({ reason }) => reason,
+    words: podStatusWords,
+  },
+  waiting: {
+    role: (event) => ({ ...trouble(event), variant: event.act.reason }),
+    variant: ({ reason }) => reason,
+    words: podStatusWords,
+  },
+  phase: {
+    role: phaseTraits,
+    wait: ({ act: { phase, isProbed, isHooked } }) => {
+      if (phase === 'Succeeded' || phase === 'Failed') return 'while the pod runs'
+      if (isProbed) return 'for the readiness probe'
+      return phase !== 'Ready' ? undefined : isHooked ? 'for the postStart hook' : 'for the containers'
+    },
+    saw: ({ act }) => (act.phase !== 'Ready' ? undefined : act.isProbed ? 'the probe passes' : 'the containers run'),
+    variant: ({ phase }) => phase,
+    words: podStatusWords,
+  },
+  node: {
+    role: ({ act }) => ({ variant: act.state, failed: act.state !== 'Ready' }),
+    wait: ({ act }) => (act.state === 'Unknown' ? 'without a heartbeat' : undefined),
+    variant: ({ state }) => state,
+    words: writes.nodeWords,
+  },
+  cordoned: { words: plainly('cordoned', (nodes) => `cordons ${nodes}`) },
+  uncordoned: { words: plainly('uncordoned', (nodes) => `uncordons ${nodes}`) },
+  tainted: taint,
+  untainted: taint,
+  reached: {
+    role: ({ act: { state } }) => ({ variant: state, failed: state === 'Failed' || state === 'Lost', continues: true }),
+    variant: ({ state }) => state,
+    words: writes.reachedWords,
+  },
+  endpoints: {
+    // One write can do both, and is one chapter.
+    role: ({ act, write }) => ({
+      stage: write?.endpoints?.added.length ? 'routing in' : 'routing out',
+      variant: act.side,
+    }),
+    saw: ({ act }) => (act.side === 'added' ? 'a selected pod is Ready' : 'a pod can no longer serve'),
+    variant: ({ side }) => side,
+    words: endpointsWords,
+  },
+
+  // On a node.
+  admitted: { role: { stage: 'start', continues: true }, saw: () => 'the pod is bound to its node', words: laneWords },
+  synced: { role: { stage: 'start' }, words: laneWords },
+  held: { words: laneWords },
+  'shut down': {
+    role: shutdownTraits,
+    wait: ({ act }) => (/^(liveness|startup)$/.test(act.shutdown.cause) ? 'of failing probes' : undefined),
+    saw: ({ act }) => (act.shutdown.cause === 'deleted' ? 'the pod is deleted' : undefined),
+    words: shutdownWords,
+  },
+  called: {
+    role: callTraits,
+    wait: ({ act }) =>
+      act.isRestart ? 'of back-off' : act.call.method === 'StopContainer' ? 'of grace period' : undefined,
+    variant: ({ call }) => call.method,
+    words: callWords,
+  },
+  edited: { role: ({ act }) => ({ variant: act.edit.verb, weight: 'follows' }), words: editedWords },
+  loaded: { words: loadedWords },
+
+  // The network.
+  rules: {
+    role: ({
+      act: {
+        change: { added, removed, type },
+      },
+      record,
+    }) => ({
+      settles: true,
+      isRoutine: true,
+      variant: added.length > 0 ? 'added' : removed.length > 0 && type !== 'removed' ? 'removed' : `all ${type}`,
+      ...(record.objects.length > 1 ? { weight: 'follows' } : { stage: 'routing in' }),
+    }),
+    saw: () => 'the Service or its endpoints changed',
+    words: rulesWords,
+  },
+  routes: {
+    role: ({ act }) => ({ settles: true, isRoutine: true, variant: String(act.isRemoved) }),
+    words: routesWords,
+  },
+  resolved: {
+    // What an application does by itself is only a step, unless it failed.
+    role: ({ act: { failed, lookup }, record }) => ({
+      failed,
+      variant: `${lookup.name} ${failed}`,
+      ...(!record.command && !failed && minor),
+    }),
+    wait: () => 'until the next call',
+    words: resolvedWords,
+  },
+  picked: connection,
+  arrived: connection,
+  blocked: connection,
+  connected: { role: ({ act }) => ({ variant: String(act.connection.isFirst) }), words: connectionWords },
+  allowed: {
+    role: ({ act: { verdict } }) => ({ variant: `${verdict.direction} ${verdict.pod}` }),
+    words: allowedWords,
+  },
+  cloud: {
+    role: ({ act: { call } }) => ({ failed: call.state === 'failed', variant: `${call.operation} ${call.state}` }),
+    wait: () => 'for the cloud',
+    words: cloudWords,
+  },
+
+  // What leaves no write.
+  decided: {
+    role: decisionTraits,
+    wait: ({
+      act: {
+        decision: { type },
+      },
+      actor,
+    }) => (type === 'gives-up' ? `until ${whom(actor)} gives up` : type === 'elected' ? 'without a leader' : undefined),
+    words: decidedWords,
+  },
+  unattended: { words: unattendedWords },
+  resumed: {
+    role: ({ act, about }) => ({ variant: `${kindOfKey(about[0]!)} ${act.handover.from?.id}` }),
+    words: resumedWords,
+  },
+  noted: {
+    role: ({ act }) => ({ failed: act.failed, variant: act.title }),
+    words: ({ shown: { act } }) => ({
+      title: act.title,
+      sentence: act.text,
+      forms: [sentencesOf(act.text).slice(0, 2).join(' '), sentencesOf(act.text)[0] ?? ''],
+    }),
+  },
+}
+
+/** The API server's write for the user, whatever it did. */
+const stored: Entry = { role: requestTraits, words: requests.storedWords }
+
+const isWrite = ({ act, write }: Observation): boolean => act === write?.effect
+const entryOf = (event: Observation): Entry =>
+  isWrite(event) && isUsers(event) ? stored : ((table[event.act.type] ?? {}) as Entry)
+
+/** What an event means for a story, judged by the event alone. */
+export function roleOf(event: Observation): Role {
+  const { actor, act, write } = event
+  const { role = {} } = entryOf(event)
+  const own = typeof role === 'function' ? role(event) : role
+  const traits = isWrite(event) && !isUsers(event) ? withWrite(own, event) : own
+  const { weight = 'main', failed = false, continues = false, settles = false, isRoutine = false, variant } = traits
+  const kind = act.type === 'requested' || act.type === 'committed' ? undefined : write?.kind
+  const stepKey = [actor, act.type, kind, variant].filter(Boolean).join('/')
+  return { weight, stepKey, stage: traits.stage ?? stepKey, isRoutine, failed, continues, settles }
+}
+
+export const wordsOf = (group: Group): Words =>
+  (entryOf(group.shown).words ?? plainly('updated', (objects) => `updates ${objects}`))(group)
+export const wordsOfOne = (event: StoryEvent): Words => wordsOf({ events: [event], shown: event, count: 1 })
+export const waitedText = (event: StoryEvent): string | undefined => entryOf(event).wait?.(event)
+export const sawOf = (event: StoryEvent): string | undefined => entryOf(event).saw?.(event) ?? event.saw
+export const variantOf = (event: StoryEvent): string | undefined =>
+  (table[event.act.type] as Entry | undefined)?.variant?.(event.act)
+
+/** Whether its words say why something failed, waits or stays as it is. */
+export function isDiagnosis(event: StoryEvent): boolean {
+  const { act, failed, picture } = event
+  if (['unattended', 'resumed', 'blocked', 'mutated'].includes(act.type)) return true
+  if (act.type === 'decided') return act.decision.type !== 'elected' && act.decision.type !== 'reuses'
+  if (act.type === 'rejected') return act.rejection.obstacle !== undefined
+  return failed && !isUsers(event) && picture.component !== undefined
+}

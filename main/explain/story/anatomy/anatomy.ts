@@ -1,0 +1,36 @@
+import type { AnatomyQuery, CommandAnatomy } from '../../../../preload/contract/anatomy.ts'
+import { crictlTree } from '../../../node-commands/crictl/crictl.ts'
+import { etcdctlTree } from '../../../cli/etcdctl/command-tree.ts'
+import { helmTree } from '../../hints/tools/helm.ts'
+import { kubectlTree } from '../../hints/kubectl/run.ts'
+import { read } from '../../../api/machinery/flags/reading.ts'
+import { userRequests } from '../read/user-requests.ts'
+import type { History } from '../../observer/history/history.ts'
+import { select } from '../../observer/history/selection.ts'
+import { manifestOf } from './manifest.ts'
+import { partsOf } from './parts.ts'
+import { requestsOf } from './requests.ts'
+import type { TextMask } from '../../../api/machinery/masking/text-mask.ts'
+import { maskedData } from '../../objects/secret-mask.ts'
+
+const trees = [kubectlTree, helmTree, etcdctlTree, crictlTree]
+
+export function anatomyOf(
+  history: History,
+  { commandId, at = Infinity }: AnatomyQuery,
+  masked: TextMask = (text) => text,
+): CommandAnatomy {
+  const command = history.commands.get(commandId)
+  const { records, partial } = select(history, { type: 'command', id: commandId }, at)
+  const sent = userRequests(records)
+  const argv = command?.start?.argv ?? []
+  const tree = trees.find(({ name }) => argv.length > 0 && name === command?.title.split(' ')[0])
+  const reading = tree && read(tree, argv)
+  const failed = command !== undefined && command.failed && command.endedAt <= at
+  const typedValues = reading?.flags.flatMap(({ value }) => value?.split(/[,=:]/) ?? []) ?? []
+  return {
+    parts: reading ? partsOf(reading, { failed, sent, partial }, masked) : [],
+    ...maskedData(requestsOf(sent), masked),
+    manifest: manifestOf(reading?.name ?? command?.title ?? '', sent, typedValues, masked),
+  }
+}

@@ -1,0 +1,158 @@
+/** Draws a story's path. Its events choose the rows and carry the numbers; the objects' versions give the states. */
+import type { BoardPoint, BoardRow, Storyboard } from '../../../../preload/contract/storyboard.ts'
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { rowsMax, rowsOf } from '../storyboard/rows.ts'
+import type { VersionReader } from '../storyboard/version-reader.ts'
+import type { RecordStore } from '../../observer/history/record-store.ts'
+import type { StoryEvent } from '../acts/event.ts'
+import type { Section } from '../fold/outline.ts'
+import type { Ending } from '../outcome/ending.ts'
+import { shownAwaited, waitOf } from './awaited.ts'
+import type { BoardInput } from './input.ts'
+import { successionOf } from './leader.ts'
+import { headOf, marksOf } from './marks.ts'
+import { pastOf } from './past.ts'
+import { isNoted, keyOfPlace, placeOf, statesOfEvents, withLater, withNotes } from './places.ts'
+import { requestRows } from './requests.ts'
+import { alsoRows, balancerKey, balancerRows, heartbeatRows, orphanRows, withSideRows } from './side-rows.ts'
+import { withStale } from './stale.ts'
+import { routedBy, thingsOf } from './things.ts'
+import { waitsOf, type OpenWait } from './waits.ts'
+
+/** The statuses that follow a story's last event arrive within this time. */
+const settleMs = 1_100
+const eventRowsMax = 3
+const absent = { tone: 'failed', texts: ['does not exist', 'missing'] } as const
+
+const isDrawn = ({ weight }: StoryEvent): boolean => weight === 'main' || weight === 'follows'
+
+function openWaitOf({ verdict, standing, familyOf }: Ending, events: readonly StoryEvent[]): OpenWait | undefined {
+  if (verdict.type === 'blocked') return { event: verdict.refusal, object: undefined }
+  if (verdict.type === 'refused' && verdict.failure?.record.request?.rejection?.obstacle)
+    return { event: verdict.failure, object: undefined, until: verdict.command.endedAt }
+  if (verdict.type !== 'waiting') return undefined
+  const { object, standing: own } = verdict.entry
+  // A Deployment waits for what its ReplicaSet waits for.
+  const holds = (event: StoryEvent): boolean =>
+    event.act.type === 'decided' &&
+    event.act.decision.type === 'waits' &&
+    familyOf(event.about[0]!) === object &&
+    (own.mark === 'failed' ? event.failed : standing.some((each) => each === event))
+  return { event: verdict.wait ?? events.findLast(holds), object }
+}
+
+export function boardOf(input: BoardInput, store: RecordStore, reader: VersionReader): Storyboard {
+  const { folded, ending, lead, start, now, requests, isOfObject, diagnoses } = input
+  const sectionOf = new Map<StoryEvent, Section>()
+  for (const section of folded.values())
+    for (const part of section.parts) for (const event of part.events) sectionOf.set(event, section)
+  const heads = new Map([...folded.values()].flatMap((each) => (each.isRepetition ? [] : [[each, headOf(each, lead)]])))
+  const isHead = (event: StoryEvent): boolean => heads.get(sectionOf.get(event)!) === event
+  const all = ending.events.filter((event) => sectionOf.has(event))
+  const events = all.filter((event) => isDrawn(event) || isHead(event))
+
+  const open = openWaitOf(ending, events)
+  const last = events.reduce((latest, { time }) => Math.max(latest, time), start)
+  const until = open || isOfObject ? Math.min(now, open?.until ?? now) : Math.min(now, last + settleMs)
+  const past = pastOf(reader, ending.events, { from: start, until })
+  const numbered = new Map([...heads.values()].map((head) => [head, past.timeOf(head)]))
+
+  const succession = successionOf(ending, past)
+  const sides = [
+    ...heartbeatRows(events, past),
+    ...balancerRows(events, past),
+    ...orphanRows(events, past),
+    ...succession.sides,
+  ]
+  const placeKeyOf = (event: StoryEvent): string => succession.placed.get(event) ?? keyOfPlace(placeOf(event))
+  const placed = groupBy(events, (event) => [placeKeyOf(event)])
+  const fromEvents = (key: string): BoardRow['states'] =>
+    statesOfEvents(
+      placed.get(key) ?? [],
+      [...heads.values()].map(({ time }) => time),
+      diagnoses,
+    )
+  const excluded = new Set(succession.rows.map(({ key }) => key))
+  const eventRows = [...placed]
+    .flatMap(([key, own]) => {
+      const place = placeOf(own[0]!)
+      return 'row' in place && !excluded.has(key) ? { key, labels: place.labels, own } : []
+    })
+    .filter(({ own }, index) => own.some(isHead) || index < eventRowsMax)
+    .map(({ key, labels, own: [first] }): BoardRow => {
+      const states = fromEvents(key)
+      const later = first!.act.type === 'noted' && ending.later?.origin === 'fault' ? ending.later : undefined
+      return {
+        key,
+        labels,
+        isChild: false,
+        states: later && later.startedAt < until ? withLater(states, later) : states,
+      }
+    })
+
+  const waits = diagnoses ? events.filter((event) => (isHead(event) && waitOf(event)) || event.failed) : []
+  const named = new Set([...waits, ...(diagnoses && open?.event ? [open.event] : [])].flatMap(shownAwaited))
+  const awaited = [...(open?.object ? [open.object] : []), ...named]
+  const things = thingsOf({ events, numbered, awaited, excluded }, store)
+  const wanted = new Map(things.map(({ key, pointedAt }) => [key, pointedAt]))
+  const others = [...eventRows, ...succession.rows, ...sides, ...requests, ...alsoRows(input)]
+  const objects = rowsOf(
+    things,
+    {
+      versionsOf: (key) => past.versionsOf(key, wanted.get(key)),
+      slicesOf: (key) => past.slicesOf(key, wanted.get(key)),
+    },
+    rowsMax - others.length,
+  )
+  function statesOf({ key, states }: BoardRow): BoardRow['states'] {
+    if (states.length === 0) return past.isKnown && named.has(key as ObjectKey) ? [absent] : fromEvents(key)
+    // A pod that a Service takes in or leaves out may show nothing else.
+    const noted =
+      placed.get(key)?.filter((event) => isNoted(event, isHead(event))) ??
+      events.filter((event) => routedBy(event).includes(key as ObjectKey))
+    return withNotes(states, noted, events, diagnoses)
+  }
+  const objectRows = objects.rows.map((row) => ({ ...row, states: statesOf(row) }))
+
+  // A row of events stands first if the story begins on it, and otherwise before what it waits for.
+  const own = [...objectRows]
+  for (const row of eventRows) {
+    const [awaits] = placed.get(row.key)!.flatMap(shownAwaited)
+    const index = row.key === placeKeyOf(events[0]!) ? 0 : own.findIndex(({ key }) => key === awaits)
+    own.splice(index < 0 ? own.length : index, 0, row)
+  }
+  const rows = withSideRows(
+    [...own, ...succession.rows].filter(({ states }) => states.length > 0),
+    [...sides, ...requestRows(requests, objectRows), ...alsoRows(input)],
+  )
+  const rowsByKey = new Map(rows.map((row) => [row.key, row]))
+  const rowOf = (key: string): BoardRow | undefined => rowsByKey.get(objects.rowKeys.get(key as ObjectKey) ?? key)
+  const fromVersions = new Set(objects.rows.flatMap(({ key, states }) => (states.length > 0 ? key : [])))
+  function pointOf(event: StoryEvent): BoardPoint | undefined {
+    const key = placeKeyOf(event)
+    const row = (event.act.type === 'cloud' && rowOf(balancerKey(key as ObjectKey))) || rowOf(key)
+    const isJoined = row && fromVersions.has(row.key) && (objects.isRead(key as ObjectKey) || isHead(event))
+    return row && { row: row.key, time: isJoined ? past.timeOf(event) : event.time }
+  }
+
+  const { marks, repetitions } = marksOf(input, { heads, sectionOf, rowOf, pointOf })
+  const edges = new Set(rows.flatMap(({ states }) => states.flatMap(({ from, until }) => [from, until])))
+  const timed = all
+    .filter((event) => isDrawn(event) || isHead(event) || event.act.type === 'phase')
+    .map((event) => {
+      const time = pointOf(event)?.time ?? event.time
+      return { event, time, isSeen: edges.has(time) || isHead(event) }
+    })
+    .sort((a, b) => a.time - b.time)
+  const first = marks[0]?.time ?? start
+  return {
+    start: isOfObject ? start : first,
+    rows: rows.map((row) => withStale(row, events, open?.object, pointOf)),
+    marks,
+    spans: [
+      ...repetitions,
+      ...waitsOf({ events: timed, start: first, open, election: ending.election, repetitions, withCauses: diagnoses }),
+    ],
+  }
+}

@@ -1,0 +1,114 @@
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import type { TrafficResults } from '../../../../preload/contract/traffic.ts'
+import { builtInKinds } from '../../../api/kinds/registry.ts'
+import {
+  kindOfKey,
+  nameOfKey,
+  namespaceOfKey,
+  objectKey,
+  objectKeyOf,
+} from '../../../api/machinery/component-record.ts'
+import { createDiagnoser } from '../../diagnosis/diagnose.ts'
+import type { Diagnosis, Finding as Judged } from '../../diagnosis/diagnosis.ts'
+import { findProblems } from '../../diagnosis/problems.ts'
+import type { Snapshot } from '../../diagnosis/snapshot.ts'
+import { groupOf, type ObjectReference } from '../../objects/object.ts'
+import type { Command } from '../../observer/history/command.ts'
+import type { RecordStore } from '../../observer/history/record-store.ts'
+import type { Period, VersionReader } from '../storyboard/version-reader.ts'
+import { isUsers, type StoryEvent } from '../acts/event.ts'
+import { perObject } from '../../objects/memo.ts'
+
+/** The objects of one story that are diagnosed. */
+const diagnosedMax = 40
+/** In a larger cluster, a story does not search all problems for those that its command caused. See docs/limits.md. */
+const searchedPodsMax = 300
+/** Problems and the history take a write's time at different moments. */
+const slackMs = 1_000
+
+/** The cluster's objects, as Problems would judge them and as they changed. */
+export interface Snapshots {
+  present(): Snapshot
+  /** Undefined if the timeline no longer reaches back to the command's start. */
+  before(command: Command): Snapshot | undefined
+  readonly versions: VersionReader
+  /** The results of each run of live traffic. */
+  traffic(period: Period): readonly TrafficResults[]
+}
+
+export interface Finding {
+  /** Absent for a component's problem, whose diagnosis names the instance. */
+  readonly object: ObjectKey | undefined
+  readonly diagnosis: Judged & Partial<Pick<Diagnosis, 'origin'>>
+}
+
+export interface Touched {
+  /** The most important first. */
+  readonly objects: readonly ObjectKey[]
+  /** Those that the story still waits for. */
+  readonly open: ReadonlySet<ObjectKey>
+  readonly events: readonly StoryEvent[]
+  readonly command: Command | undefined
+}
+
+/** A key has no API group, so that comes from the story's writes. */
+export const referencesOf = perObject((events: readonly StoryEvent[]): ((object: ObjectKey) => ObjectReference) => {
+  const versions = new Map(
+    events.flatMap(({ write }) => (write && write.kind !== 'Event' ? [[write.object, write.apiVersion] as const] : [])),
+  )
+  return (object) => {
+    const [kind, version] = [kindOfKey(object), versions.get(object)]
+    const group = version ? groupOf(version) : (builtInKinds.find((each) => each.kind === kind)?.group ?? '')
+    return { group, kind, namespace: namespaceOfKey(object), name: nameOfKey(object) }
+  }
+})
+
+/** What Problems says of a story's objects, and the problems that it blames on the story's command. Errors first. */
+export function findingsOf(
+  snapshot: Snapshot,
+  store: RecordStore,
+  { objects, open, events, command }: Touched,
+): Finding[] {
+  const diagnose = createDiagnoser(snapshot)
+  const referenceOf = referencesOf(events)
+  const created = new Set(events.flatMap(({ act, write }) => (act.type === 'created' ? write!.object : [])))
+  const own = objects.slice(0, diagnosedMax).flatMap((object): Finding[] => {
+    const diagnosis = diagnose(snapshot.find(referenceOf(object)) ?? undefined)
+    if (!diagnosis || open.has(object)) return diagnosis ? [{ object, diagnosis }] : []
+    // A warning that an older object already had is no part of this story.
+    const isOld = diagnosis.warning && command && kindOfKey(object) !== 'Service' && !created.has(object)
+    return isOld || isLater(diagnosis, object, store, command) ? [] : [{ object, diagnosis }]
+  })
+  const writes = events.filter((event) => isUsers(event) && event.write)
+  const isBlamed = ({ history }: Diagnosis): boolean => {
+    const { target, time = 0 } = history?.change ?? {}
+    const key = target && 'kind' in target && objectKey(target.kind, `${target.namespace}/${target.name}`)
+    return writes.some((event) => event.write!.object === key && Math.abs(event.time - time) < slackMs)
+  }
+  const isSearched = command && open.size === 0 && writes.length > 0 && snapshot.list('Pod').length <= searchedPodsMax
+  const blamed = (isSearched ? findProblems(snapshot, diagnose) : [])
+    .filter(({ diagnosis }) => isBlamed(diagnosis))
+    .map(({ diagnosis }): Finding => ({ object: objectKeyOf(diagnosis.origin.kind, diagnosis.origin), diagnosis }))
+  return [...own, ...blamed, ...ofComponents(snapshot, command)].sort(
+    (a, b) => Number(a.diagnosis.warning ?? 0) - Number(b.diagnosis.warning ?? 0),
+  )
+}
+
+/** The components that a fault or an edit of a file broke. */
+function ofComponents(snapshot: Snapshot, command: Command | undefined): Finding[] {
+  if (command?.origin !== 'fault') return []
+  const isOurs = ({ history }: Judged): boolean =>
+    history?.injected === command.title || Math.abs((history?.change?.time ?? 0) - command.startedAt) < slackMs
+  const all = snapshot.sources.componentProblems().map(({ fault }) => fault)
+  return all.filter(isOurs).map((diagnosis) => ({ object: undefined, diagnosis }))
+}
+
+/** Whether the fault arose after the story had left the object in order. */
+function isLater({ history }: Diagnosis, object: ObjectKey, store: RecordStore, command: Command | undefined): boolean {
+  if (!command) return false
+  if ((history?.change?.time ?? 0) > Math.max(command.lastRequestAt, command.endedAt, command.startedAt) + slackMs)
+    return true
+  return [...store.ofObject(object)].some(
+    (record) => record.command && record.command.startedAt > command.startedAt && record.request?.writes.length,
+  )
+}

@@ -1,0 +1,38 @@
+/** The line under the map, and the timer that it and the picture announce. */
+import type { Outcome, Story } from '../../../../preload/contract/story.ts'
+import type { Countdown } from '../../../../preload/contract/topics/countdown.ts'
+import { isSystemNamespace } from '../../objects/workloads.ts'
+import type { Upcoming } from '../storyboard/layout.ts'
+
+/** The soonest countdown of the objects that a story waits for. `countdowns` is sorted, soonest first. */
+export function nextEventOf(story: Story | undefined, countdowns: readonly Countdown[]): Countdown | undefined {
+  const watched = new Set(story?.watched)
+  const own = countdowns.filter(({ object }) => watched.has(object))
+  return own.find(({ object }) => !isSystemNamespace(object.split('/')[1] ?? '')) ?? own[0]
+}
+
+export const upcomingOf = ({ object, label, wait }: Countdown, remaining: string): Upcoming => ({
+  row: object,
+  state: label,
+  wait,
+  when: `in ${remaining}`,
+})
+
+export const outcomeText = ({ title, sentence }: Outcome): string => `${title}. ${sentence}`.trim()
+
+export const countdownSentence = ({ sentence, condition }: Countdown, remaining: string): string =>
+  `In ${remaining}, ${sentence}${condition ? `, ${condition}` : ''}.`
+
+/**
+ * The countdown comes last, and a narrow window drops it first. `remainingText` is called only if there is a next
+ * event, so that a caption without one does not read the clock.
+ */
+export function captionText(
+  { chapters, partial, outcome }: Story,
+  next: Countdown | undefined,
+  remainingText: (countdown: Countdown) => string,
+): string {
+  if (chapters.length === 0)
+    return partial ? 'Its history was dropped, or is older than this run of the lab.' : 'Nothing has happened yet.'
+  return next ? `${outcomeText(outcome)} ${countdownSentence(next, remainingText(next))}` : outcomeText(outcome)
+}

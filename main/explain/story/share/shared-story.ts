@@ -1,0 +1,71 @@
+/** All that a shared file may hold. The formats read nothing else, so every text in them has been scrubbed. */
+import type { Upcoming } from '../storyboard/layout.ts'
+import type { Story } from '../../../../preload/contract/story.ts'
+import type { Storyboard } from '../../../../preload/contract/storyboard.ts'
+import { wordsText } from './command-text.ts'
+import { scrubber } from './scrub.ts'
+
+export interface Caption {
+  /** The chapter's, which the board's marks name. No file holds it. */
+  readonly key: string
+  readonly sentence: string
+  readonly failed: boolean
+}
+
+export interface SharedStory {
+  readonly heading: string
+  /** The command, the fault or the object. */
+  readonly subject: string
+  /** May be empty. */
+  readonly summary: string
+  readonly captions: readonly Caption[]
+  /** The line `Also: …`, or empty. A file has none of its chapters. */
+  readonly also: string
+  /** Absent if it has no rows. */
+  readonly board: Storyboard | undefined
+  readonly upcoming: Upcoming | undefined
+}
+
+interface Context {
+  /** Where the computer keeps the lab. */
+  readonly labFolder?: string | undefined
+  /** What a timer will do next. */
+  readonly upcoming?: Upcoming | undefined
+}
+
+export const credit = 'Simulated with Orrery'
+const partialNote = 'Part of this story was dropped, so steps may be missing and counts low.'
+/** They join the board's parts, and are not drawn. */
+const identifiers: ReadonlySet<string> = new Set(['key', 'row', 'chapter'])
+
+/** `subject` is a command's words, or a title. */
+export function sharedSubject(subject: readonly string[] | string, labFolder?: string): string {
+  return typeof subject === 'string'
+    ? scrubber([], labFolder).text(subject)
+    : wordsText(scrubber(subject, labFolder).argv)
+}
+
+export function sharedStory(
+  story: Story,
+  subject: readonly string[] | string,
+  { labFolder, upcoming }: Context = {},
+): SharedStory {
+  const { text } = scrubber(typeof subject === 'string' ? [] : subject, labFolder)
+  const { outcome, chapters, also, board, partial } = story
+  const scrubbed = (name: string, value: unknown): unknown =>
+    typeof value === 'string' && !identifiers.has(name) ? text(value) : value
+  return {
+    heading: text(outcome.title),
+    subject: sharedSubject(subject, labFolder),
+    summary: [text(outcome.sentence), partial ? partialNote : ''].join(' ').trim(),
+    captions: chapters.map(({ key, sentence, failed }) => ({ key, sentence: text(sentence), failed })),
+    also: also ? `Also: ${text(also.summary)}` : '',
+    board: board?.rows.length ? (JSON.parse(JSON.stringify(board), scrubbed) as Storyboard) : undefined,
+    upcoming: upcoming && { ...upcoming, state: text(upcoming.state) },
+  }
+}
+
+export function fileStem({ subject }: SharedStory): string {
+  const words = subject.toLowerCase().match(/[a-z\d]+/g) ?? []
+  return ['story', ...words.slice(0, 5)].join('-').slice(0, 80)
+}

@@ -1,0 +1,92 @@
+import type { StoryQuery } from '../../../preload/contract/history.ts'
+import type { Chapter, Story } from '../../../preload/contract/story.ts'
+import { componentsByKind, type History } from '../observer/history/history.ts'
+import { select } from '../observer/history/selection.ts'
+import { boardOf } from './board/board.ts'
+import { eventsOf, foldedOf } from './folded.ts'
+import { endingOf } from './outcome/ending.ts'
+import type { Snapshots } from './outcome/findings.ts'
+import { requestCourses } from './outcome/requests.ts'
+import { asideText } from './words/aside.ts'
+import { chaptersOf } from './words/chapters.ts'
+import { withCommand } from './words/command.ts'
+import { wordCount, type Room } from './words/fit.ts'
+import { outcomeOf } from './words/outcome.ts'
+import { nameShortener } from './words/short-names.ts'
+
+/** A longer story tells only its last chapters, and is marked as partial. */
+const sectionsMax = 60
+const podsMax = 300
+/** What the panel shows at once, with the heading and the outcome. */
+const panel: Room = { words: 112, chapters: 6 }
+const adviceWords = 6
+const countdownWords = 8
+/** For what the reader has asked to see. */
+const page: Room = { words: 260, chapters: 12 }
+
+/** Tells a subject's records as an outcome, the chapters that led to it, and what else happened. */
+export function tellStory(history: History, query: StoryQuery, snapshots?: Snapshots): Story {
+  const { subject, at = Infinity, deltas, diagnoses = true, everyStep = false } = query
+  const { commands, store } = history
+  const selection = select(history, subject, at)
+  const { records, lead } = selection
+  const command = subject.type === 'command' ? commands.get(subject.id) : undefined
+
+  const events = eventsOf(selection)
+  const isJudged = diagnoses && at === Infinity && events.length > 0
+  const ending = endingOf({ store, selection, events, command, at, snapshots: isJudged ? snapshots : undefined })
+  const { path, aside } = foldedOf(history, selection, ending, everyStep)
+
+  const start = command?.startedAt ?? records[0]?.time ?? 0
+  const now = Math.min(at, history.now())
+  const until =
+    ending.verdict.type === 'waiting' ? now : (events.findLast(({ weight }) => weight === 'main')?.time ?? start)
+  const requests = command && snapshots ? requestCourses(events, { from: start, until }, now, snapshots) : []
+  const { outcome, cited } = outcomeOf(ending, requests, diagnoses)
+  const summary = aside.length > 0 ? asideText(aside, ending) : ''
+
+  const reserved = (outcome.problem ? adviceWords : 0) + (outcome.type === 'waiting' ? countdownWords : 0)
+  const episodes = new Set(path.map(({ parts }) => parts[0]!.episode)).size
+  const own = {
+    words: panel.words - reserved - wordCount(`${outcome.title} ${outcome.sentence} ${summary}`),
+    chapters: panel.chapters,
+  }
+  const room = everyStep ? page : command ? own : { words: panel.words * episodes, chapters: panel.chapters * episodes }
+  const options = { lead, start, everyStep, cited, standing: new Set(ending.standing), hasDeltas: deltas }
+  const told = chaptersOf(path.slice(-sectionsMax), { ...options, room })
+  const beside = chaptersOf(aside.slice(-sectionsMax), { ...options, room: page })
+
+  const pods = [...new Set(records.flatMap(({ objects }) => objects))].filter((key) => key.startsWith('Pod/'))
+  const shorten = nameShortener(pods, ending)
+  const shortened = ({ chapter }: { chapter: Chapter }): Chapter => ({
+    ...chapter,
+    sentence: shorten(chapter.sentence),
+  })
+  const chapters =
+    command?.origin === 'command' ? withCommand(told.map(shortened), command, selection, at) : told.map(shortened)
+  const folded = new Map(told.map(({ chapter, section }) => [chapter.key, section]))
+  const drawn = {
+    chapters,
+    folded,
+    ending,
+    lead,
+    start,
+    now,
+    requests,
+    isOfObject: !command,
+    diagnoses,
+    aside,
+    summary,
+  }
+  return {
+    chapters,
+    ...(beside.length > 0 && { also: { summary, chapters: beside.map(shortened) } }),
+    ...(query.board && snapshots && { board: boardOf(drawn, store, snapshots.versions) }),
+    outcome: { ...outcome, title: shorten(outcome.title), sentence: shorten(outcome.sentence) },
+    watched: ending.watched,
+    components: [...new Set(records.flatMap(({ kind }) => componentsByKind[kind] ?? []))],
+    lead,
+    pods: pods.slice(0, podsMax),
+    partial: selection.partial || Math.max(path.length, aside.length) > sectionsMax,
+  }
+}

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import type { ApiObject } from '../../objects/object.ts'
+import { objectChanges } from './states.ts'
+
+const region = { 'topology.kubernetes.io/region': 'orbit-1' }
+
+function textsOf(kind: string, ...versions: { labels: object; spec: object }[]): string[] {
+  const objects = versions.map(({ labels, spec }) => ({
+    apiVersion: 'v1',
+    kind,
+    metadata: { name: 'a', uid: '1', labels },
+    spec,
+  }))
+  return objectChanges(objects.map((object, time) => ({ time, object: object as unknown as ApiObject }))).flatMap(
+    ({ status }) => status!.texts,
+  )
+}
+
+test.each([
+  ['Pod', { nodeName: 'worker-1' }],
+  ['Node', { providerID: 'orbit://i-1' }],
+])('the labels that a %s gets with its place are no edit', (kind, spec) => {
+  expect(textsOf(kind, { labels: {}, spec: {} }, { labels: region, spec }).join()).not.toMatch(/region|orbit/)
+})
+
+test('a label that the user adds is shown, and its absence names it', () => {
+  const spec = { nodeName: 'worker-1' }
+  const texts = textsOf('Pod', { labels: {}, spec }, { labels: { tier: 'front' }, spec })
+  expect(texts).toEqual(expect.arrayContaining(['no label tier', 'front']))
+  expect(texts.join()).not.toContain('none')
+})

@@ -1,0 +1,54 @@
+/** How a workload's pods and its clients fared. */
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { nameOfKey } from '../../../api/machinery/component-record.ts'
+import { counted } from '../../../text/number.ts'
+import { lengthText } from '../../../text/time.ts'
+import { listed, objectsText } from '../acts/phrases.ts'
+import type { ServiceCourse } from '../outcome/clients.ts'
+import { isWorkload, type Ending } from '../outcome/ending.ts'
+import type { RequestCourse } from '../outcome/requests.ts'
+
+export function requestsText({ target, losses }: RequestCourse, isOver: boolean): string {
+  const name = objectsText([target])
+  if (!isOver && losses.some(({ until }) => until === undefined)) return `Requests to ${name} are failing.`
+  const failed = losses.reduce((sum, loss) => sum + loss.failed, 0)
+  return `${failed > 0 ? counted(failed, 'request') : 'No request'} to ${name} failed.`
+}
+
+/** What its clients suffered. */
+export function downtimeText({ service, after, emptyMs, refused }: ServiceCourse): string | undefined {
+  const name = objectsText([service])
+  if (after === 0) return `${name} has no ready endpoints, so its clients cannot connect.`
+  if (emptyMs > 0) return `${name} had no ready endpoints for ${lengthText(emptyMs)}.`
+  return refused.length > 0 ? `Connections from ${objectsText(refused)} to ${name} failed.` : undefined
+}
+
+export function serviceText({ service, before, after, least }: ServiceCourse): string | undefined {
+  const name = objectsText([service])
+  const endpoints = counted(after, 'ready endpoint')
+  if (least === 0 && (before > 0 || after === 0)) return undefined
+  if (before !== after) return `${name} now has ${endpoints}${before > 0 ? ` instead of ${before}` : ''}.`
+  if (least < before) return `${name} was down to ${counted(least, 'ready endpoint')} for a while.`
+  return `${name} always had at least ${endpoints}.`
+}
+
+/** What a rolling update is for. */
+export function floorText({ turnover, results }: Ending): string | undefined {
+  const [only, ...others] = results.filter(isWorkload)
+  const { ready = [], started, stopped } = (only && turnover.get(only.object)) ?? {}
+  if (others.length > 0 || !started?.size || !stopped?.size || !ready[0]) return undefined
+  const least = ready.reduce((a, b) => Math.min(a, b))
+  return least === 0 ? 'For a while, no pod was ready.' : `At least ${counted(least, 'pod')} stayed ready throughout.`
+}
+
+/** The pods that were replaced although nobody changed their workload. */
+export function movedText({ turnover, edits }: Ending, isTold: (family: ObjectKey) => boolean): string | undefined {
+  const moved = [...turnover].filter(
+    ([family, { started, stopped }]) =>
+      started.size > 0 && stopped.size > 0 && isTold(family) && !edits.some(({ object }) => object === family),
+  )
+  const pods = moved.flatMap(([, { started }]) => [...started.values()])
+  if (pods.length === 0) return undefined
+  const nodes = listed(pods.map(({ node }) => node!).sort())
+  return `${counted(pods.length, 'pod')} of ${listed(moved.map(([family]) => nameOfKey(family)))} ${pods.length > 1 ? 'were' : 'was'} replaced on ${nodes}`
+}

@@ -1,0 +1,83 @@
+import { commandStepKey, type Chapter, type StoryStep } from '../../../../preload/contract/story.ts'
+import { counted } from '../../../api/client/loop/wording.ts'
+import type { Command } from '../../observer/history/command.ts'
+import type { Selection } from '../../observer/history/selection.ts'
+import { processOf } from '../../../../preload/contract/process-id.ts'
+import { codeOf, isDiscovery, isRead, rejectedRequests, userRequests, type UserRequest } from '../read/user-requests.ts'
+
+const apiClients = new Set(['kubectl', 'helm'])
+
+/** Puts the command itself inside the first chapter, and adds its failure where no other step tells of it. */
+export function withCommand(
+  chapters: readonly Chapter[],
+  command: Command,
+  { records, partial }: Selection,
+  at = Infinity,
+): readonly Chapter[] {
+  const sent = userRequests(records)
+  const [first] = sent
+  const program = command.start ? command.title.split(' ')[0] : first && processOf(first.root.where)
+  if (!program || command.startedAt > at) return chapters
+  const hasEnded = command.start ? command.exitCode !== undefined && command.endedAt <= at : command.lastRequestAt <= at
+  const failed = hasEnded && command.failed
+  const step = (key: string, title: string, sentence: string, time: number): StoryStep => ({
+    key,
+    type: key,
+    actor: program,
+    component: undefined,
+    process: `${program}@${command.machine || 'outside'}`,
+    about: [],
+    title,
+    sentence,
+    failed,
+    isDiagnosis: false,
+    time,
+    until: time,
+    offsetMs: time - command.startedAt,
+    spanId: first?.request.span.id ?? 0,
+    focus: { spanIds: [], objects: [] },
+    hops: [],
+    facts: [],
+    deltas: [],
+    deltasDropped: false,
+  })
+  const isToldOfRequests = !partial && (sent.length > 0 || (hasEnded && apiClients.has(program)))
+  const sentences = [outcomeText(command, program, hasEnded), isToldOfRequests ? requestsText(command, sent) : '']
+  const opening = step(commandStepKey, 'Command', sentences.join(' ').trim(), command.startedAt)
+
+  const own = new Set(sent.map(({ request }) => request.span.id))
+  const isOwn = ({ spanId, actor }: StoryStep): boolean => own.has(spanId) || actor === program
+  const [head, ...rest] = chapters
+  const opened = head ? [{ ...head, steps: [opening, ...head.steps] }, ...rest] : [alone(opening)]
+  const isTold = chapters.length === 0 || chapters.some(({ steps }) => steps.some((each) => each.failed && isOwn(each)))
+  if (!failed || !command.start || isTold) return opened
+  const sentence = `${command.title} ends with exit code ${command.exitCode}.`
+  const exit = step('exit', `Exit code ${command.exitCode}`, sentence, command.endedAt)
+  const place = opened.findLastIndex((each) => isOwn(each) || each.time <= command.endedAt) + 1
+  return opened.toSpliced(place, 0, alone(exit))
+}
+
+const alone = (step: StoryStep): Chapter => ({ ...step, key: `c-${step.key}`, steps: [step] })
+
+function outcomeText({ start, title, machine, exitCode, failed }: Command, program: string, hasEnded: boolean): string {
+  if (!start && program === 'window') return 'This window acted as a client of the API server.'
+  if (!start) return `${title} ran outside the lab’s terminal, so only its requests are known.`
+  if (!hasEnded) return `${title} is running on ${machine}.`
+  if (failed) return `${title} failed on ${machine} with exit code ${exitCode}.`
+  return exitCode === 0 ? `${title} succeeded on ${machine}.` : `${title} was interrupted on ${machine}.`
+}
+
+function requestsText(command: Command, sent: readonly UserRequest[]): string {
+  if (sent.length === 0)
+    return command.rootIds.length === 0 ? 'It sent no request to the API server.' : 'No request reached the API server.'
+  const rejected = rejectedRequests(sent)
+  const main = sent.filter((each) => !isDiscovery(each) || rejected.includes(each))
+  if (main.length === 0) return 'It only asked what the API server serves, and read or changed no object.'
+  if (rejected.length === 0) return `It sent ${counted(main.length, 'request')} to the API server.`
+  if (main.length === 1)
+    return `The API server rejected its request${command.exitCode === 0 ? ', which it allows for' : ''}.`
+  const accepted = main.filter((each) => !isRead(each) && codeOf(each) >= 200 && codeOf(each) < 300).length
+  const share = `The API server rejected ${rejected.length} of its ${main.length} requests`
+  if (command.exitCode === 0) return `${share}, which it allows for.`
+  return accepted > 0 ? `${share}, and accepted ${counted(accepted, 'write')}.` : `${share}.`
+}

@@ -1,0 +1,80 @@
+import type { Outcome, StoryLink } from '../../../../preload/contract/story.ts'
+import { fixOf } from '../../diagnosis/brief.ts'
+import type { Command } from '../../observer/history/command.ts'
+import type { StoryEvent } from '../acts/event.ts'
+import { sentencesOf } from '../../../text/sentences.ts'
+import type { Ending, Verdict } from '../outcome/ending.ts'
+import type { RequestCourse } from '../outcome/requests.ts'
+import { wordCount } from './fit.ts'
+import { headingOf } from './heading.ts'
+import { reasonsOf, unmarked, type Reason } from './reasons.ts'
+import { mayBeMistake, placeholderSentence } from '../../problems/assumed/lines.ts'
+import { counted } from '../../../text/number.ts'
+
+/** A second sentence is left out if both would have more words. */
+const wordsMax = 42
+
+const states: Readonly<Record<Verdict['type'], Outcome['state']>> = {
+  refused: 'failed',
+  blocked: 'waiting',
+  waiting: 'waiting',
+  lost: 'failed',
+  broken: 'failing',
+  continued: 'done',
+  running: 'waiting',
+  scheduled: 'waiting',
+  done: 'done',
+}
+
+const linkOf = ({ id, title }: Command): StoryLink => ({ id, title })
+
+/** A success that may hide a mistake says that first. */
+function withAssumption(reasons: readonly Reason[], { assumptions, verdict, finding }: Ending): readonly Reason[] {
+  const doubtful = assumptions.find(({ kind }) => kind === 'made-up-secret') ?? assumptions.find(mayBeMistake)
+  if (assumptions.length === 0) return reasons
+  const short = 'A placeholder runs no application, so Problems lists what Orrery assumed.'
+  const reason = doubtful ? { text: placeholderSentence(doubtful), short, isDiagnosis: true } : { text: short }
+  if (verdict.type !== 'done' || finding) return [...reasons, reason]
+  return reasons.toSpliced(doubtful ? 0 : 1, 0, reason)
+}
+
+/** `cited` are the events whose reasons it gives. */
+export function outcomeOf(
+  ending: Ending,
+  requests: readonly RequestCourse[],
+  diagnoses: boolean,
+): { outcome: Outcome; cited: ReadonlySet<StoryEvent> } {
+  const { verdict, finding, later, others, command } = ending
+  const isFailing =
+    verdict.type === 'waiting' &&
+    (verdict.entry.standing.mark === 'failed' || (finding !== undefined && !finding.diagnosis.warning))
+  const placeholders = ending.assumptions.filter(({ kind }) => kind === 'image').length
+  const suffix = placeholders > 0 && verdict.type === 'done' ? ` (${counted(placeholders, 'placeholder')})` : ''
+  const title = headingOf(ending, isFailing, diagnoses) + suffix
+  const [first, ...rest] = withAssumption(reasonsOf(ending, requests, title), ending)
+  const second = rest.find(({ text }) => text !== first!.text)
+  const text = [second?.text, second?.short].find(
+    (each) =>
+      each && wordCount(`${first!.text} ${each}`) <= wordsMax && sentencesOf(`${first!.text} ${each}`).length <= 2,
+  )
+  // A short form leaves the reason to the chapter.
+  const reasons = [first, text === second?.text ? second : text && { text, isDiagnosis: second!.isDiagnosis }].flatMap(
+    (reason) => reason || [],
+  ) as Reason[]
+  const related = [...others.heldEdits, others.restored, others.passage?.refused, others.passage?.allowedBy].flatMap(
+    (each) => (each && each !== command ? linkOf(each) : []),
+  )
+  const isJudged = finding && verdict.type !== 'refused' && verdict.type !== 'continued'
+  const outcome: Outcome = {
+    type: verdict.type === 'blocked' ? 'running' : verdict.type,
+    object: 'entry' in verdict && verdict.type !== 'continued' ? verdict.entry.object : undefined,
+    state: isFailing ? 'failing' : states[verdict.type],
+    title,
+    sentence: reasons.map(({ text }) => text).join(' '),
+    isDiagnosis: finding !== undefined || reasons.some(({ isDiagnosis }) => isDiagnosis),
+    ...(isJudged && { problem: { object: finding.object, advice: unmarked(fixOf(finding.diagnosis).purpose) } }),
+    ...(later && { continuedBy: linkOf(later) }),
+    ...(related.length > 0 && { related }),
+  }
+  return { outcome, cited: new Set(reasons.flatMap(({ event }) => event ?? [])) }
+}

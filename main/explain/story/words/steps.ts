@@ -1,0 +1,113 @@
+import type { ObjectDelta } from '../../../../preload/contract/object-delta.ts'
+import { machineOf } from '../../../../preload/contract/process-id.ts'
+import type { Hop, StoryStep } from '../../../../preload/contract/story.ts'
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { shortened } from '../../observer/recording/shorten.ts'
+import type { StoryEvent } from '../acts/event.ts'
+import { titleOf, type Group, type Words } from '../acts/phrases.ts'
+import { isDiagnosis, variantOf, wordsOf } from '../acts/table.ts'
+
+const objectsMax = 30
+const aboutMax = 300
+
+export interface StepOptions {
+  /** The pod that stands for the subject. */
+  readonly lead: ObjectKey | undefined
+  /** When the story began. */
+  readonly start: number
+}
+
+/** A step, with what its chapter needs to know. */
+export interface WordedStep {
+  readonly step: StoryStep
+  readonly group: Group
+  readonly words: Words
+}
+
+const isStart = (event: StoryEvent): boolean => event.act.type === 'called' && variantOf(event) === 'StartContainer'
+
+/** One step for the events of each key. `prefix` makes the keys unique in the story. */
+export function stepsOf(events: readonly StoryEvent[], prefix: string, options: StepOptions): WordedStep[] {
+  const groups = groupBy(events, ({ weight, stepKey }) => (weight === 'link' ? [] : [stepKey]))
+  const placeOf = (group: readonly StoryEvent[]): StoryEvent => (group[0]!.settles ? group.at(-1)! : group[0]!)
+  const started = new Set(events.filter(isStart).map(({ about }) => about[0]))
+  return [...groups]
+    .sort(([, a], [, b]) => placeOf(a).order - placeOf(b).order)
+    .map(([key, group]) => stepOf(`${prefix}/${key}`, group, placeOf(group), started, options))
+}
+
+export function distinctHops(all: readonly Hop[]): Hop[] {
+  const hops = new Map<string, Hop>()
+  for (const hop of all)
+    if (hop.from !== hop.to && !hops.has(`${hop.from}>${hop.to}`)) hops.set(`${hop.from}>${hop.to}`, hop)
+  return [...hops.values()]
+}
+
+/** The event of the pod that stands for the subject. Of the nodes' rules, those on that pod's own node. */
+function shownOf(ordered: readonly StoryEvent[], lead: ObjectKey | undefined): StoryEvent | undefined {
+  const named = ordered.filter(({ record }) => lead && record.objects.includes(lead))
+  const isHome = ({ act, record }: StoryEvent): boolean =>
+    act.type === 'rules' &&
+    [...act.change.added, ...act.change.removed].some(
+      ({ owner }) => `Pod/${owner?.pod}` === lead && owner?.machine === machineOf(record.process),
+    )
+  return named.find(isHome) ?? named[0]
+}
+
+function stepOf(
+  key: string,
+  events: readonly StoryEvent[],
+  placed: StoryEvent,
+  started: ReadonlySet<ObjectKey | undefined>,
+  options: StepOptions,
+): WordedStep {
+  const { lead, start } = options
+  const ordered = placed.settles ? events.toReversed() : events
+  // A chapter that starts pods is about those, whichever others are scheduled or become Ready beside them.
+  const own = ordered.filter(({ about }) => started.has(about[0]))
+  const shown = shownOf(own.length > 0 ? own : ordered, lead) ?? own[0] ?? placed
+  const { act, picture, record, time } = shown
+  const isOfObject = act.type !== 'requested' && act.type !== 'committed'
+  const count = new Set(events.map(({ subject, write }) => (isOfObject && write?.object) || subject)).size
+  const group: Group = { events, shown, count }
+  const words = wordsOf(group)
+  const step: StoryStep = {
+    key,
+    type: act.type,
+    variant: variantOf(shown),
+    actor: shown.actor,
+    component: picture.component,
+    process: picture.process ?? record.process,
+    about: [...new Set(events.flatMap(({ about }) => about))].slice(0, aboutMax),
+    title: count > 1 ? `${count} × ${titleOf(words)}` : titleOf(words),
+    sentence: words.sentence,
+    ...(act.type === 'rejected' && act.rejection.nearestRule && { nearestRule: act.rejection.nearestRule }),
+    failed: placed.failed,
+    isDiagnosis: isDiagnosis(placed),
+    time,
+    until: events.at(-1)!.time,
+    offsetMs: Math.max(0, placed.time - start),
+    spanId: record.spanId,
+    focus: { spanIds: picture.spanIds ?? [], objects: record.objects.slice(0, objectsMax), time: picture.time ?? time },
+    hops: distinctHops(ordered.flatMap((event) => event.picture.hops ?? [])),
+    facts: picture.facts?.filter(([, value]) => value !== '') ?? [],
+    deltas: [],
+    deltasDropped: false,
+  }
+  return { step, group, words }
+}
+
+/** Adds the net change of the objects that it wrote, the shown one first. */
+export function withDeltas({ step, group: { shown, events: all } }: WordedStep): StoryStep {
+  if (/^(requested|committed|warning)$/.test(shown.act.type)) return step
+  const first = [shown, ...all]
+  const keys = [...new Set(first.flatMap(({ write }) => write?.etcdKey ?? []))].slice(0, objectsMax)
+  const deltas: ObjectDelta[] = []
+  for (const key of keys) {
+    const writes = all.filter(({ write }) => write?.etcdKey === key)
+    const [oldest, newest] = [writes[0]?.write?.change, writes.at(-1)?.write?.change]
+    if (oldest && newest) deltas.push({ before: oldest.before, after: newest.after })
+  }
+  return { ...step, deltas: shortened(deltas), deltasDropped: deltas.length < keys.length }
+}
