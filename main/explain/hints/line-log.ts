@@ -1,13 +1,31 @@
 import { programOf } from '../../node/runtime/processes/user-commands.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
 import type { ClientRefusal } from '../../control-plane/apiserver/pipeline/client-refusal.ts'
 import type { ClientWrite } from '../../control-plane/apiserver/registry/client-write.ts'
 import { remedyTypes } from '../diagnosis/remedies/table.ts'
 import { typeName } from '../objects/relations/object-reader.ts'
 import { watchLines, type CommandRun, type LineReport } from '../../node-commands/host/line-reports.ts'
 import type { MissingExecutable } from '../../node/runtime/missing-executable.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
+import type { Endpoint } from '../../kernel/network/connection.ts'
+import type { ServedObjects } from '../../api/kinds/object-cache.ts'
+import type { ImagesState } from '../../../preload/contract/images.ts'
+import type { KnownSecrets } from '../observer/feeds/known-secrets.ts'
 
-export type HintedCluster = Pick<Cluster, 'kernel' | 'nodes' | 'load' | 'options' | 'server' | 'images' | 'observer'>
+interface HintedNode {
+  readonly spec: { readonly name: string; readonly address: string; readonly role: string }
+  readonly systemd: { names(): readonly string[] }
+}
+
+/** What hints read of a `Cluster`. */
+export interface HintedCluster {
+  readonly kernel: Kernel
+  readonly nodes: ReadonlyMap<string, HintedNode>
+  readonly load: { readonly objects: ServedObjects }
+  readonly options: { readonly spec: { readonly clusterDomain: string }; readonly warn?: (message: string) => void }
+  readonly server: Endpoint
+  readonly images: { state(): ImagesState }
+  readonly observer: { readonly secrets: KnownSecrets }
+}
 
 /** A command line, with what the cluster's components reported since a line last started. */
 export interface FinishedLine extends LineReport {
