@@ -36,6 +36,7 @@ test('other libraries load on first use', () => {
 })
 
 test('the kinds, the diagnoses and the manual load on first use', () => {
-  const large = /^main\/api\/(kinds|generated|cel)\/|^main\/explain\/diagnosis\/diagnose\.ts$|^renderer\/shell\/help\/pages\.ts$/
+  const large =
+    /^main\/api\/(kinds|generated|cel)\/|^main\/explain\/diagnosis\/diagnose\.ts$|^renderer\/shell\/help\/pages\.ts$/
   expect(importsMatching((name) => large.test(name))).toEqual([])
 })
