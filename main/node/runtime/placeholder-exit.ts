@@ -26,7 +26,7 @@ export function takeoverOf(container: Container, exitCode: number): Takeover | u
 }
 
 /** What the real image could have changed. */
-function lackOf({ image, command }: Container, cause: Cause | undefined): string | undefined {
+function lackOf({ image }: Container, cause: Cause | undefined): string | undefined {
   switch (cause?.type) {
     case 'file':
     case 'module':
@@ -38,7 +38,7 @@ function lackOf({ image, command }: Container, cause: Cause | undefined): string
       return `after an error in ${cause.name}`
     case 'program':
       // A stub server of the catalogue fails only as the real one would.
-      return image.listsPorts && command[0]?.endsWith(cause.name) ? undefined : `after ${cause.name} failed`
+      return image.listsPorts ? undefined : `after ${cause.name} failed`
     default:
       return undefined
   }

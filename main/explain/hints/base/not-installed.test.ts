@@ -6,7 +6,7 @@ import { parseYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { projects } from './not-installed.ts'
 
 const sample = (name: string): string =>
-  readFileSync(new URL(`../../../resources/manifests/${name}`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../../../../resources/manifests/${name}`, import.meta.url), 'utf8')
 
 test('every kind that an add-on defines is listed under that add-on', () => {
   const defined = [...catalogue].flatMap(([addon, { manifests }]) =>
