@@ -161,7 +161,8 @@ test('assumed() lists a placeholder, which is no problem', async () => {
     const kubectl = [${JSON.stringify(join(root, 'out/main/orrery.js'))}, 'kubectl', '--kubeconfig', lab.kubeconfig]
     await promisify(execFile)(process.execPath, [...kubectl, 'run', 'charts', '--image=grafana/grafana'])
     await lab.advance('1m')
-    console.log(JSON.stringify([await lab.problems(), await lab.assumed()]))`)
+    console.log(JSON.stringify([await lab.problems(), await lab.assumed()]))
+    await lab.stop()`)
   const record = expect.objectContaining({ kind: 'image', field: 'spec.containers[0].image', image: 'grafana/grafana' })
   expect(JSON.parse(outcome.stdout)).toMatchObject([
     [],

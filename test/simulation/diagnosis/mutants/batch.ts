@@ -119,7 +119,7 @@ export async function runBatch(options: BatchOptions): Promise<Batch> {
       each.findings = problems.filter((problem) => isAbout(problem, each))
       const others = isAlone ? withoutObjects.map(createDiagnoser(snapshot).masked) : []
       each.entries = [...others, ...each.findings.map(({ diagnosis }) => diagnosis)]
-      each.undo = printedUndo({ others, problems: each.findings, expected: [] }, application)
+      each.undo = printedUndo({ others, problems: each.findings, expected: [], assumed: [] }, application)
       each.judgement = judgementOf(each)
     }
     await tryUndos(lab, mutants)
