@@ -266,7 +266,7 @@ export class Cluster {
         this.#history.gradeCommand(
           this.machines,
           () => this.observer.evidence.workingCalls(),
-          () => this.images.state().placeholders,
+          () => this.images.placeholders(),
         ),
       uidRepair: this.#uidRepair,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),

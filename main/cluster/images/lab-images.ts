@@ -98,6 +98,15 @@ export class LabImages {
   }
 
   state(): ImagesState {
+    return {
+      runsEvery: this.registries.runsEvery,
+      missing: this.registries.missing(),
+      placeholders: this.placeholders(),
+      assumptions: this.#assumptions(),
+    }
+  }
+
+  placeholders(): PlaceholderContainer[] {
     const placeholders = new Map<string, PlaceholderContainer>()
     for (const { machine } of this.#cluster.nodes.values()) {
       const { containers, sandboxes } = runtimeState(machine)
@@ -115,12 +124,7 @@ export class LabImages {
         }
       }
     }
-    return {
-      runsEvery: this.registries.runsEvery,
-      missing: this.registries.missing(),
-      placeholders: [...placeholders.values()],
-      assumptions: this.#assumptions(),
-    }
+    return [...placeholders.values()]
   }
 
   /** Those of each container's last attempt. */
@@ -143,7 +147,7 @@ export class LabImages {
     const { name, image = '' } = spec?.containers.find((each) => each.name === named) ?? spec?.containers[0] ?? {}
     const reference = parseReference(image)
     if (reference && this.#catalogue.find(reference)?.placeholder) return image
-    return this.state().placeholders.find(
+    return this.placeholders().find(
       (each) => each.namespace === metadata.namespace && each.pod === metadata.name && each.container === name,
     )?.image
   }

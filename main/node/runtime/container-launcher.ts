@@ -34,7 +34,7 @@ import { Tmpfs } from './files/tmpfs.ts'
 import { withFailureOf } from '../../api/machinery/typed-failure.ts'
 import { withFields } from '../../kernel/with-fields.ts'
 import { placeholderCalls } from './placeholder-waits.ts'
-import { assume, assumptionsOf } from './placeholder-assumptions.ts'
+import { assume, assumeImage, assumptionsOf, showNote } from './placeholder-assumptions.ts'
 import { ExitCauses } from './processes/exit-causes.ts'
 
 /** The size that container runtimes give /dev/shm. */
@@ -202,8 +202,7 @@ export class ContainerLauncher {
 
   #note(container: Container, sandbox: Sandbox, instead: string): void {
     const note = placeholderNote(container.config.image, instead)
-    this.#process.kernel.notes.record(note, placeOf(container, sandbox))
-    container.noteOutput.showNote(note)
+    showNote(container, note, { kernel: this.#process.kernel, place: placeOf(container, sandbox) })
   }
 
   /** With `failure`, the container only logs that text and exits. */
@@ -260,16 +259,7 @@ export class ContainerLauncher {
     if (container.mayFallBack && config.runsForever && !isPlaceholder(container))
       processes.get(processes.mainPid)?.clock.after(scriptMs, () => endIfStuck(container))
     if (!isPlaceholder(container) || container.substitute) return
-    assume(container, 'image', '', { field: 'image', note: null })
-    const exposed = container.image.config.ports
-    const declared = expectedPorts(container)
-    if (
-      container.image.listsPorts &&
-      exposed.length > 0 &&
-      declared.length > 0 &&
-      !declared.some((port) => exposed.includes(port))
-    )
-      assume(container, 'other-port', exposed.join(', '), { field: 'ports', note: null })
+    assumeImage(container, expectedPorts(container))
     const { placeholder, onPlaceholder } = this.#options
     onPlaceholder?.({ namespace: sandbox.config.namespace, pod: sandbox.config.name, image: config.image })
     if (config.probedPorts?.length && config.command.length + config.args.length > 0)

@@ -3,14 +3,20 @@ import type { Note } from '../../kernel/not-simulated.ts'
 import type { PodSandboxConfig } from '../cri.ts'
 import type { Container } from './container.ts'
 import { placeholderNote } from './images/placeholder-note.ts'
+import type { PidNamespace } from './processes/pid-namespace.ts'
 
 /** For each kind and container. */
 const recordsMax = 8
 const detailMax = 200
 
-export function showNote({ processes, noteOutput }: Container, note: Note): void {
-  processes?.kernel.notes.record(note, processes.place)
-  noteOutput.showNote(note)
+/** A container that has no processes yet needs `at`. */
+export function showNote(
+  container: Container,
+  note: Note,
+  at: Pick<PidNamespace, 'kernel' | 'place'> | undefined = container.processes,
+): void {
+  at?.kernel.notes.record(note, at.place)
+  container.noteOutput.showNote(note)
 }
 
 function commandField({ config: { command, args } }: Container, detail: string): string {
@@ -31,8 +37,16 @@ export function assume(
   const record = { kind, container: container.config.name, field, image, detail: detail.slice(0, detailMax) }
   container.assumptions ??= new Map()
   if ([...container.assumptions.values()].filter((each) => each.kind === kind).length < recordsMax)
-    container.assumptions.set(`${kind} ${field} ${record.detail}`, record)
+    container.assumptions.set(`${kind} ${field} ${image} ${record.detail}`, record)
   if (note) showNote(container, note)
+}
+
+/** Records that a placeholder has started, and whether it answers on ports that the real image does not expose. */
+export function assumeImage(container: Container, declaredPorts: readonly number[]): void {
+  assume(container, 'image', '', { field: 'image', note: null })
+  const exposed = container.image.listsPorts ? container.image.config.ports : []
+  if (exposed.length > 0 && declaredPorts.length > 0 && !declaredPorts.some((port) => exposed.includes(port)))
+    assume(container, 'other-port', exposed.join(', '), { field: 'ports', note: null })
 }
 
 export function assumptionsOf({ assumptions }: Container, { namespace, name, uid }: PodSandboxConfig): PodAssumption[] {

@@ -9,6 +9,7 @@ import type { ContainerFacts, ProcessContext, Program, ProgramLookup } from './p
 import { assume } from './placeholder-assumptions.ts'
 import { isOwnFailure } from './processes/exit-causes.ts'
 import { nearestName } from '../../api/machinery/nearest-name.ts'
+import { innermostMount } from '../../api/machinery/innermost-mount.ts'
 
 /** A script that still runs this long after it called its application will not hand over to it. */
 const handOverMs = 2_000
@@ -21,8 +22,8 @@ export const isHeldBack = ({ causes, ranPlaceholder, skippedProgram }: Container
 
 /** No image can add a file there. A Secret does not count, since it may be one that a placeholder would have filled. */
 export function isInConfigMap({ config }: Container, path: string): boolean {
-  const above = (config.declared?.mounts ?? []).filter((mount) => path.startsWith(mount.path.replace(/\/?$/, '/')))
-  return above.sort((a, b) => b.path.length - a.path.length)[0]?.isConfigMap === true
+  const mount = innermostMount(config.declared?.mounts ?? [], (each) => each.path, path)
+  return mount?.isConfigMap === true && mount.path !== path
 }
 
 /** Why a container is a placeholder from its start, if it is. */

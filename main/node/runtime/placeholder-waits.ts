@@ -13,7 +13,10 @@ const reversalsMax = 8
 /** So does a script that keeps asking for this long, with no decision that can be traced to the answer. */
 const untracedMs = 60_000
 
-/** Records the calls to placeholders, and gives a waiting command the answer that it wants, so that the rest of its script still runs. */
+/**
+ * Records the calls to placeholders, and gives a waiting command the answer that it wants, so that the rest of its
+ * script still runs.
+ */
 export function placeholderCalls(
   container: Container,
   processes: PidNamespace,
@@ -21,9 +24,9 @@ export function placeholderCalls(
   const { config, image, substitute } = container
   if (substitute) return {}
   const recordAnswer = ({ causes }: ProcessContext): void => {
-    // A proxy only passes on its clients' requests.
-    if (config.command.length > 0 || !config.runsForever)
-      assume(container, 'answer', '', { image: causes?.call?.name, note: null })
+    // A server that runs its image's entrypoint may be a proxy, which only passes on its clients' requests.
+    const isServer = config.runsForever && config.command.length === 0 && processes.expectedPorts.length > 0
+    if (!isServer) assume(container, 'answer', '', { image: causes?.call?.name, note: null })
   }
   if (!config.isInit && !(config.runsToCompletion && image.placeholder)) return { onPlaceholderCall: recordAnswer }
   let since = 0

@@ -68,6 +68,8 @@ const doubtful = {
   typo: [app({ command: ['/bin/bsah', '-c', 'serve'] }), 'unknown-command', `${first}.command`],
   exposed: [app({ image: 'grafana/grafana', ports: [{ containerPort: 8080 }] }), 'other-port', `${first}.ports`],
   answered: [init(`${get}/no/such/page`), 'answer', step],
+  'answered-twice': [init(`${get}; wget -qO- http://second:81`), 'answer', step],
+  client: [app({ image: 'busybox', args: ['sh', '-c', `${get}; sleep 9999`] }), 'answer', `${first}.args`],
   prepared: [{ ...init('touch /tmp/a'), ...app({}) }, 'unread', 'spec.initContainers[0].volumeMounts'],
   'flag-first': [app({ command: ['--verbose'] }), 'unknown-command', `${first}.command`],
   'sub-path': [
@@ -104,6 +106,7 @@ beforeAll(async () => {
     kubectl create job once -n sound --image=myapp -- migrate
     kubectl create job batch --image=myapp -- sh -c 'for i in $(seq 9); do work || exit 1; sleep 9; done; echo all done'
     kubectl run cache --image=redis --port=6379 --expose -- --bind 127.0.0.1; kubectl run cart --image=myapp --env=REDIS_HOST=cache
+    kubectl run second --image=mysecond --port=81 --expose
     kubectl run server --image=myserver --port=80 --expose; sleep 15`)
   const specs = [
     ...Object.entries({ ...failing, maker: { ...app({}), serviceAccountName: 'maker' } }),
@@ -132,6 +135,10 @@ test('what is excused has a record that names its field', async () => {
   }
   expect(await ok('kubectl logs waits -c i')).toContain('went on')
   expect(await ok('kubectl logs copy -c i')).toContain('without /opt/tmp/a')
+})
+
+test('a step that calls two placeholders names both', () => {
+  expect(records('answered-twice').map(({ image }) => image)).toEqual(['myserver', 'mysecond'])
 })
 
 test("a Job's loop is its work, and no wait", async () => {

@@ -12,9 +12,14 @@ import { referenceTo, type ApiObject } from '../../objects/object.ts'
 import { assumed, recordsOf, unreadNeighbours } from './of-pods.ts'
 import type { Call } from '../../application/application.ts'
 
+/** The record of the pod's first placeholder that is no init container. */
+function imageRecordOf(pod: Stored<'Pod'>, snapshot: Snapshot): Assumption | undefined {
+  const isServer = (container?: string): boolean => !!pod.spec?.containers.some(({ name }) => name === container)
+  return recordsOf(pod, snapshot).find(({ kind, container }) => kind === 'image' && isServer(container))
+}
+
 function placeholderIn(pod: Stored<'Pod'> | undefined, snapshot: Snapshot): string | undefined {
-  const isServer = (container?: string): boolean => !!pod?.spec?.containers.some(({ name }) => name === container)
-  return pod && recordsOf(pod, snapshot).find(({ kind, container }) => kind === 'image' && isServer(container))?.image
+  return pod && imageRecordOf(pod, snapshot)?.image
 }
 
 function ofService(service: Stored<'Service'>, snapshot: Snapshot): Assumption[] {
@@ -97,7 +102,9 @@ function ofFailedCalls(snapshot: Snapshot): Assumption[] {
     const server = (failure.type === 'http' && failure.proxied?.backend) || failure.target
     const pod = server && snapshot.get('Pod', server.name, server.namespace)
     const image = placeholderIn(pod, snapshot)
-    return pod && image ? assumed('call', podField(pod, 'spec.containers[0].ports', snapshot), image) : []
+    if (!pod?.spec || !image) return []
+    const index = pod.spec.containers.findIndex(({ name }) => name === imageRecordOf(pod, snapshot)?.container)
+    return assumed('call', podField(pod, ['spec', 'containers', index, 'ports'], snapshot), image)
   })
 }
 

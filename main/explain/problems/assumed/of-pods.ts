@@ -28,6 +28,7 @@ import { dependenciesOf } from '../../objects/relations/references.ts'
 import { bindingsOf } from '../../diagnosis/placeholders.ts'
 import { referenceTo } from '../../objects/object.ts'
 import { selects } from '../../objects/workloads.ts'
+import { innermostMount } from '../../../api/machinery/innermost-mount.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -102,9 +103,9 @@ const mayHaveMore = ({ source }: Input): boolean =>
 /** The files that its command or a variable names in a mounted ConfigMap or Secret, and that are not there. */
 function missingFiles(subject: PodContainer, image: string): Assumption[] {
   const files = mountedFiles(subject)
-  const mounts = (subject.spec.volumeMounts ?? []).map(({ mountPath }) => mountPath.replace(/\/?$/, '/'))
+  const mounts = subject.spec.volumeMounts ?? []
   const isMissing = (path: string): boolean => {
-    const [mount = ''] = mounts.filter((each) => `${path}/`.startsWith(each)).sort((a, b) => b.length - a.length)
+    const mount = innermostMount(mounts, ({ mountPath }) => mountPath, path)
     const there = files.filter((file) => mounts[file.mount] === mount)
     return there.length > 0 && !there.some(mayHaveMore) && !there.some((file) => `${file.path}/`.startsWith(`${path}/`))
   }
