@@ -42,26 +42,32 @@ test.each<[name: string, planted: Lesson, message: string]>([
   [
     'a step that needs what a reboot drops',
     lesson({ background, solution: 'cp /run/first-boot /root/done' }),
-    'with --continue: details.steps[0].verify: fails after the solution',
+    'details.steps[0].verify: fails after the solution',
   ],
   [
     'a step that a reboot solves',
     lesson({ background, verify: 'test ! -f /run/first-boot', solution: 'rm /run/first-boot' }),
-    'with --continue: details.steps[0].verify: passes before the solution',
+    'details.steps[0].verify: passes before the solution',
   ],
   [
     'a check that a harmless addition breaks',
     lesson({ verify: `${verify} && ! kubectl get namespace scratch-1` }),
-    'with --additions 1: details.steps[0].verify: fails after harmless additions',
+    'details.steps[0].verify: fails after harmless additions',
+  ],
+  [
+    'a check that bears a reboot and an addition, but not both',
+    lesson({ background, verify: `${verify} && { test -f /run/first-boot || ! kubectl get namespace scratch-1; }` }),
+    'details.steps[0].verify: fails after harmless additions',
   ],
 ])('the disturbed run finds %s', async (_, planted, message) => {
   await expect(testDisturbed(planted)).rejects.toThrow(message)
 })
 
-test('the disturbed run reports a check that bears a reboot and an addition, but not both', async () => {
-  const planted = lesson({
-    background,
-    verify: `${verify} && { test -f /run/first-boot || ! kubectl get namespace scratch-1; }`,
-  })
-  expect((await testDisturbed(planted)).onlyTogether).toContain('fails after harmless additions')
+test('one run of a solution serves its check, Problems, hints, stories and the twin', async () => {
+  const script = `kubectl run typo --image=nginx:nope\nkubectl get nodes -o jsonpath={.item}\n${solution}`
+  const { accepted, errors, falseHints, stories, twins } = await testAnswers(lesson({ solution: script }), 'twin')
+  expect([accepted, errors.length]).toEqual([1, 1])
+  expect(falseHints).toContainEqual(expect.stringContaining('jsonpath={.item}'))
+  expect(stories.lengths.map(([command]) => command)).toContain('kubectl run typo --image=nginx:nope')
+  expect(twins.map(({ differences }) => differences > 0)).toEqual([true])
 })

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { builtInIds, builtInLesson, examTaskIds } from '../../main/lab/lessons/format/catalogue.ts'
+import { judgesOf } from './judged-lessons.ts'
+import { knownStoryFaults } from './known-story-faults.ts'
 import { leftBroken } from './left-broken.ts'
 import { testAnswers, testDisturbed } from './lesson-runs.ts'
 import { sampleLessons } from './sample.ts'
@@ -18,19 +20,24 @@ export function testEachLesson(part: number): void {
   const inPart = lessonsToTest(partCount).filter((_, index) => index % partCount === part - 1)
 
   test.each(inPart)(
-    '%s: its checks judge each answer correctly, and its solution leaves no false error',
+    '%s: its checks judge each answer correctly, and nothing false is said of its solution',
     async (id) => {
       const lesson = builtInLesson(id)
-      const { accepted, rejected, errors } = await testAnswers(lesson)
+      const judges = judgesOf(id)
+      const { accepted, rejected, errors, falseHints, stories, twins } = await testAnswers(lesson, judges)
       expect(accepted).toBeGreaterThan(0)
       expect(rejected).toBe(lesson.steps.flatMap(({ wrong }) => wrong).length)
       expect(errors.filter(({ reason }) => !leftBroken[id]?.includes(reason)).map(({ cause }) => cause)).toEqual([])
+      expect(falseHints).toEqual([])
+      if (judges)
+        expect(stories!.faults).toEqual((knownStoryFaults[id] ?? []).map((start) => expect.stringContaining(start)))
+      expect(twins.flatMap(({ omissions, falseClaims }) => [...omissions, ...falseClaims])).toEqual([])
+      expect(twins.some(({ differences, claims }) => differences > 0 && claims > 0)).toBe(judges === 'twin')
     },
   )
 
   test.each(inPart)('%s: it can be continued at every step, and accepts harmless additions', async (id) => {
-    const { accepted, onlyTogether } = await testDisturbed(builtInLesson(id))
+    const { accepted } = await testDisturbed(builtInLesson(id))
     expect(accepted).toBeGreaterThan(0)
-    if (onlyTogether) console.warn(`${id} fails only with both --continue and --additions 1: ${onlyTogether}`)
   })
 }

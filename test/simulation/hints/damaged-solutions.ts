@@ -143,7 +143,7 @@ async function walk(lesson: Lesson, id: string, random: Random, wanted: number, 
           if (hint && isShownInLessons(hint)) outcome.falseHints.push(`${id}: ${unit.text}: ${hint.text}`)
           if (unit.isPrelude) prelude += `${unit.text}\n`
         }
-        if (wanted > 0 && outcome.failures.length >= enough) return
+        if (outcome.failures.length >= enough) return
         await runner.skip(20)
       }
     },
@@ -153,13 +153,6 @@ async function walk(lesson: Lesson, id: string, random: Random, wanted: number, 
       type = hintedTerminal(cluster)
     },
   )
-}
-
-/** The hints that a lesson's own solution gets, typed one statement at a time. */
-export async function hintsOnSolution(id: string, random: Random): Promise<string[]> {
-  const outcome: Outcome = { lessons: [id], failures: [], working: 0, falseHints: [] }
-  await walk(random.pick(testedVariants(builtInLesson(id)).full), id, random, 0, outcome)
-  return outcome.falseHints
 }
 
 /** Takes lessons in a seeded order, until `count` damaged commands have failed. */

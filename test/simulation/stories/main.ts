@@ -1,6 +1,13 @@
-/** Judges the stories of lessons, given by id, and of seeded faults, given as numbers. Without arguments, of all lessons. */
-import { builtInIds, examTaskIds } from '../../../main/lab/lessons/format/catalogue.ts'
-import { judgeFaults, judgeLesson } from './runs.ts'
+/** Judges lessons, given by id, and seeded faults, given as numbers. Without arguments, it judges every lesson. */
+import { builtInIds, builtInLesson, examTaskIds } from '../../../main/lab/lessons/format/catalogue.ts'
+import { judgeFaults } from './runs.ts'
+import { playSolution } from '../../lessons/played-solution.ts'
+import type { Verdict } from './story-judge.ts'
+
+async function judgeLesson(id: string): Promise<Verdict> {
+  const { stories, falseHints } = await playSolution(builtInLesson(id), 'stories')
+  return { ...stories!, faults: [...stories!.faults, ...falseHints.map((hint) => `hint: ${hint}`)] }
+}
 
 const claims = { order: 0, outcome: 0, picture: 0, countdown: 0, legibility: 0 }
 const lengths: number[] = []

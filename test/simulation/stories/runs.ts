@@ -4,19 +4,17 @@ import { standardSpec, type ClusterSpec } from '../../../main/cluster/spec/spec.
 import { consoleLabel, ConsoleSessions } from '../../../main/cluster/console/console-sessions.ts'
 import { withHeadlessCluster } from '../../../main/cluster/console/headless-cluster.node.ts'
 import type { RunCommand } from '../../../main/cluster/console/run-command.ts'
-import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
-import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'
-import { testedVariants } from '../../../main/lab/lessons/tester/tested-variants.ts'
 import { StoryJudge, type Verdict } from './story-judge.ts'
 
 /** Long enough for a rollout, and for a lost node to be noticed. */
-const settleMs = 60_000
+export const settleMs = 60_000
+
+export const waitIn = ({ kernel }: Cluster, ms: number): Promise<void> =>
+  new Promise((resolve) => kernel.schedule(ms, resolve, 0))
 
 interface Run {
   readonly cluster: Cluster
   readonly judge: StoryJudge
-  /** Its commands are not traced. */
-  readonly lessons: LessonRunner
   /** Runs a program as the user, so that its commands have stories. */
   readonly asUser: RunCommand
   wait(ms: number): Promise<void>
@@ -26,9 +24,8 @@ async function judged(spec: ClusterSpec, work: (run: Run) => Promise<void>): Pro
   let cluster!: Cluster
   let judge!: StoryJudge
   const observe = (each: Cluster): void => void (judge = new StoryJudge((cluster = each)))
-  const body: Parameters<typeof withHeadlessCluster<Verdict>>[1] = async (run, score) => {
-    const wait = (ms: number): Promise<void> => new Promise((resolve) => cluster.kernel.schedule(ms, resolve, 0))
-    await work({ cluster, judge, lessons: new LessonRunner(run, score), asUser: userRunner(cluster), wait })
+  const body = async (): Promise<Verdict> => {
+    await work({ cluster, judge, asUser: userRunner(cluster), wait: (ms) => waitIn(cluster, ms) })
     return judge.verdict()
   }
   return withHeadlessCluster(spec, body, undefined, observe)
@@ -39,29 +36,11 @@ export function userRunner(cluster: Cluster): RunCommand {
   let id = 0
   return ({ machine, argv }) =>
     new Promise((resolve) => {
-      const words = argv.filter((word) => word !== 'ORRERY_UNTRACED=1')
-      const command = words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ')
+      const command = argv.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ')
       const open = { type: 'open', id: ++id, machine, command, tty: false, stdin: false } as const
       const listener = { onOutput: () => {}, onExit: (exitCode: number) => resolve({ exitCode, output: '' }) }
       cluster.inputs.enter(consoleLabel, open, () => sessions.apply(open, listener))
     })
-}
-
-/** Types each solution of a lesson, and judges its stories before the next step begins. */
-export function judgeLesson(id: string): Promise<Verdict> {
-  const lesson = testedVariants(builtInLesson(id)).full[0]!
-  return judged(lesson.spec, async ({ cluster, judge, lessons, asUser, wait }) => {
-    await lessons.install(lesson)
-    for (const step of [lesson.intro, ...lesson.steps]) {
-      const { error } = await lessons.setUp(step)
-      if (error) throw new Error(error)
-      if (!step?.solution) continue
-      const since = cluster.kernel.now()
-      await new LessonRunner(asUser).script(step.solution)
-      await wait(settleMs)
-      judge.read(since)
-    }
-  })
 }
 
 /** A fault, or a line and its machine. */

@@ -1,4 +1,5 @@
 import type { ApiObject } from './api-history.ts'
+import { quantityValue } from '../../../main/api/machinery/quantity.ts'
 
 const holds = ({ status }: ApiObject, type: string): boolean =>
   status?.conditions?.some((each) => each.type === type && each.status === 'True') ?? false
@@ -26,7 +27,9 @@ const goals: Readonly<Record<string, (object: ApiObject) => boolean>> = {
   Job: (it) => it.spec.suspend || holds(it, 'Complete') || holds(it, 'Failed'),
   Pod: (it) => holds(it, 'Ready') || /^(Succeeded|Failed)$/.test(it.status?.phase),
   Node: (it) => holds(it, 'Ready') && !['Memory', 'Disk', 'PID'].some((each) => holds(it, `${each}Pressure`)),
-  PersistentVolumeClaim: ({ status }) => status?.phase === 'Bound',
+  PersistentVolumeClaim: ({ spec, status }) =>
+    status?.phase === 'Bound' &&
+    quantityValue(status.capacity.storage) >= quantityValue(spec.resources.requests.storage),
   Service: (it) => it.spec.type !== 'LoadBalancer' || hasAddress(it),
   Ingress: hasAddress,
   HorizontalPodAutoscaler: (it) => holds(it, 'ScalingActive') && holds(it, 'AbleToScale'),

@@ -24,8 +24,13 @@ const lateMs: Readonly<Record<string, number>> = {
   probed: 4_000,
 }
 const lateMsDefault = 3_000
-/** Any reconcile in the second before the Deployment controller's timer also reports the deadline. */
-const earlyMs = ({ label }: Countdown): number => (label === 'times out' ? 1_000 : 0) + driftMs
+const earlyMsByLabel: Readonly<Record<string, number>> = {
+  // Any reconcile in the second before the Deployment controller's timer also reports the deadline.
+  'times out': 1_000 + driftMs,
+  // systemd's timer is exact, and a restart by hand can withdraw it until then.
+  'unit restarts': 1,
+}
+const earlyMs = ({ label }: Countdown): number => earlyMsByLabel[label] ?? driftMs
 /** The API does not tell these from a neighbour's. */
 const shared: ReadonlySet<string> = new Set(['available', 'pulls again'])
 

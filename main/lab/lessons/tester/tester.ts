@@ -4,7 +4,7 @@ import {
   withRestartableCluster,
   type RestartableCluster,
 } from '../../../cluster/console/headless-cluster.node.ts'
-import type { RunCommand } from '../../../cluster/console/run-command.ts'
+import type { CommandResult, RunCommand } from '../../../cluster/console/run-command.ts'
 import type { Downloader } from '../../../kernel/downloads.ts'
 import type { NoteEntry, NoteLog } from '../../../kernel/not-simulated.ts'
 import { formatCheckLine } from '../runner/check-lines.ts'
@@ -45,6 +45,8 @@ export interface TestOptions {
   readonly additions?: number
   /** Receives each cluster before it boots, unless `continues` is set. */
   readonly observe?: Parameters<typeof withHeadlessCluster>[3]
+  /** Runs each right answer, which is otherwise an untraced script. */
+  readonly play?: (script: string) => Promise<CommandResult>
   /** Called once every step has its right answer. */
   readonly onSolved?: (runner: LessonRunner) => Promise<void>
 }
@@ -135,6 +137,7 @@ class ClusterTest {
   readonly #lesson: Lesson
   readonly #runner: LessonRunner
   readonly #log: (text: string) => void
+  readonly #play: (script: string) => Promise<CommandResult>
   readonly #cluster: RestartableCluster | undefined
   readonly #additions: HarmlessAdditions | undefined
   readonly #opened: Step[] = []
@@ -143,13 +146,14 @@ class ClusterTest {
   constructor(
     lesson: Lesson,
     runner: LessonRunner,
-    { log = () => {}, additions }: TestOptions,
+    { log = () => {}, play = (script) => runner.script(script), additions }: TestOptions,
     cluster?: RestartableCluster,
   ) {
     this.#cluster = cluster
     this.#lesson = lesson
     this.#runner = runner
     this.#log = log
+    this.#play = play
     this.#additions = additions === undefined ? undefined : new HarmlessAdditions(runner, seeded(additions))
   }
 
@@ -258,7 +262,7 @@ class ClusterTest {
     const script = step[kind]
     const addsFirst = declaresAdditions(step, 'first')
     if (addsFirst && this.#additions) this.#log(await this.#additions.add({ restarts: false }))
-    const { exitCode, output } = script ? await this.#runner.script(script) : { exitCode: 0, output: '' }
+    const { exitCode, output } = script ? await this.#play(script) : { exitCode: 0, output: '' }
     if (step.verify === undefined) return `# ${field}: no check\n${output}`
     let transcript = `# ${field}: ${kind} (exit code ${exitCode})\n${output}`
     // An incident stays passed, so its additions come before the check.

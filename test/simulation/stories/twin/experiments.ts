@@ -2,12 +2,9 @@ import type { Cluster } from '../../../../main/cluster/cluster.ts'
 import { haSpec, standardSpec, type ClusterSpec } from '../../../../main/cluster/spec/spec.ts'
 import { withHeadlessCluster } from '../../../../main/cluster/console/headless-cluster.node.ts'
 import type { RunCommand } from '../../../../main/cluster/console/run-command.ts'
-import { builtInLesson } from '../../../../main/lab/lessons/format/catalogue.ts'
-import { LessonRunner } from '../../../../main/lab/lessons/runner/runner.ts'
-import { testedVariants } from '../../../../main/lab/lessons/tester/tested-variants.ts'
 import type { Story } from '../../../../preload/contract/story.ts'
 import { storyOf } from '../../support/history.ts'
-import { perform, userRunner, type Act } from '../runs.ts'
+import { perform, userRunner, waitIn, type Act } from '../runs.ts'
 import { generated } from './generated.ts'
 import { GroundTruth } from './ground-truth.ts'
 import { compare, type Comparison, type Period } from './omissions.ts'
@@ -18,8 +15,6 @@ const sampleGapMs = 25_000
 
 interface Lab {
   readonly cluster: Cluster
-  /** Its commands are not traced. */
-  readonly lessons: LessonRunner
   readonly asUser: RunCommand
 }
 
@@ -36,7 +31,30 @@ export interface Result extends Comparison {
   readonly twin: Period
 }
 
-type Observed = Period & { readonly stories: readonly Story[] }
+export type Observed = Period & { readonly stories: readonly Story[] }
+
+/** Watches an act until it has settled. A twin gets the other lab's period instead, and waits as long. */
+export async function observePeriod(
+  cluster: Cluster,
+  truth: GroundTruth,
+  act: (() => Promise<unknown>) | Period | undefined,
+): Promise<Observed> {
+  const { kernel, observer } = cluster
+  const [from, before] = [kernel.now(), truth.facts()]
+  if (typeof act === 'function') await act().then(() => waitIn(cluster, settleMs))
+  else if (act) await waitIn(cluster, act.until - act.from - sampleGapMs)
+  const first = truth.facts()
+  await waitIn(cluster, sampleGapMs)
+  const stories = observer.history.commands
+    .list()
+    .filter(({ startedAt, origin }) => startedAt >= from && origin !== 'cluster')
+    .map(({ id }) => storyOf({ cluster }, { type: 'command', id }))
+  return { from, until: kernel.now(), api: truth.api, before, after: [first, truth.facts()], stories }
+}
+
+export function resultOf(name: string, main: Observed, twin: Period): Result {
+  return { name, main, twin, ...compare(main.stories, main, twin) }
+}
 
 /** Runs the trials in turn. With `twin`, it stops at that one, and waits as long as its act took in the other lab. */
 function observe(
@@ -46,25 +64,15 @@ function observe(
 ): Promise<Observed[]> {
   let cluster!: Cluster
   let truth!: GroundTruth
-  const work: Parameters<typeof withHeadlessCluster<Observed[]>>[1] = async (run, score) => {
-    const { kernel, observer } = cluster
-    const wait = (ms: number): Promise<void> => new Promise((resolve) => kernel.schedule(ms, resolve, 0))
-    const lab = { cluster, lessons: new LessonRunner(run, score), asUser: userRunner(cluster) }
+  const work = async (): Promise<Observed[]> => {
+    const lab = { cluster, asUser: userRunner(cluster) }
     const periods: Observed[] = []
-    await wait(60_000)
+    await waitIn(cluster, 60_000)
     for (const [index, trial] of trials.slice(0, twin && twin.index + 1).entries()) {
       await trial.prepare?.(lab)
-      await wait(trial.prepare ? 30_000 : 0)
-      const [from, before] = [kernel.now(), truth.facts()]
-      if (index === twin?.index) await wait(twin.period.until - twin.period.from - sampleGapMs)
-      else if (trial.act) await trial.act(lab).then(() => wait(settleMs))
-      const first = truth.facts()
-      await wait(sampleGapMs)
-      const commands = observer.history.commands
-        .list()
-        .filter(({ startedAt, origin }) => startedAt >= from && origin !== 'cluster')
-      const stories = twin ? [] : commands.map(({ id }) => storyOf({ cluster }, { type: 'command', id }))
-      periods.push({ from, until: kernel.now(), api: truth.api, before, after: [first, truth.facts()], stories })
+      await waitIn(cluster, trial.prepare ? 30_000 : 0)
+      const act = index === twin?.index ? twin.period : trial.act?.bind(undefined, lab)
+      periods.push(await observePeriod(cluster, truth, act))
     }
     return periods
   }
@@ -77,27 +85,9 @@ export async function experiment(spec: ClusterSpec, trials: readonly Trial[]): P
   for (const [index, period] of periods.entries()) {
     if (!trials[index]!.act) continue
     const twin = (await observe(spec, trials, { index, period })).at(-1)!
-    results.push({ name: trials[index]!.name, main: period, twin, ...compare(period.stories, period, twin) })
+    results.push(resultOf(trials[index]!.name, period, twin))
   }
   return results
-}
-
-/** Each solution of a lesson, against a twin in which the learner does nothing. */
-export function experimentOnLesson(id: string): Promise<Result[]> {
-  const lesson = testedVariants(builtInLesson(id)).full[0]!
-  const trials = [lesson.intro, ...lesson.steps].map((step, index): Trial => {
-    const { solution } = step ?? {}
-    return {
-      name: `${id} step ${index}`,
-      async prepare({ lessons }) {
-        if (index === 0) await lessons.install(lesson)
-        const { error } = await lessons.setUp(step)
-        if (error) throw new Error(error)
-      },
-      act: solution ? ({ asUser }) => new LessonRunner(asUser).script(solution) : undefined,
-    }
-  })
-  return experiment(lesson.spec, trials)
 }
 
 /** A command that fails is an act too. */

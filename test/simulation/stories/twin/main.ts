@@ -1,10 +1,14 @@
 /** Runs the twin experiment on lessons, given by id, and on generated commands, given as seeds. */
-import { experimentOnLesson, experimentOnSeed } from './experiments.ts'
+import { experimentOnSeed } from './experiments.ts'
 import type { Comparison } from './omissions.ts'
+import { builtInLesson } from '../../../../main/lab/lessons/format/catalogue.ts'
+import { playSolution } from '../../../lessons/played-solution.ts'
 
 const all: Comparison[] = []
 for (const name of process.argv.slice(2)) {
-  const results = await (/^\d+$/.test(name) ? experimentOnSeed(Number(name), 3) : experimentOnLesson(name))
+  const results = /^\d+$/.test(name)
+    ? await experimentOnSeed(Number(name), 3)
+    : (await playSolution(builtInLesson(name), 'twin')).twins
   // Without the labs' histories, which are large.
   all.push(...results.map(({ main: _main, twin: _twin, ...comparison }) => comparison))
   for (const result of results) {

@@ -1,4 +1,6 @@
-/** The lessons and exam tasks that one slow file has time for: a random draw, and those that showed a fault. */
+import type { Judges } from './played-solution.ts'
+
+/** A random draw, and those that showed a fault. */
 export const judgedLessons: readonly string[] = `
 exam/custom-reports exam/dns-outage exam/image-entry-points exam/job-failure-rules exam/kubelet-identity
 exam/live-config exam/local-volumes exam/lock-down exam/ordinal-claims exam/pull-credentials exam/right-size
@@ -10,6 +12,13 @@ repairs/controller-manager repairs/helm-upgrade repairs/network-policy repairs/r
 tasks/default-deny tasks/dynamic-volume tasks/edit-objects tasks/expose-deployment tasks/health-probes
 tasks/kubelet-access tasks/labels-selectors tasks/migrate-to-gateway tasks/namespaces tasks/pods-to-secrets
 tasks/priority-class tasks/user-access tour/02-api-server tour/04-scheduler tour/12-dns-ingress
-internals/04-replicaset repairs/crash-loop tasks/ha-control-plane tour/06-kubelet`
+internals/04-replicaset repairs/crash-loop tasks/ha-control-plane tour/06-kubelet
+questions/stuck-terminating repairs/node-credentials internals/09-leader-election`
   .trim()
   .split(/\s+/)
+
+export function judgesOf(id: string): Judges | undefined {
+  // A twin costs a cluster for each step.
+  if (id === 'tasks/expose-deployment') return 'twin'
+  return judgedLessons.includes(id) ? 'stories' : undefined
+}
