@@ -1,14 +1,15 @@
 /** The first half hour against the desktop's transcripts. Nothing in it needs the desktop, so no word may differ. */
 import { testFirstHalfHour } from '../transcripts/first-half-hour.ts'
 import { openWithBridge } from './support/site-bridge.ts'
-import { serveSite, type StaticServer } from './support/static-server.ts'
+import { serveSite, siteFolder, type StaticServer } from './support/static-server.ts'
+import { seededFiles } from '../transcripts/fixed-seed.ts'
 
 let site: StaticServer | undefined
 
 testFirstHalfHour({
   isReadOnly: true,
   async open(page) {
-    site = await serveSite()
+    site = await serveSite(seededFiles(siteFolder))
     const bridge = await openWithBridge(page, site.url)
     await page.getByRole('button', { name: 'Explore freely' }).click()
     await page.getByRole('button', { name: 'Lab standard' }).waitFor()

@@ -24,6 +24,7 @@ let host: Host
 let browser: Browser
 let bridge: Bridge
 let page: Page
+let firstUid: string | undefined
 let lesson: LessonState | null = null
 
 const panel = () => page.getByRole('complementary', { name: 'Lesson' })
@@ -47,11 +48,19 @@ async function pageIsReady(id: string, pageIndex?: number): Promise<LessonState>
   return lesson!
 }
 
+/** The next lessons have one seed and the same machines, so their labs begin with the same draws. */
+async function expectFixedSeed(): Promise<void> {
+  const { body } = await bridge.call('api.request', { method: 'GET', path: '/api/v1/namespaces/kube-system' })
+  const { uid } = JSON.parse(body).metadata
+  expect(uid).toBe((firstUid ??= uid))
+}
+
 /** Opens a lesson, and calls `visit` on each of its pages. */
 async function readLesson(id: string, visit: (reader: Reader, state: LessonState) => Promise<void>): Promise<void> {
   const reader = new Reader(id === guideId ? 'guide' : `lesson-${nameOf(id)}`, page, bridge, host)
   await bridge.call('lesson.open', { id })
   const { pageIndex: first, pageCount } = await pageIsReady(id)
+  if (id !== guideId) await expectFixedSeed()
   await reader.takeClock()
   await panel().waitFor()
   await page.locator('.xterm-rows').getByText('root@controlplane').waitFor()

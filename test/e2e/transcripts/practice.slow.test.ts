@@ -6,6 +6,7 @@ import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { startLab } from '../support/lab-process.ts'
 import { click, go, lab, page, transcript, useBrowser, useWindow } from './views/window.ts'
+import { seededEnv } from './fixed-seed.ts'
 
 vi.setConfig({ testTimeout: 600_000, hookTimeout: 600_000 })
 useBrowser()
@@ -15,7 +16,7 @@ const shown = (selector: string): Promise<void> => page.locator(selector).first(
 describe('a learner', () => {
   let bridge: Bridge
   runInSequence()
-  useWindow(() => startLab(['--no-open', '--spec', 'single']), 716)
+  useWindow(() => startLab(['--no-open', '--spec', 'single'], { env: seededEnv }), 716)
   beforeAll(async () => void (bridge = await connectBridge(lab.facts.window!)))
 
   transcript('practice-quiz', async (reader) => {

@@ -1,4 +1,4 @@
-/** A screen as a transcript has it. A lesson's lab draws its own names, so they sort and are scheduled differently. */
+/** A screen as a transcript has it. A lab runs in real time until its pause, which can shift names and placement. */
 import type { Page } from 'playwright-core'
 import { visibleWords, type StandIns } from './visible-words.ts'
 
