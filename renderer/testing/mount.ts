@@ -1,5 +1,6 @@
-import { mount, type ComponentMountingOptions } from '@vue/test-utils'
+import { flushPromises, mount, type ComponentMountingOptions } from '@vue/test-utils'
 import { createPinia, disposePinia, setActivePinia, type Pinia } from 'pinia'
+import { vi } from 'vitest'
 import type { Component } from 'vue'
 import { bridgeOver } from '../../preload/contract/bridge.ts'
 import { useBridge } from '../shared/bridge/bridge.ts'
@@ -29,18 +30,30 @@ export function show(component: Component, options: ComponentMountingOptions<Rec
   return mount(component, { attachTo: document.body, ...options })
 }
 
-/** Waits `ms` for responses and timers. */
-export function settle(ms = 150): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms))
+/** Repeats `check` until it no longer throws. The limit allows for a busy machine. */
+export function eventually<T>(check: () => T): Promise<T> {
+  return vi.waitFor(check, { timeout: 30_000, interval: 10 })
+}
+
+/** Waits for an element of the document, which has this text if one is given. */
+export function shownElement(selector: string, text?: string): Promise<HTMLElement> {
+  return eventually(() => {
+    const all = [...document.querySelectorAll<HTMLElement>(selector)]
+    const found = all.find((each) => text === undefined || each.textContent.trim() === text)
+    if (!found) throw new Error(`No ${selector} shows ${text ?? ''}`)
+    return found
+  })
+}
+
+export async function click(selector: string, text?: string): Promise<void> {
+  const element = await shownElement(selector, text)
+  element.click()
+  await flushPromises()
 }
 
 /** Opens the menu of the button with this text, and chooses an item. */
 export async function chooseFromMenu(button: string, item: string): Promise<void> {
-  const trigger = [...document.querySelectorAll('[aria-haspopup=menu]')].find(
-    (each) => each.textContent.trim() === button,
-  )
-  trigger!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
-  await settle(20)
-  document.querySelector<HTMLElement>(`[role=menuitem][aria-label='${item}']`)!.click()
-  await settle(50)
+  const trigger = await shownElement('[aria-haspopup=menu]', button)
+  trigger.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
+  await click(`[role=menuitem][aria-label='${item}']`)
 }

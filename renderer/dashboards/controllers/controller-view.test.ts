@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { eventually, show, withLab } from '../../testing/mount.ts'
 import Controllers from './Controllers.vue'
 import { mostRecentlyActive } from './controller-view.ts'
 
@@ -16,7 +16,6 @@ it('selects one controller by default', async () => {
   withLab()
   useNavigation().open({ view: 'controllers', path: [], tab: 'controllers' })
   const view = show(Controllers)
-  await settle()
-  expect(view.findAll('button.row.chosen')).toHaveLength(1)
+  await eventually(() => expect(view.findAll('button.row.chosen')).toHaveLength(1))
   view.unmount()
 })

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { click, eventually, show, withLab } from '../../testing/mount.ts'
 import Network from './Network.vue'
 import { outcomeSentence, packetCommand, packetSources, stepMark } from './packet-request.ts'
 
@@ -60,13 +60,14 @@ it('describes the outcome and what stopped the packet', () => {
 it('traces a packet to a Service of the picture, and lists the hops', async () => {
   const lab = withLab()
   const network = show(Network)
-  await settle()
-  const button = (text: string) => network.findAll('button').find((each) => each.text() === text)!
-  await button('Test reachability').trigger('click')
-  await settle()
-  expect(useNavigation().place.path[0]).toBe('trace')
+  await click('button', 'Test reachability')
+  await eventually(() => {
+    expect(useNavigation().place.path[0]).toBe('trace')
+    expect(network.findAll('form input').map(({ element }) => element.value)).toEqual(
+      Array(3).fill(expect.stringMatching(/./)),
+    )
+  })
   const [from, to, port] = network.findAll('form input')
-  expect((from!.element as HTMLInputElement).value).not.toBe('')
   expect((to!.element as HTMLInputElement).value).toMatch(/^[\w-]+\.[\w-]+$/)
   await from!.setValue('nobody')
   expect(network.find('form button').attributes('disabled')).toBeDefined()
@@ -74,20 +75,21 @@ it('traces a packet to a Service of the picture, and lists the hops', async () =
   await from!.setValue('worker-1')
   await port!.setValue('80')
   await network.find('form').trigger('submit')
-  await settle()
-  expect(lab.requestLog.filter((line) => line.startsWith('packet '))).toEqual([
-    expect.stringMatching(/^packet tcp worker-1 .*:80$/),
-  ])
-  expect(network.find('.outcome').text()).toBe('Connected: the packet arrives and the reply returns.')
-  expect(network.findAll('[aria-label=Hops] li .part').map((part) => part.text())).toEqual([
-    'Name lookup',
-    'Sent',
-    'Rule',
-    'Backend',
-    'Crosses',
-    'Received',
-    'Reply',
-  ])
-  expect(network.text()).toContain('ssh worker-1 packet-trace ')
+  await eventually(() => {
+    expect(lab.requestLog.filter((line) => line.startsWith('packet '))).toEqual([
+      expect.stringMatching(/^packet tcp worker-1 .*:80$/),
+    ])
+    expect(network.find('.outcome').text()).toBe('Connected: the packet arrives and the reply returns.')
+    expect(network.findAll('[aria-label=Hops] li .part').map((part) => part.text())).toEqual([
+      'Name lookup',
+      'Sent',
+      'Rule',
+      'Backend',
+      'Crosses',
+      'Received',
+      'Reply',
+    ])
+    expect(network.text()).toContain('ssh worker-1 packet-trace ')
+  })
   network.unmount()
 })

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import type { Decision, FilterVerdict } from '../../../preload/contract/topics/scheduler.ts'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { eventually, show, withLab } from '../../testing/mount.ts'
 import DecisionDetail from './DecisionDetail.vue'
 import { pointsOf, scoreSegments, taintMeaning } from './node-rows.ts'
 
@@ -67,8 +67,7 @@ it('explains a tie and lists the chosen node first', () => {
 it('shows every filter on every node, what would have to change, and the events that requeue the pod', async () => {
   withLab('broken')
   const detail = show(DecisionDetail, { props: { decision } })
-  await settle(100)
-  const matrix = detail.find('[aria-label=Filters]')
+  const matrix = await eventually(() => detail.get('[aria-label=Filters]'))
   expect(matrix.findAll('thead th').map((cell) => cell.text())).toEqual([
     'Node',
     'Taint Toleration',

@@ -1,10 +1,10 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { LessonPage, LessonState } from '../../../preload/contract/lessons.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { useTimeline } from '../../shell/timeline/store.ts'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { eventually, show, withLab } from '../../testing/mount.ts'
 import { timeBeforeWork } from './before-work.ts'
 import PictureControls from './PictureControls.vue'
 
@@ -13,7 +13,12 @@ function stateOf(fields: Partial<LessonPage>, pageIndex = 0): LessonState {
   return { id: 'a', title: 'A', kind: 'repair', phase: 'ready', pageIndex, pageCount: 3, page, completed: false }
 }
 
+/** Lets every throttled update run. */
+const passTime = () => vi.dynamicImportSettled().then(() => vi.advanceTimersByTimeAsync(1_000))
+
 function open(fields: Partial<LessonPage>) {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
   const { cluster } = withLab()
   const navigation = useNavigation()
   const panel = show(PictureControls, { props: { state: stateOf(fields) } })
@@ -26,9 +31,9 @@ function open(fields: Partial<LessonPage>) {
     const { selection, filled, question } = navigation
     return [selection?.type === 'object' && selection.reference.name, filled, question].filter(Boolean).join(' ')
   }
-  const shows = (text: string) => vi.waitFor(() => expect(shown()).toBe(text))
+  const shows = (text: string) => eventually(() => expect(shown()).toBe(text))
   const click = (text: string) =>
-    vi.waitFor(() => {
+    eventually(() => {
       const [button] = panel.findAll('button').filter((each) => each.text() === text)
       return button.trigger('click')
     })
@@ -37,7 +42,7 @@ function open(fields: Partial<LessonPage>) {
 
 test('the picture opens when its object appears, and closes with its page', async () => {
   const { navigation, panel, add, shown, shows } = open({ inspect: 'Pod/default/late' })
-  await settle()
+  await passTime()
   expect([shown(), panel.text()]).toEqual(['', ''])
   add('late')
   await shows('late picture')
@@ -54,7 +59,7 @@ test('it follows the newest match, but not once the learner has looked elsewhere
   await shows('app-a picture')
   navigation.selectObject({ group: '', kind: 'Namespace', namespace: '', name: 'default' })
   add('app-c')
-  await settle()
+  await passTime()
   expect(shown()).toBe('default picture')
   navigation.go('storage')
   await click('Show the picture')
@@ -72,7 +77,7 @@ test('an answer that no longer applies gives way to the picture', async () => {
 test("a drill's summary shows each step's picture before its repair, and leaving it returns to the present", async () => {
   const { navigation, panel, add, shows, click } = open({})
   add('app')
-  await settle()
+  await passTime()
   const setUpAt = useTimeline().from
   const pictures = [
     { inspect: 'Pod/default/app', caption: 'First fault.', setUpAt },
@@ -106,7 +111,7 @@ test("a page's parts limit its own picture, and no other", async () => {
   parts.showsWhole = true
   expect([parts.shown, parts.explained]).toEqual([undefined, 'containers image'])
   navigation.clear()
-  await vi.waitFor(() => expect(parts.explained).toBeUndefined())
+  await eventually(() => expect(parts.explained).toBeUndefined())
   panel.unmount()
   expect(parts.showsWhole).toBe(false)
 })

@@ -70,7 +70,7 @@ watch(
   () => (holdsStill.value = false),
 )
 const scrollbar = 12
-const { layout, error, rearrange, touch } = useLayout(() => {
+const { layout, error, isArranging, rearrange, touch } = useLayout(() => {
   const namespaces = new Set(shape.value.cards.map((card) => card.namespace))
   return view.width === 0 || shape.value.cards.length === 0
     ? undefined
@@ -153,7 +153,7 @@ defineExpose({ layout, lines, leftOut, outOfView, rearrange, reveal, touch })
 </script>
 
 <template>
-  <div class="canvas">
+  <div class="canvas" :data-arranging="isArranging">
     <div
       ref="scroller"
       class="scroller"

@@ -1,4 +1,4 @@
-import { computed, nextTick, onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
+import { computed, nextTick, onScopeDispose, ref, shallowRef, watch, type Ref, type ShallowRef } from 'vue'
 import { whyUnavailable } from '../../shared/bridge/availability.ts'
 import { useArrangements } from './arrangements.ts'
 import { lastingCards } from './layout/basis.ts'
@@ -17,6 +17,8 @@ export interface LayoutInput extends Pick<LayoutRequest, 'shape' | 'room' | 'fol
 export interface LiveLayout {
   readonly layout: Readonly<ShallowRef<Layout | undefined>>
   readonly error: Readonly<ShallowRef<Error | undefined>>
+  /** The cards may still move. */
+  readonly isArranging: Readonly<Ref<boolean>>
   readonly rearrange: () => void
   /** The user has chosen something in the picture, so small changes move no card from now on. */
   readonly touch: () => void
@@ -28,9 +30,9 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
   const thread = startLayout()
   const layout = shallowRef<Layout>()
   const error = shallowRef<Error>()
-  let isBusy = false
+  const isBusy = ref(false)
   let isStale = false
-  let isSettled = false
+  const isSettled = ref(false)
   let action: 'arrange' | 'touch' | undefined
 
   async function layOut({ scope, holdsStill, ...request }: LayoutInput): Promise<void> {
@@ -40,7 +42,7 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
     action = undefined
     // What was applied while the picture was closed is arranged before it is first drawn.
     const hasNews = !layout.value && lastingCards(request.shape).some((id) => !previous?.basis.cards.includes(id))
-    const isFinal = (isSettled || hasNews) && whyUnavailable('picture.keepLook') !== 'past'
+    const isFinal = (isSettled.value || hasNews) && whyUnavailable('picture.keepLook') !== 'past'
     const next = await thread.layOut({ ...request, previous, isSettled: isFinal })
     arrangements.put(scope, next.arrangement)
     if (scope === input()?.scope) layout.value = next
@@ -50,8 +52,8 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
 
   async function run(): Promise<void> {
     isStale = true
-    if (isBusy) return
-    isBusy = true
+    if (isBusy.value) return
+    isBusy.value = true
     for (let next = input(); isStale && next; next = input()) {
       isStale = false
       error.value = await layOut(next).then(
@@ -59,16 +61,16 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
         (failure: Error) => failure,
       )
     }
-    isBusy = false
+    isBusy.value = false
   }
 
   const shape = computed(() => input()?.shape)
   watch(
     () => shape.value && [...shape.value.cards, ...shape.value.lines].map(({ id }) => id).join(),
     (_, __, onCleanup) => {
-      isSettled = false
+      isSettled.value = false
       const timer = setTimeout(() => {
-        isSettled = true
+        isSettled.value = true
         void run()
       }, settleMs)
       onCleanup(() => clearTimeout(timer))
@@ -84,6 +86,7 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
   return {
     layout,
     error,
+    isArranging: computed(() => isBusy.value || !isSettled.value),
     rearrange(): void {
       action = 'arrange'
       void run()

@@ -1,3 +1,4 @@
+import { flushPromises } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { hiddenReason } from '../../../preload/contract/finding.ts'
 import { bridge } from '../../shared/bridge/bridge.ts'
@@ -6,7 +7,7 @@ import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import StoryCaption from '../../shell/story/StoryCaption.vue'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { eventually, show, withLab } from '../../testing/mount.ts'
 import StoryPanel from './StoryPanel.vue'
 
 const stepOf = (key, fields) => ({
@@ -53,12 +54,12 @@ async function open(route, told = story, others = {}) {
   })
   // A new lab drops the route's subject when its commands arrive.
   const player = usePlayer()
-  await vi.waitFor(() => expect(useCommands().isLoaded).toBe(true))
-  await settle(20)
+  await eventually(() => expect(useCommands().isLoaded).toBe(true))
+  await flushPromises()
   location.hash = `#/${route}`
   const panel = route.startsWith('map/story') ? show(StoryPanel, { props: { rootId: 0 } }) : show(StoryCaption)
-  await vi.waitFor(() => expect(queries).not.toEqual([]))
-  await settle(20)
+  await eventually(() => expect(queries).not.toEqual([]))
+  await flushPromises()
   return { panel, queries, player }
 }
 
@@ -75,7 +76,7 @@ test('has the whole outcome and the path, and Next leaves Also closed', async ()
   ])
   expect(panel.get('[aria-current=step] b').text()).toBe('You')
   expect(walk(player.next, 3)).toEqual(['b', 'outcome', 'outcome'])
-  await settle(20)
+  await flushPromises()
   expect(panel.get('[aria-expanded=false][data-also]').text()).toBe('Also: something else')
 })
 
@@ -94,11 +95,11 @@ test('a chapter under Also can be chosen, walked from and entered, and closing A
   player.go(story.also.chapters[1])
   expect(walk(player.next, 1)).toEqual(['outcome'])
   player.go(story.also.chapters[0])
-  await settle(20)
+  await flushPromises()
   await panel.get('[aria-label=Also] .link').trigger('click')
   expect(panel.get('[aria-label=Steps]').text()).toContain('You do x-step.')
   player.back()
-  await settle(20)
+  await flushPromises()
   await panel.get('[aria-expanded=true][data-also]').trigger('click')
   expect([panel.find('[aria-label=Also]').exists(), useNavigation().following.step]).toEqual([false, 'outcome'])
 })
@@ -107,7 +108,7 @@ test('a route to a chapter under Also opens it, and a hidden diagnosis is hidden
   const { panel, player } = await open(`map/story?${follow}&step=y`)
   expect(panel.get('[aria-label=Also] [aria-current=step]').text()).toBe(secretCause)
   useDiagnosisVisibility().setMode('on-request')
-  await settle(20)
+  await flushPromises()
   expect(panel.get('[aria-label=Also] [aria-current=step]').text()).toContain(hiddenReason)
   expect(JSON.stringify(player.story)).not.toContain(secretCause)
 })
@@ -116,7 +117,7 @@ test('a dashboard finds its own chapter under Also', async () => {
   const { panel, player } = await open(`scheduler?${follow}`)
   expect(player.steps.map(({ key }) => key)).toEqual(['a-step', 'b-step', 'x-step', 'y-step'])
   expect(walk(player.next, 1)).toEqual(['x'])
-  await settle(20)
+  await flushPromises()
   expect([useNavigation().place.view, panel.get('p').text()]).toEqual(['scheduler', 'Also: title x'])
   expect(panel.find('[aria-selected=true]').exists()).toBe(false)
 })

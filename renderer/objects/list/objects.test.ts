@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { eventually, show, withLab } from '../../testing/mount.ts'
 import Objects from './Objects.vue'
 
 afterEach(() => (document.body.innerHTML = ''))
@@ -10,9 +10,9 @@ it('shows the live server-printed table of any kind, with search and a namespace
   const navigation = useNavigation()
   navigation.go('objects', 'pods')
   const view = show(Objects)
-  await settle(400)
   const names = (): string[] =>
     view.findAll('[role=rowgroup] [role=row]').map((row) => row.find('[role=gridcell]').text())
+  await eventually(() => expect(names()).toContain('etcd-controlplane'))
   expect(view.findAll('[role=columnheader]').map((column) => column.text())).toEqual([
     'Name',
     'Namespace',
@@ -22,7 +22,6 @@ it('shows the live server-printed table of any kind, with search and a namespace
     'Age',
   ])
   const before = names()
-  expect(before).toContain('etcd-controlplane')
   lab.cluster.put({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -30,15 +29,16 @@ it('shows the live server-printed table of any kind, with search and a namespace
     spec: { containers: [] },
     status: { phase: 'Pending' },
   })
-  await settle(300)
-  expect(names()).toEqual([...before, 'newcomer'])
+  await eventually(() => expect(names()).toEqual([...before, 'newcomer']))
   await view.find('input[aria-label="Search in this table"]').setValue('newc')
   expect(names()).toEqual(['newcomer'])
   await view.find('input[aria-label="Search in this table"]').setValue('')
   navigation.namespaces = ['kube-system']
-  await settle(300)
-  expect(names()).not.toContain('newcomer')
-  expect(view.text()).toContain('kubectl get pods -n kube-system')
+  await eventually(() => {
+    expect(names()).toContain('etcd-controlplane')
+    expect(names()).not.toContain('newcomer')
+    expect(view.text()).toContain('kubectl get pods -n kube-system')
+  })
   await view.find('[role=rowgroup] [role=row]').trigger('click')
   expect(navigation.selection).toMatchObject({ type: 'object', reference: { kind: 'Pod', namespace: 'kube-system' } })
   view.unmount()
@@ -48,7 +48,6 @@ it('reports a resource that the server does not serve', async () => {
   withLab()
   useNavigation().go('objects', 'unicorns')
   const view = show(Objects)
-  await settle(300)
-  expect(view.text()).toContain('The server has no resource unicorns')
+  await eventually(() => expect(view.text()).toContain('The server has no resource unicorns'))
   view.unmount()
 })

@@ -1,5 +1,6 @@
+import { flushPromises } from '@vue/test-utils'
 import { afterEach, describe, expect, it } from 'vitest'
-import { settle, show, withLab } from '../../testing/mount.ts'
+import { eventually, show, withLab } from '../../testing/mount.ts'
 import { eventChords, keyText } from '../../shared/design/keys.ts'
 import { hashOf, placeOf } from '../../shared/stores/navigation.ts'
 import { bestFirst, SearchIndex } from '../../../main/explain/search/search.ts'
@@ -10,6 +11,7 @@ import { useTerminals } from '../../shared/stores/terminals.ts'
 import { speedText, useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import TopBar from './TopBar.vue'
+import { bridge } from '../../shared/bridge/bridge.ts'
 
 afterEach(() => (document.body.innerHTML = ''))
 
@@ -63,20 +65,20 @@ describe('the clock', () => {
   it('pauses before it steps, and shifts between the preset speeds', async () => {
     withLab()
     const time = useTime()
-    await settle(20)
+    await flushPromises()
     const before = time.now
     await time.step({ durationMs: 100 })
-    await settle(20)
+    await flushPromises()
     expect(time.paused).toBe(true)
     expect(time.now).toBe(before + 100)
     await time.shift(1)
-    await settle(20)
+    await flushPromises()
     expect(speedText(time.speed)).toBe('2×')
     await time.setSpeed(0)
-    await settle(20)
+    await flushPromises()
     expect(speedText(time.speed)).toBe('max')
     await time.shift(1)
-    await settle(20)
+    await flushPromises()
     expect(time.speed).toBe(0)
   })
 })
@@ -104,13 +106,15 @@ it('types a command without running it, and opens a terminal if there is none', 
 it('applies a setting immediately, then saves it in the lab', async () => {
   withLab()
   const settings = useSettings()
-  await settle(20)
+  await flushPromises()
   settings.set({ theme: 'light' })
   expect(settings.theme).toBe('light')
-  await settle(20)
+  await flushPromises()
   expect(document.documentElement.dataset['theme']).toBe('light')
   settings.terminalHeight = 300
-  await settle(600)
+  let saved
+  bridge().listen('settings.state', null, (state) => (saved = state))
+  await eventually(() => expect(saved).toMatchObject({ theme: 'light', layout: { terminalHeight: 300 } }))
   expect(settings.all.layout).toEqual({ terminalHeight: 300 })
   expect(settings.theme).toBe('light')
 })
@@ -126,12 +130,12 @@ it('shows one toast for repeated failures', () => {
 it('shows node health and the lab name in the top bar', async () => {
   withLab('broken')
   const bar = show(TopBar)
-  await settle()
-  expect(bar.find('.health').text()).toContain('3/4')
-  expect(bar.find('.health').attributes('aria-label')).toBe('3 of 4 nodes are Ready')
-  expect(bar.find('.lab').text()).toContain('standard')
+  await eventually(() => {
+    expect(bar.find('.health').text()).toContain('3/4')
+    expect(bar.find('.health').attributes('aria-label')).toBe('3 of 4 nodes are Ready')
+    expect(bar.find('.lab').text()).toContain('standard')
+  })
   await bar.find('button[aria-label=Pause]').trigger('click')
-  await settle(30)
-  expect(bar.find('button[aria-label=Resume]').exists()).toBe(true)
+  await eventually(() => expect(bar.find('button[aria-label=Resume]').exists()).toBe(true))
   bar.unmount()
 })

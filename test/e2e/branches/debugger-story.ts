@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { button, runInPalette, typeCommand } from './branch-story.ts'
+import { settled } from '../support/settled.ts'
 
 const heldLoops = ['kubelet/worker-1', 'scheduler', 'replicaset-controller', 'deployment-controller']
 
@@ -52,7 +53,7 @@ export async function playDebuggerStory(page: Page, reached: (stage: string) => 
   for (let steps = 0; steps < 30 && (await ready.count()) < 3; steps++) {
     await ownItems.or(ready.nth(2)).first().waitFor()
     if ((await ownItems.count()) > 0) await step(/./)
-    await page.waitForTimeout(500)
+    await settled(page)
   }
   await reached('running')
 }

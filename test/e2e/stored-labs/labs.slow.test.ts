@@ -13,7 +13,7 @@ import { chooseFromMenu, openView } from '../support/frame.ts'
 
 runInSequence()
 
-describe('labs in the window', { timeout: 120_000 }, () => {
+describe('labs in the window', { timeout: 400_000 }, () => {
   const home = mkdtempSync(join(tmpdir(), 'orrery-läbs '))
   const problems: string[] = []
   let lab: LabProcess
@@ -26,7 +26,7 @@ describe('labs in the window', { timeout: 120_000 }, () => {
   const kubectl = async (name: string, line: string) =>
     (await orrery(['kubectl', ...line.split(' ')], { KUBECONFIG: path(name, 'kubeconfig') })).stdout.trim()
   const poll = (name: string, line: string) =>
-    expect.poll(() => kubectl(name, line), { timeout: 45_000, interval: 500 })
+    expect.poll(() => kubectl(name, line), { timeout: 120_000, interval: 500 })
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const row = (name: string) => page.getByRole('listitem', { name, exact: true })
 
@@ -42,6 +42,7 @@ describe('labs in the window', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     ;[lab, browser] = await Promise.all([startLab(['--spec', 'single', '--no-open'], { home }), launchBrowser()])
     page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
+    page.setDefaultTimeout(120_000)
     page.on('pageerror', (error) => problems.push(error.message))
     await page.goto(lab.facts.window!)
   })

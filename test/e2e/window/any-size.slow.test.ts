@@ -7,6 +7,7 @@ import { launchBrowser } from '../support/browser.ts'
 import { controlsOn } from '../support/controls.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 import { openTimeline, openView } from '../support/frame.ts'
+import { showView } from '../support/settled.ts'
 
 let lab: LabProcess
 let browser: Browser
@@ -105,8 +106,7 @@ test('at 150 % zoom, tables and lanes have rows beside the inspector and above t
   await button('Pause').click()
   await openTimeline(page)
   for (const view of ['objects/services', 'objects/pods', 'network', 'storage', 'helm']) {
-    await go(view)
-    await page.waitForTimeout(500)
+    await showView(page, view)
     await expect
       .poll(() => countSeen(page.locator('main :is([role=gridcell], .lane button.tile)')), {
         ...patiently,
@@ -146,8 +146,7 @@ test('a health panel shows the diagnosis that held, and no view moves the time',
     'problems',
     'etcd?tab=log',
   ]) {
-    await go(view)
-    await page.waitForTimeout(300)
+    await showView(page, view)
     await page
       .locator('main')
       .getByText(/\bthe present\b/)

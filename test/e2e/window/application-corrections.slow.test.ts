@@ -9,6 +9,7 @@ import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+import { settled } from '../support/settled.ts'
 
 const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 60_000 })
 const app = (name: string, ...calls: string[]) =>
@@ -103,7 +104,7 @@ test('placeholders, corrections and the look outlast reopening, export and impor
   // Sorts first and arrives last, so a new layout would give it another place and colour.
   await apply(app('audit'))
   await poll(ready).toBe(8)
-  await page.waitForTimeout(4_000)
+  await settled(page)
   const before = await look(page)
 
   await run('lab', 'export', 'shop', join(home, 'shop.tgz'))
@@ -111,7 +112,7 @@ test('placeholders, corrections and the look outlast reopening, export and impor
   for (const name of ['copy', 'shop']) {
     await open(name)
     await poll(ready).toBe(8)
-    await page.waitForTimeout(3_000)
+    await settled(page)
     expect(await look(page)).toEqual(before)
     await button(page, 'Allow only these calls').click()
     await page.getByText('Added by you: web to vault.').waitFor()

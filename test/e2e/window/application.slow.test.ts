@@ -9,6 +9,7 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab } from '../support/lab-process.ts'
 import { illegibleTexts } from '../support/legibility.ts'
+import { settled } from '../support/settled.ts'
 
 let browser: Browser
 beforeAll(async () => void (browser = await launchBrowser()))
@@ -42,7 +43,7 @@ async function open(nodes: number) {
     writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
     await kubectl('apply', '-f', file)
   }
-  return { page, show, kubectl, apply, skip: (ms: number) => skip(bridge, ms) }
+  return { page, bridge, show, kubectl, apply, skip: (ms: number) => skip(bridge, ms) }
 }
 
 const pictures = (page: Page) => page.getByRole('group', { name: 'Pictures' })
@@ -68,7 +69,7 @@ test.each([1, 15, 60, 300])('an application of %i workloads is legible', { timeo
   await page.getByText(new RegExp(`^${size} workloads? ·`)).waitFor()
   for (const viewport of [laptop, { width: 1920, height: 1080 }]) {
     await page.setViewportSize(viewport)
-    await page.waitForTimeout(2_000)
+    await settled(page)
     if (size <= 15)
       await poll(async () => Object.keys(await cardsInView(page))).toEqual(
         expect.arrayContaining(workloads.map(({ id }) => id)),
@@ -81,18 +82,20 @@ test.each([1, 15, 60, 300])('an application of %i workloads is legible', { timeo
 })
 
 test('it opens by itself for an application that the nodes cannot show, once', { timeout: 300_000 }, async () => {
-  const { page, show, apply, skip } = await open(3)
+  const { page, bridge, show, apply, skip } = await open(3)
+  let saved: unknown
+  bridge.listen('settings.state', null, ({ layout }) => (saved = layout.mapPicture))
   await show('map')
   expect(await shown(page)).toBe('Cluster')
   await apply(generatedApplication(13).manifests)
   await skip(20_000)
   await poll(() => shown(page)).toBe('Application')
   await button(pictures(page), 'Cluster').click()
-  await page.waitForTimeout(1_000)
+  await poll(async () => saved).toBe('cluster')
   await page.evaluate(() => (location.hash = '#/map'))
   await page.reload()
   await page.locator('.pod').first().waitFor()
-  await page.waitForTimeout(2_000)
+  await settled(page)
   expect(await shown(page)).toBe('Cluster')
 })
 
@@ -111,7 +114,7 @@ test(
     await skip(60_000)
     await button(pictures(page), 'Application').click()
     await button(page, 'shop calls api: only configured').waitFor()
-    await page.waitForTimeout(5_000)
+    await settled(page)
     await card(page, shop).click()
     await page.getByLabel('Inspector', { exact: true }).waitFor()
     await page.keyboard.press('Escape')

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
+import { settled, shownParts } from '../support/settled.ts'
 
 export interface Screen {
   readonly place: string
@@ -9,22 +10,13 @@ export interface Screen {
   readonly actions: readonly string[]
 }
 
-const shownParts = 'main, .captions, [aria-label=Inspector], [role=menu]'
-
 /** Reads the view, its captions, the inspector and an open menu, once they have stopped loading and changing. */
-function read(page: Page): Promise<Omit<Screen, 'place'>> {
-  return page.evaluate(async (selector) => {
+async function read(page: Page): Promise<Omit<Screen, 'place'>> {
+  await settled(page)
+  return page.evaluate((selector) => {
     const all = (inner: string): HTMLElement[] => [
       ...document.querySelectorAll<HTMLElement>(`:is(${selector})${inner}`),
     ]
-    const shape = (): string => String(all(' *').length)
-    const isLoading = (): boolean =>
-      all(' [aria-busy=true]').length > 0 ||
-      all('').some(({ textContent }) => /^Loading|(Loading|Reading)…/.test(textContent))
-    for (let tries = 0, before = ''; tries < 100 && (before !== shape() || isLoading()); tries++) {
-      before = shape()
-      await new Promise((resolve) => setTimeout(resolve, 150))
-    }
     const names = all(' :is([title], [aria-label])').flatMap((each) => [each.title, each.ariaLabel])
     const controls = all(' :is(button, [role=menuitem]):not(:disabled, [aria-disabled=true], [inert] *)')
     return {

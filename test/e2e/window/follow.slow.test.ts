@@ -113,11 +113,13 @@ test('follows the last change, and then a command from the scrollback', { timeou
   await expect.poll(subjectText, patience).toContain('kubectl create configmap settings')
   const row = page.locator('.xterm-rows > div', { hasText: second })
   await page.locator('.xterm').hover()
-  const scrollUp = () =>
-    page.mouse
-      .wheel(0, -40)
-      .then(() => page.waitForTimeout(300))
-      .then(() => row.count())
+  const rows = () => page.locator('.xterm-rows').innerText()
+  async function scrollUp() {
+    const before = await rows()
+    await page.mouse.wheel(0, -40)
+    await expect.poll(rows, patience).not.toBe(before)
+    return row.count()
+  }
   await expect.poll(scrollUp, patience).toBe(1)
   const box = await row.boundingBox()
   await page.mouse.move(box.x + 350, box.y + box.height / 2)

@@ -6,6 +6,7 @@ import { button, typeCommand } from '../branches/branch-story.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab } from '../support/lab-process.ts'
 import { illegibleTexts, pictureRoom } from '../support/legibility.ts'
+import { settled } from '../support/settled.ts'
 
 let browser: Browser
 beforeAll(async () => void (browser = await launchBrowser()))
@@ -56,16 +57,11 @@ test.each(Object.entries(clusters))(
       await page.locator('main figure').first().waitFor()
       for (const size of hasPanel ? sizes.slice(0, 1) : sizes) {
         await page.setViewportSize(size)
-        await page.waitForTimeout(300)
+        await settled(page)
         const file = `${name} ${route} ${size.width}${hasPanel ? ' panel' : ''}`.replace(/\W+/g, '-')
         const folder = process.env.ORRERY_SCREENSHOTS
         if (folder) await page.screenshot({ path: join(folder, `${file}.png`) })
-        let texts = await illegibleTexts(page)
-        // A picture may still be fitting itself to its room.
-        for (let tries = 0; texts.length > 0 && tries < 3; tries++) {
-          await page.waitForTimeout(500)
-          texts = await illegibleTexts(page)
-        }
+        const texts = await illegibleTexts(page)
         const { share, controls } = await pictureRoom(page)
         expect.soft(texts, file).toEqual([])
         expect.soft(share, file).toBeGreaterThanOrEqual(hasPanel ? 0.45 : 0.55)

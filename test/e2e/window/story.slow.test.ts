@@ -24,6 +24,7 @@ import {
   storyLine,
   storyPanel,
 } from './walk-story.ts'
+import { skip } from '../branches/branch-story.ts'
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 })
 const soon = { timeout: 30_000 }
@@ -252,6 +253,8 @@ test('a blocked drain tells the budget, and the other pods are under Also, also 
   await expectDone('kubectl create pdb')
   await type('clear; kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data --force')
   await line(/kubectl drain.*budget/i)
+  // While the other pods still go, their chapters can merge.
+  await skip(bridge, 40_000)
   await openStory(page, 'kubectl drain')
   const also = storyPanel(page).getByRole('button', { name: /^Also: / })
   const aside = storyPanel(page).getByRole('list', { name: 'Also' })

@@ -9,6 +9,7 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 import { layoutFaults } from '../support/layout-faults.ts'
+import { settled, showView } from '../support/settled.ts'
 
 const views = [
   ...viewDeclarations.map(({ name }) => name),
@@ -23,7 +24,7 @@ const views = [
 const visitTimeout = { timeout: 300_000 }
 
 async function faultsOf(page: Page, place: string): Promise<string[]> {
-  await page.waitForTimeout(500)
+  await settled(page)
   const violations = await axeViolations(page, outsideTerminal)
   const folder = process.env.ORRERY_SCREENSHOTS
   if (folder) await page.screenshot({ path: join(folder, `views-${place.replace(/\W+/g, '-')}.png`) })
@@ -48,10 +49,7 @@ describe('the views of the window', () => {
   let page: Page
   const problems: string[] = []
   const kubectl = (...args: string[]) => orrery(['kubectl', ...args], { KUBECONFIG: lab.facts.kubeconfig })
-  const go = async (view: string): Promise<void> => {
-    await page.evaluate((hash) => (location.hash = hash), `#/${view}`)
-    await page.waitForTimeout(400)
-  }
+  const go = (view: string): Promise<void> => showView(page, view)
   const openPage = async (options: { readonly dark: boolean; readonly still?: boolean }): Promise<Page> => {
     const opened = await browser.newPage({
       viewport: { width: 1280, height: 720 },
@@ -158,7 +156,7 @@ describe('the views of the window', () => {
 
   test('does not animate when paused or with reduced motion', async () => {
     const still = await openPage({ dark: true, still: true })
-    await still.waitForTimeout(1_000)
+    await settled(still)
     expect(await still.evaluate(() => document.getAnimations().length)).toBe(0)
     await still
       .getByRole('button', { name: /^Pause/ })
