@@ -1,36 +1,51 @@
 #!/usr/bin/env node
 /** Runs every suite, or the named ones. `--quick`, `--rest` or `--slow` runs one part of the files (see test/tiers.ts),
- *  `--sample` runs CI's sample of the slow ones (`--list` names them), and `--shard=1/3` divides each suite's files.
+ *  and `--shard=1/3` divides each suite's files. `--sample` runs the commit's slow files (`--list` names them),
+ *  `--main-paths` only the fixed ones, and `--record` times those that are named or have no duration.
  *  Other runs leave out what has passed on the same tree, unless `--fresh` is given.
  *  A suite that cannot run is reported as NOT RUN; in CI that, or a skipped test, is a failure. */
-import { spawn, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { availableParallelism, constants, getPriority, setPriority, tmpdir } from 'node:os'
+import { availableParallelism, tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { findElectron } from '../main/desktop/find-electron.mjs'
+import { readDurations } from './runner/durations.mjs'
 import { filesToLint } from './runner/files-to-lint.mjs'
 import { runInLanes } from './runner/lanes.mjs'
 import { openRecord, readRecord, record, treeDigest } from './runner/passed-record.mjs'
+import { lowerPriority, spawnGroup } from './runner/process-group.mjs'
 import { readHistory } from './runner/recent-files.mjs'
-import { importsOf, sampleSlowFiles, startingOrder } from './runner/slow-sample.mjs'
+import { mainPaths, slowFilesOfCommit } from './runner/rotation.mjs'
 import { slowestFiles } from './runner/slowest-files.mjs'
 import { isSlow, testFiles } from './runner/test-files.mjs'
 import { findBrowser } from './support/find-browser.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const node = process.execPath
-const tier = ['quick', 'rest', 'slow', 'sample'].find((name) => process.argv.includes(`--${name}`))
-process.env.ORRERY_TEST_TIER = tier === 'sample' ? 'slow' : (tier ?? '')
+const tier = ['quick', 'rest', 'slow', 'sample', 'main-paths', 'record'].find((name) => process.argv.includes(`--${name}`))
 const times = (process.env.ORRERY_TEST_TIMES = join(root, 'test-results', `times-${tier ?? 'all'}.tsv`))
 const cores = availableParallelism()
 const shard = process.argv.filter((word) => word.startsWith('--shard='))
-const history = tier === 'sample' ? (readHistory(root, ['.']) ?? { commitCount: 0, changed: [] }) : undefined
-const sample = history && sampleSlowFiles(testFiles(root).filter(isSlow), history, (file) => importsOf(root, file))
-process.env.ORRERY_TEST_SAMPLE = String(history?.commitCount ?? '')
+const wanted = process.argv.slice(2).filter((word) => ![`--${tier}`, '--fresh', '--list', ...shard].includes(word))
+const durations = readDurations()
+const slowFiles = testFiles(root).filter(isSlow)
+const commitCount = (tier === 'sample' && readHistory(root, ['test'])?.commitCount) || 0
+const ofCommit = slowFilesOfCommit(slowFiles, durations, commitCount)
+const toRecord = slowFiles.filter((file) => (wanted.length > 0 ? wanted.some((part) => file.includes(part)) : !durations.has(file)))
+const sample = { sample: ofCommit.files, 'main-paths': mainPaths, record: toRecord }[tier]
+const fileTier = (process.env.ORRERY_TEST_TIER = sample ? 'slow' : (tier ?? ''))
+process.env.ORRERY_TEST_FILES = sample?.join(' ') ?? ''
+process.env.ORRERY_TEST_RECORD = tier === 'record' ? '1' : ''
+// A file comes round once in a rotation, and then takes its next lessons.
+process.env.ORRERY_TEST_SAMPLE = sample ? String(Math.floor(commitCount / ofCommit.cycle)) : ''
+if (sample?.length === 0) {
+  console.error(wanted.length > 0 ? `no slow file matches ${wanted.join(', ')}` : 'every slow file has a duration; name those to record again')
+  process.exit(2)
+}
 if (sample && process.argv.includes('--list')) {
-  console.log(startingOrder(sample).join('\n'))
+  console.log(sample.join('\n'))
   process.exit(0)
 }
 const reports = mkdtempSync(join(tmpdir(), 'orrery-test-'))
@@ -85,33 +100,27 @@ const suites = [
 ]
 
 /** Slow real-time files keep every core busy. At 10, the other lane then gets a tenth of a core, and its tests time out. */
-const cpuLaneNiceness = !tier || tier === 'slow' ? 4 : 10
+const cpuLaneNiceness = !tier || fileTier === 'slow' ? 4 : 10
 
 /** How many characters of a command's last output are kept, to say at the end what failed. */
 const keptOutput = 20_000
 
+/** For a build, a linter or the transcripts. Test files have limits of their own. */
+const commandLimitMs = 30 * 60_000
+
 /** Runs a command, shows what it prints while it prints, and keeps the end of that. */
 function execute(command, suite, limitMs) {
   return new Promise((resolve) => {
-    const child = spawn(command[0], command.slice(1), { cwd: root, detached: limitMs !== undefined, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, FORCE_COLOR: process.env.FORCE_COLOR ?? '0' } })
+    const child = spawnGroup(command, { cwd: root, timeout: limitMs, killSignal: 'SIGKILL', stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, FORCE_COLOR: process.env.FORCE_COLOR ?? '0' } })
     // The suites that run in real time get the processor first, because their tests wait with deadlines.
-    if (suite.lane === 'cpu' && child.pid) setPriority(child.pid, Math.min(getPriority() + cpuLaneNiceness, constants.priority.PRIORITY_LOW))
-    let stopped = false
-    // The whole process group, since a test starts labs and browsers.
-    const stop = () => (stopped = process.kill(-child.pid, 'SIGKILL'))
-    const timer = limitMs === undefined ? undefined : setTimeout(stop, limitMs)
-    if (timer) process.on('exit', stop)
-    child.on('exit', () => {
-      clearTimeout(timer)
-      process.off('exit', stop)
-    })
+    if (suite.lane === 'cpu' && child.pid) lowerPriority(child.pid, cpuLaneNiceness)
     let output = ''
     for (const [from, to] of [[child.stdout, process.stdout], [child.stderr, process.stderr]])
       createInterface({ input: from }).on('line', (line) => {
         to.write(`${line}\n`)
         output = `${output}${line}\n`.slice(-2 * keptOutput)
       })
-    child.on('close', (code) => resolve({ code: code ?? 1, output, stopped }))
+    child.on('close', (code) => resolve({ code: code ?? 1, output: child.killed ? `${output}It exceeded its time limit of ${limitMs / 1000} s.` : output }))
   })
 }
 
@@ -131,7 +140,6 @@ function unhandledErrors(output) {
 }
 
 const fileResults = []
-let siteBuild
 
 /** The start of a command that runs with only loopback. Empty where the system does not allow that. */
 function loopbackOnly() {
@@ -139,17 +147,15 @@ function loopbackOnly() {
   return spawnSync(script, ['true']).status === 0 ? [script] : []
 }
 
-/** Runs a suite, or one file. Returns undefined if `limitMs` stopped it before anything failed. */
-async function runVitest(suite, file, limitMs) {
-  const isSite = suite.vitest === 'site' || file?.startsWith('test/e2e/site/')
-  const built = isSite && (await (siteBuild ??= execute([node, 'test/e2e/site/support/build-site.mjs'], suite)))
+async function runVitest(suite) {
+  const isSite = suite.vitest === 'site'
+  const built = isSite && (await execute([node, 'test/e2e/site/support/build-site.mjs'], suite, commandLimitMs))
   if (built && built.code !== 0) return { passed: 0, failed: 1, skipped: 0, failures: [`npm run site\n${built.output}`] }
-  const report = join(reports, `${file?.replaceAll('/', '-') ?? suite.vitest}.json`)
+  const report = join(reports, `${suite.vitest}.json`)
   // A real-time test keeps a lab and a browser busy too.
   const workers = suite.lane === 'cpu' ? cores : Math.max(2, cores >> 1)
-  const options = [`--maxWorkers=${workers}`, '--reporter=./test/runner/reporter.ts', ...shard, ...(tier === 'slow' || remembered.size > 0 ? ['--passWithNoTests'] : [])]
-  const { code, output, stopped } = await execute([...(isSite ? loopbackOnly() : []), node, bin('vitest', 'vitest.mjs'), 'run', ...(file ? [file] : ['--project', suite.vitest]), '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...options], suite, limitMs)
-  if (stopped && !/^FAILED /m.test(output)) return undefined
+  const options = [`--maxWorkers=${workers}`, '--reporter=./test/runner/reporter.ts', '--reporter=./test/runner/time-limits.ts', ...shard, ...(fileTier === 'slow' || remembered.size > 0 ? ['--passWithNoTests'] : [])]
+  const { code, output } = await execute([...(isSite ? loopbackOnly() : []), node, bin('vitest', 'vitest.mjs'), 'run', '--project', suite.vitest, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...options], suite)
   if (!existsSync(report)) return { passed: 0, failed: 1, skipped: 0, failures: [output.slice(-keptOutput)] }
   const result = JSON.parse(readFileSync(report, 'utf8'))
   fileResults.push(...result.testResults)
@@ -157,27 +163,6 @@ async function runVitest(suite, file, limitMs) {
   const failures = result.testResults.flatMap(failuresOf)
   if (failed > failures.length) failures.push(...unhandledErrors(output))
   return { passed: result.numPassedTests, failed, skipped: result.numPendingTests + (result.numTodoTests ?? 0), failures }
-}
-
-const unfinished = []
-
-/** Runs each file of the sample in a process of its own, until ORRERY_TEST_SECONDS_MAX have passed. */
-async function runSlowSample(suite) {
-  const started = Date.now()
-  const secondsMax = process.env.ORRERY_TEST_SECONDS_MAX
-  const waiting = startingOrder(sample)
-  const results = []
-  const work = async () => {
-    for (let file = waiting.shift(); file; file = waiting.shift()) {
-      const limitMs = secondsMax ? started + secondsMax * 1000 - Date.now() : undefined
-      const result = limitMs <= 0 ? undefined : await runVitest(suite, file, limitMs)
-      if (result) results.push(result)
-      else unfinished.push(file)
-    }
-  }
-  await Promise.all(Array.from({ length: cores + 1 }, work))
-  const sum = (key) => results.reduce((count, result) => count + result[key], 0)
-  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), failures: results.flatMap(({ failures }) => failures) }
 }
 
 /** Runs commands that do not need each other, two at a time. */
@@ -189,7 +174,7 @@ async function runCommands(suite) {
       const started = Date.now()
       const name = command.slice(1).filter((word) => !word.startsWith('--max-')).slice(0, 3).join(' ').replace(root, '')
       if (remembered.has(name)) continue
-      const { code, output } = await execute(command, suite)
+      const { code, output } = await execute(command, suite, commandLimitMs)
       // The build's output is no part of the tree, so it always runs.
       if (code === 0 && recordPath && suite.lane) record(recordPath, { suite: suite.name, name, count: 1 })
       appendFileSync(times, `${((Date.now() - started) / 1000).toFixed(1)}\t\t${code === 0 ? 'passed' : 'failed'}\t${name}\n`)
@@ -205,16 +190,15 @@ async function runCommands(suite) {
   return result
 }
 
-const wanted = process.argv.slice(2).filter((word) => ![`--${tier}`, '--fresh', ...shard].includes(word))
-const unknown = wanted.filter((name) => !suites.some((suite) => suite.name === name))
+const unknown = tier === 'record' ? [] : wanted.filter((name) => !suites.some((suite) => suite.name === name))
 if (unknown.length > 0) {
   console.error(`no such suite: ${unknown.join(', ')}; there are ${suites.map((suite) => suite.name).join(', ')}`)
   process.exit(2)
 }
 const total = { passed: 0, failed: 0, skipped: 0 }
 const failures = []
-const sampleSuites = [suites.find(({ name }) => name === 'build'), { name: 'slow', lane: 'realTime', need: needChromium, runWith: runSlowSample }]
-const chosen = sample ? sampleSuites : suites.filter((suite) => (wanted.length === 0 || wanted.includes(suite.name)) && !suite.notIn?.includes(tier))
+const isNamed = (suite) => wanted.length === 0 || tier === 'record' || wanted.includes(suite.name)
+const chosen = suites.filter((suite) => isNamed(suite) && !suite.notIn?.includes(fileTier))
 mkdirSync(join(root, 'test-results'), { recursive: true })
 writeFileSync(times, 'seconds\tworker CPU seconds\tresult\tfile\n')
 // A shard's files depend on the whole list, so it cannot leave any out.
@@ -226,7 +210,7 @@ process.env.ORRERY_TEST_PASSED = recordPath ?? ''
 const remembered = readRecord(recordPath)
 let rememberedCount = 0
 // The exit handlers stop the process groups.
-for (const signal of sample ? ['SIGINT', 'SIGTERM'] : []) process.on(signal, () => process.exit(130))
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130))
 const runStarted = Date.now()
 const lines = await runInLanes(chosen, async (suite) => {
   const started = Date.now()
@@ -236,7 +220,7 @@ const lines = await runInLanes(chosen, async (suite) => {
     return `${suite.name.padEnd(12)} NOT RUN: ${reason}`
   }
   console.log(`\n== ${suite.name}`)
-  const runSuite = suite.runWith ?? (suite.vitest ? runVitest : runCommands)
+  const runSuite = suite.vitest ? runVitest : runCommands
   const result = await runSuite(suite)
   const earlier = [...remembered.values()].reduce((sum, entry) => sum + (entry.suite === suite.name ? entry.count : 0), 0)
   result.passed += earlier
@@ -254,16 +238,14 @@ console.log(`\n${lines.join('\n')}\n`)
 if (tier === 'quick' && !findBrowser()) console.log(`Skipped the window in a browser: ${noBrowser}.`)
 if (tier === 'quick') console.log('This was a sample of each layer. Left out: the other test files, lint, types, lessons and comparisons with real tools.')
 if (tier === 'rest') console.log('Left out: the slow files, and the lessons outside the sample.')
-if (unfinished.length > 0) console.log(`No time was left for: ${unfinished.join(', ')}`)
-if (sample) console.log(`This was a sample of the slow files. The rotation covers all of them in ${sample.cycle} commits.`)
+if (tier === 'sample') console.log(`These were the main paths, and share ${(commitCount % ofCommit.cycle) + 1} of ${ofCommit.cycle} of the other slow files. Each commit takes the next.`)
 if (tier) console.log('`npm run test:all` runs everything.\n')
 if (rememberedCount > 0) console.log(`${rememberedCount} of these passed in an earlier run on the same tree; --fresh runs them again.`)
 if (digest && treeDigest(root) !== digest) {
   rmSync(recordPath)
   console.log('Files changed during this run, so its results are not remembered.')
 }
-const hadNoTime = unfinished.length > 0 && Object.values(total).every((count) => count === 0)
-console.log(hadNoTime ? 'No slow file finished in time.' : `${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`)
+console.log(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`)
 const incomplete = process.env.CI && total.skipped > 0
 if (incomplete) console.error('In CI every suite and test has to run.')
 process.exit(total.failed > 0 || incomplete ? 1 : 0)

@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs'
 import type { Reporter, TestCase, TestModule } from 'vitest/node'
+import { recordDuration } from './durations.mjs'
 import { record } from './passed-record.mjs'
 
 /** Prints each failure when it happens, and adds each file to the times and the record that `run.mjs` has started. */
@@ -16,8 +17,9 @@ export default class ProgressReporter implements Reporter {
     const seconds = [duration + collectDuration, cpuMs].map((ms) => (ms / 1000).toFixed(1))
     appendFileSync(process.env.ORRERY_TEST_TIMES!, `${[...seconds, file.state(), file.relativeModuleId].join('\t')}\n`)
     const tests = [...file.children.allTests()]
-    if (file.state() === 'passed' && tests.every((test) => test.result().state === 'passed'))
-      recordFile(file, tests.length)
+    if (file.state() !== 'passed' || tests.some((test) => test.result().state !== 'passed')) return
+    recordFile(file, tests.length)
+    if (process.env.ORRERY_TEST_RECORD) recordDuration(file.relativeModuleId, (duration + collectDuration) / 1000)
   }
 
   /** An error outside any test may come from any file of the run. */
