@@ -51,8 +51,9 @@ function nodeSuite(name: string, folders: string, moreSetup: readonly string[] =
 function clusterSuite(name: string, folders: string = name) {
   return {
     ...nodeSuite(name, `test/${folders}`, ['test/native-crypto.ts']),
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    // A busy machine can leave a test a fifth of a core.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
   }
 }
 
@@ -88,7 +89,6 @@ export default defineConfig({
         test: {
           ...clusterSuite('lessons'),
           exclude: [...mocking, ...lessonSample],
-          testTimeout: 600_000,
           isolate: false,
         },
       },

@@ -6,7 +6,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import { afterAll, describe, expect, test } from 'vitest'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
 
-describe.runIf(hasDesktop)('an exercise goes from a teacher to a student and back', { timeout: 600_000 }, () => {
+describe.runIf(hasDesktop)('an exercise goes from a teacher to a student and back', () => {
   const shared = mkdtempSync(join(tmpdir(), 'orrery-class-'))
   const [file, results] = [join(shared, 'web.orrery-lesson'), join(shared, 'results')]
   let app: DesktopApp | undefined

@@ -13,7 +13,7 @@ import { openTimeline } from '../support/frame.ts'
 
 runInSequence()
 
-describe('opening files in a browser', { timeout: 240_000 }, () => {
+describe('opening files in a browser', () => {
   let lab: LabProcess
   let browser: Browser
   let page: Page

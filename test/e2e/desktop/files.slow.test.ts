@@ -5,7 +5,7 @@ import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.t
 import { root } from '../support/lab-process.ts'
 import { dropFiles } from './drop-files.ts'
 
-describe.runIf(hasDesktop)('more files in the desktop app', { timeout: 240_000 }, () => {
+describe.runIf(hasDesktop)('more files in the desktop app', () => {
   let app: DesktopApp
   const click = (name: string) => app.page.getByRole('button', { name, exact: true }).click()
 

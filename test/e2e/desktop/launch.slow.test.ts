@@ -18,7 +18,7 @@ function withoutPermission(folder: string): void {
   }
 }
 
-describe.runIf(hasDesktop)('a launch that cannot use its folder', { timeout: 120_000 }, () => {
+describe.runIf(hasDesktop)('a launch that cannot use its folder', () => {
   test.each([
     ['permission denied', withoutPermission],
     ['a file is in the place of a folder', (folder: string) => writeFileSync(folder, '')],
@@ -36,7 +36,6 @@ describe.runIf(hasDesktop)('a launch that cannot use its folder', { timeout: 120
 
 test.runIf(hasDesktop)(
   "the launcher's stop file, which stands for Ctrl-C on Windows, stops the lab cleanly",
-  { timeout: 120_000 },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'orrery-launch-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))

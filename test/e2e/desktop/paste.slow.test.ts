@@ -7,7 +7,7 @@ import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.t
 import { root } from '../support/lab-process.ts'
 import { soon, terminalOf } from './window-controls.ts'
 
-describe.runIf(hasDesktop)('pasting into the desktop app', { timeout: 180_000 }, () => {
+describe.runIf(hasDesktop)('pasting into the desktop app', () => {
   let app: DesktopApp
   let terminal: ReturnType<typeof terminalOf>
   const sample = (name: string) => readFileSync(join(root, `resources/manifests/nginx-${name}.yaml`), 'utf8')

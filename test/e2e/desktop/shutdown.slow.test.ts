@@ -12,7 +12,7 @@ const pod = {
   },
 }
 
-describe.runIf(hasDesktop)("a Redis's key in the desktop app", { timeout: 240_000 }, () => {
+describe.runIf(hasDesktop)("a Redis's key in the desktop app", () => {
   let app: DesktopApp
   const patiently = { timeout: 120_000, interval: 1_000 }
   const onNode = async (script: string): Promise<string> =>

@@ -74,7 +74,7 @@ describe.runIf(canRun).each(Object.entries(keys))('in Electron as Node, a peer w
     expect(await orrery('etcdctl', ...flags, 'put', 'a', 'b')).toMatchObject({ stdout: 'OK\n', code: 0 })
   })
 
-  test("is accepted by a lab's downloads and real clusters, and as their proxy", { timeout: 240_000 }, async () => {
+  test("is accepted by a lab's downloads and real clusters, and as their proxy", async () => {
     const mirrors = ['--mirror', `direct.test=${url}`, '--mirror', 'proxied.test=https://site.invalid']
     const lab = spawn(electron!.path, [bundle, 'serve', '--no-open', '--lab', 'x', '--spec', 'single', ...mirrors], {
       env: { ...process.env, ...env, HTTPS_PROXY: url },

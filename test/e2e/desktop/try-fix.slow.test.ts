@@ -6,7 +6,7 @@ import { expectAccessible } from '../support/accessibility.ts'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
 import { orrery } from '../support/lab-process.ts'
 
-describe.runIf(hasDesktop)('fixes in the desktop app', { timeout: 300_000 }, () => {
+describe.runIf(hasDesktop)('fixes in the desktop app', () => {
   const patiently = { timeout: 200_000 }
   let app: DesktopApp
   const button = (name: string | RegExp): Locator => app.page.locator('main').getByRole('button', { name })

@@ -6,7 +6,7 @@ import { hasDesktop, launchApp } from '../support/desktop-app.ts'
 import { openStory, storyPanel } from '../window/walk-story.ts'
 import { soon, terminalOf } from './window-controls.ts'
 
-test.runIf(hasDesktop)('the tutorial runs beside the map, and keeps its place', { timeout: 230_000 }, async () => {
+test.runIf(hasDesktop)('the tutorial runs beside the map, and keeps its place', async () => {
   const app = await launchApp([], { screen: '1366x768' })
   onTestFinished(() => app.stop())
   const panel = (): Locator => region(app.page, 'Manual')

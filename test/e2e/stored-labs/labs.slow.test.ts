@@ -13,7 +13,7 @@ import { chooseFromMenu, openView } from '../support/frame.ts'
 
 runInSequence()
 
-describe('labs in the window', { timeout: 400_000 }, () => {
+describe('labs in the window', () => {
   const home = mkdtempSync(join(tmpdir(), 'orrery-läbs '))
   const problems: string[] = []
   let lab: LabProcess

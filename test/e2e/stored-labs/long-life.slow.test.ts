@@ -9,7 +9,7 @@ test('20 starts repeat no ID, and every workload and Service works after each', 
   await liveThrough([...deck].flatMap(() => deck.splice(random.below(deck.length), 1)))
 })
 
-test('first starts repeat /dev/urandom only with an explicit seed', { timeout: 600_000 }, async () => {
+test('first starts repeat /dev/urandom only with an explicit seed', async () => {
   const draw = async (...flags: string[]): Promise<string> => {
     const lab = await startLab(['--headless', '--lab', 'a', '--spec', 'single', ...flags])
     const command = ['ssh', 'controlplane', 'head -c 18 /dev/urandom | base64']

@@ -14,7 +14,7 @@ const externalIp = (name: string) => `kubectl get service ${name} -o 'jsonpath={
 
 runInSequence()
 
-describe('add-ons', { timeout: 120_000 }, () => {
+describe('add-ons', () => {
   let addons: Addons
   const status = async (name: string) => (await lab.settle(addons.list())).find((each) => each.name === name)?.status
   const enable = (name: Parameters<Addons['enable']>[0]) => enableAddon(lab, addons, name)
@@ -149,7 +149,7 @@ webhooks:
   })
 })
 
-test('Calico provides the pod network for a kubeadm cluster that has none', { timeout: 120_000 }, async () => {
+test('Calico provides the pod network for a kubeadm cluster that has none', async () => {
   lab = await bootedLab({ spec: bareSpec('test', 1, 0) })
   await ok(
     'kubeadm init; mkdir -p ~/.kube; cp /etc/kubernetes/admin.conf ~/.kube/config\n' +

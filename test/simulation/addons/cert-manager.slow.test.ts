@@ -37,7 +37,7 @@ async function issued(name: string, namespace = 'default') {
   return { secret, pem, key, leaf, ca: new X509Certificate(ca) }
 }
 
-describe('cert-manager', { timeout: 120_000 }, () => {
+describe('cert-manager', () => {
   beforeAll(async () => {
     lab = await bootedLab({ workers: 1 })
     await ok(apply(certManagerManifest))

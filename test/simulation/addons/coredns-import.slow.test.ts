@@ -7,7 +7,7 @@ const { ok } = adminShell(() => lab)
 
 beforeAll(async () => {
   lab = await bootedLab({ workers: 0 })
-}, 120_000)
+})
 
 test('CoreDNS starts without the files of a pattern, and reloads when one appears', async () => {
   const volume = { name: 'custom', configMap: { name: 'coredns-custom', optional: true } }

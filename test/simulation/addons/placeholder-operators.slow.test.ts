@@ -8,7 +8,7 @@ const { ok } = adminShell(() => lab)
 
 beforeAll(async () => {
   lab = await bootedLab({ workers: 0 })
-}, 120_000)
+})
 
 const operator = (name: string, image: string, group: string, resource: string) =>
   `${apply(`apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: ${name}}

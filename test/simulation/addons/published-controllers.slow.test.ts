@@ -52,9 +52,9 @@ beforeAll(async () => {
       apply(workload('default', 'whoami', { 80: 80 }, { image: 'traefik/whoami' })) +
       rolledOut('default', 'whoami'),
   )
-}, 120_000)
+})
 
-describe('Traefik', { timeout: 120_000 }, () => {
+describe('Traefik', () => {
   const own = (kind: string, name: string, spec: string) => object('traefik.io/v1alpha1', kind, `name: ${name}`, spec)
   const ingress = (name: string, rule: string, flags = '') =>
     `kubectl create ingress ${name} --rule='${rule}' ${flags}; sleep 2\n`
@@ -234,7 +234,7 @@ describe('Traefik', { timeout: 120_000 }, () => {
   })
 })
 
-describe('Envoy Gateway', { timeout: 120_000 }, () => {
+describe('Envoy Gateway', () => {
   const system = 'envoy-gateway-system'
   const proxy = 'envoy-default-eg-e41e7b31'
   const image = 'envoyproxy/gateway:v1.9.0'
@@ -313,7 +313,7 @@ describe('Envoy Gateway', { timeout: 120_000 }, () => {
   })
 })
 
-describe('NGINX Gateway Fabric', { timeout: 120_000 }, () => {
+describe('NGINX Gateway Fabric', () => {
   const image = 'ghcr.io/nginx/nginx-gateway-fabric'
   const flags = [
     '--gateway-ctlr-name=gateway.nginx.org/nginx-gateway-controller',

@@ -48,7 +48,7 @@ async function failureOf(pod: string): Promise<string> {
 
 runInSequence()
 
-describe('the registry add-ons', { timeout: 120_000 }, () => {
+describe('the registry add-ons', () => {
   let addons: Addons
   beforeAll(async () => {
     const spec = standardSpec('test', 1, 1)
@@ -170,7 +170,7 @@ describe('the registry add-ons', { timeout: 120_000 }, () => {
 test.each([
   ['ask', 'enable a registry add-on'],
   ['placeholder', undefined],
-] as const)('the policy %s applies only while there is no registry', { timeout: 120_000 }, async (policy, hint) => {
+] as const)('the policy %s applies only while there is no registry', async (policy, hint) => {
   const spec = standardSpec('test', 1, 1)
   lab = await bootedLab({ spec, unknownImages: policy })
   await run('early', `${open}/other`)

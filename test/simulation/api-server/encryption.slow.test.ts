@@ -53,4 +53,4 @@ it('encrypts, rotates keys, and recovers from a removed key', async () => {
   expect(await lab.run(rewrite)).toContain(btoa('password'))
   await lab.eventually('kubectl get deploy web', /1\/1/)
   await lab.cluster.stop()
-}, 120_000)
+})

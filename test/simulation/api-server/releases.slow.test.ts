@@ -34,7 +34,7 @@ beforeAll(async () => {
   await ok(`kubectl create clusterrolebinding test --clusterrole=cluster-admin --serviceaccount=default:default
     for v in 1.35.6 1.37.0; do kubectl run kubectl-\${v//./-} --image=bitnami/kubectl:$v --command -- sleep infinity; done
     kubectl wait --for=condition=Ready pod --all --timeout=120s`)
-}, 300_000)
+})
 afterAll(() => lab.cluster.stop())
 
 const set = `
@@ -60,7 +60,7 @@ it('runs API servers of 1.35 and 1.36 side by side', async () => {
     'Warning: version difference between client (1.37) and server (1.35) exceeds the supported minor version skew of +/-1',
   )
   expect(await kubectlOf('1.35.6', 'version')).not.toContain('Warning')
-}, 120_000)
+})
 
 it('reads and updates on 1.37 what 1.35 stored', async () => {
   const spec = (kubectl: string) => ok(`${kubectl} get sts web -o jsonpath='{.metadata.generation} {.spec}'`)
@@ -73,7 +73,7 @@ it('reads and updates on 1.37 what 1.35 stored', async () => {
   await fails(`${direct[1]} get clustertrustbundles`)
   // Both pods are broken, which must not use up the new default budget.
   await ok('kubectl set image sts/web web=nginx; kubectl rollout status sts/web --timeout=200s')
-}, 120_000)
+})
 
 it('refuses a flag or gate that the release has removed', async () => {
   const exec = (component: string, flag: string) =>
@@ -87,7 +87,7 @@ it('refuses a flag or gate that the release has removed', async () => {
   expect(await exec('kube-scheduler', '--feature-gates=SidecarContainers=true')).toContain(
     'unrecognized feature gate: SidecarContainers',
   )
-}, 120_000)
+})
 
 it("lists each component's own gates", async () => {
   const gate = `grep 'kubernetes_feature_enabled{name="HPAScaleToZero"'`
@@ -133,7 +133,7 @@ it('marks unused claims once a controller manager of 1.37 leads', async () => {
     kubectl wait --for=condition=Unused=False pvc/data --timeout=60s
     kubectl delete pod user; kubectl wait --for=condition=Unused pvc/data --timeout=60s`)
   await ok('kubectl create ns gone; kubectl -n gone create configmap a; kubectl delete ns gone --timeout=120s')
-}, 120_000)
+})
 
 it("keeps the API server's CA published", async () => {
   const get = `${direct[0]} get clustertrustbundles`
@@ -142,7 +142,7 @@ it("keeps the API server's CA published", async () => {
   await ok(`${direct[0]} delete ${name} --wait=false`)
   await eventually(`${direct[0]} get ${name}`)
   expect(await ok(`${get} -o jsonpath='{.items[*].spec.trustBundle}'`)).toBe(await ok('cat /etc/kubernetes/pki/ca.crt'))
-}, 120_000)
+})
 
 it('serves metrics.k8s.io/v1, which kubectl 1.37 prefers', async () => {
   const services = (version: string) => metricsServerObjects({ version }).filter(({ kind }) => kind === 'APIService')
@@ -151,7 +151,7 @@ it('serves metrics.k8s.io/v1, which kubectl 1.37 prefers', async () => {
   await eventually(`${direct[0]} get --raw /apis/metrics.k8s.io/v1/nodes/${first} | grep '"metrics.k8s.io/v1"'`)
   expect(await kubectlOf('1.37.0', 'top nodes -v=6')).toContain('/metrics.k8s.io/v1/nodes')
   expect(await kubectlOf('1.35.6', 'top nodes -v=6')).toContain('/metrics.k8s.io/v1beta1/nodes')
-}, 120_000)
+})
 
 it("has each release's kubectl flags and output", async () => {
   const explain = 'explain clustertrustbundle --recursive --max-depth=1'
@@ -164,7 +164,7 @@ it("has each release's kubectl flags and output", async () => {
     /Pod Management Policy: +Parallel[^]*successThreshold=1/,
   )
   expect(await kubectlOf('1.35.6', 'describe sts web')).toContain('#success=1 #failure=3')
-}, 120_000)
+})
 
 it.each([
   ['v1.35.6', '', 'v1beta1.metrics.k8s.io'],

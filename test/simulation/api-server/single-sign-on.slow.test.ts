@@ -122,4 +122,4 @@ END`)
     spec: { groups: ['sso:dev', 'system:authenticated'], resourceAttributes: { verb: 'list', resource: 'pods' } },
   })
   await lab.cluster.stop()
-}, 180_000)
+})

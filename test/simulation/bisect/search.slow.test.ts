@@ -1,11 +1,9 @@
 /** One case for each answer that a search can give. */
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { bisectCalls } from '../../../main/experiments/bisect/calls.ts'
 import { standardSpec } from '../../../main/cluster/spec/spec.ts'
 import { commandText } from '../../../main/text/shell-command.ts'
 import { RecordedLab } from './recorded-lab.ts'
-
-vi.setConfig({ testTimeout: 240_000 })
 
 const application = `kubectl create configmap site --from-literal=PORT=80
   kubectl create deployment web --image=busybox --replicas=2 -- sh -c 'mkdir -p /www; echo hi > /www/index.html; exec httpd -f -p "$PORT" -h /www'

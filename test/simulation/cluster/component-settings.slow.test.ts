@@ -10,7 +10,7 @@ runInSequence()
 
 beforeAll(async () => {
   lab = await controlPlaneLab()
-}, 120_000)
+})
 afterAll(() => lab.cluster.stop())
 
 const warnings = ({ cluster }: SimulatedLab) =>

@@ -27,7 +27,7 @@ runInSequence()
 
 beforeAll(async () => {
   lab = await bootedLab({ spec, backingOf })
-}, 300_000)
+})
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('only large labs without a cloud have pre-joined workers', () => {
@@ -111,7 +111,7 @@ test('when partitioned from the API server, only that node becomes NotReady, and
   expect(await ok('kubectl get nodes | grep -c NotReady')).toBe('1')
   lab.cluster.fault({ type: 'heal', a: 'controlplane', b: 'worker-8' })
   await awaitReady('worker-8')
-}, 120_000)
+})
 
 test('the lab reopens with the same nodes and certificates', async () => {
   const state = async () => [
@@ -124,4 +124,4 @@ test('the lab reopens with the same nodes and certificates', async () => {
   expect(await state()).toEqual(before)
   await runOn('worker-9')
   await lab.cluster.stop()
-}, 300_000)
+})

@@ -162,7 +162,7 @@ beforeAll(async () => {
   await lab.cluster.kernel.runFor(45_000)
   snapshot = await readLabSnapshot(lab)
   problems = findProblems(snapshot)
-}, 600_000)
+})
 
 test.each(Object.entries(changes))(
   '%s is one finding, with its field and its change',
@@ -252,4 +252,4 @@ test('every undo repairs, and a call that has stopped is no finding', async () =
   const isRecent = ({ caller, lastAt }) =>
     caller.pod?.namespace in changes && lastAt > lab.cluster.kernel.now() - 20_000
   expect(calls.filter(isRecent)).toEqual([])
-}, 600_000)
+})

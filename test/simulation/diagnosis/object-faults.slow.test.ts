@@ -39,7 +39,7 @@ runInSequence()
 beforeAll(async () => {
   lab = await bootedLab()
   await lab.cluster.kernel.runFor(40_000)
-}, 120_000)
+})
 
 test('a healthy rollout reports no failure', async () => {
   const before = failures()
@@ -60,7 +60,7 @@ test('the faults are applied', async () => {
   inLab = await readLabSnapshot(lab)
   fromApi = await readSnapshot(lab)
   expect(inLab.list('Namespace').length).toBeGreaterThan(faults.length)
-}, 180_000)
+})
 
 test.each(faults)('$name: $cause', async (fault) => {
   const finding = findingOf(fault, inLab)

@@ -106,7 +106,7 @@ test('each warning is what Problems says once the manifest is applied', async ()
   await ok(`${faults.map(apply).join('')}sleep 45`)
   const listed = (await readProblems(lab)).map(({ diagnosis }) => diagnosis.cause)
   expect(listed.sort()).toEqual(warned.flat().sort())
-}, 120_000)
+})
 
 test('an update is judged by its new template, also for the Services that are there', async () => {
   expect(await causes(documents(workload('config')))).toEqual([])

@@ -39,7 +39,7 @@ beforeAll(async () => {
   )
   for (const name of Object.keys(faults)) printed.set(name, { list: listed(name), revealed: listed(name, true) })
   return () => lab.close()
-}, 120_000)
+})
 
 async function expectRepair(name: Fault, command: string): Promise<void> {
   expect(command).not.toContain(mask)

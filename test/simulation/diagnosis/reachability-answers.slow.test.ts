@@ -11,7 +11,7 @@ import { runOnMachine } from '../support/test-terminal.ts'
 
 const ports = [80, 8080]
 
-test('on seeded policies, the answer equals what a connection does', { timeout: 300_000 }, async () => {
+test('on seeded policies, the answer equals what a connection does', async () => {
   const lab = await bootedLab()
   async function kubectl(line: string): Promise<string> {
     const { out, err, code } = await runOnMachine(lab, `kubectl ${line}`, 'controlplane')

@@ -34,7 +34,7 @@ beforeAll(async () => {
     'controlplane-2',
   )
   await lab.cluster.kernel.runFor(200_000)
-}, 300_000)
+})
 
 test('a lab without history reports API requests of which only some are refused', () => {
   const call = lab.cluster.observer.evidence.view().calls.find(({ failure }) => failure.type === 'api')

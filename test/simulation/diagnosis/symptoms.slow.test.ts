@@ -18,7 +18,7 @@ beforeAll(async () => {
     ${run('roomy', 'stress --cpu 1', '1500m')}
     ${run('free', 'stress --cpu 1')}
     kubectl wait --for=condition=Ready pods --all --timeout=1m; sleep 20`)
-}, 120_000)
+})
 
 async function cpuStat(pod: string): Promise<Record<string, number>> {
   const lines = (await ok(`kubectl exec ${pod} -- cat /sys/fs/cgroup/cpu.stat`)).split('\n')

@@ -179,7 +179,7 @@ beforeAll(async () => {
   calls = lab.cluster.observer.evidence.view().calls
   autoscalers = (await lab.each([0], () => lab.shell('kubectl -n scalers get hpa -o json')))[0]!.output
   return () => lab.close()
-}, 300_000)
+})
 
 test.each([
   ['label', 'queue spec.template.metadata.labels.part', 'queue', 'web'],
@@ -270,4 +270,4 @@ test('each undo returns to the last value that worked, and ends its problem', as
   await lab.wait(70_000)
   const left = problems()
   expect([...names, 'replica', 'fight'].flatMap((name) => left[name])).toEqual([])
-}, 300_000)
+})

@@ -24,7 +24,7 @@ beforeAll(async () => {
     ${loop('poller', 'curlimages/curl', 'curl -m 2 api:9898/delay/30')}
     ${loop('reader', 'curlimages/curl', 'curl -m 2 hangs')}
     sleep 200`)
-}, 300_000)
+})
 
 test('a client that sends another protocol to a web server is listed', () => {
   expect(about('cache-client')).toMatchObject([{ call: { failure: { reason: 'not-http' } } }])

@@ -7,7 +7,7 @@ const { ok } = adminShell(() => lab)
 
 beforeAll(async () => {
   lab = await bootedLab({ workers: 0 })
-}, 120_000)
+})
 
 test('etcd in a pod answers gRPC health checks on its client port, for the whole server only', async () => {
   const pod = (name: string, args: string, grpc: string) =>

@@ -211,33 +211,29 @@ const correct: readonly string[] = [
   'helm upgrade store ./chart --reset-values --set replicaCount=0',
 ]
 
-test(
-  'a command that misses its aim gets a hint whose correction reaches it, and a correct one gets none',
-  { timeout: 300_000 },
-  async () => {
-    let type: Type
-    await withHeadlessCluster(
-      standardSpec('aims', 1, 1),
-      async () => {
-        expect(await type(setUp)).toMatchObject({ exitCode: 0, hint: undefined })
-        for (const [line, named, aim] of mistakes) {
-          const { hint, output } = await type(line)
-          expect.soft(hint?.text ?? `no hint after: ${output}`, line).toMatch(named)
-          expect.soft(hint, line).toBeDefined()
-          if (!aim) continue
-          expect.soft((await type(aim)).exitCode, `${line} misses its aim`).not.toBe(0)
-          expect
-            .soft(await type(hint?.correction ?? 'false'), `${line} => ${hint?.correction}`)
-            .toMatchObject({ exitCode: 0, hint: undefined })
-          expect.soft((await type(aim)).exitCode, `${hint?.correction} reaches the aim`).toBe(0)
-        }
-        for (const line of correct) expect.soft(await type(line), line).toMatchObject({ exitCode: 0, hint: undefined })
-      },
-      undefined,
-      (cluster) => {
-        cluster.observer.close()
-        type = hintedTerminal(cluster)
-      },
-    )
-  },
-)
+test('a command that misses its aim gets a hint whose correction reaches it, and a correct one gets none', async () => {
+  let type: Type
+  await withHeadlessCluster(
+    standardSpec('aims', 1, 1),
+    async () => {
+      expect(await type(setUp)).toMatchObject({ exitCode: 0, hint: undefined })
+      for (const [line, named, aim] of mistakes) {
+        const { hint, output } = await type(line)
+        expect.soft(hint?.text ?? `no hint after: ${output}`, line).toMatch(named)
+        expect.soft(hint, line).toBeDefined()
+        if (!aim) continue
+        expect.soft((await type(aim)).exitCode, `${line} misses its aim`).not.toBe(0)
+        expect
+          .soft(await type(hint?.correction ?? 'false'), `${line} => ${hint?.correction}`)
+          .toMatchObject({ exitCode: 0, hint: undefined })
+        expect.soft((await type(aim)).exitCode, `${hint?.correction} reaches the aim`).toBe(0)
+      }
+      for (const line of correct) expect.soft(await type(line), line).toMatchObject({ exitCode: 0, hint: undefined })
+    },
+    undefined,
+    (cluster) => {
+      cluster.observer.close()
+      type = hintedTerminal(cluster)
+    },
+  )
+})

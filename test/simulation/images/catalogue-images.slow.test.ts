@@ -58,7 +58,7 @@ beforeAll(async () => {
     const log = `${logs.get(`p${index}`) ?? ''}${terminated?.message ?? waiting?.message ?? ''}`
     results.set(name, { outcome: outcome ?? '', log })
   }
-}, 300_000)
+})
 
 /** Images that do not keep running, by the end of their names: the outcome, and a part of the log or message. */
 const ending: readonly (readonly [names: string, outcome: string, text: string | RegExp])[] = [
@@ -133,4 +133,4 @@ test('each image that is known only by name runs as a placeholder', async () => 
     if (state !== 'running' || !node.log(logPath).includes(`the image ${name} is not simulated`)) wrong.push(name)
   }
   expect(wrong).toEqual([])
-}, 120_000)
+})

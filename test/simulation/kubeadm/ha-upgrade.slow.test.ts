@@ -86,4 +86,4 @@ test('an HA lab goes from 1.35 to 1.37 under traffic, across a restart, and lose
   expect(await ok('kubectl -n kube-system get cm kube-proxy -o yaml')).toContain('mode: iptables')
   expect(unique(await values(kinds, '.metadata.uid'))).toEqual(expect.arrayContaining(objects))
   expect(lab.cluster.kernel.notes.list().entries).toEqual([])
-}, 240_000)
+})

@@ -42,7 +42,7 @@ test('a repeated key in the stored configuration is a warning too', async () => 
   expect(output).not.toContain('orrery:')
 })
 
-test('kubeadm names the edits that it drops, and their backups', { timeout: 240_000 }, async () => {
+test('kubeadm names the edits that it drops, and their backups', async () => {
   const flag = '--encryption-provider-config=/etc/kubernetes/pki/enc.yaml'
   const encrypt = `sed -i 's,^    - kube-apiserver$,&\\n    - ${flag},' ${manifests}/kube-apiserver.yaml`
   await ok(`echo '{ apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,

@@ -26,7 +26,7 @@ const members = async () =>
 
 runInSequence()
 
-describe('a highly available cluster', { timeout: 120_000 }, () => {
+describe('a highly available cluster', () => {
   let joinCommand: string
   let key: string
   beforeAll(async () => void (lab = await bootedLab({ spec: bareSpec('test', 1, 1) })))
@@ -127,7 +127,7 @@ describe('a highly available cluster', { timeout: 120_000 }, () => {
   })
 })
 
-describe('one control-plane node', { timeout: 120_000 }, () => {
+describe('one control-plane node', () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-bare-'))
   const spec = parseSpec({ bare: true, machines: [{ role: 'control-plane', cpu: 1, memoryGiB: 1 }] }, 'test', 1)
   const backingOf = (name: string) => new FileBacking(join(folder, name))

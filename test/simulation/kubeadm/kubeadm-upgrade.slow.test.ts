@@ -10,7 +10,7 @@ const kubelets = "kubectl get nodes -o 'jsonpath={..kubeletVersion}'"
 
 runInSequence()
 
-describe('a patch upgrade', { timeout: 120_000 }, () => {
+describe('a patch upgrade', () => {
   beforeAll(async () => void (lab = await bootedLab({ workers: 1 })), 60_000)
 
   test('apt needs an index, and protects held packages and against downgrades', async () => {
@@ -84,7 +84,7 @@ describe('a patch upgrade', { timeout: 120_000 }, () => {
   })
 })
 
-describe('a minor upgrade from 1.35', { timeout: 120_000 }, () => {
+describe('a minor upgrade from 1.35', () => {
   const spec = parseSpec({ nodes: 1, kubernetesVersion: '1.35' }, 'test', 1)
   const repository = (folder: string) =>
     `sed -i -E 's|stable:/[^/]+|stable:/${folder}|' /etc/apt/sources.list.d/kubernetes.list`

@@ -4,7 +4,7 @@ import { controlPlaneLab } from '../support/control-plane-lab.ts'
 let lab: Awaited<ReturnType<typeof controlPlaneLab>>
 beforeAll(async () => {
   lab = await controlPlaneLab()
-}, 120_000)
+})
 
 const ssh = (script: string) => `ssh worker-1 <<'END'\n${script}\nEND`
 const run = (script: string) => lab.run(ssh(script))

@@ -96,12 +96,12 @@ beforeAll(async () => {
   lab.cluster.observer.close()
   await prepare(sharedScript)
   return () => lab.cluster.stop()
-}, 120_000)
+})
 
 // A node does not list plugins. test/parity runs those two commands on the host.
 const pages = [...allExamples()].filter(([path]) => !path.startsWith('plugin'))
 
-test.each(pages)('the examples of kubectl %s run', { timeout: 120_000 }, async (path, examples) => {
+test.each(pages)('the examples of kubectl %s run', async (path, examples) => {
   const name = path.replaceAll(' ', '-')
   const enter = `export HOME=/tmp/${name} KUBECONFIG=/tmp/${name}/kubeconfig; cd`
   const text = examples.map(({ command }) => command).join('\n')

@@ -5,7 +5,7 @@ let lab: Awaited<ReturnType<typeof controlPlaneLab>>
 beforeAll(async () => {
   lab = await controlPlaneLab()
   await lab.run(`printf 'a\\0b' > /tmp/key; kubectl create secret generic binary --from-file /tmp/key`)
-}, 120_000)
+})
 
 const busybox = { name: 'c', image: 'busybox', args: ['sleep', '9d'] }
 const nginx = { image: 'nginx', args: [] }

@@ -4,7 +4,7 @@ import { controlPlaneLab } from '../support/control-plane-lab.ts'
 let lab: Awaited<ReturnType<typeof controlPlaneLab>>
 beforeAll(async () => {
   lab = await controlPlaneLab()
-}, 120_000)
+})
 
 const volumes = [
   { name: 'ram', emptyDir: { medium: 'Memory' } },

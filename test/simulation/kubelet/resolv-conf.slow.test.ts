@@ -7,7 +7,7 @@ const { ok, eventually } = adminShell(() => lab)
 
 beforeAll(async () => {
   lab = await bootedLab({ workers: 0 })
-}, 120_000)
+})
 
 const useFile = (path: string) =>
   ok(`f=/var/lib/kubelet/config.yaml; sed -i /^resolvConf:/d $f; echo 'resolvConf: "${path}"' >>$f

@@ -10,7 +10,7 @@ import { app, trafficLab } from '../support/traffic-lab.ts'
 
 const target = { kind: 'Service', namespace: 'default', name: 'web' } as const
 
-describe("an incident's traffic", { timeout: 120_000 }, () => {
+describe("an incident's traffic", () => {
   let lab: Awaited<ReturnType<typeof trafficLab>>
   beforeAll(async () => {
     lab = await trafficLab(1, 1)

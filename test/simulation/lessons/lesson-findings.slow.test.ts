@@ -20,7 +20,7 @@ beforeAll(async () => {
   })
   await runner.install({ id: 'a', title: 'A', description: '', topics: [], spec, assets: [], steps: [] })
   expect(await runner.script(setup)).toMatchObject({ exitCode: 0 })
-}, 120_000)
+})
 afterAll(() => (stop(), stopped))
 
 const verify = (script: string, explain = true) => runner.verify(`. /opt/orrery/lesson.sh\n${script}`, true, explain)

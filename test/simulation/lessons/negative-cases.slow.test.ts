@@ -45,7 +45,7 @@ beforeAll(async () => {
   })
   await runner.install({ ...lesson, mayChange: undefined })
   expect(await runner.script(setup)).toMatchObject({ exitCode: 0 })
-}, 120_000)
+})
 afterAll(() => (stop(), stopped))
 
 async function expectFinding(command: string, found: string | undefined): Promise<void> {

@@ -48,7 +48,7 @@ test('every block with Run has a result to check', () => {
   )
 })
 
-test('the commands of every page do what it says, in order and in one terminal', { timeout: 300_000 }, async () => {
+test('the commands of every page do what it says, in order and in one terminal', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-manual-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   addSamples(folder, root)

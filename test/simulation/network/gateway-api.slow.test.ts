@@ -29,7 +29,7 @@ const basic = 'backendRefs: [{name: basic, port: 3000}]'
 
 runInSequence()
 
-describe('the Gateway API add-on', { timeout: 120_000 }, () => {
+describe('the Gateway API add-on', () => {
   beforeAll(async () => {
     lab = await bootedLab({ workers: 0 })
     await ok(apply(sample('gateway-api.yaml')) + apply(sample('gateway-example.yaml')))

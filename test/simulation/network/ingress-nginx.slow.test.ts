@@ -11,7 +11,7 @@ beforeAll(async () => {
   await it.sh(`apt-get install -y apache2-utils; printf 'bar\\nbar\\n' | htpasswd -c auth foo; htpasswd -bB auth ada x
     echo "eve:$(openssl passwd -apr1 y)" >> auth; kubectl create secret generic users --from-file=auth
     kubectl create service clusterip empty --tcp=80`)
-}, 120_000)
+})
 
 const status = async (...given: Parameters<typeof it.get>) => (await it.get(...given)).status
 const location = async (...given: Parameters<typeof it.get>) => {

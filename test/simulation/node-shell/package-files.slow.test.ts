@@ -16,7 +16,7 @@ const builder = String.raw`deb() {
 }
 `
 
-test('a node installs package files, and applies its sysctl files at boot', { timeout: 180_000 }, async () => {
+test('a node installs package files, and applies its sysctl files at boot', async () => {
   let type: Type
   await withHeadlessCluster(
     standardSpec('packages', 1, 1),

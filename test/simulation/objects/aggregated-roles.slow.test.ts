@@ -13,7 +13,7 @@ const group = 'rbac.authorization.k8s.io'
 const verbs = ['get', 'list', 'delete']
 const resources = ['pods', 'secrets', 'services']
 
-test('the named member and rule allow what a SubjectAccessReview allows', { timeout: 300_000 }, async () => {
+test('the named member and rule allow what a SubjectAccessReview allows', async () => {
   const lab = await bootedLab({ workers: 1 })
   const { client, settle } = lab
   const createRole = (name: string, fields: Partial<ClusterRole>, labels = {}): Promise<unknown> =>

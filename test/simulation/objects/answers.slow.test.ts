@@ -1,5 +1,5 @@
 /** Holds the answers' predictions against a running cluster. SEED and COUNT choose the random objects. */
-import { beforeAll, expect, test, vi } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import type { ConfigMap, Container, Job, Node, Pod, Volume } from '../../../main/api/generated/types.ts'
 import { configMapKind } from '../../../main/api/kinds/core/config/config-map.ts'
 import { podKind } from '../../../main/api/kinds/core/pod/pod.ts'
@@ -25,7 +25,6 @@ import { runInSequence } from '../../support/sequence.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
 
-vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 const seed = Number(process.env.SEED ?? 1)
 const count = Number(process.env.COUNT ?? 16)
 let lab: SimulatedLab

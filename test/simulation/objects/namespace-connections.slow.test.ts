@@ -16,7 +16,7 @@ const includesPort = (text: string, port: number): boolean =>
     ([, first, last = first]) => Number(first) <= port && port <= Number(last),
   )
 
-test("the connections that cross a namespace's edge are those that succeed", { timeout: 600_000 }, async () => {
+test("the connections that cross a namespace's edge are those that succeed", async () => {
   const lab = await bootedLab({ workers: 2 })
   for (const team of ['a', 'b']) await kubectl(lab, `create ns ${team} && kubectl label ns ${team} team=${team}`)
   await lab.cluster.kernel.runFor(20_000)

@@ -59,7 +59,7 @@ const allReady = (lab: SimulatedLab, pods: number): Promise<void> =>
     300_000,
   )
 
-test(`the picture shows what the process has, and no Secret (seed ${seed})`, { timeout: 600_000 }, async () => {
+test(`the picture shows what the process has, and no Secret (seed ${seed})`, async () => {
   const lab = await bootedLab({
     spec: { ...standardSpec('test', seed, Math.ceil(count / 40)), images: parseImages(images) },
   })
@@ -172,7 +172,7 @@ test(`the picture shows what the process has, and no Secret (seed ${seed})`, { t
   }
 })
 
-test('the times that the picture gives are those at which the kubelet acts', { timeout: 120_000 }, async () => {
+test('the times that the picture gives are those at which the kubelet acts', async () => {
   const lab = await bootedLab({ workers: 1 })
   const { kernel } = lab.cluster
   const run = async (line: string): Promise<void> =>

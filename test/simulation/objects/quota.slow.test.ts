@@ -60,7 +60,7 @@ const rangeItems: Readonly<Record<string, LimitRangeItem>> = {
   memory: { type: 'Container', default: { memory: '41Mi' }, defaultRequest: { memory: '21Mi' } },
 }
 
-test('shares, room and defaults equal what the controller and admission do', { timeout: 600_000 }, async () => {
+test('shares, room and defaults equal what the controller and admission do', async () => {
   const lab = await bootedLab({ workers: 1 })
   const { client, settle } = lab
   await kubectl(lab, 'create priorityclass high --value=10')

@@ -133,7 +133,7 @@ beforeAll(async () => {
   )
   await stored.reopen()
   await ok(settle)
-}, 300_000)
+})
 afterAll(() => stored.remove())
 
 test.each(Object.entries(servers))('%s has its data after a shutdown', async (name, { read }) => {

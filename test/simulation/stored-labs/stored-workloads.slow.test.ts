@@ -4,7 +4,7 @@ import { controlPlaneLab, pki } from '../support/control-plane-lab.ts'
 let lab: Awaited<ReturnType<typeof controlPlaneLab>>
 beforeAll(async () => {
   lab = await controlPlaneLab()
-}, 120_000)
+})
 
 const etcdctl = `etcdctl --cacert ${pki}/etcd/ca.crt --cert ${pki}/etcd/server.crt --key ${pki}/etcd/server.key`
 const appArmor = 'container.apparmor.security.beta.kubernetes.io'

@@ -31,4 +31,4 @@ test('a lab that Orrery 0.6 stored keeps its CAs and its workloads, and a new la
   await eventually('kubectl exec node -- curl -sf localhost:443')
   expect(await ok('kubectl logs mysql')).toContain('it keeps running in a lab from before Orrery 0.7')
   expect(await ok('ls /etc/kubernetes/pki /etc/kubernetes/pki/etcd')).not.toContain('.old')
-}, 180_000)
+})

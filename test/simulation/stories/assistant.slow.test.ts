@@ -4,8 +4,6 @@ import { shortened } from '../../../main/experiments/assistant/bridge.ts'
 import { TranscriptAssistant } from '../../transcripts/support/assistant.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
-
 let assistant: TranscriptAssistant
 beforeAll(async () => void (assistant = new TranscriptAssistant(await bootedLab())))
 

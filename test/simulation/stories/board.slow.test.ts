@@ -228,7 +228,7 @@ test('500 pods are one row with their count', async () => {
   const [folded] = foldedRows(picture, 'Pod')
   expect(folded.labels[0]).toMatch(/^\d+ .*Pods$/)
   expect(folded.states.at(-1)!.texts[0]).toMatch(naming(500, 500))
-}, 300_000)
+})
 
 test('a lost leader has a row for its Lease, for each instance, and for the pods that kept running', async () => {
   lab = await bootedLab({ spec: parseSpec({ controlPlanes: 3, nodes: 1 }, 'test', 1) })
@@ -249,4 +249,4 @@ test('a lost leader has a row for its Lease, for each instance, and for the pods
       .slice(0, 2),
   ).toEqual([former, leader])
   expect(tones(/^kept/)).toEqual([['good']])
-}, 300_000)
+})

@@ -67,7 +67,7 @@ beforeAll(async () => {
   await lab.ok(
     `${apply(sample('ingress-nginx.yaml'))}kubectl -n ingress-nginx rollout status deployment/ingress-nginx-controller`,
   )
-}, 300_000)
+})
 
 async function servesInLab(seed: number): Promise<boolean> {
   const namespace = `seed-${seed}`
@@ -100,13 +100,12 @@ async function outcomeOf(seed: number): Promise<string> {
   return (await rehearseWith(input, performHeadless)).outcome
 }
 
-test('the sound release serves in a lab, and its upgrade passes', { timeout: 300_000 }, async () => {
+test('the sound release serves in a lab, and its upgrade passes', async () => {
   expect([await servesInLab(0), await outcomeOf(0)]).toEqual([true, 'clean'])
 })
 
 test.for(template.match(reference)!.map((name, index) => [index + 1, name] as const))(
   'seed %i breaks %s, which fails in a lab and is a critical finding',
-  { timeout: 300_000 },
   async ([seed]) => {
     expect([await servesInLab(seed), await outcomeOf(seed)]).toEqual([false, 'findings'])
   },

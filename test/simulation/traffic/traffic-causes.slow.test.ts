@@ -20,7 +20,7 @@ const policy = (spec: string): string =>
 
 runInSequence()
 
-describe('live traffic', { timeout: 120_000 }, () => {
+describe('live traffic', () => {
   beforeAll(async () => {
     lab = await trafficLab()
     await lab.ok(

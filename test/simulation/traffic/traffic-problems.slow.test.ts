@@ -26,7 +26,7 @@ beforeAll(async () => {
     ${app('nginx-service', 2, 'image: nginx')}${apply(sample('gateway-example.yaml'))}
     kubectl -n ingress-nginx rollout status deployment/ingress-nginx-controller
     kubectl wait --for=condition=Programmed gateway/web; ${ingress}; sleep 5`)
-}, 240_000)
+})
 
 test.each([
   ['nginx-service', 'NetworkPolicy', deny, 'kubectl delete networkpolicy deny'],

@@ -5,7 +5,7 @@ import { app, causesOf, preStop, probe, trafficLab } from '../support/traffic-la
 const rollOut = (name: string): string =>
   `kubectl set image deployment/${name} '*=nginx:1.28'; kubectl rollout status deployment/${name}; sleep 5`
 
-describe.each([1, 2, 3])('with seed %i', { timeout: 120_000 }, (seed) => {
+describe.each([1, 2, 3])('with seed %i', (seed) => {
   let lab: Awaited<ReturnType<typeof trafficLab>>
   beforeAll(async () => void (lab = await trafficLab(seed)), 120_000)
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 
-test('nothing counts down to what no component can do', { timeout: 120_000 }, async () => {
+test('nothing counts down to what no component can do', async () => {
   const lab = await bootedLab({ workers: 1, freeze: false })
   const { ok } = adminShell(() => lab)
   const labelsWithin = async (seconds: number): Promise<string[]> => {

@@ -8,7 +8,6 @@ import { adminShell, apply } from '../support/admin-shell.ts'
 import { checkCountdowns } from '../support/countdown-check.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 
-vi.setConfig({ testTimeout: 180_000 })
 const seeds = (process.env.SEEDS ?? '1').split(',').map(Number)
 
 const labelsOf = (countdowns: readonly Countdown[]): string[] =>

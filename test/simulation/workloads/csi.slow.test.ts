@@ -169,4 +169,4 @@ test('CSI volumes follow their pods, expand, and are restored from snapshots', a
     240_000,
     'everything gone',
   )
-}, 120_000)
+})

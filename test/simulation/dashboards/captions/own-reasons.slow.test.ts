@@ -17,7 +17,7 @@ beforeAll(async () => {
   cluster.boot()
   await lab.settle(cluster.ready)
   await cluster.kernel.runFor(20_000)
-}, 120_000)
+})
 
 /** The sentences of a story whose steps all have their own picture. */
 function sentencesOf(subject: Subject): string {

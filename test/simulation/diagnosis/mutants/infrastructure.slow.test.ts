@@ -12,4 +12,4 @@ test('Problems names latent faults in a sample of infrastructure mutants', async
   const details = batches.flatMap(({ mutants }) => mutants.map((trial) => trialText(trial, true)))
   const { missed, lines } = summarize(batches)
   expect(missed, [...details, ...lines].join('\n')).toEqual([])
-}, 300_000)
+})

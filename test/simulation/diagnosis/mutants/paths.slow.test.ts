@@ -12,4 +12,4 @@ test("a fault in a pod's DNS settings is the first suspect", async () => {
     mutants.map(({ judgement }) => judgement?.isFirstSuspect),
     details,
   ).toEqual([true, true, true, true])
-}, 240_000)
+})

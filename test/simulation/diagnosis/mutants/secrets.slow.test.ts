@@ -14,4 +14,4 @@ test('pasted as printed, the undos repair an application with a password in its 
     details,
   ).toEqual([])
   expect(new Set(undos.map(({ flag }) => flag)), details).toEqual(new Set([undefined, '--show-secrets']))
-}, 240_000)
+})

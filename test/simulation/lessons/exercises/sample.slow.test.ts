@@ -4,7 +4,7 @@ import { RandomSource } from '../../../../main/kernel/random.ts'
 import { readApplications } from '../../diagnosis/mutants/application.ts'
 import { judgeMutant } from './judge.ts'
 
-test('a mutant becomes an exercise that takes another repair, and no deletion', { timeout: 600_000 }, async () => {
+test('a mutant becomes an exercise that takes another repair, and no deletion', async () => {
   const applications = readApplications(join(import.meta.dirname, '../../diagnosis/mutants/applications'))
   const application = applications.find(({ name }) => name === 'newsroom')!
   const [random, tried] = [new RandomSource(1).stream('newsroom/0'), new Set<string>()]

@@ -133,7 +133,7 @@ test(
   },
 )
 
-test('a forecast changes nothing in the run', { timeout: 300_000 }, async () => {
+test('a forecast changes nothing in the run', async () => {
   async function digestOf(looks: boolean): Promise<string> {
     const lab = await CandidatesLab.boot({ digest: true })
     await lab.kubectl('create deployment web --image=nginx --replicas=4')

@@ -33,59 +33,55 @@ function podWith(name: string, wants: readonly Obstacle[], cpu: string, fields: 
   }
 }
 
-test(
-  'Problems and the answer name the same obstacles, and each remedy makes the pod fit',
-  { timeout: 600_000 },
-  async () => {
-    const lab = await CandidatesLab.boot()
-    const { random } = lab
-    const { cluster } = lab.lab
-    const all = Object.keys(obstacles) as Obstacle[]
-    const most = `${cpuMillis(lab.get<Node>('Node', 'worker-1').status!.allocatable!['cpu']) - 700}m`
-    const seen = new Set<string>()
-    for (let round = 0; round < roundsOf(24); round++) {
-      for (const nodeName of workers) {
-        const [first, second] = [random.pick(all), random.pick(all)]
-        const has = (each: Obstacle): boolean => each === first || (each === second && round % 2 === 0)
-        const spec = {
-          unschedulable: has('cordon'),
-          taints: has('taint') ? [{ key: 'team', effect: 'NoSchedule' }] : [],
-        }
-        const metadata = { labels: { disk: has('label') ? 'hdd' : 'ssd' } }
-        await lab.kubectl(`patch node ${nodeName} -p '${JSON.stringify({ metadata, spec })}'`)
-        await lab.create(podWith(`on-${nodeName}`, (['cpu', 'port'] as const).filter(has), most, { nodeName }))
+test('Problems and the answer name the same obstacles, and each remedy makes the pod fit', async () => {
+  const lab = await CandidatesLab.boot()
+  const { random } = lab
+  const { cluster } = lab.lab
+  const all = Object.keys(obstacles) as Obstacle[]
+  const most = `${cpuMillis(lab.get<Node>('Node', 'worker-1').status!.allocatable!['cpu']) - 700}m`
+  const seen = new Set<string>()
+  for (let round = 0; round < roundsOf(24); round++) {
+    for (const nodeName of workers) {
+      const [first, second] = [random.pick(all), random.pick(all)]
+      const has = (each: Obstacle): boolean => each === first || (each === second && round % 2 === 0)
+      const spec = {
+        unschedulable: has('cordon'),
+        taints: has('taint') ? [{ key: 'team', effect: 'NoSchedule' }] : [],
       }
-      const cpu = random.pick(['1', '1', '1', '64'])
-      await lab.create(podWith('waiting', all, cpu))
-      await lab.wait(3_000)
-      const pod = lab.get<Pod>('Pod', 'waiting')
-      const decisions = cluster.machines.get('controlplane')?.process('kube-scheduler')?.view('decisions')
-      const decision = decisions?.findLast(({ uid }) => uid === pod.metadata.uid)
-      const [trial] = cluster.debugger.tryPods({ pods: ['default/waiting'] })
-      const answer = firstSentence(whyPending(pod, { decision, trial }).verdict)
-      const snapshot = await readLabSnapshot(lab.lab)
-      const finding = firstSentence(createDiagnoser(snapshot)(snapshot.get('Pod', 'waiting', 'default')!)!.cause)
-      expect(obstaclesIn(finding), `${finding} / ${answer}`).toEqual(obstaclesIn(answer))
-      for (const node of finding.match(/worker-\d|controlplane/g) ?? []) expect(answer).toContain(node)
-      seen.add(obstaclesIn(answer).join())
-
-      await lab.kubectl('delete pod waiting')
-      for (const { node, rejection } of nodeRows(decision!, 12)) {
-        const remedied = obstaclesIn(rejection!.remedy)
-        const term = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
-        const affinity = {
-          nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [term] } },
-        }
-        const left = all.filter((each) => !remedied.includes(each))
-        await lab.create(podWith(`for-${node}`, left, cpu, { affinity }))
-        await lab.wait(1_000)
-        expect(lab.get<Pod>('Pod', `for-${node}`).spec?.nodeName, rejection!.remedy).toBe(node)
-      }
-      await lab.kubectl('delete pods --all')
+      const metadata = { labels: { disk: has('label') ? 'hdd' : 'ssd' } }
+      await lab.kubectl(`patch node ${nodeName} -p '${JSON.stringify({ metadata, spec })}'`)
+      await lab.create(podWith(`on-${nodeName}`, (['cpu', 'port'] as const).filter(has), most, { nodeName }))
     }
-    expect(seen.size).toBeGreaterThan(3)
-  },
-)
+    const cpu = random.pick(['1', '1', '1', '64'])
+    await lab.create(podWith('waiting', all, cpu))
+    await lab.wait(3_000)
+    const pod = lab.get<Pod>('Pod', 'waiting')
+    const decisions = cluster.machines.get('controlplane')?.process('kube-scheduler')?.view('decisions')
+    const decision = decisions?.findLast(({ uid }) => uid === pod.metadata.uid)
+    const [trial] = cluster.debugger.tryPods({ pods: ['default/waiting'] })
+    const answer = firstSentence(whyPending(pod, { decision, trial }).verdict)
+    const snapshot = await readLabSnapshot(lab.lab)
+    const finding = firstSentence(createDiagnoser(snapshot)(snapshot.get('Pod', 'waiting', 'default')!)!.cause)
+    expect(obstaclesIn(finding), `${finding} / ${answer}`).toEqual(obstaclesIn(answer))
+    for (const node of finding.match(/worker-\d|controlplane/g) ?? []) expect(answer).toContain(node)
+    seen.add(obstaclesIn(answer).join())
+
+    await lab.kubectl('delete pod waiting')
+    for (const { node, rejection } of nodeRows(decision!, 12)) {
+      const remedied = obstaclesIn(rejection!.remedy)
+      const term = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
+      const affinity = {
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [term] } },
+      }
+      const left = all.filter((each) => !remedied.includes(each))
+      await lab.create(podWith(`for-${node}`, left, cpu, { affinity }))
+      await lab.wait(1_000)
+      expect(lab.get<Pod>('Pod', `for-${node}`).spec?.nodeName, rejection!.remedy).toBe(node)
+    }
+    await lab.kubectl('delete pods --all')
+  }
+  expect(seen.size).toBeGreaterThan(3)
+})
 
 test('the pod whose anti-affinity is blamed is in the zone of the nearest node', async () => {
   const lab = await CandidatesLab.boot()
