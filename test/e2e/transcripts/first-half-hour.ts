@@ -24,7 +24,7 @@ let host: Host
 let browser: Browser
 let bridge: Bridge
 let page: Page
-let firstUid: string | undefined
+let firstBootId: string | undefined
 let lesson: LessonState | null = null
 
 const panel = () => page.getByRole('complementary', { name: 'Lesson' })
@@ -48,11 +48,11 @@ async function pageIsReady(id: string, pageIndex?: number): Promise<LessonState>
   return lesson!
 }
 
-/** The next lessons have one seed and the same machines, so their labs begin with the same draws. */
+/** The next lessons have the same seed, so without the host's entropy their nodes draw the same boot ID. */
 async function expectFixedSeed(): Promise<void> {
-  const { body } = await bridge.call('api.request', { method: 'GET', path: '/api/v1/namespaces/kube-system' })
-  const { uid } = JSON.parse(body).metadata
-  expect(uid).toBe((firstUid ??= uid))
+  const { body } = await bridge.call('api.request', { method: 'GET', path: '/api/v1/nodes/controlplane' })
+  const { bootID } = JSON.parse(body).status.nodeInfo
+  expect(bootID).toBe((firstBootId ??= bootID))
 }
 
 /** Opens a lesson, and calls `visit` on each of its pages. */
