@@ -84,7 +84,7 @@ test.each([1, 15, 60, 300])('an application of %i workloads is legible', { timeo
 test('it opens by itself for an application that the nodes cannot show, once', { timeout: 300_000 }, async () => {
   const { page, bridge, show, apply, skip } = await open(3)
   let saved: unknown
-  bridge.listen('settings.state', null, ({ layout }) => (saved = layout.mapPicture))
+  bridge.listen('settings.state', null, ({ layout }) => (saved = layout?.mapPicture))
   await show('map')
   expect(await shown(page)).toBe('Cluster')
   await apply(generatedApplication(13).manifests)
