@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 
 const path = new URL('../durations.tsv', import.meta.url)
 
-/** For a file that has no recorded duration. */
-const defaultSeconds = 60
+/** For a file that has no recorded duration. Most take less. */
+const defaultSeconds = 120
 
 /** @type {() => Map<string, number>} */
 export function readDurations() {

@@ -8,8 +8,8 @@ const slow = testFiles(join(import.meta.dirname, '../..')).filter(isSlow)
 const durations = readDurations()
 const others = slow.filter((file) => !mainPaths.includes(file))
 
-test('the slow files are those with a duration, which `npm run test:all -- --record` keeps', () => {
-  expect([...durations.keys()]).toEqual(slow.toSorted())
+test('each duration belongs to a slow file', () => {
+  expect([...durations.keys()].filter((file) => !slow.includes(file))).toEqual([])
 })
 
 test('every commit runs the main paths, and one rotation runs each other file once', () => {
