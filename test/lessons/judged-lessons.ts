@@ -1,7 +1,7 @@
 import type { Judges } from './played-solution.ts'
 
 /** A random draw, and those that showed a fault. */
-export const judgedLessons: readonly string[] = `
+const judgedLessons: readonly string[] = `
 exam/custom-reports exam/dns-outage exam/image-entry-points exam/job-failure-rules exam/kubelet-identity
 exam/live-config exam/local-volumes exam/lock-down exam/ordinal-claims exam/pull-credentials exam/right-size
 exam/team-access exam/traffic-shift exam/triage-pods exam/usage-report

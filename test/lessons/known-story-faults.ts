@@ -1,5 +1,5 @@
 /**
- * What the story judge finds and nobody has corrected yet, by the start of each fault. A lesson's test fails on any
+ * What the story judge finds and is not corrected yet, by the start of each fault. A lesson's test fails on any
  * other fault, and when one of these is gone.
  */
 export const knownStoryFaults: Readonly<Record<string, readonly string[]>> = {
