@@ -20,6 +20,10 @@ test('runs that differ only in generated values and measured times give one text
   for (const lines of [first, second]) expect(normaliser()(lines.join('\n'))).toBe(expected.join('\n'))
 })
 
+test('digits are a suffix after a template hash, and a number elsewhere', () => {
+  expect(normaliser()('web-7c79c4bf97-65864 uses port-45678')).toBe('web-hhhhhhhh01-xxx01 uses port-45678')
+})
+
 test('settings, quantities and fixed addresses stay', () => {
   const text =
     'web-https asks for 100m, backs off 10s and then 5m0s, has 30 s to stop, and uses 10.96.0.10 in 10.244.1.0/24'
