@@ -30,6 +30,19 @@ export interface Lead {
   readonly fix: string
 }
 
+/** An init, regular or ephemeral container of the pod. */
+export function containerNamed(
+  { object, snapshot }: Pick<PodContainer, 'object' | 'snapshot'>,
+  name: string | undefined,
+): PodContainer | undefined {
+  for (const list of ['initContainers', 'containers', 'ephemeralContainers'] as const) {
+    const index = object.spec?.[list]?.findIndex((each) => each.name === name) ?? -1
+    const spec = object.spec?.[list]?.[index]
+    if (spec) return { object, snapshot, spec, path: ['spec', list, index] }
+  }
+  return undefined
+}
+
 export function containerField({ object, path, snapshot }: PodContainer, field: FieldPath, shown?: string): Suspect {
   return podField(object, [...path, ...field], snapshot, shown)
 }

@@ -21,8 +21,7 @@ import { listensText } from './hop-words.ts'
 import { idOf, objectAt, partyTitle, podOf, serviceHopOf, shortName, statusOf, titleOf } from './names.ts'
 import type { Decision } from './sequence.ts'
 import type { Refusal } from '../../../api/machinery/refusal.ts'
-import { neighbour } from '../../diagnosis/judges/refusal/case.ts'
-import { isPlainMiss, judgeRefusal, verdictText } from '../../diagnosis/judges/refusal/judge.ts'
+import { explainRefusal } from '../../diagnosis/judges/refusal/explain.ts'
 
 export interface Cause {
   readonly decision: Decision
@@ -198,12 +197,9 @@ function ofProxy(
 /** The runtime refused the server a file. One that the pod has nowhere is only the path that was asked for. */
 function ofRefusal({ call }: Decision, then: Then): Found {
   const { container, refusal } = (call.decision('refusal') ?? {}) as { container?: string; refusal?: Refusal }
-  const object = refusal && !isPlainMiss(refusal) ? podIn(call.server, then) : undefined
-  const subject = object && then && neighbour({ object, snapshot: then }, container)
-  if (!refusal || !subject) return undefined
-  const verdict = judgeRefusal(refusal, subject)
-  const sentence = `In ${partyTitle(call.server!)}, ${unmarked(verdictText(refusal, verdict, 'the server'))}`
-  return { sentence, field: verdict.suspects[0] }
+  if (!refusal) return undefined
+  const { text, verdict } = explainRefusal({ pod: podOf(call.server), container, refusal }, then, 'the server')
+  return verdict && { sentence: `In ${partyTitle(call.server!)}, ${unmarked(text)}`, field: verdict.suspects[0] }
 }
 
 /** An application's 404 behind a proxy is about the path that the proxy sent. */

@@ -2,8 +2,7 @@
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
-import { neighbour } from '../../diagnosis/judges/refusal/case.ts'
-import { isPlainMiss, judgeRefusal, refusedText, verdictText } from '../../diagnosis/judges/refusal/judge.ts'
+import { explainRefusal } from '../../diagnosis/judges/refusal/explain.ts'
 import type { Command } from '../../observer/history/command.ts'
 import type { RecordStore } from '../../observer/history/record-store.ts'
 import { isOf, type StoryEvent } from '../acts/event.ts'
@@ -14,12 +13,7 @@ function sessionRefusal(command: Command, events: readonly StoryEvent[], snapsho
   const { spanId = 0, session } = command.refusedSession ?? {}
   // kubectl cp goes on after its `test` has failed.
   if (!session || events.filter(isOf('requested')).some(({ order }) => order > spanId)) return undefined
-  const { pod, container, refusal } = session
-  const snapshot = snapshots.before(command)
-  const object = snapshot?.get('Pod', pod.name, pod.namespace)
-  const subject = snapshot && object && !isPlainMiss(refusal) && neighbour({ object, snapshot }, container)
-  const verdict = subject ? judgeRefusal(refusal, subject) : { what: refusedText(refusal), why: '' }
-  return verdictText(refusal, verdict, 'The container')
+  return explainRefusal(session, snapshots.before(command)).text
 }
 
 /** What Problems had for a webhook that the API server called, and that gave no answer. */

@@ -69,19 +69,6 @@ export function mountedAt(subject: PodContainer, mountPath: string | undefined):
   }
 }
 
-/** A container of the same pod. */
-export function neighbour(
-  { object, snapshot }: Pick<PodContainer, 'object' | 'snapshot'>,
-  name: string | undefined,
-): PodContainer | undefined {
-  for (const list of ['initContainers', 'containers', 'ephemeralContainers'] as const) {
-    const index = object.spec?.[list]?.findIndex((each) => each.name === name) ?? -1
-    const spec = object.spec?.[list]?.[index]
-    if (spec) return { object, snapshot, spec, path: ['spec', list, index] }
-  }
-  return undefined
-}
-
 export const containerTitle = ({ path, spec }: PodContainer): string =>
   `${path[1] === 'initContainers' ? 'init container' : 'container'} ${code(spec.name)}`
 

@@ -5,9 +5,9 @@ import { buildCommand } from '../../../../text/build-command.ts'
 import { code } from '../../diagnosis.ts'
 import { fixStep, withoutValue } from '../../rules/advice.ts'
 import { inputsOf, mountedFiles, occurrences } from '../../rules/container-inputs.ts'
-import { containerField, type PodContainer } from '../../rules/container-subject.ts'
+import { containerField, containerNamed, type PodContainer } from '../../rules/container-subject.ts'
 import { podField, workloadOf } from '../../suspects.ts'
-import { mountedAt, nameOf, neighbour, type Case, type ReasonOf, type Ruling, type SpecPatch } from './case.ts'
+import { mountedAt, nameOf, type Case, type ReasonOf, type Ruling, type SpecPatch } from './case.ts'
 import { ruleOnMissing, windowsLineEnds } from './missing.ts'
 import { ruleOnFull, ruleOnMountPoint, ruleOnReadOnly, ruleOnWrongType, wrongSubPath } from './mounts.ts'
 import { ruleOnCapability, ruleOnMode, ruleOnOwner } from './permissions.ts'
@@ -55,7 +55,7 @@ function portSource(subject: PodContainer, port: number): Suspect {
 function ruleOnPort({ subject, reason: { port, holder } }: Case<ReasonOf<'port'>>): Ruling {
   const title = `Port ${port} is taken`
   const holds = `${holderText(holder, subject)} listens on it`
-  const other = !holder.pod && holder.container !== subject.spec.name && neighbour(subject, holder.container)
+  const other = !holder.pod && holder.container !== subject.spec.name && containerNamed(subject, holder.container)
   if (other)
     return {
       title,

@@ -4,7 +4,7 @@ import { isNear } from '../../../../api/machinery/nearest-name.ts'
 import { code } from '../../diagnosis.ts'
 import { alternativesText, withoutValue } from '../../rules/advice.ts'
 import { commandInputs, mountedFiles, occurrences, volumeFiles } from '../../rules/container-inputs.ts'
-import { containerField, type PodContainer } from '../../rules/container-subject.ts'
+import { containerField, containerNamed, type PodContainer } from '../../rules/container-subject.ts'
 import {
   askedAt,
   containerPatch,
@@ -13,7 +13,6 @@ import {
   mountedAt,
   mountsField,
   nameOf,
-  neighbour,
   parentOf,
   volumeNameFor,
   volumeTitle,
@@ -111,7 +110,7 @@ function inOtherVolume(miss: Miss, { volume }: Pick<Mounted, 'volume'>, inner: s
 }
 
 function foundElsewhere(miss: Miss, { container, path, mountPath }: Elsewhere): Ruling | undefined {
-  const other = neighbour(miss.subject, container)
+  const other = containerNamed(miss.subject, container)
   if (!other || mountPath === undefined) return other && notShared(miss, other, path)
   const owner = mountedAt(other, mountPath)
   return owner && inOtherVolume(miss, owner, path.slice(mountPath.length).replace(/^\//, ''), owner)

@@ -4,13 +4,12 @@ import type { Ownership } from '../../../../api/machinery/refusal.ts'
 import { proseList } from '../../../../api/machinery/prose-list.ts'
 import { code } from '../../diagnosis.ts'
 import { withoutValue } from '../../rules/advice.ts'
-import { containerField } from '../../rules/container-subject.ts'
+import { containerNamed, containerField } from '../../rules/container-subject.ts'
 import { podField } from '../../suspects.ts'
 import {
   containerPatch,
   containerTitle,
   nameOf,
-  neighbour,
   userFields,
   type Case,
   type Mounted,
@@ -111,7 +110,7 @@ function notExecutable(refusal: Case<ReasonOf<'mode'>>): Ruling {
   const title = `${nameOf(reason.file.path)} is not executable`
   const mode = `has mode ${code(octal(reason.file.mode))}, without an execute bit`
   if (!mounted?.isProjected) {
-    const writer = neighbour(subject, reason.file.createdBy)
+    const writer = containerNamed(subject, reason.file.createdBy)
     return {
       title,
       why: `The file ${mode}${writer ? `, as ${containerTitle(writer)} created it` : ''}.`,
@@ -136,7 +135,7 @@ function otherMode(refusal: Case, mounted: Mounted, defaultMode: number): Remedy
 function switchedRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
   const { subject, mounted, user, reason } = refusal
   if (mounted?.isProjected) return otherMode(refusal, mounted, reason.access === 'read' ? 0o444 : 0o555)
-  const writer = neighbour(subject, reason.file.createdBy)
+  const writer = containerNamed(subject, reason.file.createdBy)
   return {
     also: writer && `The pod's ${containerTitle(writer)} created it.`,
     suspects: mounted && !writer ? [withoutValue(mounted.volumeField())] : [],
@@ -153,7 +152,7 @@ function accessRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
   const { fsGroup, supplementalGroups = [] } = subject.object.spec?.securityContext ?? {}
   const users = userFields(subject)
   const allows = (shift: number): boolean => ((file.mode >> shift) & bits[access]) !== 0
-  const writer = neighbour(subject, file.createdBy)
+  const writer = containerNamed(subject, file.createdBy)
   if (writer && allows(6))
     return {
       also: `The pod's ${containerTitle(writer)} created it.`,
