@@ -241,6 +241,7 @@ export function labServices(
       'observe.commands': relayStream('observe.commands'),
       'observe.records': relayStream('observe.records'),
       'observe.story': relayStream('observe.story'),
+      'observe.work': relayStream('observe.work'),
       'observe.trace': relayStream('observe.trace'),
       'images.state': relayStream('images.state'),
       'time.timeline': relayStream('time.timeline'),

@@ -17,35 +17,35 @@ export interface ComponentDeclaration {
 export const componentDeclarations: Readonly<Record<ComponentName, ComponentDeclaration>> = {
   'api-server': {
     title: 'API server',
-    purpose: 'Checks every request to the cluster, stores changes in etcd and tells the watchers.',
+    purpose: 'The cluster’s front door: it checks every request, stores changes in etcd and announces them.',
     process: 'kube-apiserver',
   },
   etcd: {
     title: 'etcd',
-    purpose: 'Stores every object as a key. A change counts once a majority of members has it.',
+    purpose: 'The cluster’s database: it stores every object under a key, for the API server.',
     process: 'etcd',
   },
   scheduler: {
     title: 'Scheduler',
-    purpose: 'Chooses a node for each new pod: it filters the nodes, then scores the rest.',
+    purpose: 'Chooses a node for each new pod: it rules out those that do not fit, and scores the rest.',
     process: 'kube-scheduler',
     electsLeader: true,
   },
   controllers: {
     title: 'Controllers',
-    purpose: 'Independent loops that compare desired with actual state, and correct the difference.',
+    purpose: 'Loops that compare what you asked for with what exists, and correct the difference.',
     process: 'kube-controller-manager',
     electsLeader: true,
   },
   cloud: {
     title: 'Cloud',
-    purpose: 'Keeps the cloud’s instances, load balancers and routes in step with the cluster.',
+    purpose: 'Gets load balancers and routes from the cloud provider, and matches nodes to its machines.',
     process: 'cloud-controller-manager',
     electsLeader: true,
   },
   kubelet: {
     title: 'kubelet',
-    purpose: 'Starts the pods assigned to its node, keeps them running and reports their status.',
+    purpose: 'Each node’s agent: it starts the pods assigned there, keeps them running and reports on them.',
     process: 'kubelet',
   },
   'kube-proxy': {
@@ -55,10 +55,10 @@ export const componentDeclarations: Readonly<Record<ComponentName, ComponentDecl
   },
   runtime: {
     title: 'Container runtime',
-    purpose: 'Pulls images, and creates the sandboxes and containers that the kubelet asks for.',
+    purpose: 'Downloads images, and starts and stops a node’s containers when the kubelet asks.',
     process: 'containerd',
   },
-  dns: { title: 'DNS', purpose: 'CoreDNS turns the names of Services into addresses for pods.', process: 'coredns' },
+  dns: { title: 'DNS', purpose: 'Turns a Service’s name into its address when a pod looks it up (CoreDNS).', process: 'coredns' },
 }
 
 /** The kubelet's view is `nodes`, because routes and lessons use that name. */

@@ -3,6 +3,7 @@
 import type { ComponentName } from './components.ts'
 import type { Story, StepFocus } from './story.ts'
 import type { ObjectKey, RecordFacts, RecordKind } from './topics/records.ts'
+import type { ComponentWork, RecordPick } from './work.ts'
 
 /**
  * What begins a story: one run of a cluster tool, the requests that one client sent together, a fault, or something
@@ -69,6 +70,8 @@ export interface RecordQuery {
   /** The present if absent. */
   readonly at?: number
   readonly step?: StepFocus
+  /** Makes this record the `focus`, if the subject has it. */
+  readonly pick?: RecordPick | undefined
   /** For each list. At most 200. */
   readonly limit: number
 }
@@ -81,6 +84,12 @@ export interface RecordList {
   readonly total: number
   /** Some of the subject's records were dropped, or are older than this run of the lab. */
   readonly partial: boolean
+}
+
+export interface WorkQuery {
+  readonly component: ComponentName
+  readonly subject: Subject
+  readonly at?: number | undefined
 }
 
 export interface StoryQuery {
@@ -110,4 +119,5 @@ export interface HistoryStreams {
   'observe.commands': { readonly argument: null; readonly event: readonly CommandSummary[] }
   'observe.records': { readonly argument: RecordQuery; readonly event: RecordList }
   'observe.story': { readonly argument: StoryQuery; readonly event: ShownStory }
+  'observe.work': { readonly argument: WorkQuery; readonly event: ComponentWork }
 }

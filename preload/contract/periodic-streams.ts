@@ -21,5 +21,6 @@ export const periodicStreams = [
   'observe.dns',
   'observe.traces',
   'observe.records',
+  'observe.work',
   'observe.story',
 ] as const

@@ -446,6 +446,7 @@ export function fakeLab(
       'observe.metrics': () => () => {},
       'observe.anatomy': () => () => {},
       'observe.commands': once([]),
+      'observe.work': once({ groups: [], partial: false }),
       'observe.records': once({ records: [], focus: [], total: 0, partial: false }),
       'observe.story': once({
         chapters: [],

@@ -5,7 +5,10 @@ import type {
   ShownStory,
   StoryQuery,
   Subject,
+  WorkQuery,
 } from '../../../preload/contract/history.ts'
+import type { ComponentWork } from '../../../preload/contract/work.ts'
+import { workOf } from './work/work.ts'
 import { tellStory } from '../story/story.ts'
 import type { History } from '../observer/history/history.ts'
 import type { StoredRecord } from '../observer/history/record-store.ts'
@@ -87,6 +90,12 @@ export function listenRecords(source: MaskedHistory, query: RecordQuery, emit: E
   const isRelated = (record: StoredRecord): boolean =>
     query.subject ? mayConcern(record, query.subject) : query.kinds.includes(record.kind)
   return onRecords(history, query.at, isRelated, poke, stop)
+}
+
+export function listenWork(source: MaskedHistory, query: WorkQuery, emit: Emit<ComponentWork>): () => void {
+  const { history } = source
+  const { poke, stop } = sendChanges(500, () => maskedData(workOf(history, query), maskFor(source, query.subject)), emit)
+  return onRecords(history, query.at, (record) => mayConcern(record, query.subject), poke, stop)
 }
 
 /** Some findings need time to pass and no record, so a recent story is judged again this often, in lab ms. */

@@ -33,6 +33,7 @@ export function useReconcile(part: Part<'reconcile'>): ShownReconcile {
   const player = usePlayer()
   const subject = useSubject()
   const ofStory = computed(() => {
+    if (part.picked) return part.picked
     const { component, focus } = player.step ?? {}
     return component === 'controllers' && focus ? stepReconcile(part.focus, focus) : undefined
   })

@@ -32,7 +32,7 @@ const record = computed(() => {
     ({ facts }) => part.hasSubject || !isSystemNamespace(facts.client.pod?.split('/')[0] ?? ''),
   )
   const ofStep = step && [...part.focus, ...all].findLast(({ time }) => time === step.time)
-  return chosen.value ?? ofStep ?? all.at(-1)
+  return chosen.value ?? part.picked ?? ofStep ?? all.at(-1)
 })
 const instance = useInstance('dns', {
   // A log must not change its pod while the user reads it.

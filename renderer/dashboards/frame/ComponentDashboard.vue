@@ -9,6 +9,7 @@ import StandbyNotice from '../../shared/design/StandbyNotice.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import type { ViewTab } from '../../shared/design/view-content.ts'
 import { useComponents } from '../../shared/stores/components.ts'
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -22,10 +23,13 @@ import FailurePanel from '../health/FailurePanel.vue'
 import IdentityTab from '../health/IdentityTab.vue'
 import LogTab from '../health/LogTab.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
+import { otherSubjectKey } from '../picture/other-subject.ts'
 import InstanceSwitch from './InstanceSwitch.vue'
 import PictureView from './PictureView.vue'
 import type { Suggestion } from './suggestion.ts'
 import type { InstanceChoice } from './use-instance.ts'
+import { useWork } from './use-work.ts'
+import WorkList from './WorkList.vue'
 
 /** The frame of a component's dashboard. The default slot is its picture, and each tab has a slot named by its id. */
 const props = defineProps<{
@@ -40,6 +44,7 @@ const props = defineProps<{
   workedOn?: string | undefined
 }>()
 const components = useComponents()
+const diagnosis = useDiagnosisVisibility()
 const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
@@ -83,12 +88,17 @@ provide(
   lastKnownKey,
   computed(() => chosen.value?.state === 'down' || election.value.value?.lease === null),
 )
+const work = useWork(props.instance.component, () => tab.value === overview && chosen.value !== undefined)
+provide(
+  otherSubjectKey,
+  computed(() => work.otherSubject),
+)
 </script>
 
 <template>
   <PictureView
     :title="declaration.title"
-    :purpose="declaration.purpose"
+    :purpose="diagnosis.awaitsPrediction ? undefined : declaration.purpose"
     :tabs="allTabs.map(({ title }) => title)"
     :tab="tab.title"
     @choose="(title) => navigation.adjust({ tab: allTabs.find((each) => each.title === title)!.id })"
@@ -122,6 +132,7 @@ provide(
         <SquareTerminal :size="14" aria-hidden="true" />Try it
       </ActionMenu>
     </template>
+    <template #work><WorkList v-if="work.done" :work="work" :done="work.done" :is-healthy="isHealthy" /></template>
     <FailurePanel
       v-if="chosen && !isHealthy"
       :component="instance.component"

@@ -11,11 +11,12 @@ import { debugActionsKey } from '../debugger/debug-actions.ts'
  * A view that opens on its picture, the first of `tabs`. The others wait in a menu, with the debugger. The
  * log and the hold get buttons too while the header has room.
  */
-const props = defineProps<{ title: string; purpose?: string; tabs: readonly string[]; tab: string }>()
+const props = defineProps<{ title: string; purpose?: string | undefined; tabs: readonly string[]; tab: string }>()
 const emit = defineEmits<{ choose: [tab: string] }>()
 const debugActions = shallowRef<readonly MenuAction[]>([])
 provide(debugActionsKey, debugActions)
 const isPicture = computed(() => props.tab === props.tabs[0])
+const showsPurpose = computed(() => isPicture.value && props.purpose !== undefined)
 const others = computed(() => props.tabs.slice(1).map((title) => ({ title, run: () => emit('choose', title) })))
 const hold = computed(() => debugActions.value.find(({ title }) => title === 'Hold'))
 
@@ -24,6 +25,7 @@ const shortcutWidth = 65
 /** Beside More. A fuller header draws the eye from the picture. */
 const controlsMax = 3
 const top = useTemplateRef('top')
+const heading = useTemplateRef('heading')
 const header = useTemplateRef('header')
 const own = useTemplateRef('own')
 /** For how many of the two. Log comes first. */
@@ -35,7 +37,10 @@ onResize(
   () => {
     // The padding and More.
     const fixedWidth = 120
-    const used = (header.value?.offsetWidth ?? 0) + (own.value?.offsetWidth ?? 0) + fixedWidth
+    // The purpose may take two lines.
+    const purposeWidth = (props.purpose?.length ?? 0) * 3.8
+    const parts = [heading.value, header.value, own.value]
+    const used = parts.reduce((sum, part) => sum + (part?.offsetWidth ?? 0), fixedWidth + purposeWidth)
     const controls = [header.value, own.value].flatMap((part) => [...(part?.querySelectorAll('button, select') ?? [])])
     room.value = Math.min(
       controlsMax - controls.length,
@@ -48,9 +53,10 @@ onResize(
 <template>
   <div class="dashboard">
     <div ref="top" class="top">
-      <header ref="header">
-        <h1 :title="purpose">{{ title }}</h1>
-        <slot name="state" />
+      <header :class="{ 'has-purpose': showsPurpose }">
+        <h1 ref="heading" :title="purpose">{{ title }}</h1>
+        <p v-if="showsPurpose" class="purpose selectable">{{ purpose }}</p>
+        <div ref="header" class="states"><slot name="state" /></div>
       </header>
       <div class="bar">
         <TabRow
@@ -86,6 +92,7 @@ onResize(
         </div>
       </div>
     </div>
+    <slot name="work" />
     <div class="content" :role="isPicture ? 'group' : 'tabpanel'" :aria-label="tab" tabindex="0"><slot /></div>
   </div>
 </template>
@@ -109,6 +116,23 @@ header {
   align-items: baseline;
   gap: var(--space-3);
   padding-left: var(--space-4);
+}
+.has-purpose {
+  flex: 1 1 0;
+  align-items: center;
+}
+.has-purpose + .bar {
+  flex: none;
+}
+.purpose {
+  flex: 1;
+  min-width: 150px;
+  line-height: 1.15;
+}
+.states {
+  display: flex;
+  align-self: center;
+  gap: var(--space-3);
 }
 h1 {
   white-space: nowrap;
@@ -161,6 +185,28 @@ h1 {
     --above: 4px;
     --below: 5px;
     gap: 5px;
+  }
+}
+@container main (min-width: 1500px) and (min-height: 620px) {
+  .purpose {
+    zoom: 1.2;
+  }
+}
+/* The purpose goes under the title. */
+@container main (max-width: 700px) {
+  .has-purpose {
+    display: contents;
+  }
+  .has-purpose h1 {
+    padding: 0 var(--space-3) 0 var(--space-4);
+  }
+  .has-purpose + .bar {
+    flex: auto;
+  }
+  .purpose {
+    flex-basis: 100%;
+    order: 1;
+    padding: 0 var(--space-3) 2px var(--space-4);
   }
 }
 @container main (max-width: 860px) {

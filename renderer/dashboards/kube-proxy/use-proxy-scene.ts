@@ -38,7 +38,7 @@ export function useProxyScene(): ProxyScene {
   )
   const { instance, machine } = useNodeInstance('kube-proxy', {
     get machine() {
-      return toldOn.value?.split('@')[1] ?? part.machine
+      return part.picked ? part.machine : (toldOn.value?.split('@')[1] ?? part.machine)
     },
     get position() {
       return part.position
@@ -80,7 +80,7 @@ export function useProxyScene(): ProxyScene {
   const scene = computed((): Scene | undefined => {
     if (here.isLoading || part.isLoading || !view.value) return undefined
     const all = [...here.focus, ...here.records].filter((each) => part.hasSubject || !isSystemRecord(each))
-    const record = chosen.value ?? recordToShow(all, ownStep.value?.focus)
+    const record = chosen.value ?? part.picked ?? recordToShow(all, ownStep.value?.focus)
     if (!record) return standingScene(view.value, port.value, absence.value)
     const { kind, namespace, name } = subject.object ?? {}
     const pod = kind === 'Pod' ? `${namespace}/${name}` : undefined

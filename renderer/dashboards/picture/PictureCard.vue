@@ -7,6 +7,7 @@ import { clockText } from '../../../main/text/time.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { lastKnownKey } from './last-known.ts'
+import { otherSubjectKey } from './other-subject.ts'
 import './picture.css'
 import type { Playback } from './use-playback.ts'
 import { useSize } from './use-size.ts'
@@ -26,6 +27,7 @@ defineProps<{
   playback?: Playback
 }>()
 const isLastKnown = inject(lastKnownKey, ref(false))
+const otherSubject = inject(otherSubjectKey, ref())
 const diagnosis = useDiagnosisVisibility()
 const parts = usePictureParts()
 const size = useSize(useTemplateRef('room'))
@@ -35,6 +37,7 @@ const size = useSize(useTemplateRef('room'))
   <figure class="picture" :class="{ 'last-known': isLastKnown }" :aria-label="label">
     <figcaption data-part="caption">
       <span v-if="isLastKnown" class="badge"><History :size="12" /> Last known</span>
+      <span v-else-if="otherSubject && time" class="badge"><History :size="12" /> {{ otherSubject }}</span>
       <StateMark v-else-if="mark && playback?.step === undefined && !diagnosis.awaitsPrediction" :mark="mark" />
       <p class="selectable" :aria-live="playback?.step === undefined ? 'off' : 'polite'">
         <span v-if="diagnosis.awaitsPrediction" class="second">{{ withheldCaption }}</span>

@@ -53,7 +53,7 @@ export function useStoryRecords<K extends RecordKind>(
     const { key, time = 0 } = picked.value ?? {}
     const pick =
       all.value.find((each) => each.key === key) ?? (time <= (viewedAt.value ?? Infinity) ? picked.value : undefined)
-    if (pick) return pick
+    if (pick ?? part.picked) return pick ?? part.picked
     if (namesRecords(player.step)) return part.focus.at(-1)
     return isLoading.value ? undefined : mainOf(all.value, subject.current, subject.command)
   })

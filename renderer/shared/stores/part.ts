@@ -8,6 +8,7 @@ import { useLatest } from '../bridge/stream.ts'
 import { useCluster } from './cluster.ts'
 import { usePlayer } from './player.ts'
 import { useSubject } from './subject.ts'
+import { usePickedWork } from './work.ts'
 
 /** A record of any of these kinds. Its `kind` tells the type of its facts. */
 export type RecordOf<K extends RecordKind> = { [Each in K]: HistoryRecord<Each> }[K]
@@ -22,9 +23,11 @@ export interface Records<K extends RecordKind> extends Omit<RecordList, 'records
 export interface Part<K extends RecordKind> extends Records<K> {
   /** Without a subject, the records are the component's latest. */
   readonly hasSubject: boolean
+  /** The record that the user clicked in the list of its work. It is the `focus` too. */
+  readonly picked: RecordOf<K> | undefined
   /** Where the component worked on the subject. For a node's component, a followed pod's node counts too. */
   readonly machine: string | undefined
-  /** Changes with the subject and the step, so that a picture can forget what the user chose in it. */
+  /** Changes with the subject, the step and the pick, so that a picture can forget what the user chose in it. */
   readonly position: string
   /** Why there is nothing to show, if there is a subject and no record. `reason` is a clause: "it created no pod". */
   absence(reason?: string): string | undefined
@@ -63,6 +66,7 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
   const cluster = useCluster()
   const player = usePlayer()
   const subject = useSubject()
+  const pick = usePickedWork()
   const isOwnStep = computed(() => player.step?.component === component)
   const list = useRecords(() => {
     const focus = player.step?.focus
@@ -71,8 +75,10 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
       limit,
       subject: subject.current,
       step: focus && (isOwnStep.value ? focus : { ...focus, time: undefined }),
+      pick: pick.record,
     }
   })
+  const picked = computed(() => list.focus.find(({ kind, key }) => kind === pick.record?.kind && key === pick.record.key))
   const node = computed(() => {
     const { kind, namespace, name } = subject.object ?? {}
     if (!nodeComponents.has(component) || kind === 'Node') return nodeComponents.has(component) ? name : undefined
@@ -87,12 +93,14 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
     partial: computed(() => list.partial),
     isLoading: computed(() => list.isLoading),
     hasSubject: computed(() => subject.current !== undefined),
+    picked,
     machine: computed(() => {
+      if (picked.value) return machineOf(picked.value.process)
       const ofStep = isOwnStep.value && player.step && machineOf(player.step.process)
       const last = list.focus.at(-1)
       return ofStep || node.value || (last && subject.current ? machineOf(last.process) : undefined)
     }),
-    position: computed(() => JSON.stringify([subject.current, player.step?.key])),
+    position: computed(() => JSON.stringify([subject.current, player.step?.key, pick.record])),
     absence(reason?: string): string | undefined {
       if (!subject.isChosen || !subject.current || list.isLoading || list.total > 0) return undefined
       const actor = actors[component] ?? componentDeclarations[component].title

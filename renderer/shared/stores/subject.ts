@@ -69,10 +69,21 @@ export const useSubject = defineStore('subject', () => {
     if (chosen.value === undefined || chosen.value !== inspected.value) return chosen.value !== undefined
     return !component.value || (offered.story?.components.includes(component.value) ?? true)
   })
+  /** A read counts if it was typed in the lab. Other clients poll, and in a lesson a look follows the change that matters. */
+  const lastCommand = computed(() => {
+    if (followsCommands.value) return latestOf(() => true)
+    const act = commands.stories.find(({ origin }) => origin !== 'cluster')
+    const typed = commands.begun.find(({ argv }) => argv)
+    const isRead = typed && (!act || (!lesson.state && typed.startedAt > act.startedAt))
+    const last = isRead ? typed : act
+    return last && (!lesson.presentation.tellsOnMap || isOfPage(last)) ? last : undefined
+  })
   const shownId = computed(() => {
     const own = component.value
     if (isChosen.value || !own || offeredId.value === undefined) return offeredId.value
-    return latestOf(({ components }) => components.includes(own))?.id
+    const last = lastCommand.value
+    const story = latestOf(({ components }) => components.includes(own))
+    return (last?.components.includes(own) && last.startedAt > (story?.startedAt ?? 0) ? last : story)?.id
   })
   const shown = useStory(
     shownId,
@@ -160,6 +171,8 @@ export const useSubject = defineStore('subject', () => {
     showsSecrets: toRef(offered, 'showsSecrets'),
     way: toRef(offered, 'way'),
     isChosen,
+    /** The user's last command or fault, whether or not the open component had a part in it. */
+    lastCommand,
     /** The picture stays empty until the learner runs a command. */
     awaitsCommand: computed(() => followsCommands.value && shownId.value === undefined),
     canRelease: computed(() => chosen.value !== undefined),

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, useTemplateRef, watch } from 'vue'
-import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -28,9 +27,7 @@ const hasStoryLine = computed(
 const hasStory = computed(() => subject.offered.subject || subject.isOpen || player.stage !== undefined)
 const hasLostStories = computed(() => lab.state?.restarted && commands.all.length === 0)
 const idleText = computed(() =>
-  subject.component && !diagnosis.awaitsPrediction
-    ? componentDeclarations[subject.component].purpose
-    : `${hasLostStories.value ? 'Stories from before the lab’s restart are gone. ' : ''}Run a command, and its story appears here.`,
+  `${hasLostStories.value ? 'Stories from before the lab’s restart are gone. ' : ''}Run a command, and its story appears here.`,
 )
 // The caption takes over from the story's panel, and with it the focus that the panel dropped.
 const line = useTemplateRef('line')

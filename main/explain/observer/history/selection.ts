@@ -109,7 +109,7 @@ function leadOf(records: readonly StoredRecord[]): ObjectKey | undefined {
 }
 
 export function queryRecords(history: History, query: RecordQuery): RecordList {
-  const { kinds, subject, machine, at = Infinity, step, limit } = query
+  const { kinds, subject, machine, at = Infinity, step, pick, limit } = query
   const selection = subject && select(history, subject, at)
   const all = (): StoredRecord[] => kinds.flatMap((kind) => [...history.store.ofKind(kind)])
   let versions = [...(selection?.records ?? all())]
@@ -140,6 +140,10 @@ export function queryRecords(history: History, query: RecordQuery): RecordList {
   const lead = selection?.lead
   if (lead && focus.some(({ objects }) => objects.includes(lead)))
     focus = focus.filter(({ objects }) => objects.includes(lead))
+  const picked =
+    pick &&
+    versions.findLast(({ kind, key, time }) => kind === pick.kind && key === pick.key && time <= (pick.until ?? Infinity))
+  if (picked) focus = [picked]
   return {
     records: records.slice(-limit).map(viewOf),
     focus: focus.slice(-limit).map(viewOf),

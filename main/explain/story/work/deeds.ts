@@ -1,0 +1,256 @@
+import type { ComponentName } from '../../../../preload/contract/components.ts'
+import type { WriteGroup } from '../../../../preload/contract/dashboards.ts'
+import type { HistoryRecord } from '../../../../preload/contract/history.ts'
+import { partyName } from '../../../../preload/contract/network-wording.ts'
+import { machineOf } from '../../../../preload/contract/process-id.ts'
+import type { RecordKind } from '../../../../preload/contract/topics/records.ts'
+import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { counted, kindCount } from '../../../text/number.ts'
+import { factsOf, type StoredRecord } from '../../observer/history/record-store.ts'
+
+/** One thing that a record says its component did. */
+export interface Deed {
+  /** The words of its group, for a count. */
+  readonly title: (count: number) => string
+  readonly label: string
+  readonly note?: string | undefined
+  /** Of a group's deeds with one id, the last counts. By default it is the record's key. */
+  readonly id?: string
+  /** A later deed with the same slot replaces it, in whichever group. */
+  readonly slot?: string
+  readonly failed?: boolean
+  readonly isRoutine?: boolean
+}
+
+type Readers = {
+  readonly [K in RecordKind]?: (facts: HistoryRecord<K>['facts'], record: StoredRecord) => readonly Deed[]
+}
+
+/** `Started # pod` becomes `Started 1 pod` or `Started 3 pods`. The word after `#` takes the plural. */
+const words =
+  (pattern: string, many?: string) =>
+  (count: number): string =>
+    pattern.replace(/# ([\w-]+)/, (_, noun: string) => counted(count, noun.replaceAll('_', ' '), many))
+
+const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
+const nameIn = (key: string): string => key.replace(/^default\//, '')
+const isSystem = (key = ''): boolean => isSystemNamespace(key.split('/')[0]!)
+const onNode = ({ process }: StoredRecord): string => `on ${machineOf(process)}`
+
+/** The system's pods get groups of their own. */
+function podDeed(pattern: string, pod: string, others: Partial<Deed>): Deed {
+  const title = words(isSystem(pod) ? pattern.replace('# ', '# system_') : pattern)
+  return { title, label: isSystem(pod) ? lastPart(pod) : nameIn(pod), id: pod, isRoutine: isSystem(pod), ...others }
+}
+
+const effectVerbs = { created: 'create', updated: 'change', terminating: 'delete', deleted: 'delete' } as const
+
+const apiServer: Readers = {
+  request({ summary, code, error, key, relay, effect }, record) {
+    const { verb, resource, name, isUsers, client } = summary
+    const label = `${effect && !resource.includes('/') ? effectVerbs[effect] : verb} ${resource} ${name}`.trim()
+    const deed = (pattern: string, others?: Partial<Deed>): Deed[] => [
+      { title: words(pattern), label, slot: record.key, note: isUsers ? undefined : `from ${client}`, ...others },
+    ]
+    const isRead = /^(get|list|watch)$/.test(verb)
+    if (isUsers && resource.startsWith('/') && code < 400)
+      return deed('Answered # question about the API', { isRoutine: true })
+    if (code === 404 && isRead) return deed('Answered # read with “not found”', { isRoutine: !isUsers })
+    if (code === 409 && !isUsers) return deed('Sent back # conflicting_write', { isRoutine: true })
+    if (code >= 400) {
+      const pattern = `${code >= 500 ? 'Could not serve' : 'Refused'} # request ${isUsers ? 'of yours' : 'of components'}`
+      return deed(pattern, { failed: true, note: isUsers ? `(${code})` : `from ${client} (${code})` })
+    }
+    if (relay) return deed('Passed on # request', { note: `to ${relay}`, failed: error !== '' })
+    if (code === 0) return deed('Received # request')
+    if (isRead) return deed('Answered # read', { isRoutine: !isUsers })
+    if (!key) return deed('Accepted # request without storing anything', { isRoutine: !isUsers })
+    if (isUsers) return deed('Checked and stored # change of yours')
+    if (resource === 'events') return deed('Stored # Event', { isRoutine: true })
+    if (resource.endsWith('/status')) return deed('Stored # status_report', { isRoutine: true })
+    return deed('Stored # change that components then made')
+  },
+}
+
+const etcd: Readers = {
+  'etcd-write'({ key, version, changedKeys, client, isUsers }) {
+    const label = key.replace(/^\/registry\//, '')
+    const note = isUsers ? undefined : `by ${client}`
+    if (changedKeys === 0) return [{ title: words('Logged # write that changed no key'), label, note, isRoutine: true }]
+    return [{ title: words(`${['Deleted', 'Added'][version] ?? 'Changed'} # key`), label, note, id: key }]
+  },
+}
+
+const scheduler: Readers = {
+  decision({ pod, outcome, node }) {
+    const slot = pod
+    if (outcome === 'unschedulable') return [podDeed('Found no node for # pod', pod, { slot, failed: true })]
+    if (outcome === 'error') return [podDeed('Failed to place # pod', pod, { slot, failed: true })]
+    return [podDeed('Chose a node for # pod', pod, { slot, note: `→ ${node}` })]
+  },
+}
+
+const writeVerbs = { create: 'created', update: 'updated', scale: 'scaled', delete: 'deleted' } as const
+
+function writeDeeds(controller: string, { action, kind, objects, replicas }: WriteGroup): Deed[] {
+  return objects.map((id): Deed => {
+    const label = lastPart(id)
+    if (action === 'status')
+      return { title: words('Updated the status of # object'), label: `${kind} ${label}`, id, isRoutine: true }
+    const title = (count: number): string => `${controller} ${writeVerbs[action]} ${kindCount(count, kind)}`
+    const note = replicas && objects.length === 1 ? `to ${replicas[1]}` : undefined
+    return { title, label, id, note, isRoutine: isSystem(id.split('/')[1]) }
+  })
+}
+
+const controllers: Readers = {
+  reconcile: ({ controller, key, writes, error }) => [
+    ...writes.flatMap((group) => writeDeeds(controller, group)),
+    ...(error ? [{ title: words(`${controller} failed for # object`), label: nameIn(key), id: key, failed: true }] : []),
+  ],
+}
+
+const cloudThings = { service: 'load_balancer', node: 'machine', route: 'route' } as const
+
+const cloud: Readers = {
+  'cloud-call'({ kind, key, operation, state }, record) {
+    const verbs = /Delete/.test(operation) ? ['Removed', 'remove'] : ['Set up', 'set up']
+    const [done, todo] = kind === 'node' ? ['Looked up', 'look up'] : /^Update/.test(operation) ? ['Updated', 'update'] : verbs
+    const verb = { done, pending: `Asked to ${todo}`, failed: `Failed to ${todo}` }[state]
+    const title = words(`${verb} # ${cloudThings[kind]} in the cloud`)
+    const label = `for ${kind === 'service' ? 'Service ' : ''}${nameIn(key)}`
+    return [{ title, label, id: key, slot: record.key, failed: state === 'failed' }]
+  },
+}
+
+const relayPath = /\/namespaces\/([^/]+)\/pods\/([^/]+)\/(log|exec|attach|portforward)\b/
+const relayWords: Readonly<Record<string, string>> = {
+  log: 'Sent the log of # pod',
+  exec: 'Passed your command into # pod',
+  attach: 'Connected you to # pod',
+  portforward: 'Forwarded a port of # pod',
+}
+const laneVerbs = {
+  start: 'Started',
+  adopt: 'Took over',
+  update: 'Updated',
+  restart: 'Restarted containers of',
+  kill: 'Stopped containers of',
+  stop: 'Stopped',
+} as const
+
+const kubelet: Readers = {
+  'pod-lane'({ namespace, name, uid, action, outcome }, record) {
+    const [pod, note, slot] = [`${namespace}/${name}`, onNode(record), `${uid} ${action}`]
+    if (outcome === 'held') return []
+    if (action === 'start' && outcome === 'stuck')
+      return [podDeed('Tried to start # pod', pod, { note, slot, failed: true })]
+    const isUnderWay = action === 'start' ? outcome === 'starting' : action === 'stop' && outcome === 'terminating'
+    return [podDeed(`${isUnderWay ? `Began to ${action}` : laneVerbs[action]} # pod`, pod, { note, slot })]
+  },
+  // Serving a log or a stream changes no lane.
+  request({ title, code, relay }) {
+    const [, namespace, name, subresource] = relayPath.exec(title) ?? []
+    if (!subresource || !relay || code >= 400) return []
+    return [podDeed(relayWords[subresource]!, `${namespace}/${name}`, { note: /on \S+$/.exec(relay)?.[0] })]
+  },
+}
+
+/** For each CRI method: what was done, what was asked for, and the object. */
+const callWords: Readonly<Record<string, readonly [string, string, string]>> = {
+  RunPodSandbox: ['Set up', 'set up', 'the network of # pod'],
+  PullImage: ['Downloaded', 'download', '# image'],
+  RemoveImage: ['Deleted', 'delete', '# image'],
+  CreateContainer: ['Created', 'create', '# container'],
+  StartContainer: ['Started', 'start', '# container'],
+  Exec: ['Ran', 'run', 'a command in # container'],
+  Attach: ['Connected', 'connect', 'you to # container'],
+  StopContainer: ['Stopped', 'stop', '# container'],
+  RemoveContainer: ['Deleted', 'delete', '# container'],
+  StopPodSandbox: ['Took down', 'take down', 'the network of # pod'],
+  RemovePodSandbox: ['Cleared away', 'clear away', '# pod'],
+}
+
+const runtime: Readers = {
+  'cri-call'({ pod, calls, exited }, record) {
+    const last = calls.at(-1)
+    const inPod = pod ? `in ${nameIn(pod)}` : onNode(record)
+    const isRoutine = isSystem(pod)
+    if (exited)
+      return [{ title: words('Saw # container exit'), label: exited, note: inPod, id: `${pod} ${exited}`, isRoutine }]
+    if (!last) return []
+    const { method, container, about, error, pending } = last
+    const [done, todo, object] = callWords[method] ?? ['Resized', 'resize', '# container']
+    const title = words(`${error ? `Failed to ${todo}` : pending ? `Began to ${todo}` : done} ${object}`)
+    const isImage = method.endsWith('Image')
+    const label = isImage ? lastPart(about) : (container ?? nameIn(pod ?? about))
+    const note = container && !isImage ? inPod : onNode(record)
+    const id = `${label} ${note}`
+    // A container's start stands for its creation.
+    const slot = `${method.replace(/^Create/, 'Start')} ${id}`
+    return [{ title, label, note, id, slot, failed: Boolean(error), isRoutine }]
+  },
+}
+
+const ruleVerbs = { added: 'Added', updated: 'Updated', removed: 'Removed' } as const
+
+const kubeProxy: Readers = {
+  'rule-change'({ service, type, isSampled }, record) {
+    const nodes = `${isSampled ? 'at least ' : ''}# node`
+    const title = words(`${ruleVerbs[type]} the rules for Service ${nameIn(service)} on ${nodes}`)
+    const label = machineOf(record.process)
+    return [{ title, label, id: label, isRoutine: isSystem(service) }]
+  },
+  connection({ rule, destination, isQuery, dialed }, record) {
+    if (!rule) return []
+    const service = `Service ${nameIn(rule.name.replace(/:.*/, ''))}`
+    if (!destination)
+      return [{ title: words(`Its rules for ${service} stopped # connection`), label: `to ${dialed}`, failed: true }]
+    const label = `to ${destination.owner ? partyName(destination.owner) : destination.text}`
+    if (isQuery)
+      return [{ title: words('Its rules forwarded # DNS_lookup'), label, note: onNode(record), isRoutine: true }]
+    return [{ title: words(`Its rules for ${service} forwarded # connection`), label }]
+  },
+}
+
+const dns: Readers = {
+  lookup({ name, attempts, client }, record) {
+    const answer = attempts.find(({ answers }) => answers.length > 0)?.answers[0]
+    const deed = { label: name, slot: record.key }
+    if (answer) return [{ ...deed, title: words('Answered # lookup'), note: `→ ${answer}` }]
+    const isAnswered = attempts.some(({ server }) => server)
+    const title = words(isAnswered ? 'Had no address for # lookup' : 'Did not answer # lookup')
+    return [{ ...deed, title, note: `from ${partyName(client)}`, failed: true }]
+  },
+  // CoreDNS records no watch event, but the API server records who got it.
+  request({ summary: { resource }, effect, watchers }, { objects: [service = ''] }) {
+    if (resource !== 'services' || !watchers.some(({ name }) => name === 'coredns')) return []
+    if (effect !== 'created' && effect !== 'deleted') return []
+    const [, namespace, name] = service.split('/')
+    const title = words(`${effect === 'created' ? 'Learned' : 'Forgot'} the name of # Service`)
+    return [{ title, label: `${name}.${namespace}.svc` }]
+  },
+}
+
+const readers: Readonly<Record<ComponentName, Readers>> = {
+  'api-server': apiServer,
+  etcd,
+  scheduler,
+  controllers,
+  cloud,
+  kubelet,
+  runtime,
+  'kube-proxy': kubeProxy,
+  dns,
+}
+
+/** Building a request's facts is slow, so the others read only those that can concern them. */
+function mayConcern(component: ComponentName, { request }: StoredRecord): boolean {
+  if (!request || component === 'api-server') return true
+  return component === 'dns' ? request.writes.some(({ kind }) => kind === 'Service') : request.isRelayed
+}
+
+export function deedsOf(component: ComponentName, record: StoredRecord): readonly Deed[] {
+  const read = readers[component][record.kind] as ((facts: unknown, of: StoredRecord) => readonly Deed[]) | undefined
+  return read && mayConcern(component, record) ? read(factsOf(record), record) : []
+}
