@@ -55,10 +55,14 @@ export const componentDeclarations: Readonly<Record<ComponentName, ComponentDecl
   },
   runtime: {
     title: 'Container runtime',
-    purpose: 'Downloads images, and starts and stops a node’s containers when the kubelet asks.',
+    purpose: 'Downloads (pulls) images, and starts and stops a node’s containers when the kubelet asks.',
     process: 'containerd',
   },
-  dns: { title: 'DNS', purpose: 'Turns a Service’s name into its address when a pod looks it up (CoreDNS).', process: 'coredns' },
+  dns: {
+    title: 'DNS',
+    purpose: 'Turns a Service’s name into its address when a pod looks it up (CoreDNS).',
+    process: 'coredns',
+  },
 }
 
 /** The kubelet's view is `nodes`, because routes and lessons use that name. */

@@ -94,7 +94,11 @@ export function listenRecords(source: MaskedHistory, query: RecordQuery, emit: E
 
 export function listenWork(source: MaskedHistory, query: WorkQuery, emit: Emit<ComponentWork>): () => void {
   const { history } = source
-  const { poke, stop } = sendChanges(500, () => maskedData(workOf(history, query), maskFor(source, query.subject)), emit)
+  const { poke, stop } = sendChanges(
+    500,
+    () => maskedData(workOf(history, query), maskFor(source, query.subject)),
+    emit,
+  )
   return onRecords(history, query.at, (record) => mayConcern(record, query.subject), poke, stop)
 }
 

@@ -17,8 +17,10 @@ const diagnosis = useDiagnosisVisibility()
     :data-part="stage.name.toLowerCase().replace(' ', '-')"
     :title="`${stages[stage.name].text}: ${stage.summary}`"
   >
-    <b class="name">{{ stage.name }}</b>
-    <span class="third question">{{ stages[stage.name].question }}</span>
+    <span class="words">
+      <b class="question">{{ stages[stage.name].question }}</b>
+      <span class="name">{{ stage.name }}</span>
+    </span>
     <span class="track">
       <i class="post" />
       <span v-if="arrived && stage.outcome === 'failed'" class="token fact"><X :size="12" />{{ code }}</span>
@@ -31,7 +33,7 @@ const diagnosis = useDiagnosisVisibility()
 <style scoped>
 .gate {
   display: grid;
-  grid-template-rows: var(--above) auto var(--track) 35px;
+  grid-template-rows: calc(var(--above) + var(--question)) var(--track) 35px;
   grid-template-columns: minmax(min-content, 1fr);
   border-radius: var(--radius) var(--radius) 0 0;
   text-align: center;
@@ -40,13 +42,21 @@ const diagnosis = useDiagnosisVisibility()
 .gate[aria-pressed='true'] {
   background: var(--depth-hover);
 }
-.name {
-  align-self: end;
-  padding: 0 4px;
+.words {
+  display: grid;
+  align-content: start;
+  padding-top: calc(var(--above) - 31px);
   line-height: 15px;
 }
+.name {
+  padding: 0 4px;
+  color: var(--text-second);
+}
+.skipped .name {
+  color: inherit;
+}
 .question {
-  height: var(--question);
+  display: var(--question-display, block);
   overflow: hidden;
   white-space: nowrap;
   /* Only the name sets the gate's least width. */

@@ -20,6 +20,7 @@ import GateColumn from './GateColumn.vue'
 import {
   endedSender,
   failedStage,
+  gatesText,
   requestAbsence,
   requestLabel,
   requestOutcome,
@@ -80,7 +81,7 @@ const isStored = computed(() => Boolean(detail.value?.key) && reach.value >= etc
 const asked = ref<StageName>()
 watch(spanId, () => (asked.value = undefined))
 const noted = computed(() => {
-  const wanted = asked.value ?? failed.value?.name ?? (detail.value && 'Authorization')
+  const wanted = asked.value ?? failed.value?.name ?? (detail.value?.error ? 'Authorization' : undefined)
   return current.value ?? stages.value.find(({ name }) => name === wanted)
 })
 const notedError = computed(
@@ -172,7 +173,10 @@ const mark = computed(() => {
             />
           </div>
           <StageNote v-if="noted" :stage="noted" :error="notedError" />
-          <p v-else class="note second idle" data-part="reason">Click a gate to see what it does.</p>
+          <p v-else class="note idle" data-part="reason">
+            {{ detail && gatesText(detail) }}
+            <span class="second">Click a gate to see {{ detail ? 'its reasons' : 'what it does' }}.</span>
+          </p>
           <button
             class="tile cache"
             :class="reach === watchersIndex ? 'lit' : 'muted'"
@@ -247,6 +251,7 @@ const mark = computed(() => {
 }
 .idle {
   place-self: center;
+  text-align: center;
 }
 i {
   position: absolute;
@@ -327,21 +332,28 @@ i {
 }
 @container picture (max-height: 230px) {
   .layout {
-    --above: 26px;
-    --question: 0px;
-    --track: 40px;
+    --above: 33px;
+    --question: 12px;
+    --track: 34px;
   }
 }
 @container picture (max-width: 1060px) {
   .layout {
     --above: 35px;
-    --question: 0px;
-    --track: clamp(40px, 100cqh - 232px, 100px);
+    --question: 12px;
+    --track: clamp(34px, 100cqh - 244px, 100px);
     grid-template: auto 1fr / minmax(480px, 1fr) minmax(90px, 20%);
     column-gap: 20px;
   }
   .entry {
     display: none;
+  }
+}
+/* A gate is narrower than its question. */
+@container picture (max-width: 860px) {
+  .layout {
+    --question: 0px;
+    --question-display: none;
   }
 }
 </style>

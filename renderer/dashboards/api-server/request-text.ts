@@ -1,4 +1,4 @@
-import type { RequestDetail, RequestStage, RequestSummary } from '../../../preload/contract/dashboards.ts'
+import type { RequestDetail, RequestStage, RequestSummary, StageName } from '../../../preload/contract/dashboards.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import { counted } from '../../../main/text/number.ts'
@@ -22,6 +22,17 @@ export const failedStage = ({ stages: all }: RequestDetail): RequestStage | unde
 /** The stages that the request went through, in order. */
 export const visitedStages = ({ stages: all }: RequestDetail): RequestStage[] =>
   all.filter(({ outcome }) => outcome !== 'skipped')
+
+/** What the gates made of a request that none refused. */
+export function gatesText(detail: RequestDetail): string {
+  const passed = (name: StageName): RequestStage | undefined =>
+    detail.stages.find((stage) => stage.name === name && stage.outcome === 'passed')
+  const user = passed('Authentication')?.summary
+  if (!user || !passed('Authorization')) return ''
+  const edits = passed('Mutating admission')?.deltas.length
+  const content = passed('Validation') ? ` The object was ${edits ? 'filled in, and found ' : ''}valid.` : ''
+  return `The request came from ${user}, who may do this.${content}`
+}
 
 const errorMax = 80
 

@@ -92,7 +92,8 @@ const tracksIn = (width: number): string =>
         with a cloud resource.</template
       >
       <template v-else-if="focus"
-        >{{ callCause(focus) }} <b class="fact">{{ focus.operation }}</b>. {{ callOutcome(focus) }}</template
+        >{{ callCause(focus) }} (<span class="fact">{{ focus.operation }}</span
+        >). {{ callOutcome(focus) }}</template
       >
       <template v-else>{{ absence }}</template>
     </template>

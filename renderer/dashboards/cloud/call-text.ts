@@ -1,5 +1,6 @@
 import type { CommandSummary, HistoryRecord } from '../../../preload/contract/history.ts'
 import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
+import { cloudWords } from '../../../preload/contract/work-wording.ts'
 
 type CallRecord = HistoryRecord<'cloud-call'>
 
@@ -16,7 +17,10 @@ export function mainCall(records: readonly CallRecord[]): CallRecord | undefined
 }
 
 /** The words before the operation's name. */
-export const callCause = ({ reason, kind }: CloudAction): string => `${reason}, so the ${kind} controller called`
+export function callCause({ reason, kind, operation }: CloudAction): string {
+  const [, todo, object] = cloudWords(operation)
+  return `${reason}, so the ${kind} controller asked to ${todo} a ${object}`
+}
 
 export function callOutcome({ state, result, isRetry }: CloudAction): string {
   if (state === 'pending') return 'It had no answer yet.'

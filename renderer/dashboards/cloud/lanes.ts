@@ -32,7 +32,7 @@ export const lanes: readonly Lane[] = [
     part: 'nodes',
     objects: 'Nodes',
     object: 'Node',
-    resources: 'Instances',
+    resources: 'Machines (instances)',
     resource: 'instance',
     controller: 'Node controller',
     job: 'copies zones to Nodes',

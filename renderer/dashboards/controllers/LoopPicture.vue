@@ -158,7 +158,7 @@ const wires = computed(() => {
             :changed-kind="changedKind"
             :playback="playback"
             :rows="Math.min(6, fitting(height - (hold ? 140 : 165) - (width > 960 || hold ? 0 : 42), 27))"
-            :slots-max="fitting((width > 960 ? width - 420 : width - 90) * 0.385 - 100, 27)"
+            :slots-max="fitting((width > 960 ? width - 420 : width - 90) * 0.44 - 145, 27)"
           />
         </section>
         <div class="side next" :class="{ later: !playback.reached(4) }" data-anchor="next" data-part="next">

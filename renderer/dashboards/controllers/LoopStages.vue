@@ -156,7 +156,7 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 .stages {
   display: grid;
   flex: 1;
-  grid-template-columns: minmax(0, 4fr) minmax(0, 5.5fr) minmax(0, 10fr) minmax(0, 6.5fr);
+  grid-template-columns: minmax(0, 4fr) minmax(0, 4.6fr) minmax(0, 12fr) minmax(0, 6.2fr);
   gap: 22px;
 }
 .stage,
@@ -175,6 +175,8 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
   margin-block: auto;
 }
 .stages .compare {
+  flex: 1;
+  justify-content: center;
   padding: 6px 10px;
 }
 dl {

@@ -54,25 +54,30 @@ const open = (name: string): void =>
 
 <style scoped>
 .slots {
+  --slot: clamp(24px, 14cqh, 44px);
   display: grid;
   grid-template-columns: auto auto minmax(0, 1fr);
   align-items: center;
-  gap: 3px 8px;
+  gap: clamp(3px, 2.5cqh, 10px) 10px;
+  font-size: var(--size-lead);
 }
 .fact {
-  font-size: var(--size-lead);
+  font-size: calc(var(--slot) * 0.72);
+  line-height: 1;
   text-align: right;
 }
 .row {
   display: flex;
+  align-items: center;
   gap: 3px;
-  height: 24px;
+  height: var(--slot);
 }
 .slot {
   display: grid;
-  flex: none;
+  flex: 0 1 var(--slot);
   place-items: center;
-  width: 24px;
+  min-width: 24px;
+  aspect-ratio: 1;
   border: 2px solid var(--text-third);
   border-radius: 50%;
   font-style: normal;
@@ -90,7 +95,7 @@ const open = (name: string): void =>
   grid-column: 3;
   color: var(--accent-text);
 }
-@container picture (max-height: 230px) {
+@container picture (max-height: 200px) {
   .gap {
     display: none;
   }

@@ -4,6 +4,8 @@ import { useComponents } from '../../shared/stores/components.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { attemptText, decisiveAttempt, namesake, replyText } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsServer } from '../../../preload/contract/topics/node-network.ts'
+import { counted } from '../../../main/text/number.ts'
+import MoreItems from '../../shared/design/MoreItems.vue'
 import { isPast } from '../../shared/bridge/past.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ClientChip from '../node/ClientChip.vue'
@@ -51,8 +53,15 @@ const attemptOf = (name: string): DnsAttempt | undefined =>
 
 const domain = computed(() => props.server?.domain ?? 'cluster.local')
 const candidates = computed(() => lookup.value?.candidates ?? attempts.value.map(({ name }) => name))
+const tried = computed(() => candidates.value.filter((name) => attempts.value.some((each) => each.name === name)))
 const shown = (height: number): readonly string[] =>
-  firstWith(candidates.value, fitting(height - 78, 24), focus.value?.name)
+  firstWith(tried.value.length > 0 ? tried.value : candidates.value, fitting(height - 102, 24), focus.value?.name)
+const rest = (height: number): string[] => candidates.value.filter((name) => !shown(height).includes(name))
+function restText(height: number): string {
+  const names = rest(height)
+  const isUntried = !names.some((name) => tried.value.includes(name))
+  return `+ ${counted(names.length, 'more name')}${isUntried ? ', not tried' : ''}`
+}
 const plugins = computed(() => [
   ...new Set([...(props.server?.plugins ?? []), ...attempts.value.flatMap((each) => each.plugins)]),
 ])
@@ -122,9 +131,9 @@ const isStarting = computed(
             >Names that it answers{{ isPast ? ' now' : '' }} <small>service.namespace.svc.{{ domain }}</small></span
           >
           <span v-else class="heading clip"
-            >Search list
+            >Names tried in turn
             <small>{{
-              candidates.length > 1 ? 'from /etc/resolv.conf, tried in turn' : 'not used for this name'
+              candidates.length > 1 ? '(the search list in /etc/resolv.conf)' : '(no search list for this name)'
             }}</small></span
           >
         </div>
@@ -173,6 +182,13 @@ const isStarting = computed(
           :note="lookup && playback.step === undefined && !attemptOf(name) ? 'not tried' : ''"
           @click="choose(name)"
         />
+        <MoreItems
+          class="rest"
+          :count="rest(height).length"
+          label="Other names"
+          :text="restText(height)"
+          :items="rest(height)"
+        />
       </div>
       <ServiceRecords
         :server="server"
@@ -196,7 +212,10 @@ const isStarting = computed(
 .path {
   display: grid;
   grid-template-columns: minmax(0, 3.4fr) minmax(64px, 0.9fr) repeat(var(--plugins), minmax(0, 1fr));
-  grid-template-rows: auto auto repeat(var(--rows), minmax(24px, 1fr));
+  grid-template-rows: auto auto repeat(var(--rows), minmax(24px, 1fr)) auto;
+}
+.rest {
+  grid-area: -2 / 1;
 }
 .client {
   display: grid;

@@ -52,9 +52,11 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
       class="stop"
       :class="{ passed: column < end, end: column === end }"
     >
-      <span v-if="column === end" class="reply fact clip" :data-anchor="`reply ${name}`">{{ reply }}</span>
+      <span v-if="column === end" class="reply fact clip" :data-anchor="`reply ${name}`">{{
+        reply === 'NXDOMAIN' ? 'no such name' : reply
+      }}</span>
       <i v-else-if="column < end && (column === 0 || attempt!.plugins.includes(plugins[column - 1]!))" />
-      <span v-if="column === end && reply === 'NXDOMAIN'" class="gloss third">no such name</span>
+      <span v-if="column === end && reply === 'NXDOMAIN'" class="gloss third">NXDOMAIN</span>
     </span>
   </button>
 </template>

@@ -7,6 +7,7 @@ import { coreReference } from '../node/story.ts'
 import { useRows } from '../node/use-rows.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import ShortName from '../picture/ShortName.vue'
+import { isSystemRecord } from './dns-story.ts'
 
 /** The Services that CoreDNS knows, boxed by namespace. `marked` gave the answer, unless it was `missed`. */
 const props = defineProps<{
@@ -24,7 +25,9 @@ const groups = computed(() => {
     keyOf(each) === props.marked ? 0 : each.namespace === props.home ? 1 : isSystemNamespace(each.namespace) ? 3 : 2
   const byNamespace = new Map<string, DnsServiceRecord[]>()
   let room = rows.value
-  for (const service of [...(props.server?.services ?? [])].sort((a, b) => rank(a) - rank(b))) {
+  const all = props.server?.services ?? []
+  const own = all.filter((each) => !isSystemRecord(each) || keyOf(each) === props.marked)
+  for (const service of (all.every(isSystemRecord) ? all : own).toSorted((a, b) => rank(a) - rank(b))) {
     room -= byNamespace.has(service.namespace) ? 1 : 2
     if (room < 0 && byNamespace.size > 0) break
     byNamespace.set(service.namespace, [...(byNamespace.get(service.namespace) ?? []), service])

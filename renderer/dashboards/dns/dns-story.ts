@@ -1,12 +1,22 @@
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { attemptText, lookupOutcome, partyName, replyText } from '../../../preload/contract/network-wording.ts'
-import type { DnsAttempt, DnsLookup, DnsServer } from '../../../preload/contract/topics/node-network.ts'
+import type {
+  DnsAttempt,
+  DnsLookup,
+  DnsServer,
+  DnsServiceRecord,
+} from '../../../preload/contract/topics/node-network.ts'
 import { counted } from '../../../main/text/number.ts'
-import type { Story } from '../node/story.ts'
+import { isSystemService, type Story } from '../node/story.ts'
 
-/** Without a lookup, a few of the server's records, in the form of answered queries. */
+export const isSystemRecord = ({ namespace, name }: DnsServiceRecord): boolean =>
+  isSystemService(`${namespace}/${name}`)
+
+/** Without a lookup, the records of the user's Services or else the system's, in the form of answered queries. */
 export function standingRecords(server: DnsServer | undefined): DnsAttempt[] {
-  return (server?.services ?? []).slice(0, 4).map(({ namespace, name, data }) => ({
+  const all = server?.services ?? []
+  const own = all.filter((each) => !isSystemRecord(each))
+  return (own.length > 0 ? own : all).map(({ namespace, name, data }) => ({
     name: `${name}.${namespace}.svc.${server?.domain}`,
     type: 'A',
     nameserver: '',

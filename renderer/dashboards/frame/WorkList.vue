@@ -27,7 +27,10 @@ const about = computed(() => {
 })
 /** Two lines, less what wrapping wastes. A lesson's picture needs the second one. */
 const layout = computed(() =>
-  layOutWork(props.done.groups, (size.width / characterPx) * (lesson.state ? 0.95 : 1.8) - about.value.length * 1.15 - 6),
+  layOutWork(
+    props.done.groups,
+    (size.width / characterPx) * (lesson.state ? 0.95 : 1.8) - about.value.length * 1.15 - 6,
+  ),
 )
 const idleText = computed(() => {
   if (props.done.partial) return 'the history has no record of its work.'

@@ -45,9 +45,12 @@ export function useWork(component: ComponentName, hasPicture: () => boolean): Wo
     return { done: latest.value, about: command.value ? commandText(command.value) : subject.text }
   })
   const isShown = computed(() => JSON.stringify(asked.value) === JSON.stringify(subject.current))
+  /** A caption says when its component had no part in a chosen subject, and etcd's picture is itself a list of keys. */
+  const isInPicture = computed(() =>
+    held.value?.done.groups.length === 0 ? subject.isChosen : component === 'etcd' && isShown.value,
+  )
   return reactive({
-    // For a chosen subject, the picture's caption already says that the component had no part.
-    done: computed(() => (subject.isChosen && held.value?.done.groups.length === 0 ? undefined : held.value?.done)),
+    done: computed(() => (isInPicture.value ? undefined : held.value?.done)),
     about: computed(() => held.value?.about ?? ''),
     isRunning: computed(() => {
       const { argv, endedAt = Infinity } = command.value ?? {}

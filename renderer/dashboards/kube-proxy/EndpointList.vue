@@ -53,8 +53,7 @@ defineExpose({ shown, isLit })
         :data-anchor="`dnat ${each.text}`"
       >
         <template v-if="scene.rule"
-          ><span class="second">{{ scene.mode === 'ipvs' ? 'Real server ' : 'DNAT to ' }}</span
-          ><span class="fact">{{ each.text }}</span></template
+          ><span class="second">Send to </span><span class="fact">{{ each.text }}</span></template
         >
         <template v-else>not rewritten</template>
       </span>

@@ -57,7 +57,7 @@ const pick = computed(() => {
   if (!rule.value) return undefined
   const { endpointCount, choice, localOnly } = rule.value
   const isDropped = connection.value ? connection.value.obstacle?.type !== 'no-endpoints' : localOnly
-  if (endpointCount === 0) return { icon: Ban, text: isDropped ? 'DROP' : 'REJECT', isRefused: true }
+  if (endpointCount === 0) return { icon: Ban, text: isDropped ? 'ignore (DROP)' : 'refuse (REJECT)', isRefused: true }
   if (endpointCount === 1) return { icon: ArrowRight, text: 'only one' }
   return { icon: choice === 'random' ? Dices : Repeat, text: choiceText(rule.value) }
 })
@@ -143,9 +143,10 @@ function openService(): void {
       </div>
       <div class="kernel second">
         <span
-          >{{ mode }} rules in the kernel of {{ proxy.machine
-          }}<span v-if="mode === 'iptables'" class="wide third"
-            >, in the chains KUBE-SERVICES → KUBE-SVC → KUBE-SEP</span
+          >Rules in the kernel of {{ proxy.machine }}
+          <span class="third"
+            >({{ mode
+            }}<span v-if="mode === 'iptables'" class="wide">: KUBE-SERVICES → KUBE-SVC → KUBE-SEP</span>)</span
           ></span
         >
       </div>
@@ -154,8 +155,10 @@ function openService(): void {
         >Match the address<small v-if="isViewPartial">some rules of that time are not recorded</small></span
       >
       <span class="heading at-pick">Pick one</span>
-      <span class="heading at-rewrite">Rewrite<span class="wide"> destination (DNAT)</span></span>
-      <span class="heading at-pods">{{ rule || !connection ? 'Endpoints' : 'Destination' }}</span>
+      <span class="heading at-rewrite"
+        >Rewrite<span class="wide"> the address ({{ mode === 'ipvs' ? 'IPVS' : 'DNAT' }})</span></span
+      >
+      <span class="heading at-pods">{{ rule || !connection ? 'Pods (endpoints)' : 'Destination' }}</span>
 
       <div class="client end" data-part="client">
         <template v-if="connection">

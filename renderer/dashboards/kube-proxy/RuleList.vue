@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
 import type { NodeRulesView, ServiceRule } from '../../../preload/contract/topics/node-network.ts'
+import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { coreReference } from '../node/story.ts'
+import { coreReference, isSystemService } from '../node/story.ts'
 import { firstWith } from '../node/use-choice.ts'
 import { useRows } from '../node/use-rows.ts'
 import ShortName from '../picture/ShortName.vue'
-import { isSystemService } from './proxy-scene.ts'
 import { addressOf, keyOfRule } from './proxy-story.ts'
 
 /** The rules that match Service addresses. `missing` stands where there is none, which may be a fault. */
@@ -28,11 +28,14 @@ const ordered = computed(() => {
 })
 const shown = computed(() => {
   const free = rows.value - (props.missing ? 1 : 0)
-  return firstWith(
-    ordered.value,
-    Math.max(1, Math.floor(ordered.value.length > free ? free - 0.7 : free)),
-    props.chosen,
-  )
+  const own = ordered.value.filter((rule) => rule === props.chosen || !isSystemService(rule.name))
+  const hasRest = own.length > free || own.length < ordered.value.length
+  return firstWith(own, Math.max(1, Math.floor(hasRest ? free - 0.7 : free)), props.chosen)
+})
+const restCount = computed(() => Math.max(props.view.total, ordered.value.length) - shown.value.length)
+const restText = computed(() => {
+  const system = ordered.value.filter((rule) => isSystemService(rule.name) && !shown.value.includes(rule))
+  return system.length === restCount.value ? `+ ${counted(system.length, 'system rule')}` : undefined
 })
 const nameOf = ({ name }: ServiceRule): { namespace: string; name: string } => ({
   namespace: name.replace(/\/.*/, ''),
@@ -60,7 +63,7 @@ function choose(rule: ServiceRule): void {
       <ShortName v-bind="nameOf(rule)" />
       <span class="fact second address">{{ addressOf(rule) }}</span>
     </button>
-    <MoreItems class="more" :count="Math.max(view.total, ordered.length) - shown.length" label="Other rules">
+    <MoreItems class="more" :count="restCount" :text="restText" label="Other rules">
       <template v-for="rule in ordered" :key="keyOfRule(rule)">
         <button v-if="!shown.includes(rule)" class="fact" @click="choose(rule)">
           {{ rule.name }} {{ addressOf(rule) }}

@@ -6,7 +6,7 @@ import type {
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
-import type { Story } from '../node/story.ts'
+import { isSystemService, type Story } from '../node/story.ts'
 import { changeStory, connectionStory, keyOfRule, standingStory, type ProxyRecord } from './proxy-story.ts'
 
 /** What the picture draws: a rule, with a connection through it or a change to it. */
@@ -20,9 +20,6 @@ export interface Scene {
   /** The followed pod, as `namespace/name`. */
   readonly pod?: string | undefined
 }
-
-export const isSystemService = (name: string): boolean =>
-  isSystemNamespace(name) || name.replace(/:.*/, '') === 'default/kubernetes'
 
 export function isSystemRecord({ facts }: ProxyRecord): boolean {
   if ('service' in facts) return isSystemService(facts.service)
@@ -61,11 +58,12 @@ export function standingScene(
 ): Scene {
   const rule =
     rules.find((each) => keyOfRule(each) === port) ??
+    rules.findLast(({ name, endpointCount }) => !isSystemService(name) && endpointCount > 0) ??
     rules.findLast(({ name }) => !isSystemService(name)) ??
     rules.find(({ endpointCount }) => endpointCount > 1) ??
     rules[0]
   const story: Story = absence
     ? { mark: 'unknown', headline: '', reason: absence, steps: [] }
-    : standingStory(rule, mode, total)
+    : standingStory(rule, mode, total, total === rules.length && rules.every(({ name }) => isSystemService(name)))
   return { id: '', story, mode, rule }
 }

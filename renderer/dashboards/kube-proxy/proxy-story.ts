@@ -44,7 +44,7 @@ export function connectionStory(connection: ServiceConnection): Story {
       source === client.address ? '' : ` The source became ${source}, so that replies return through this node.`
     steps.push(
       `${picker} picked ${pickText(rule)}.`,
-      `${isIpvs ? 'IPVS' : 'DNAT'} rewrote the destination to ${destination.text}.${masquerade}`,
+      `The kernel rewrote the destination to ${destination.text} (${isIpvs ? 'IPVS' : 'DNAT'}).${masquerade}`,
     )
   } else if (destination) steps.push('No Service rule matched, so the address stayed the same.')
 
@@ -78,7 +78,7 @@ function ruleSteps(rule: ServiceRule, mode: string): string[] {
   const isIpvs = mode === 'ipvs'
   const rewrite = isIpvs
     ? 'Each endpoint is a real server of the virtual server. IPVS rewrites the destination to its address.'
-    : 'Each endpoint gets a DNAT rule, which rewrites the destination to its address.'
+    : 'Each endpoint gets a rule that rewrites the destination to its address (DNAT).'
   return [
     `kube-proxy watches Service ${shownName(rule.name)} and its EndpointSlices on the API server.`,
     isIpvs
@@ -117,7 +117,7 @@ export function changeStory(change: RuleChange, rule: ServiceRule | undefined, p
 }
 
 /** The rules as they stand, where there is no record to show. */
-export function standingStory(rule: ServiceRule | undefined, mode: string, total: number): Story {
+export function standingStory(rule: ServiceRule | undefined, mode: string, total: number, areSystems = false): Story {
   if (!rule)
     return {
       mark: 'unknown',
@@ -127,7 +127,7 @@ export function standingStory(rule: ServiceRule | undefined, mode: string, total
     }
   return {
     mark: rule.endpointCount > 0 ? 'running' : 'pending',
-    headline: `Wrote rules for ${counted(total, 'Service port')}.`,
+    headline: `Wrote rules for ${counted(total, 'Service port')}${areSystems ? ', all the system’s own' : ''}.`,
     reason: `Connections to Service ${shownName(rule.name)} ${fateOf(rule)}.`,
     steps: ruleSteps(rule, mode),
   }

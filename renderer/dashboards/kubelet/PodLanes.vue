@@ -2,13 +2,14 @@
 import { computed } from 'vue'
 import type { HeartbeatView, PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import PodChip from '../picture/PodChip.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { fitting } from '../picture/use-size.ts'
-import { orderLanes, outcomes, stageTitles } from './lane-story.ts'
+import { orderLanes, outcomes, stagePurposes, stageTitles } from './lane-story.ts'
 import LaneRow from './LaneRow.vue'
 import OtherLanes from './OtherLanes.vue'
 
@@ -30,22 +31,29 @@ const runtimeFault = computed(() => {
   if (props.heartbeat?.runtimeProblem) return 'The container runtime does not answer'
   return props.heartbeat?.networkProblem && 'The network plugin (CNI) is not ready'
 })
-const rooms = computed(() => fitting(props.height - 42 - (props.unseen.length > 0 ? 27 : 0), 27))
+const hasPurposes = computed(() => props.width > 760 && props.height > 110)
+const isSystem = ({ namespace }: PodLane): boolean => isSystemNamespace(namespace)
+const rooms = computed(() =>
+  fitting(props.height - 42 - (hasPurposes.value ? 16 : 0) - (props.unseen.length > 0 ? 27 : 0), 27),
+)
 const shown = computed(() => {
-  const ordered = orderLanes(props.lanes)
+  // The system's pods are folded beside the user's, unless one is the news.
+  const isFolded = (lane: PodLane): boolean => isSystem(lane) && lane !== props.chosen && lane.outcome !== 'stuck'
+  const hasOwn = !props.lanes.every(isSystem) || (props.chosen !== undefined && !isSystem(props.chosen))
+  const ordered = orderLanes(props.lanes).filter((lane) => !hasOwn || !isFolded(lane))
   const weight = (lane: PodLane): number => (lane === props.chosen ? 2 : Number(lane.outcome === 'stuck'))
   const kept = new Set([...ordered].sort((a, b) => weight(b) - weight(a)).slice(0, rooms.value))
   return ordered.filter((lane) => kept.has(lane))
 })
 const hidden = computed(() => props.lanes.filter((lane) => !shown.value.includes(lane)))
-const rest = computed(() =>
-  Object.entries(outcomes)
-    .flatMap(([outcome, [, title]]) => {
-      const { length } = hidden.value.filter((lane) => lane.outcome === outcome)
-      return length > 0 ? `${length} more ${title.toLowerCase()}` : []
-    })
-    .join(', '),
-)
+const rest = computed(() => {
+  const system = hidden.value.filter((lane) => isSystem(lane) && lane.outcome !== 'stuck')
+  const others = Object.entries(outcomes).flatMap(([outcome, [, title]]) => {
+    const { length } = hidden.value.filter((lane) => lane.outcome === outcome && !system.includes(lane))
+    return length > 0 ? `${length} more ${title.toLowerCase()}` : []
+  })
+  return [...others, ...(system.length > 0 ? [counted(system.length, 'system pod')] : [])].join(', ')
+})
 const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 </script>
 
@@ -68,10 +76,11 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
     <span
       v-for="(titles, name, index) in stageTitles"
       :key="name"
-      class="heading stage"
+      class="stage"
       :data-part="name"
       :style="{ gridColumn: index + 2 }"
-      >{{ titles[width > 1120 ? 1 : 0] }}</span
+      ><span class="heading">{{ hasPurposes ? stagePurposes[name] : titles[0] }}</span
+      ><span v-if="hasPurposes" class="third">{{ titles[width > 1120 ? 1 : 0] }}</span></span
     >
     <span class="heading status">Status</span>
     <div v-if="unseen.length > 0" class="unseen">
@@ -90,7 +99,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       :style="{ gridRow: firstRow + index }"
       :lane="lane"
       :lit="lane === chosen"
-      :muted="!chosen || isSystemNamespace(lane.namespace) || lane.outcome === 'removed'"
+      :muted="!chosen || isSystem(lane) || lane.outcome === 'removed'"
       :step="lane === chosen ? step : undefined"
       @choose="(stage) => $emit('choose', lane, stage)"
     />
@@ -101,7 +110,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 .lanes {
   display: grid;
   grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 100px;
-  grid-template-rows: 24px 16px repeat(var(--rows), minmax(27px, 46px)) 2px;
+  grid-template-rows: 24px auto repeat(var(--rows), minmax(27px, 46px)) 2px;
   align-content: center;
   min-height: 0;
 }
@@ -136,8 +145,11 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
   text-overflow: ellipsis;
 }
 .stage {
+  display: grid;
   grid-row: 2;
-  text-align: center;
+  justify-items: center;
+  line-height: 16px;
+  white-space: nowrap;
 }
 .status {
   grid-area: 2 / 9;

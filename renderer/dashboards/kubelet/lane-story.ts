@@ -17,6 +17,17 @@ export const stageTitles: Readonly<Record<PodStageName, readonly [short: string,
   probes: ['Probes', 'Probes'],
 }
 
+/** What each stage is for, above its name. */
+export const stagePurposes: Readonly<Record<PodStageName, string>> = {
+  admission: 'Does it fit?',
+  volumes: 'Add files',
+  sandbox: 'Get an IP',
+  pull: 'Get image',
+  init: 'Prepare',
+  start: 'Run',
+  probes: 'Healthy?',
+}
+
 export const outcomes: Readonly<Record<PodLane['outcome'], readonly [HealthMark, string]>> = {
   held: ['pending', 'Held'],
   starting: ['pending', 'Starting'],

@@ -14,6 +14,10 @@ export interface Story {
 /** The name in `namespace/name` or `namespace/name:port`. */
 export const nameIn = (key: string): string => key.split(/[/:]/)[1] ?? key
 
+/** `name` is `namespace/name`, with or without a port. */
+export const isSystemService = (name: string): boolean =>
+  isSystemNamespace(name) || name.replace(/:.*/, '') === 'default/kubernetes'
+
 /** `pod web`, with its namespace unless that is the default or the system's. */
 export function podText(namespace: string, name: string): string {
   if (isSystemNamespace(namespace)) return `system pod ${name}`

@@ -6,7 +6,7 @@ import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../../main/text/number.ts'
 import { firstWith } from '../node/use-choice.ts'
 import PodChip from '../picture/PodChip.vue'
-import { containerMark, containersOf, sandboxesOf } from './runtime-story.ts'
+import { containerMark, containersOf, isSystemPod, sandboxesOf } from './runtime-story.ts'
 
 /** The node's sandboxes, with a mark for each container. Those that do not fit are in a menu. */
 const props = defineProps<{ view: CriView; chosen: string | undefined; rooms: number }>()
@@ -14,17 +14,20 @@ defineEmits<{ choose: [pod: string] }>()
 const all = computed(() => sandboxesOf(props.view))
 const shown = computed(() =>
   firstWith(
-    all.value,
+    all.value.filter(({ pod }) => pod === props.chosen || !isSystemPod(pod)),
     props.rooms,
     all.value.find(({ pod }) => pod === props.chosen),
   ),
 )
 const hidden = computed(() => all.value.filter((sandbox) => !shown.value.includes(sandbox)))
+const restText = computed(() =>
+  hidden.value.every(({ pod }) => isSystemPod(pod)) ? `+ ${counted(hidden.value.length, 'system pod')}` : undefined,
+)
 </script>
 
 <template>
   <div class="sandboxes" role="group" aria-label="Sandboxes" data-part="sandboxes">
-    <span class="heading">{{ counted(all.length, 'sandbox', 'sandboxes') }} here</span>
+    <span class="heading">{{ counted(all.length, 'pod') }} on this node</span>
     <PodChip
       v-for="sandbox in shown"
       :key="sandbox.pod"
@@ -39,7 +42,7 @@ const hidden = computed(() => all.value.filter((sandbox) => !shown.value.include
         :size="8"
       />
     </PodChip>
-    <MoreItems v-slot="{ close }" :count="hidden.length" label="More sandboxes">
+    <MoreItems v-slot="{ close }" :count="hidden.length" :text="restText" label="More sandboxes">
       <PodChip v-for="{ pod } in hidden" :key="pod" :pod="pod" @choose="(close(), $emit('choose', pod))" />
     </MoreItems>
   </div>

@@ -18,7 +18,16 @@ import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import ImageStack from './ImageStack.vue'
 import OtherSandboxes from './OtherSandboxes.vue'
-import { callsOf, callText, presentRecord, runtimeStory, sandboxesOf, shortImage, withUsage } from './runtime-story.ts'
+import {
+  callLabel,
+  callsOf,
+  callText,
+  presentRecord,
+  runtimeStory,
+  sandboxesOf,
+  shortImage,
+  withUsage,
+} from './runtime-story.ts'
 import SandboxBox from './SandboxBox.vue'
 import { useStepTime } from '../picture/use-step-time.ts'
 
@@ -109,7 +118,7 @@ function shownCalls(height: number): readonly CallRecord[] {
 const hiddenCalls = (height: number): string[] =>
   calls.value
     .filter((call) => !shownCalls(height).includes(call))
-    .map((call) => `${calls.value.indexOf(call) + 1} ${call.method} ${call.container ?? ''}`)
+    .map((call) => `${calls.value.indexOf(call) + 1} ${callLabel(call)} (${call.method})`)
 </script>
 
 <template>
@@ -125,7 +134,7 @@ const hiddenCalls = (height: number): string[] =>
         <div class="source">
           <span v-if="lastCall && lastCall.client !== 'kubelet'" class="tile">{{ lastCall.client }}</span>
           <ComponentTile v-else component="kubelet" name="kubelet" down-only :machine="machine" />
-          <span class="heading">CRI calls</span>
+          <span class="heading">asks <small>(CRI)</small></span>
           <MoreItems
             :count="hiddenCalls(height).length"
             label="Other calls"
@@ -148,15 +157,13 @@ const hiddenCalls = (height: number): string[] =>
             @click="callChoice = call === chosenCall ? undefined : keyOf(call)"
           >
             <span class="third">{{ calls.indexOf(call) + 1 }}</span>
-            <b>{{ call.method }}</b>
-            <span class="second clip about">{{
-              call.container ?? (call.method === 'PullImage' ? shortImage(call.about) : '')
-            }}</span>
+            <b class="clip">{{ callLabel(call) }}</b>
+            <span class="third clip about">{{ call.method }}</span>
             <span v-if="call.error" class="error">failed</span>
           </button>
           <span v-if="down" class="call failed error">No call is answered now</span>
           <span v-else-if="networkProblem" class="call failed error" :title="networkProblem"
-            >CNI not ready: no new IPs</span
+            >No new IPs: CNI not ready</span
           >
           <span v-else-if="calls.length === 0" class="third none">No recent calls</span>
         </div>
@@ -167,7 +174,7 @@ const hiddenCalls = (height: number): string[] =>
         :name="pod.pod"
         :pod="pod"
         :step="playback.step"
-        :width="width * 0.57"
+        :width="width * 0.53"
         :height="height - 16 - stripHeight(height)"
       />
       <span v-else class="tile missing" data-anchor="sandbox">No sandbox</span>
@@ -215,7 +222,7 @@ const hiddenCalls = (height: number): string[] =>
 <style scoped>
 .runtime {
   display: grid;
-  grid-template: 1fr / minmax(150px, 21%) minmax(0, 1fr) minmax(140px, 20%);
+  grid-template: 1fr / minmax(150px, 25%) minmax(0, 1fr) minmax(140px, 20%);
   align-self: center;
   row-gap: 7px;
   height: 100%;
@@ -268,6 +275,9 @@ const hiddenCalls = (height: number): string[] =>
 }
 .call b {
   font-weight: 600;
+}
+.about {
+  flex: 1 1 0;
 }
 button.call:hover,
 .current {

@@ -53,7 +53,8 @@ const emptyText = computed(() => {
     :height="height"
     @choose="navigation.selectObject(coreReference('Pod', name))"
   >
-    <span class="heading">Sandbox of</span><PodChip :pod="name" />
+    <span class="heading">Pod <small>(sandbox)</small></span
+    ><PodChip :pod="name" />
     <template v-if="pod.sandbox" #network>
       <template v-if="pod.sandbox.state === 'ready'">
         <b class="fact">{{ pod.sandbox.ips.join(', ') }}</b>

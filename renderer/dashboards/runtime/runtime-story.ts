@@ -1,11 +1,13 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { criWords } from '../../../preload/contract/work-wording.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 
-const isSystemPod = (key: string): boolean => isSystemNamespace(key)
+export const isSystemPod = (key: string): boolean => isSystemNamespace(key)
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
 const isTeardown = ({ method }: CallRecord): boolean => /^(Stop|Remove)/.test(method)
 
@@ -53,6 +55,13 @@ export function withUsage(record: CriRecord, view: CriView | undefined): CriReco
 /** Of a pod that is gone, only the calls that took it apart. */
 export function callsOf({ calls, sandbox }: CriRecord): readonly CallRecord[] {
   return !sandbox && calls.some(isTeardown) ? calls.filter(isTeardown) : calls
+}
+
+/** What was asked for, in plain words: `Start nginx`. */
+export function callLabel({ method, container, about }: CallRecord): string {
+  const [, todo, object] = criWords(method)
+  const name = method.endsWith('Image') ? shortImage(about) : (container ?? 'pod')
+  return `${capitalized(todo)} ${object.startsWith('the network') ? 'network' : object.replace(/# \w+/, name)}`
 }
 
 const callerText = ({ client }: CallRecord): string => (client === 'kubelet' ? 'the kubelet' : client)

@@ -78,7 +78,9 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
       pick: pick.record,
     }
   })
-  const picked = computed(() => list.focus.find(({ kind, key }) => kind === pick.record?.kind && key === pick.record.key))
+  const picked = computed(() =>
+    list.focus.find(({ kind, key }) => kind === pick.record?.kind && key === pick.record.key),
+  )
   const node = computed(() => {
     const { kind, namespace, name } = subject.object ?? {}
     if (!nodeComponents.has(component) || kind === 'Node') return nodeComponents.has(component) ? name : undefined

@@ -26,8 +26,9 @@ const hasStoryLine = computed(
 )
 const hasStory = computed(() => subject.offered.subject || subject.isOpen || player.stage !== undefined)
 const hasLostStories = computed(() => lab.state?.restarted && commands.all.length === 0)
-const idleText = computed(() =>
-  `${hasLostStories.value ? 'Stories from before the lab’s restart are gone. ' : ''}Run a command, and its story appears here.`,
+const idleText = computed(
+  () =>
+    `${hasLostStories.value ? 'Stories from before the lab’s restart are gone. ' : ''}Run a command, and its story appears here.`,
 )
 // The caption takes over from the story's panel, and with it the focus that the panel dropped.
 const line = useTemplateRef('line')

@@ -142,7 +142,9 @@ export function queryRecords(history: History, query: RecordQuery): RecordList {
     focus = focus.filter(({ objects }) => objects.includes(lead))
   const picked =
     pick &&
-    versions.findLast(({ kind, key, time }) => kind === pick.kind && key === pick.key && time <= (pick.until ?? Infinity))
+    versions.findLast(
+      ({ kind, key, time }) => kind === pick.kind && key === pick.key && time <= (pick.until ?? Infinity),
+    )
   if (picked) focus = [picked]
   return {
     records: records.slice(-limit).map(viewOf),

@@ -4,14 +4,15 @@ import type { HistoryRecord } from '../../../../preload/contract/history.ts'
 import { partyName } from '../../../../preload/contract/network-wording.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { RecordKind } from '../../../../preload/contract/topics/records.ts'
+import { cloudWords, criWords } from '../../../../preload/contract/work-wording.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { counted, kindCount } from '../../../text/number.ts'
 import { factsOf, type StoredRecord } from '../../observer/history/record-store.ts'
 
 /** One thing that a record says its component did. */
 export interface Deed {
-  /** The words of its group, for a count. */
-  readonly title: (count: number) => string
+  /** The words of its group, for a count. Without them it only empties its slot, as a successful retry does. */
+  readonly title: ((count: number) => string) | undefined
   readonly label: string
   readonly note?: string | undefined
   /** Of a group's deeds with one id, the last counts. By default it is the record's key. */
@@ -53,9 +54,12 @@ const apiServer: Readers = {
       { title: words(pattern), label, slot: record.key, note: isUsers ? undefined : `from ${client}`, ...others },
     ]
     const isRead = /^(get|list|watch)$/.test(verb)
+    // A command that writes reads only to prepare that, or to wait for it.
+    const isRoutine = !isUsers || record.command?.wrote === true
     if (isUsers && resource.startsWith('/') && code < 400)
       return deed('Answered # question about the API', { isRoutine: true })
-    if (code === 404 && isRead) return deed('Answered # read with “not found”', { isRoutine: !isUsers })
+    if (code === 404 && isRead)
+      return deed('Answered # read with “not found”', { isRoutine: isRoutine && !record.command?.failed })
     if (code === 409 && !isUsers) return deed('Sent back # conflicting_write', { isRoutine: true })
     if (code >= 400) {
       const pattern = `${code >= 500 ? 'Could not serve' : 'Refused'} # request ${isUsers ? 'of yours' : 'of components'}`
@@ -63,7 +67,7 @@ const apiServer: Readers = {
     }
     if (relay) return deed('Passed on # request', { note: `to ${relay}`, failed: error !== '' })
     if (code === 0) return deed('Received # request')
-    if (isRead) return deed('Answered # read', { isRoutine: !isUsers })
+    if (isRead) return deed('Answered # read', { isRoutine })
     if (!key) return deed('Accepted # request without storing anything', { isRoutine: !isUsers })
     if (isUsers) return deed('Checked and stored # change of yours')
     if (resource === 'events') return deed('Stored # Event', { isRoutine: true })
@@ -73,11 +77,10 @@ const apiServer: Readers = {
 }
 
 const etcd: Readers = {
-  'etcd-write'({ key, version, changedKeys, client, isUsers }) {
+  'etcd-write'({ key, changedKeys }) {
     const label = key.replace(/^\/registry\//, '')
-    const note = isUsers ? undefined : `by ${client}`
-    if (changedKeys === 0) return [{ title: words('Logged # write that changed no key'), label, note, isRoutine: true }]
-    return [{ title: words(`${['Deleted', 'Added'][version] ?? 'Changed'} # key`), label, note, id: key }]
+    if (changedKeys === 0) return [{ title: words('Logged # write that changed no key'), label, isRoutine: true }]
+    return [{ title: words('Saved changes to # key'), label, id: key }]
   },
 }
 
@@ -104,20 +107,18 @@ function writeDeeds(controller: string, { action, kind, objects, replicas }: Wri
 }
 
 const controllers: Readers = {
-  reconcile: ({ controller, key, writes, error }) => [
-    ...writes.flatMap((group) => writeDeeds(controller, group)),
-    ...(error ? [{ title: words(`${controller} failed for # object`), label: nameIn(key), id: key, failed: true }] : []),
-  ],
+  reconcile({ controller, key, writes, error }) {
+    const title = error ? words(`${controller} failed for # object`) : undefined
+    const outcome = { title, label: nameIn(key), id: key, slot: `${controller} ${key}`, failed: true }
+    return [...writes.flatMap((group) => writeDeeds(controller, group)), outcome]
+  },
 }
-
-const cloudThings = { service: 'load_balancer', node: 'machine', route: 'route' } as const
 
 const cloud: Readers = {
   'cloud-call'({ kind, key, operation, state }, record) {
-    const verbs = /Delete/.test(operation) ? ['Removed', 'remove'] : ['Set up', 'set up']
-    const [done, todo] = kind === 'node' ? ['Looked up', 'look up'] : /^Update/.test(operation) ? ['Updated', 'update'] : verbs
+    const [done, todo, object] = cloudWords(operation)
     const verb = { done, pending: `Asked to ${todo}`, failed: `Failed to ${todo}` }[state]
-    const title = words(`${verb} # ${cloudThings[kind]} in the cloud`)
+    const title = words(`${verb} # ${object.replaceAll(' ', '_')}`)
     const label = `for ${kind === 'service' ? 'Service ' : ''}${nameIn(key)}`
     return [{ title, label, id: key, slot: record.key, failed: state === 'failed' }]
   },
@@ -156,21 +157,6 @@ const kubelet: Readers = {
   },
 }
 
-/** For each CRI method: what was done, what was asked for, and the object. */
-const callWords: Readonly<Record<string, readonly [string, string, string]>> = {
-  RunPodSandbox: ['Set up', 'set up', 'the network of # pod'],
-  PullImage: ['Downloaded', 'download', '# image'],
-  RemoveImage: ['Deleted', 'delete', '# image'],
-  CreateContainer: ['Created', 'create', '# container'],
-  StartContainer: ['Started', 'start', '# container'],
-  Exec: ['Ran', 'run', 'a command in # container'],
-  Attach: ['Connected', 'connect', 'you to # container'],
-  StopContainer: ['Stopped', 'stop', '# container'],
-  RemoveContainer: ['Deleted', 'delete', '# container'],
-  StopPodSandbox: ['Took down', 'take down', 'the network of # pod'],
-  RemovePodSandbox: ['Cleared away', 'clear away', '# pod'],
-}
-
 const runtime: Readers = {
   'cri-call'({ pod, calls, exited }, record) {
     const last = calls.at(-1)
@@ -180,7 +166,7 @@ const runtime: Readers = {
       return [{ title: words('Saw # container exit'), label: exited, note: inPod, id: `${pod} ${exited}`, isRoutine }]
     if (!last) return []
     const { method, container, about, error, pending } = last
-    const [done, todo, object] = callWords[method] ?? ['Resized', 'resize', '# container']
+    const [done, todo, object] = criWords(method)
     const title = words(`${error ? `Failed to ${todo}` : pending ? `Began to ${todo}` : done} ${object}`)
     const isImage = method.endsWith('Image')
     const label = isImage ? lastPart(about) : (container ?? nameIn(pod ?? about))
@@ -223,10 +209,10 @@ const dns: Readers = {
     return [{ ...deed, title, note: `from ${partyName(client)}`, failed: true }]
   },
   // CoreDNS records no watch event, but the API server records who got it.
-  request({ summary: { resource }, effect, watchers }, { objects: [service = ''] }) {
+  request({ summary: { resource }, effect, watchers, key }) {
     if (resource !== 'services' || !watchers.some(({ name }) => name === 'coredns')) return []
     if (effect !== 'created' && effect !== 'deleted') return []
-    const [, namespace, name] = service.split('/')
+    const [namespace, name] = key.split('/').slice(-2)
     const title = words(`${effect === 'created' ? 'Learned' : 'Forgot'} the name of # Service`)
     return [{ title, label: `${name}.${namespace}.svc` }]
   },

@@ -13,7 +13,7 @@ export function idleReason(
   const podsWere = (type: string): boolean => writes.some(({ kind, effect }) => kind === 'Pod' && effect.type === type)
   if (component === 'api-server') return 'No request reached it.'
   if (component === 'dns') return 'No pod looked up a name, and no Service came or went.'
-  if (writes.length === 0 && records.every(({ kind }) => kind === 'request')) {
+  if (writes.length === 0 && records.every(({ kind }) => kind === 'request' || kind === 'etcd-write')) {
     if (records.some(({ request }) => request?.rejection))
       return 'The API server refused the request, so no object changed.'
     if (records.length > 0 && !command.wrote) return 'The command only read, so no object changed.'

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import type { WorkGroup } from '../../../preload/contract/work.ts'
+import { layOutWork } from './work-layout.ts'
+
+function group(title: string, count: number, isRoutine = false): WorkGroup {
+  const items = Array.from({ length: count }, (_, at) => ({
+    label: `web-7887448d46-0000${at}`,
+    pick: { kind: 'pod-lane' as const, key: `${at}` },
+  }))
+  return { title, count, items, isRoutine, failed: false }
+}
+const groups = [group('Stopped 1 pod', 1), group('Started 5 pods', 5), group('Started 2 system pods', 2, true)]
+
+test.each([
+  [300, [1, 3, 0], 0],
+  [100, [1, 0, 0], 0],
+  [55, [0, 0], 1],
+  [5, [0], 2],
+])('%i characters name %j items, and fold %i groups', (room, named, folded) => {
+  const layout = layOutWork(groups, room)
+  expect([layout.shown.map((each) => each.named), layout.folded.length]).toEqual([named, folded])
+})
