@@ -10,7 +10,7 @@ import { isName } from '../variables/variable.ts'
 /** Compound commands: if, while, until, for, select, case and `((…))`. */
 
 export async function runIf(shell: Interpreter, node: If): Promise<void> {
-  const take = (list: If['then']): Promise<void> => shell.branch(() => shell.list(list))
+  const take = (list: If['then']): Promise<void> => shell.trail.branch(() => shell.list(list), shell.state)
   if (await shell.condition(node.clause)) return take(node.then)
   for (const elif of node.elif) if (await shell.condition(elif.clause)) return take(elif.then)
   if (node.else) return take(node.else)
@@ -140,10 +140,9 @@ export async function runSelect(shell: Interpreter, node: Select): Promise<void>
 export async function runCase(shell: Interpreter, node: Case): Promise<void> {
   const { state, expansion } = shell
   await traceCompound(shell, () => `case ${node.word.text} in`)
-  shell.beginCommand()
+  shell.trail.beginCommand()
   const subject = expansion.localized(await expansion.text(node.word))
-  shell.context.causes?.endCommand(false, 'test', shell.isInLoop)
-  shell.context.refusals?.endCommand(0, true)
+  shell.trail.endCommand(0, 'test', shell.isInLoop)
   const syntax = { ignoreCase: state.options.has('nocasematch') }
   let falling = false
   let status = 0

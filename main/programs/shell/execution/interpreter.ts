@@ -17,6 +17,7 @@ import { runArithmetic, runArithmeticFor, runCase, runFor, runIf, runSelect, run
 import { runConditional } from './conditional.ts'
 import { commandCostMs, FunctionReturn, Interrupted, LineAbandoned, LoopControl, ShellExit } from './control-flow.ts'
 import { Expansion } from '../expansion/expansion.ts'
+import { ExitTrail } from './exit-trail.ts'
 import { finalCommand, finalCommandOfArgument } from './final-command.ts'
 import { waitForeground } from './foreground.ts'
 import { HeldFiles } from './held-files.ts'
@@ -47,6 +48,7 @@ export class Interpreter {
   readonly expansion = new Expansion(this)
   readonly substitutions = new Substitutions(this)
   readonly held: HeldFiles
+  readonly trail: ExitTrail
   readonly jobs: JobTable
   readonly traps = new Traps(this)
   readonly position = new Position()
@@ -80,8 +82,7 @@ export class Interpreter {
     this.#firstInput = context.descriptors[0]
     this.held = new HeldFiles(context)
     state.shell = this
-    state.variables.causes = context.causes
-    state.variables.refusals = context.refusals
+    this.trail = state.variables.trail = new ExitTrail(context)
   }
 
   /** Runs all that the process has to do and returns its status; `exit` ends it early. The EXIT trap runs. */
@@ -207,7 +208,7 @@ export class Interpreter {
       if (!last) this.#guarded++
       try {
         const run = (): Promise<void> => this.#pipelineNode(command.commands[index]!)
-        await (index === 0 ? run() : this.branch(run))
+        await (index === 0 ? run() : this.trail.branch(run, this.state))
         if (!last && this.traps.hasPending) await this.traps.runPending()
       } finally {
         if (!last) this.#guarded--
@@ -252,7 +253,7 @@ export class Interpreter {
     const { state, context } = this
     const commands = node.commands.map((command) => this.#textOf(command))
     const lastPipe = state.options.has('lastpipe') && !state.interactive ? new Pipe(context.clock) : undefined
-    this.beginCommand()
+    this.trail.beginCommand()
     const children = this.#startPipeline(node, context.descriptors, state.interactive, lastPipe)
     if (lastPipe) await withChanges(this, new Map([[0, lastPipe.reader]]), () => this.#command(node.commands.at(-1)!))
     const own = lastPipe ? [state.status] : []
@@ -389,7 +390,7 @@ export class Interpreter {
     const { state, substitutions } = this
     const substituted = substitutions.descriptors.length
     const isTraced = node.type !== 'Redirected' && isLeaf(node)
-    if (isTraced) this.beginCommand()
+    if (isTraced) this.trail.beginCommand()
     try {
       await this.#dispatch(node)
     } catch (error) {
@@ -401,15 +402,9 @@ export class Interpreter {
     if (isLeaf(node)) state.pipeStatus = [state.status]
   }
 
-  beginCommand(): void {
-    this.context.causes?.beginCommand()
-    this.context.refusals?.beginCommand()
-  }
-
   #endCommand(role: CommandRole = this.#guarded > 0 ? 'condition' : 'statement'): void {
-    const { context, state } = this
-    if (context.causes?.endCommand(state.status !== 0, role, this.isInLoop)) state.status = Number(state.status === 0)
-    context.refusals?.endCommand(state.status, role === 'test')
+    const { state } = this
+    if (this.trail.endCommand(state.status, role, this.isInLoop)) state.status = Number(state.status === 0)
   }
 
   #dispatch(node: CommandNode): Promise<void> {
@@ -491,30 +486,6 @@ export class Interpreter {
       this.#guarded--
     }
     return this.state.status === 0
-  }
-
-  /** Runs the commands that the last decision chose. */
-  branch(body: () => Promise<void>): Promise<void> {
-    const { refusals } = this.context
-    if (!refusals?.decision) return this.#branch(body)
-    const outer = refusals.branch
-    refusals.branch = refusals.decision
-    return this.#branch(body).finally(() => (refusals.branch = outer))
-  }
-
-  #branch(body: () => Promise<void>): Promise<void> {
-    const { causes } = this.context
-    const chosenBy = causes?.cause
-    if (!chosenBy) return body()
-    return body().then(
-      () => {
-        if (this.state.status !== 0) causes.failedInBranch(chosenBy)
-      },
-      (error: unknown) => {
-        causes.failedInBranch(chosenBy)
-        throw error
-      },
-    )
   }
 
   get isInLoop(): boolean {

@@ -148,14 +148,13 @@ export class Traps {
   }
 
   async runForExit(): Promise<void> {
-    const { state, context } = this.#shell
+    const { state, trail } = this.#shell
     const action = state.traps.get('EXIT')
     state.traps.delete('EXIT')
     if (!action) return
-    const cause = context.causes?.cause
-    context.refusals?.ends(state.status)
+    const resume = trail.beginExitTrap(state.status)
     await this.#run(action)
-    context.causes?.resume(cause)
+    resume()
   }
 
   async #run(text: string, firstLine = 1): Promise<void> {

@@ -239,8 +239,7 @@ export class Expansion {
     if (/^\d+$/.test(name)) return Number(name) === 0 ? state.name : state.positional[Number(name) - 1]
     switch (name) {
       case '?':
-        state.variables.causes?.readStatus()
-        state.variables.refusals?.readStatus()
+        state.variables.trail?.readStatus()
         return String(state.status)
       case '#':
         return String(state.positional.length)

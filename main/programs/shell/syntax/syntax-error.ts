@@ -11,8 +11,7 @@ export async function reportSyntaxError(shell: Interpreter, error: ParseError): 
   const { source } = position
   const bash = state.flavour === 'bash'
   const text = syntaxErrorText(error, state.flavour)
-  context.causes?.meet({ type: 'language', name: state.flavour })
-  context.refusals?.failsItself()
+  shell.trail.syntaxError(state.flavour)
   const atEnd = /end of file/.test(text) || (!bash && /quoted string/.test(text))
   position.offset = atEnd ? source.text.length : error.pos
   if (!bash || (state.interactive && source.kind !== 'file')) await shell.printError(text)

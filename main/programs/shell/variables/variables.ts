@@ -6,8 +6,7 @@ import { specialVariables, type SpecialVariable } from './special-variables.ts'
 import type { ShellState } from '../state.ts'
 import { copyOf, elementOf, elementsOf, isAll, parseReference, setAttribute } from './variable.ts'
 import type { Reference, Variable } from './variable.ts'
-import type { ExitCauses } from '../../../node/runtime/processes/exit-causes.ts'
-import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import type { ExitTrail } from '../execution/exit-trail.ts'
 
 interface Scope {
   /** A function's locals, or the prefix assignments of a function `call` or of another `command`. */
@@ -28,8 +27,7 @@ export class Variables {
   #ordinary: readonly string[]
   readonly #state: ShellState
 
-  causes: ExitCauses | undefined
-  refusals: ProcessContext['refusals']
+  trail: ExitTrail | undefined
 
   constructor(state: ShellState, parent?: Variables) {
     this.#state = state
@@ -59,8 +57,7 @@ export class Variables {
 
   /** The variable itself, even if it is a nameref. */
   find(name: string): Variable | undefined {
-    this.causes?.read(name)
-    this.refusals?.readVariable(name)
+    this.trail?.readVariable(name)
     const variable = this.visible.get(name)
     if (variable) return variable
     const special = this.#special(name)
@@ -148,8 +145,7 @@ export class Variables {
 
   /** Like `declare`, but throws ReadOnlyError. */
   writable(name: string): Variable {
-    this.causes?.wrote(name)
-    this.refusals?.wroteVariable(name)
+    this.trail?.wroteVariable(name)
     if ((this.visible.get(name) ?? this.find(name))?.attributes.includes('r'))
       throw new ReadOnlyError(name, this.#state.flavour)
     return this.declare(name)
