@@ -97,3 +97,20 @@ export function usedVolumes({ spec }: Pod): Volume[] {
   // The runtime mounts image volumes.
   return (spec?.volumes ?? []).filter(({ name, image }) => used.has(name) && !image)
 }
+
+export interface VolumeSource {
+  /** An object's kind, or else the volume's field, such as `emptyDir`. */
+  readonly type: string
+  readonly name: string
+  /** The source has no name or path of its own, so `name` is the volume's. */
+  readonly isUnnamed?: true
+}
+
+export function volumeSourceOf({ name, ...source }: Volume): VolumeSource {
+  const { configMap, secret, persistentVolumeClaim, hostPath } = source
+  if (configMap) return { type: 'ConfigMap', name: configMap.name ?? '' }
+  if (secret) return { type: 'Secret', name: secret.secretName ?? '' }
+  if (persistentVolumeClaim) return { type: 'PersistentVolumeClaim', name: persistentVolumeClaim.claimName }
+  if (hostPath) return { type: 'hostPath', name: hostPath.path }
+  return { type: Object.keys(source)[0] ?? 'emptyDir', name, isUnnamed: true }
+}

@@ -1,4 +1,5 @@
-import type { Container, Pod, Volume } from '../../../api/generated/types.ts'
+import type { Container, Pod } from '../../../api/generated/types.ts'
+import { volumeSourceOf } from '../../../api/machinery/pod.ts'
 import type { Declared, EnvironmentVariable } from '../../cri.ts'
 
 const nothing: Declared = { env: [], mounts: [] }
@@ -14,9 +15,10 @@ export function declaredOf(pod: Pod, container: Container, environment: readonly
       const volume = pod.spec?.volumes?.find((each) => each.name === name) ?? { name }
       // An expression stays unexpanded, because it may refer to a Secret.
       const part = subPathExpr || subPath
+      const source = volumeSourceOf(volume)
       return {
         path: mountPath,
-        source: `${sourceOf(volume)}${part ? `, subPath ${part}` : ''}`,
+        source: `${source.type}${source.isUnnamed ? ' volume' : ''} ${source.name}${part ? `, subPath ${part}` : ''}`,
         ...(volume.configMap && !volume.configMap.optional && { isConfigMap: true as const }),
         readOnly:
           readOnly ||
@@ -25,12 +27,4 @@ export function declaredOf(pod: Pod, container: Container, environment: readonly
       }
     })
   return env.length + mounts.length === 0 ? nothing : { env, mounts }
-}
-
-function sourceOf({ name, ...source }: Volume): string {
-  if (source.configMap) return `ConfigMap ${source.configMap.name}`
-  if (source.secret) return `Secret ${source.secret.secretName}`
-  if (source.persistentVolumeClaim) return `PersistentVolumeClaim ${source.persistentVolumeClaim.claimName}`
-  if (source.hostPath) return `hostPath ${source.hostPath.path}`
-  return `${Object.keys(source)[0] ?? 'emptyDir'} volume ${name}`
 }

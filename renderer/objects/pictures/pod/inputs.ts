@@ -1,6 +1,6 @@
 import type { Container, EnvVar, Pod, Volume, VolumeMount } from '../../../../main/api/generated/types.ts'
 import { hiddenValue } from '../../../../main/api/machinery/container-command.ts'
-import { isOnTmpfs } from '../../../../main/api/machinery/pod.ts'
+import { isOnTmpfs, volumeSourceOf } from '../../../../main/api/machinery/pod.ts'
 import type { StaleMount, Variable } from '../../../../preload/contract/topics/pod-interior.ts'
 import { isTokenVolume } from '../../../dashboards/picture/pod-box.ts'
 import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
@@ -74,13 +74,9 @@ export const otherVariableRows = ({ path, interior }: ContainerView): InputRow[]
   interior?.otherVariables.map((variable) => variableRow(variable, path)) ?? []
 
 export function volumeSource(volume: Volume): string {
-  const { name, ...source } = volume
   if (isTokenVolume(volume.name)) return tokenSource
-  if (source.configMap) return `ConfigMap ${source.configMap.name}`
-  if (source.secret) return `Secret ${source.secret.secretName}`
-  if (source.persistentVolumeClaim) return `Claim ${source.persistentVolumeClaim.claimName}`
-  if (source.hostPath) return `hostPath ${source.hostPath.path}`
-  return `${Object.keys(source)[0] ?? 'emptyDir'} ${name}`
+  const { type, name } = volumeSourceOf(volume)
+  return `${volume.persistentVolumeClaim ? 'Claim' : type} ${name}`
 }
 
 function mountNote(volume: Volume, { subPath, subPathExpr, readOnly }: VolumeMount): string {

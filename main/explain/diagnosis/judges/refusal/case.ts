@@ -2,6 +2,7 @@
 import type { Suspect } from '../../../../../preload/contract/finding.ts'
 import type { Refusal, RefusalReason } from '../../../../api/machinery/refusal.ts'
 import type { Container, PodSpec, Volume, VolumeMount } from '../../../../api/generated/types.ts'
+import { volumeSourceOf } from '../../../../api/machinery/pod.ts'
 import type { FieldPath } from '../../../objects/field-path.ts'
 import { code } from '../../diagnosis.ts'
 import { withoutValue } from '../../rules/advice.ts'
@@ -45,11 +46,9 @@ export interface Ruling {
   readonly patch?: SpecPatch | undefined
 }
 
-export function volumeTitle({ name, configMap, secret, persistentVolumeClaim, hostPath, emptyDir }: Volume): string {
-  if (configMap) return `ConfigMap ${code(configMap.name)}`
-  if (secret) return `Secret ${code(secret.secretName)}`
-  if (persistentVolumeClaim) return `PersistentVolumeClaim ${code(persistentVolumeClaim.claimName)}`
-  return hostPath ? `hostPath ${code(hostPath.path)}` : `${emptyDir ? 'emptyDir' : 'volume'} ${code(name)}`
+export function volumeTitle(volume: Volume): string {
+  const { type, name, isUnnamed } = volumeSourceOf(volume)
+  return `${isUnnamed && !volume.emptyDir ? 'volume' : type} ${code(name)}`
 }
 
 export function mountedAt(subject: PodContainer, mountPath: string | undefined): Mounted | undefined {
