@@ -523,7 +523,10 @@ export class HttpClient implements HttpTransport {
     else call?.answered(outcome, isStream)
     if (!this.#dialed) return
     this.#host.stack.network.onCall?.(this.#host, this.#dialed, request.path, outcome)
-    this.#tellWatcher(request, outcome instanceof Error ? outcome : outcome.status, call)
+    const result = outcome instanceof Error ? outcome : outcome.status
+    // A good status is no success until its body has arrived.
+    if (call?.isReceiving && !call.hasFailed) call.onReceived = () => this.#tellWatcher(request, result, call)
+    else this.#tellWatcher(request, result, call)
   }
 
   #tellWatcher(request: SentRequest, result: number | Error, call: CallTrace | undefined): void {

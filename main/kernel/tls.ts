@@ -1,6 +1,7 @@
 import type { ClientCertificate } from './http.ts'
 import type { Connection, Message } from './network/connection.ts'
 import { because } from './failure-cause.ts'
+import type { NamedRoute } from './network/hop.ts'
 
 /**
  * Simulated TLS. The handshake exchanges and verifies certificates, but nothing is encrypted. A client on the host gets
@@ -51,6 +52,8 @@ export interface ServerCertificate {
   readonly key: string
   /** For a proxy: its Secret as `namespace/name`, or '' for the default certificate. */
   readonly secret?: string
+  /** With a proxy's default certificate: the route that gave it no other. */
+  readonly route?: NamedRoute | undefined
   /** Set by a server that stands in for another. It `isGenerated` if the server found none to use. */
   readonly placeholder?: { readonly isGenerated: boolean; readonly onUnchecked: () => void }
 }
@@ -190,7 +193,8 @@ export function serverHandshake(
     const { serverName, protocols = [] } = body
     const protocol = server.protocols?.find((each) => protocols.includes(each))
     const certificate = server.certificateFor(serverName)
-    if (connection.call) Object.assign(connection.call, { serverName, secret: certificate?.secret })
+    if (connection.call)
+      Object.assign(connection.call, { serverName, secret: certificate?.secret, route: certificate?.route })
     if (!certificate) {
       alert(connection, 'internal error')
       return undefined

@@ -98,8 +98,10 @@ export interface HttpFailure extends CallRoute {
   /** The IDs of the failing calls that servers made for this request. */
   readonly inner?: readonly string[] | undefined
   readonly path: string
-  /** A status of 400 or more, why the TLS handshake failed, or that the connection gave no answer. */
-  readonly outcome: number | 'no-answer' | 'untrusted' | 'not-tls' | 'tls-refused'
+  /** A status of 400 or more, why the TLS handshake failed, or that the answer did not come or was cut off. */
+  readonly outcome: number | 'no-answer' | 'cut' | 'untrusted' | 'not-tls' | 'tls-refused'
+  /** For `cut`: the client stopped reading. */
+  readonly hasGivenUp?: true
 }
 
 export interface LoginFailure {

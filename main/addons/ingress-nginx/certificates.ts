@@ -34,19 +34,21 @@ export function defaultCertificate(inputs: Inputs): RouteCertificate | undefined
   return found
 }
 
+interface HostCertificate {
+  readonly ingress: Ingress
+  readonly own: RouteCertificate | undefined
+}
+
 /**
- * The hosts that have TLS, each with its certificate, or undefined for the default one. The oldest Ingress with a `tls`
+ * The hosts that have TLS, each with its own certificate if it has one. The oldest Ingress with a `tls`
  * section decides for every host of its rules, even for one that the section does not list.
  */
-export function hostCertificates(
-  ingresses: readonly LoadedIngress[],
-  inputs: Inputs,
-): Map<string, RouteCertificate | undefined> {
-  const found = new Map<string, RouteCertificate | undefined>()
+export function hostCertificates(ingresses: readonly LoadedIngress[], inputs: Inputs): Map<string, HostCertificate> {
+  const found = new Map<string, HostCertificate>()
   for (const { object, annotations } of ingresses) {
     if (annotations.canary || !object.spec?.tls?.length) continue
     for (const { host } of object.spec.rules ?? [])
-      if (host && !found.has(host)) found.set(host, certificateFor(host, object, inputs))
+      if (host && !found.has(host)) found.set(host, { ingress: object, own: certificateFor(host, object, inputs) })
   }
   return found
 }

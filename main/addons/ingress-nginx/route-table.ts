@@ -12,7 +12,7 @@ import { matchesHostname } from '../../api/machinery/x509/trust.ts'
 import { hostMatches, patternOf } from '../shared/routing/matching.ts'
 import { defaultCertificate, hostCertificates, leafOf } from './certificates.ts'
 import { redirectTo } from './custom-filters.ts'
-import type { LoadedIngress } from './ingresses.ts'
+import { sourceOf, type LoadedIngress } from './ingresses.ts'
 import type { Inputs } from './inputs.ts'
 import { locationRule, type Scheme } from './location-rule.ts'
 import { labelRule } from './logs.ts'
@@ -29,7 +29,7 @@ export function buildRouteTable(
   const secured = hostCertificates(ingresses, inputs)
   const fallback = defaultCertificate(inputs)
   const aliases = wwwAliases(servers, inputs)
-  const certificates: RouteCertificate[] = [...secured].flatMap(([host, own]) => {
+  const certificates: RouteCertificate[] = [...secured].flatMap(([host, { ingress, own }]) => {
     const alias = aliases.get(host)
     const coversAlias = own && alias !== undefined && matchesHostname(leafOf(own), alias, true)
     if (alias !== undefined && !coversAlias)
@@ -37,7 +37,7 @@ export function buildRouteTable(
         `the server ${alias} has SSL configured but the SSL certificate does not contains a CN for ${host}. Redirects will not work for HTTPS to HTTPS`,
       )
     // Without a key, the entry selects the fake certificate, and not that of a wildcard host.
-    const chosen = own ?? fallback ?? { secret: '', certificate: '', key: '' }
+    const chosen = own ?? fallback ?? { secret: '', certificate: '', key: '', source: sourceOf(ingress) }
     return [{ ...chosen, hostnames: coversAlias ? [host, alias] : [host] }]
   })
   const listener = (scheme: Scheme): RouteListener => ({

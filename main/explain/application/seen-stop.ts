@@ -72,6 +72,8 @@ function wordsOf(cause: SeenCause, { to }: PlacedCall): Words {
     case 'no-answer':
       return { label: 'no answer', reason: 'The last request timed out, or its connection closed without an answer.' }
     case 'http':
+      if (cause.outcome === 'cut')
+        return { label: 'incomplete response', reason: 'The body of the last response did not arrive whole.' }
       if (typeof cause.outcome !== 'number') return { label: 'TLS fails', reason: 'The last TLS handshake failed.' }
       return {
         label: `HTTP ${cause.outcome}`,

@@ -4,6 +4,7 @@ import type { Flow, FlowObserver } from './flow.ts'
 import {
   endOf,
   type Hop,
+  type NamedRoute,
   type ObjectField,
   type Party,
   type ProxyBackend,
@@ -21,7 +22,7 @@ const noHops: readonly Hop[] = []
 export type CallEnd =
   | { readonly type: 'status'; readonly status: number; readonly location?: string | undefined }
   /** The head arrived, and only a part of the body. */
-  | { readonly type: 'cut'; readonly status: number }
+  | { readonly type: 'cut'; readonly status: number; readonly hasGivenUp: boolean }
   | { readonly type: 'closed' | 'lost' | DialError['code'] }
   | { readonly type: 'untrusted' | 'not-tls' | 'tls-refused'; readonly error: string }
 
@@ -61,13 +62,16 @@ export class CallTrace implements FlowObserver {
   isForwarded = false
   /** The name in its TLS handshake. */
   serverName: string | undefined
-  /** As in `ServerCertificate`. */
+  /** Both as in `ServerCertificate`. */
   secret: string | undefined
+  route: NamedRoute | undefined
   /** The server's decisions and own calls, in order. */
   readonly served: (ServerHop | CallTrace)[] = []
   end: CallEnd | undefined
   /** The body is still arriving, so `end` may yet become `cut`. */
   isReceiving = false
+  /** Called once the body has arrived, or is cut. */
+  onReceived: (() => void) | undefined
   /** On a root: the last call like it that worked. */
   earlier: CallTrace | undefined
   /** On the root: some of what happened inside it is left out. */
@@ -139,10 +143,14 @@ export class CallTrace implements FlowObserver {
     this.#endWith({ type: 'status', status, location: location && safeUrl(location) })
   }
 
-  received(isWhole: boolean): void {
+  /** With `hasGivenUp`, the client stopped reading. */
+  received(isWhole: boolean, hasGivenUp = false): void {
     if (!this.isReceiving || this.end?.type !== 'status') return
     this.isReceiving = false
-    this.#endWith(isWhole ? this.end : { type: 'cut', status: this.end.status })
+    this.#endWith(isWhole ? this.end : { type: 'cut', status: this.end.status, hasGivenUp })
+    const { onReceived } = this
+    this.onReceived = undefined
+    onReceived?.()
   }
 
   /** The first end counts. */

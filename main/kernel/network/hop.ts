@@ -101,6 +101,12 @@ export interface ProxyBackend {
 }
 
 /** What an Ingress or Gateway proxy did with a request. */
+/** The route for the name in a handshake. With `reason`, the controller left it out. */
+export interface NamedRoute {
+  readonly source: ObjectField
+  readonly reason?: string
+}
+
 export interface ProxyDecision {
   readonly type: 'proxy'
   readonly proxy: string

@@ -160,7 +160,7 @@ export async function fetchWeb(
   const headers = { host: authorityOf(address), ...request.headers }
   const sent = { method: request.method, path: address.path, headers, ...(request.body ? { body: request.body } : {}) }
   const call = context.stack.network.calls.connecting({ stack: context.stack, origin: context }, endpoint, sent)
-  scope.onClose(() => call.received(false))
+  scope.onClose(() => call.received(false, true))
   try {
     if (options.onConnect) {
       await client.connect(call, options.onDialed)

@@ -53,6 +53,8 @@ export interface RouteCertificate {
   /** PEM. Both are empty in a published table, and in an entry that selects the dialect's default. */
   readonly certificate: string
   readonly key: string
+  /** In an entry that selects the default: the route whose TLS settings decided that. */
+  readonly source?: RouteSource
 }
 
 export interface VirtualHost {

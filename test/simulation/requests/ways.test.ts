@@ -92,6 +92,14 @@ test('a proxy’s default certificate leads to the Ingress', async () => {
   expect([story.blamed, story.lead]).toEqual(['Ingress shop spec.tls', expect.stringContaining('default certificate')])
 })
 
+test('of two Ingresses for a host, the default certificate leads to the one that decides its TLS', async () => {
+  await shop.sh(`kubectl create ingress a-plain --class=nginx --rule='two.test/plain/deep*=cart:80'; sleep 2
+    kubectl create ingress secured --class=nginx --rule='two.test/*=cart:80,tls=absent'; sleep 5`)
+  const story = await shop.tell(`curl -s --resolve two.test:443:${shop.proxy} https://two.test`)
+  await shop.sh('kubectl delete ingress a-plain secured')
+  expect(story.blamed).toMatch(/^Ingress secured spec\.tls/)
+})
+
 test.each([
   ['lost', '--rule=lost.test/*=kube-dns:53 --class=nginx', /Namespace kube-system has one/, /backend.service.name$/],
   [
@@ -164,6 +172,25 @@ test('a response that is cut after its head has failed', async () => {
   expect(await told('/stalled')).toBe('28 failed: Incomplete response from db')
   expect(await told('/reset')).toBe('18 failed: Incomplete response from db')
   expect(shop.last().outcome.sentence).toBe('Pod db answered with 200, but the client did not get the whole body.')
+})
+
+test('Problems lists a response that is cut off, but not a stream that its client leaves', async () => {
+  const address = await shop.sh('kubectl get pod db -o jsonpath={.status.podIP}')
+  const stop = serveWeb(shop.lab.cluster.network.stackAt(address)!, 82, (exchange) => {
+    const body = new TextEncoder().encode('half')
+    if (exchange.request.path === '/stream') exchange.open({ status: 200, headers: {} })
+    else exchange.respond({ status: 200, headers: { 'content-length': '8' }, body })
+  })
+  const reader = (path: string): string =>
+    pod(path, {
+      image: 'curlimages/curl',
+      command: ['sh', '-c', `while :; do curl -m 2 ${address}:82/${path}; sleep 2; done`],
+    })
+  await shop.sh(`${reader('short')}${reader('stream')}sleep 90`)
+  const found = findings().filter(({ reason }) => reason === 'Incomplete response')
+  await shop.sh('kubectl delete pod short stream --now')
+  stop()
+  expect(found.map(({ cause }) => cause)).toEqual([expect.stringMatching(/begins to answer .*`\/short`/)])
 })
 
 test('a database client has a story, also in a pod’s shell', async () => {

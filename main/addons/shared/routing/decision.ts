@@ -1,7 +1,7 @@
 /** What a proxy records of a request. The data plane and the route test share it. */
 import type { RouteListener, RouteRule } from '../../../../preload/contract/topics/routing.ts'
 import { editDistance } from '../../../api/machinery/edit-distance.ts'
-import type { ProxyDecision } from '../../../kernel/network/hop.ts'
+import type { NamedRoute, ProxyDecision } from '../../../kernel/network/hop.ts'
 import { hostMismatch, matchText, mismatchText } from './describe.ts'
 import type { Answer, Call, Dialect } from './dialect.ts'
 import { hostMatches, mismatchOf, selectHosts } from './matching.ts'
@@ -53,9 +53,28 @@ function nearestRule(call: Call): Miss | undefined {
 }
 
 /** A route that names the host comes before one for every host. */
-function omittedRoute({ omitted = [], host, listeners }: Call): ProxyDecision['omitted'] {
+function omittedRoute({
+  omitted = [],
+  host,
+  listeners,
+}: Pick<Call, 'omitted' | 'host' | 'listeners'>): ProxyDecision['omitted'] {
   const isNamed = (each: string): boolean => each !== '' && hostMatches(each, host, listeners[0]?.wildcards)
   return omitted.find(({ hosts }) => hosts?.some(isNamed)) ?? omitted.find(({ hosts }) => hosts?.includes(''))
+}
+
+/** The route that a handshake's name leads to. One that names the host comes first, even if it is left out. */
+export function routeForName(
+  host: string,
+  listener: RouteListener | undefined,
+  omitted: Call['omitted'],
+): NamedRoute | undefined {
+  const served = (listener ? selectHosts(listener, host) : []).flatMap(({ hostname, rules }) =>
+    rules
+      .filter(({ match }) => hostMatches(match.hostname, host, listener?.wildcards))
+      .map(({ source, match }) => ({ source, isNamed: !!(match.hostname || hostname) })),
+  )
+  const named = served.find(({ isNamed }) => isNamed)
+  return named ?? omittedRoute({ omitted, host, listeners: listener ? [listener] : [] }) ?? served[0]
 }
 
 const matches = new WeakMap<RouteRule, { readonly host: string; readonly text: string }>()

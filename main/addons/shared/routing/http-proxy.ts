@@ -8,6 +8,7 @@ import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { nameOf } from '../../../programs/lib/text-input.ts'
 import { matchesHash } from '../../../programs/servers/password-hash.node.ts'
 import { DataPlane } from './data-plane.ts'
+import { routeForName } from './decision.ts'
 import type { Dialect } from './dialect.ts'
 import type { UpstreamSource } from './endpoints.ts'
 import type { Filters } from './filters.ts'
@@ -123,7 +124,8 @@ export class HttpProxy implements RunningProxy {
         const found = listener && selectCertificate(listener, name)
         if (found?.key) return found
         const fallback = defaultCertificate?.()
-        return fallback && { ...fallback, secret: '' }
+        const route = found?.source ? { source: found.source } : routeForName(name, listener, this.#table.omitted)
+        return fallback && { ...fallback, secret: '', route }
       },
     }
     const port: Port = {

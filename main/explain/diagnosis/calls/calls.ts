@@ -135,6 +135,8 @@ function effectOf(failure: CallFailure, snapshot: Snapshot): string {
       return `cannot resolve ${code(failure.name)}`
     case 'http':
       if (failure.outcome === 'no-answer') return `gets no answer from ${server ?? 'its server'}`
+      if (failure.outcome === 'cut')
+        return `gets an incomplete response for ${code(failure.path)} from ${server ?? 'its server'}`
       if (typeof failure.outcome !== 'number') return `cannot set up TLS with ${server ?? code(failure.dialed.address)}`
       return `gets status ${failure.outcome} for ${code(failure.path)} from ${server ?? 'its server'}`
     case 'login':

@@ -1,6 +1,6 @@
 import type { FailingCall, HttpFailure } from '../../../../preload/contract/evidence.ts'
 import { causedBy, code, condition, type Diagnosis, type RuleResult } from '../diagnosis.ts'
-import { objectsOn } from '../judges/path.ts'
+import { isHandshakeFailure, objectsOn } from '../judges/path.ts'
 import { containersOf } from '../pod-settings.ts'
 import { commandInputs, mountedFiles, nearPath, pathsIn, placeOf } from '../rules/container-inputs.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -29,9 +29,10 @@ export function explainHttp(call: PodCall<HttpFailure>): RuleResult {
   if (target && service?.spec?.selector && !snapshot.podsOf(service).includes(target)) return undefined
   if (target && isRerouted(call, target)) return undefined
   const server = target ? nameOf(target, snapshot) : code(service?.metadata.name ?? dialed.address)
-  // A client may give up by design, as on a long poll.
-  if (outcome === 'no-answer' && call.workedAt === undefined && call.caller.type === 'pod') return undefined
-  if (typeof outcome !== 'number' && outcome !== 'no-answer') {
+  // A client may give up by design, as on a long poll or a stream.
+  const mayBeMeant = outcome === 'no-answer' || failure.hasGivenUp
+  if (mayBeMeant && call.workedAt === undefined && call.caller.type === 'pod') return undefined
+  if (isHandshakeFailure(outcome)) {
     const cause = `${who} ${handshakes[outcome]} ${server}.`
     const next = logStep(pod, 'Read the error')
     return (
@@ -52,7 +53,7 @@ export function explainHttp(call: PodCall<HttpFailure>): RuleResult {
   if (upstream) return upstream
   const backend = podNamed(snapshot, proxied.backend)
   if (proxied.backend && (!backend || backend.metadata.deletionTimestamp)) return undefined
-  if (proxied.outcome === 'forwarded') return explainAnswer(call, backend ?? target)
+  if (proxied.outcome === 'forwarded' || outcome === 'cut') return explainAnswer(call, backend ?? target)
   return (backend && upstreamCause(call, backend)) ?? explainProxyAnswer(call, proxied, server)
 }
 
@@ -69,13 +70,15 @@ function explainAnswer(call: PodCall<HttpFailure>, target: Stored<'Pod'>): RuleR
     path: objectsOn(call, snapshot),
     origin: target,
     code: 'error-answer',
-    reason: outcome === 'no-answer' ? 'No answer' : `HTTP ${outcome}`,
+    reason: outcome === 'no-answer' ? 'No answer' : outcome === 'cut' ? 'Incomplete response' : `HTTP ${outcome}`,
     // An application may expect a 404 or a 403.
     warning: Number(outcome) < 500 && (call.workedAt === undefined || call.share?.isIntermittent === true),
     cause:
       outcome === 'no-answer'
         ? `${server} accepts the connection of ${who}, and gives no HTTP answer for ${code(path)}.`
-        : `${server} answers ${who} with status ${code(outcome)} for ${code(path)}.`,
+        : outcome === 'cut'
+          ? `${server} begins to answer ${who} for ${code(path)}, and the body does not arrive whole.`
+          : `${server} answers ${who} with status ${code(outcome)} for ${code(path)}.`,
     evidence: asked?.value ? [{ source: `Where ${who.replaceAll('`', '')} has the path`, text: asked.value }] : [],
     next: logStep(target, "Read the server's log"),
   }
@@ -119,7 +122,7 @@ function upstreamCause(
   matches: (call: FailingCall) => boolean = () => true,
 ): Diagnosis | undefined {
   const { outcome } = call.failure
-  const isServersFault = outcome === 'no-answer' || Number(outcome) >= 500
+  const isServersFault = outcome === 'no-answer' || outcome === 'cut' || Number(outcome) >= 500
   const isRelated = ({ caller, failure, since, lastAt }: FailingCall): boolean => {
     if (caller.type === 'pod' && caller.isSession) return false
     // The server answered well while this call already failed.

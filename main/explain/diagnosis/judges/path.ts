@@ -122,7 +122,7 @@ function proxySteps(failure: HttpFailure, snapshot: Snapshot): Step[] {
     ...stepsOf('route', [...routes, ...gateways], 'spec', 'metadata.annotations'),
     ...stepsOf('route', settings, 'data'),
   ]
-  if (typeof outcome !== 'number' && outcome !== 'no-answer') {
+  if (isHandshakeFailure(outcome)) {
     const secrets = [...routes, ...gateways].flatMap((object) =>
       ['tls', 'certificateRefs'].flatMap((list) => namedIn(object, list, '', 'Secret', snapshot)),
     )
@@ -173,3 +173,8 @@ export function pathOf({ caller, failure }: FailingCall, snapshot: Snapshot): St
 export const objectsOn = (call: FailingCall, snapshot: Snapshot): ApiObject[] => [
   ...new Set(pathOf(call, snapshot).map(({ object }) => object)),
 ]
+
+export const isHandshakeFailure = (
+  outcome: HttpFailure['outcome'],
+): outcome is 'untrusted' | 'not-tls' | 'tls-refused' =>
+  outcome === 'untrusted' || outcome === 'not-tls' || outcome === 'tls-refused'

@@ -121,16 +121,17 @@ export class NetworkCalls implements CallWatcher {
     if (!destination || !(caller ?? this.#routes)) return
     const stack = stackAt(source.stack, destination)
     const server = this.#pods.ofStack(stack)
-    const outcome = typeof result === 'number' ? result : (handshakeFailureOf(result) ?? 'no-answer')
+    const cut = source.call?.end?.type === 'cut' ? source.call.end : undefined
+    const outcome = typeof result !== 'number' ? (handshakeFailureOf(result) ?? 'no-answer') : cut ? 'cut' : result
     // The API server reports its own answers, with their reasons.
-    if (!server && typeof outcome === 'number') return
+    if (!server && typeof result === 'number') return
     const ends = { source, caller, to, stack, server }
     if (!server && outcome === 'no-answer') return
     const hasFailed = typeof outcome !== 'number' || outcome >= 400
     if (!caller && !hasFailed) return this.#routes?.answered(ends, undefined, undefined)
     const path = pathIn(request.path)
     const host = hostIn(request.headers?.host ?? serverName)
-    const proxied = hasFailed && typeof outcome === 'number' ? proxiedOf(source.call) : undefined
+    const proxied = hasFailed && typeof result === 'number' ? proxiedOf(source.call) : undefined
     const failure: HttpFailure | undefined = hasFailed
       ? {
           type: 'http',
@@ -141,6 +142,7 @@ export class NetworkCalls implements CallWatcher {
           host,
           path,
           outcome,
+          ...(cut?.hasGivenUp && { hasGivenUp: true }),
           proxied,
           inner: this.#failedInside(source.call),
           ...pinOf(source.call?.hops),
@@ -150,7 +152,7 @@ export class NetworkCalls implements CallWatcher {
       caller && this.#enter(source, caller, target, server?.workload ?? '', failed, server?.pod)
     // A handshake precedes the path, so an answer for any path shows that it works.
     const handshake = serverName !== undefined && `tls ${to.address} ${to.port} ${hostIn(serverName)}`
-    if (handshake && typeof outcome === 'number') enter(handshake, undefined)
+    if (handshake && typeof result === 'number') enter(handshake, undefined)
     const isRejected = outcome === 'untrusted' || outcome === 'tls-refused'
     const call = enter(handshake && isRejected ? handshake : `http ${to.address} ${to.port} ${path} ${host}`, failure)
     this.#routes?.answered(ends, outcome === 'no-answer' ? { type: outcome } : failure, call)

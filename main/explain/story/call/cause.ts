@@ -11,10 +11,9 @@ import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts'
 import { listenerGap, outranksPolicy, servicePortGap } from '../../diagnosis/judges/connection.ts'
 import { lookUpName, unknownName } from '../../diagnosis/judges/name.ts'
-import { routesFor } from '../../diagnosis/judges/routes.ts'
 import type { Stored } from '../../diagnosis/snapshot.ts'
 import { fieldOf } from '../../diagnosis/suspects.ts'
-import { nameKey, referenceTo, type ApiObject } from '../../objects/object.ts'
+import { nameKey, type ApiObject } from '../../objects/object.ts'
 import { unmarked } from '../words/reasons.ts'
 import { askingField, fieldIn, podIn, resolverField, targetPortField, type Then } from './fields.ts'
 import { listensText } from './hop-words.ts'
@@ -217,12 +216,18 @@ function ofAnswer({ call, words }: Decision): Found {
 }
 
 function defaultCertificate({ call, words }: Decision, then: Then): Found {
-  const ingress = then && routesFor(call.serverName ?? '', then).find(({ kind }) => kind === 'Ingress')
-  if (!ingress) return undefined
+  const { source, reason } = call.route ?? {}
+  if (source?.kind !== 'Ingress') return undefined
+  const ingress = idOf(source)
+  const field = reason === undefined ? 'spec.tls' : source.field
+  const lacks =
+    reason === undefined
+      ? `The proxy has no certificate for ${call.serverName} from ${titleOf(source)}.`
+      : `The proxy leaves out ${titleOf(source)}: ${reason}.`
   return (
-    told(findingOf(ingress, then, 'spec.tls'), words.sentence) ?? {
-      sentence: `${words.sentence} The proxy has no certificate for ${call.serverName} from Ingress ${ingress.metadata.name}.`,
-      field: fieldIn(referenceTo(ingress), 'spec.tls', then),
+    told(findingOf(then?.find(ingress), then, field), words.sentence) ?? {
+      sentence: `${words.sentence} ${lacks}`,
+      field: fieldIn(ingress, field, then),
     }
   )
 }
