@@ -2,11 +2,17 @@ import { decodeBytes, hasRawBytes } from './byte-text.ts'
 
 const utf8 = new TextDecoder()
 
+/** The encoding whose byte order mark the bytes start with. */
+export function byteOrderMark([first, second, third]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | undefined {
+  if (first === 0xff && second === 0xfe) return 'utf-16le'
+  if (first === 0xfe && second === 0xff) return 'utf-16be'
+  return first === 0xef && second === 0xbb && third === 0xbf ? 'utf-8' : undefined
+}
+
 /** Decodes a text file: UTF-16 if it starts with that byte order mark, otherwise UTF-8. The mark is dropped. */
 export function decodeText(bytes: Uint8Array): string {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes)
-  return utf8.decode(bytes)
+  const encoding = byteOrderMark(bytes)
+  return (encoding ? new TextDecoder(encoding) : utf8).decode(bytes)
 }
 
 /** A file cannot be decoded without loss. The message gives the cause and the fix, but not the file's name. */
@@ -21,8 +27,7 @@ export class EncodingError extends Error {
  * `#` may be in any encoding.
  */
 export function decodeTextStrictly(bytes: Uint8Array, { lenientComments = false } = {}): string {
-  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0)
-  const encoding = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8'
+  const encoding = byteOrderMark(bytes) ?? 'utf-8'
   let text: string
   try {
     text = new TextDecoder(encoding, { fatal: true }).decode(bytes)

@@ -76,9 +76,10 @@ export interface FileText {
   /** Absent for a binary file. */
   readonly text?: string | undefined
   readonly isCut: boolean
-  /** Absent for UTF-8 without a byte order mark. */
-  readonly encoding?: 'utf-8-bom' | 'utf-16' | 'invalid' | undefined
-  readonly hasCrlf: boolean
+  /** Absent for UTF-8 without a byte order mark. Bytes that are not UTF-8 are read as Windows-1252. */
+  readonly encoding?: 'utf-8-bom' | 'utf-16' | 'windows-1252' | undefined
+  /** Absent for LF. */
+  readonly lineEnd?: 'CRLF' | 'CR' | undefined
   /** Whether or not they are masked in `text`. */
   readonly hasSecrets: boolean
 }

@@ -32,7 +32,7 @@ const types: Readonly<Record<string, string>> = {
 const encodings = {
   'utf-8-bom': 'It starts with a byte order mark.',
   'utf-16': 'It is in UTF-16.',
-  invalid: 'It is not valid UTF-8.',
+  'windows-1252': 'It is not valid UTF-8, and is shown as Windows-1252.',
 }
 const obstacles = {
   ended: 'This run has ended, so kubectl cannot read its files.',
@@ -56,7 +56,7 @@ const remarks = computed(() => {
     entry.bytes === 0 && 'The file is empty.',
     content.isCut && `Cut after ${limit}.`,
     content.encoding && encodings[content.encoding],
-    content.hasCrlf && 'Its lines end in CRLF.',
+    content.lineEnd && `Its lines end in ${content.lineEnd}.`,
   ]
   return all.filter(Boolean).join(' ')
 })
