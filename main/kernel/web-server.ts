@@ -25,7 +25,7 @@ export function serveWeb(
   stack: NetworkStack,
   port: number,
   handler: HttpHandler,
-  options: { scope?: Scope; address?: string; tls?: TlsServer } = {},
+  options: { scope?: Scope; address?: string; tls?: TlsServer; holder?: object } = {},
 ): (graceful?: boolean) => void {
   let connections: Set<Connection> | undefined
   let listening = true
@@ -42,6 +42,7 @@ export function serveWeb(
     },
     'tcp',
     options.address ?? '*',
+    options.holder,
   )
   const stop = (graceful = false): void => {
     listening = false
@@ -244,7 +245,7 @@ class BytesExchange implements ServerExchange {
   cancelled(): void {
     if (this.#done) return
     this.#done = true
-    this.call?.received(false)
+    this.call?.received(false, true)
     this.call?.finish({ type: 'lost' })
     this.#onCancel?.()
   }

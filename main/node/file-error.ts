@@ -78,6 +78,18 @@ export class FileError extends Error {
     this.reason = reason
   }
 
+  /** Without a stack trace, which costs more than the refused call. For a program's error, which is no bug. */
+  static expected(code: FileErrorCode, path: string): FileError {
+    const limits = Error as { stackTraceLimit?: number }
+    const { stackTraceLimit } = limits
+    limits.stackTraceLimit = 0
+    try {
+      return new FileError(code, path)
+    } finally {
+      limits.stackTraceLimit = stackTraceLimit
+    }
+  }
+
   static textOf(code: FileErrorCode): string {
     return texts[code]
   }

@@ -18,8 +18,6 @@ const files = container?.processes?.get(container.processes.mainPid)?.files
 if (!container || !files) throw new Error('The container does not run')
 
 const batch = total / 5
-// Taking each error's stack trace would be most of the time.
-Error.stackTraceLimit = 0
 const refuse = (from: number): void => {
   for (let call = from; call < from + batch; call++)
     ifReadable(() => (call % 2 ? files.read(`/srv/${call}`) : files.write(`/tmp/${call}`, '')))

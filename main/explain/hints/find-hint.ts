@@ -107,7 +107,6 @@ async function unmaskedHint(
     refusals: line.refusals.filter(({ session }) => session === run.client?.session),
     writes: writesOf(line, run, state),
     typedWords: typed ? ownWords(typed, run.argv) : [],
-    missingExecutables: line.missingExecutables,
     refusedSessions: line.refusedSessions,
     isDestructive: isDestructive(line.text) || isDestructive(run.argv.join(' ')),
   })

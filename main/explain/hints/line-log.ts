@@ -4,7 +4,6 @@ import type { ClientWrite } from '../../control-plane/apiserver/registry/client-
 import { remedyTypes } from '../diagnosis/remedies/table.ts'
 import { typeName } from '../objects/relations/object-reader.ts'
 import { watchLines, type CommandRun, type LineReport } from '../../node-commands/host/line-reports.ts'
-import type { MissingExecutable } from '../../node/runtime/missing-executable.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { ServedObjects } from '../../api/kinds/object-cache.ts'
@@ -32,7 +31,6 @@ export interface HintedCluster {
 export interface FinishedLine extends LineReport {
   readonly refusals: readonly ClientRefusal[]
   readonly writes: readonly ClientWrite[]
-  readonly missingExecutables: readonly MissingExecutable[]
   readonly refusedSessions: readonly RefusedSession[]
 }
 
@@ -99,24 +97,21 @@ export function logLines(
 ): () => void {
   let refusals: ClientRefusal[] = []
   let writes: ClientWrite[] = []
-  let missingExecutables: MissingExecutable[] = []
   let refusedSessions: RefusedSession[] = []
   const keep = <T>(list: T[], event: T): void => void (list.push(event) > eventsMax && list.shift())
   const stopEvents = [
     kernel.trace.on<ClientRefusal>('client-refusal', (_, event) => keep(refusals, event)),
     kernel.trace.on<ClientWrite>('client-write', (_, event) => keep(writes, event)),
-    kernel.trace.on<MissingExecutable>('missing-executable', (_, event) => keep(missingExecutables, event)),
     kernel.trace.on<RefusedSession>('refused-session', (_, event) => keep(refusedSessions, event)),
   ]
   const stopLines = watchLines(kernel, {
     started() {
       refusals = []
       writes = []
-      missingExecutables = []
       refusedSessions = []
       started()
     },
-    ended: (report) => ended({ ...report, refusals, writes: [...writes], missingExecutables, refusedSessions }),
+    ended: (report) => ended({ ...report, refusals, writes: [...writes], refusedSessions }),
   })
   return () => {
     for (const stop of stopEvents) stop()

@@ -9,6 +9,15 @@ import type { Party } from './hop.ts'
 /** A listener on this port gets the connections to every port that has no listener of its own. */
 export const anyPort = -1
 
+export interface Listener {
+  readonly protocol: Protocol
+  readonly address: string
+  readonly port: number
+}
+
+const keyOf = ({ protocol, address, port }: Listener): string =>
+  `${protocol}:${address === '0.0.0.0' || address === '::' ? '*' : address}:${port}`
+
 /** Addresses, listeners and rules of one network namespace. A pod's stack has its node's as `parent`. */
 export class NetworkStack {
   readonly network: Network
@@ -38,6 +47,7 @@ export class NetworkStack {
   readonly #listeners = new Map<string, (connection: Connection) => void>()
   readonly #wires = new Set<Wire>()
   #placeholders: WeakMap<object, string> | undefined
+  #holders: Map<string, object> | undefined
   #nextPort = 32_768
 
   constructor(network: Network, machine: string, name: string, parent: NetworkStack | undefined) {
@@ -67,22 +77,32 @@ export class NetworkStack {
     accept: (connection: Connection) => void,
     protocol: Protocol = 'tcp',
     address = '*',
+    holder?: object,
   ): () => void {
     if (address === '0.0.0.0' || address === '::') address = '*'
-    const key = `${protocol}:${address}:${port}`
+    const key = keyOf({ protocol, address, port })
     if (this.#listeners.has(key))
       throw new Error(`listen ${protocol} ${address === '*' ? '' : address}:${port}: bind: address already in use`)
     this.#listeners.set(key, accept)
+    if (holder) (this.#holders ??= new Map()).set(key, holder)
     this.network.watcher?.listenersChanged(this)
     return () => {
-      if (this.#listeners.get(key) === accept) this.#listeners.delete(key)
+      if (this.#listeners.get(key) === accept) {
+        this.#listeners.delete(key)
+        this.#holders?.delete(key)
+      }
       this.network.watcher?.listenersChanged(this)
     }
   }
 
   /** Whether `listen` would fail. */
-  hasListener(port: number, protocol: Protocol, address: string): boolean {
-    return this.#listeners.has(`${protocol}:${address === '0.0.0.0' || address === '::' ? '*' : address}:${port}`)
+  hasListener(listener: Listener): boolean {
+    return this.#listeners.has(keyOf(listener))
+  }
+
+  /** The process that listens, if it is a program's. */
+  holderOf(listener: Listener): object | undefined {
+    return this.#holders?.get(keyOf(listener))
   }
 
   /** Records that the port's present listener only stands in for the server called `name`. */
@@ -109,7 +129,7 @@ export class NetworkStack {
   }
 
   /** The listening ports, as `ss -l` would list them. */
-  listening(): { protocol: Protocol; address: string; port: number }[] {
+  listening(): Listener[] {
     return [...this.#listeners.keys()].flatMap((key) => {
       const [, protocol, address, port] = /^(\w+):(.*):(-?\d+)$/.exec(key)!
       return Number(port) === anyPort ? [] : { protocol: protocol as Protocol, address: address!, port: Number(port) }
@@ -142,6 +162,7 @@ export class NetworkStack {
   /** Breaks every connection and removes every listener, when the machine or sandbox is gone. */
   shutDown(reason: CloseReason): void {
     this.#listeners.clear()
+    this.#holders = undefined
     for (const wire of [...this.#wires]) wire.break(reason)
   }
 

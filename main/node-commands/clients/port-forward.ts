@@ -30,8 +30,10 @@ export async function forwardPorts(
     for (const address of addresses) {
       try {
         const at = freeEndpoint(context, address, port.local)
-        context.checkBind(at.port)
-        context.scope.onClose(context.stack.listen(at.port, (client) => tunnel.relay(client, port), 'tcp', at.address))
+        const holder = context.checkBind(at.port)
+        context.scope.onClose(
+          context.stack.listen(at.port, (client) => tunnel.relay(client, port), 'tcp', at.address, holder),
+        )
         first ??= at
         port.local = at.port
         streams.out(`Forwarding from ${hostPort({ address, port: at.port })} -> ${port.remote}\n`)

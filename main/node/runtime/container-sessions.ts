@@ -11,7 +11,6 @@ import { Terminal } from './processes/terminal.ts'
 import { ExecError } from './processes/program.ts'
 import { asOutput, NoteOutput } from './processes/note-output.ts'
 import { failureIn, withFailureOf } from '../../api/machinery/typed-failure.ts'
-import { reportMissingExecutable } from './missing-executable.ts'
 import { sessionOpener, type Session } from './processes/actor.ts'
 import { ExitCauses } from './processes/exit-causes.ts'
 import { isInConfigMap } from './placeholder-fallback.ts'
@@ -231,9 +230,10 @@ export class ContainerSessions {
       return { process, terminal }
     } catch (error) {
       if (!(error instanceof ExecError)) throw error
-      if (error.reason === 'not-found') reportMissingExecutable(processes, error.command, env.get('PATH'))
-      if (options.origin === 'session')
-        reportRefusedSession(processes, options.spanId ?? 0, command, failureIn(error, 'start')?.refusal)
+      if (options.origin === 'session') {
+        const searchPath = error.reason === 'not-found' ? (env.get('PATH') ?? '') : undefined
+        reportRefusedSession(processes, options.spanId ?? 0, command, failureIn(error, 'start')?.refusal, searchPath)
+      }
       const failure = new CriError(
         'Unknown',
         `failed to exec in container: failed to start exec "${this.#newId()}": OCI runtime exec failed: exec failed: unable to start container process: ${error.runtimeText}`,

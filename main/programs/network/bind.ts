@@ -47,14 +47,14 @@ export function bindAddress(context: ProcessContext, host: string, port: number)
   if (address !== '*' && !isLoopback(address) && !stack.owns(address)) throw new BindError('EADDRNOTAVAIL', host, port)
   const taken = stack
     .listening()
-    .some(
+    .find(
       (other) =>
         other.protocol === 'tcp' &&
         other.port === port &&
         (other.address === address || other.address === '*' || address === '*'),
     )
   if (!taken) return address
-  context.refusePort(port)
+  context.refusePort(taken)
   throw new BindError('EADDRINUSE', host, port)
 }
 

@@ -189,7 +189,7 @@ export function listenBytes(
   address = '*',
 ): () => void {
   const open = new Set<Connection>()
-  context.checkBind(port, 'tcp', address)
+  const holder = context.checkBind(port, 'tcp', address)
   const stop = context.stack.listen(
     port,
     (connection) => {
@@ -199,6 +199,7 @@ export function listenBytes(
     },
     'tcp',
     address,
+    holder,
   )
   const forget = context.scope.onClose(() => {
     stop()

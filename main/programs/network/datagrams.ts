@@ -28,7 +28,7 @@ export function listenDatagrams(
   protocol: 'udp' | 'sctp' = 'udp',
 ): () => void {
   const open = new Set<Connection>()
-  context.checkBind(port, protocol, address)
+  const holder = context.checkBind(port, protocol, address)
   const stop = context.stack.listen(
     port,
     (connection) => {
@@ -44,6 +44,7 @@ export function listenDatagrams(
     },
     protocol,
     address,
+    holder,
   )
   const end = (): void => {
     stop()

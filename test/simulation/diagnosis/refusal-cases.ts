@@ -5,6 +5,8 @@ kubectl create configmap site --from-literal=nginx.conf='events {} http { includ
 kubectl create configmap files --from-literal=app.yaml=a
 kubectl create configmap scripts --from-literal=run.sh=$'#!/bin/sh\nsleep 1d\n' --from-literal=crlf.sh=$'#!/bin/sh\r\nsleep 1d\r\n' \
   --from-literal=bare.sh='sleep 1d' --from-literal=bash.sh=$'#!/bin/bash\nsleep 1d\n'
+printf '\xef\xbb\xbf#!/bin/sh\n' >/tmp/utf8; printf '\xff\xfe#\0!\0' >/tmp/utf16; printf '\xef\xbc\x83!/bin/sh\n' >/tmp/unmarked
+kubectl create configmap marks --from-file=/tmp/utf8 --from-file=/tmp/utf16 --from-file=/tmp/unmarked
 kubectl create secret generic key --from-literal=token=abcdefgh`
 
 const sh = (script, image = 'busybox:1.37') => ({ image, command: ['sh', '-c', script] })
@@ -228,6 +230,45 @@ export const refused = {
     'readOnlyRootFilesystem',
     true,
   ],
+  'port-beside-udp': [
+    sh('sleep 5; httpd -f -p 8080'),
+    {
+      containers: [
+        { name: 'udp', ...sh('nc -ul -p 8080') },
+        { name: 'tcp', ...sh('httpd -f -p 8080') },
+      ],
+    },
+    'port',
+    'command',
+    false,
+  ],
+  'port-passed-on': [
+    sh('sleep 20; httpd -f -p 8080'),
+    {
+      containers: [
+        {
+          name: 'before',
+          ...node('const s = require("net").createServer().listen(8080, () => s.close()); setInterval(() => {}, 1e6)'),
+        },
+        { name: 'tcp', ...sh('sleep 10; httpd -f -p 8080') },
+      ],
+    },
+    'port',
+    'command',
+    false,
+  ],
+  ...Object.fromEntries(
+    ['utf8', 'utf16', 'unmarked'].map((name) => [
+      `script-${name}`,
+      [
+        { image: 'busybox:1.37', command: [`/scripts/${name}`], ...at('/scripts') },
+        configMap('marks', { defaultMode: 0o755 }),
+        'interpreter',
+        name === 'utf16' ? 'volumes' : name,
+        false,
+      ],
+    ]),
+  ),
   port: [{ image: 'nginx:1.27' }, { containers: [{ name: 'second', image: 'httpd:2.4' }] }, 'port', 'image', false],
 }
 

@@ -50,6 +50,18 @@ test.each(Object.entries(refused))('%s leads to its field', (name, [, , type, ke
   expect([next.type === 'repair', isReady.get(name)]).toEqual([isRepaired, isRepaired])
 })
 
+test.each(['port-beside-udp', 'port-passed-on'])('%s names the container that listens', (name) => {
+  expect(findings.get(name).refusal.refusal.reason.holder).toMatchObject({ container: 'tcp', program: 'httpd' })
+})
+
+test.each([
+  ['utf8', true],
+  ['utf16', true],
+  ['unmarked', false],
+])('the script %s has a byte order mark: %s', (name, hasBom) => {
+  expect(findings.get(`script-${name}`).refusal.refusal.reason.hasBom).toBe(hasBom)
+})
+
 test.each(unrelated.map(({ command }, index) => [command[2], index]))(
   'a refusal is only evidence in %s',
   (_, index) => {

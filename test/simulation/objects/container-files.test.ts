@@ -99,6 +99,18 @@ describe('a pod’s files', () => {
     })
   })
 
+  test('a repeated miss learns of a file that has appeared beside it', async () => {
+    const nearest = async (script: string) => {
+      await scene.inApp(`${script}; cat /tmp/settings.conf || true`)
+      const { refusals } = scene.files('shop', 'app')
+      const { reason } = refusals.find(({ refusal }) => refusal.path === '/tmp/settings.conf')!.refusal
+      return reason.type === 'missing' && reason.nearest
+    }
+    expect(await nearest('cat /tmp/settings.conf || true')).toBeUndefined()
+    expect(await nearest('touch /tmp/setting.conf')).toBe('/tmp/setting.conf')
+    expect(await nearest('rm /tmp/setting.conf')).toBeUndefined()
+  })
+
   test('a listing has the names that ls prints, in pages', async () => {
     for (const path of ['/', '/etc', '/secrets', account]) {
       const names = scene.read(path).listing!.entries.map(({ name }) => name)

@@ -2,7 +2,6 @@ import type { Socket } from '../../../../preload/contract/evidence.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { ClientRefusal } from '../../../control-plane/apiserver/pipeline/client-refusal.ts'
 import type { CommandRun } from '../../../node-commands/host/line-reports.ts'
-import type { MissingExecutable } from '../../../node/runtime/missing-executable.ts'
 import type { ClusterState, Resource } from './cluster-state.ts'
 import type { NodeFiles } from './node-files.ts'
 import type { RefusedSession } from '../../../node/runtime/refusals/refused-session.ts'
@@ -32,8 +31,6 @@ export interface Scene extends CommandRun {
   readonly writes: readonly Write[]
   /** The run's words as they were typed, before the shell expanded them. Empty if a script ran it. */
   readonly typedWords: readonly { readonly text: string; readonly value: string }[]
-  /** The programs that containers lacked while the line ran. */
-  readonly missingExecutables: readonly MissingExecutable[]
   readonly refusedSessions: readonly RefusedSession[]
   /** The line deletes something, so a hint must not point it at other objects. */
   readonly isDestructive: boolean

@@ -51,8 +51,8 @@ function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
 function missingProgram(run: KubectlRun): Advice | undefined {
   const { argv, end } = run
   const command = argv[end + 1] ?? ''
-  const missing = run.missingExecutables.find((each) => each.command === command)
-  if (!missing) return undefined
+  const missing = run.refusedSessions.find((each) => each.programs && each.command[0] === command)
+  if (!missing?.programs) return undefined
   if (/[\s|;]/.test(command))
     return syntax(
       `${code(command)} was taken as one program's name: a command line needs ${code('sh -c')}`,

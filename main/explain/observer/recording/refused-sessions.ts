@@ -6,5 +6,6 @@ import type { History } from '../history/history.ts'
 export const recordRefusedSessions = (trace: Trace, { commands }: History): (() => void) =>
   trace.on<RefusedSession>('refused-session', (spanId, session) => {
     const command = commands.ofSpan(spanId)
-    if (command) command.refusedSession = { spanId, session }
+    // The history must not keep the container's processes alive.
+    if (command) command.refusedSession = { spanId, session: { ...session, programs: undefined } }
   })

@@ -15,6 +15,18 @@ import {
   noPath,
   withoutTrailingSlash,
 } from './path.ts'
+import {
+  actsAsOwner,
+  deniedChange,
+  mayLink,
+  mayRemove,
+  maySetGid,
+  permits,
+  permitsAll,
+  setgid,
+  type AttributeChange,
+} from './permissions.ts'
+import { mountsBelow } from './mounts-below.ts'
 import { inSharedFolder } from './shared-folder.ts'
 import { defaultUmask } from './umask.ts'
 import { inodeBytes, type FileQuota } from '../processes/budget/file-budget.ts'
@@ -83,10 +95,6 @@ export function deviceOf({ type, device }: Pick<MountPoint, 'type' | 'device'>):
 
 /** PATH_MAX. */
 const pathLengthMax = 4_096
-const setuid = 0o4000
-const setgid = 0o2000
-const sticky = 0o1000
-
 const linkDepthMax = 40
 
 /**
@@ -168,44 +176,30 @@ export class FileSystem {
 
   /** Reports a denial, and returns its error. `given` is the path as the program has it. */
   refuse(denial: Denial, given = denial.path): FileError {
-    this.#deny(denial)
-    return new FileError(denial.code, given)
-  }
-
-  #deny(denial: Denial): false {
-    this.#listener?.(denial, this)
-    return false
+    if (!this.#listener) return new FileError(denial.code, given)
+    this.#listener(denial, this)
+    return FileError.expected(denial.code, given)
   }
 
   /** Like `find`, for a file that the program cannot do without. */
   findNeeded(path: string): Inode | undefined {
     const inode = this.find(path)
-    if (!inode) this.#deny({ code: 'ENOENT', path })
+    if (!inode) this.#listener?.({ code: 'ENOENT', path }, this)
     return inode
   }
 
   /** Throws as access(2) does. */
-  access(path: string, bit: AccessBit): void {
-    const denial = this.#denialOf(path, bit)
-    if (denial) throw this.refuse(denial)
+  access(path: string, bit: AccessBit): Inode {
+    const { inode, readOnly } = this.#existing(path)
+    if (bit === 2 && readOnly) throw this.refuse({ code: 'EROFS', path, inode })
+    this.require(inode, bit, path)
+    return inode
   }
 
-  /** Like `access`, without an error. */
-  allows(path: string, bit: AccessBit): boolean {
-    try {
-      const denial = this.#denialOf(path, bit)
-      return !denial || this.#deny(denial)
-    } catch (error) {
-      if (error instanceof FileError) return false
-      throw error
-    }
-  }
-
-  #denialOf(path: string, bit: AccessBit): Denial | undefined {
-    const { inode, readOnly } = this.#walk(path, true, 0) ?? {}
-    if (!inode) return { code: 'ENOENT', path }
-    if (bit === 2 && readOnly) return { code: 'EROFS', path, inode }
-    return this.permits(inode, bit) ? undefined : { code: 'EACCES', path, inode, bit }
+  #existing(path: string, followLast = true): Found {
+    const found = this.#walk(path, followLast, 0)
+    if (!found) throw this.refuse({ code: 'ENOENT', path })
+    return found
   }
 
   /** The root, copied from the image so that another view can write to it. */
@@ -264,9 +258,7 @@ export class FileSystem {
 
   /** The path with all links resolved. */
   realPath(path: string, followLast = true): string {
-    const found = this.#walk(path, followLast, 0)
-    if (!found) throw this.refuse({ code: 'ENOENT', path })
-    return found.path
+    return this.#existing(path, followLast).path
   }
 
   read(path: string): Uint8Array {
@@ -293,8 +285,7 @@ export class FileSystem {
 
   /** Names in a directory, sorted by code point. */
   list(path: string): string[] {
-    const found = this.#walk(path, true, 0)
-    if (!found) throw this.refuse({ code: 'ENOENT', path })
+    const found = this.#existing(path)
     if (found.inode.kind !== 'directory') throw this.refuse({ code: 'ENOTDIR', path })
     this.require(found.inode, 4, path)
     const names = new Set(found.inode.names())
@@ -365,7 +356,8 @@ export class FileSystem {
 
   /** Reports a full medium, which knows neither the path nor the caller. Returns the error. */
   whileWriting(error: unknown, path: string): unknown {
-    if (error instanceof FileError && error.code === 'ENOSPC' && !error.reason) this.#deny({ code: 'ENOSPC', path })
+    if (error instanceof FileError && error.code === 'ENOSPC' && !error.reason)
+      this.#listener?.({ code: 'ENOSPC', path }, this)
     return error
   }
 
@@ -417,10 +409,9 @@ export class FileSystem {
     place.directory.mtime = this.now()
   }
 
-  /** Linux's may_delete. In a sticky directory such as /tmp, users can remove only their own files. */
+  /** Linux's may_delete. */
   #requireRemovable({ inode, path: at }: Found, path: string): void {
-    const { mode, uid } = this.#writableParent(at).inode
-    if (mode & sticky && !this.can('FOWNER') && inode.uid !== this.uid && uid !== this.uid)
+    if (!mayRemove(this, inode, this.#writableParent(at).inode))
       throw this.refuse({ code: 'EPERM', path, inode, change: 'entry' })
   }
 
@@ -477,11 +468,10 @@ export class FileSystem {
 
   /** Like link(2), it does not follow a symbolic link. */
   hardLink(existing: string, path: string, replace = false): void {
-    const found = this.#walk(existing, false, 0)
-    if (!found) throw this.refuse({ code: 'ENOENT', path: existing })
+    const found = this.#existing(existing, false)
     this.#requireFree(path, replace)
     const parent = this.#parentOf(path)
-    if (!parent.readOnly && !this.#mayLink(found.inode)) throw new FileError('EPERM', existing)
+    if (!parent.readOnly && !mayLink(this, found.inode)) throw new FileError('EPERM', existing)
     this.#writableParent(path)
     if (found.inode.kind === 'directory') throw new FileError('EPERM', existing)
     const inode = found.inode.shared && !found.readOnly ? this.#own(found.path) : found.inode
@@ -489,13 +479,6 @@ export class FileSystem {
     if (inSharedFolder(inode) || inSharedFolder(place.directory)) throw new FileError('EXDEV', path)
     place.directory.set(place.name, inode)
     if (!inode.shared) inode.hardLinked = true
-  }
-
-  /** fs.protected_hardlinks. */
-  #mayLink(inode: Inode): boolean {
-    if (inode.uid === this.uid || this.can('FOWNER')) return true
-    const raisesRights = (inode.mode & setuid) !== 0 || (inode.mode & (setgid | 0o010)) === (setgid | 0o010)
-    return inode.kind === 'file' && !raisesRights && this.#allowsAll(inode, 6)
   }
 
   #requireFree(path: string, replace: boolean): void {
@@ -585,8 +568,7 @@ export class FileSystem {
 
   /** A view with `path` as its root. Throws as chroot(2) does. */
   rootedAt(path: string): FileSystem {
-    const found = this.#walk(path, true, 0)
-    if (!found) throw this.refuse({ code: 'ENOENT', path })
+    const found = this.#existing(path)
     if (found.inode.kind !== 'directory') throw this.refuse({ code: 'ENOTDIR', path })
     this.require(found.inode, 1, path)
     if (found.path === '/') return this
@@ -651,20 +633,15 @@ export class FileSystem {
   }
 
   /** Changes a file's mode, owner or mtime. */
-  change(
-    path: string,
-    attributes: { mode?: number; uid?: number; gid?: number; mtime?: number },
-    followLast = true,
-  ): void {
-    const found = this.#walk(path, followLast, 0)
-    if (!found) throw this.refuse({ code: 'ENOENT', path })
+  change(path: string, attributes: AttributeChange, followLast = true): void {
+    const found = this.#existing(path, followLast)
     const { mode, uid, gid } = attributes
     const change = uid !== undefined || gid !== undefined ? 'owner' : mode === undefined ? undefined : 'mode'
     if (found.readOnly) throw this.refuse({ code: 'EROFS', path, inode: found.inode, change })
     // Whoever may write to a file may set its time to the present.
     const isTouch = !change && attributes.mtime === this.now()
-    if (isTouch && found.inode.uid !== this.uid && !this.can('FOWNER')) this.require(found.inode, 2, path)
-    const denied = !isTouch && this.#deniedChange(found.inode, attributes)
+    if (isTouch && !actsAsOwner(this, found.inode)) this.require(found.inode, 2, path)
+    const denied = !isTouch && deniedChange(this, found.inode, attributes)
     if (denied) throw this.refuse({ code: 'EPERM', path, inode: found.inode, change: denied })
     const inode = found.inode.shared ? this.#own(found.path) : found.inode
     if (inSharedFolder(inode)) {
@@ -672,33 +649,13 @@ export class FileSystem {
       inode.folder.change(inode.path, attributes)
     }
     this.onChange?.()
-    const keepsSetgid = mode === undefined || this.can('FSETID') || this.#isIn(gid ?? inode.gid)
+    const keepsSetgid = mode === undefined || maySetGid(this, gid ?? inode.gid)
     inode.setAttributes(keepsSetgid ? attributes : { ...attributes, mode: mode & ~setgid })
-  }
-
-  #deniedChange(inode: Inode, { mode, uid, gid, mtime }: Parameters<FileSystem['change']>[1]): Denial['change'] {
-    const owns = inode.uid === this.uid
-    if (!owns && !this.can('FOWNER') && (mode !== undefined || mtime !== undefined)) return 'mode'
-    if ((uid === undefined && gid === undefined) || this.can('CHOWN')) return undefined
-    const keepsOwner = owns && (uid ?? inode.uid) === inode.uid
-    return keepsOwner && [undefined, inode.gid, this.gid, ...this.groups].includes(gid) ? undefined : 'owner'
   }
 
   /** Whether the user may read (4), write (2) or execute (1). */
   permits(inode: Inode, bit: AccessBit): boolean {
-    if (this.can('DAC_OVERRIDE')) return bit !== 1 || inode.kind === 'directory' || (inode.mode & 0o111) !== 0
-    if (this.can('DAC_READ_SEARCH') && (bit === 4 || (bit === 1 && inode.kind === 'directory'))) return true
-    return this.#allowsAll(inode, bit)
-  }
-
-  /** For bits that include write, or else by the mode alone. DAC_READ_SEARCH grants none of several. */
-  #allowsAll(inode: Inode, bits: number): boolean {
-    const shift = inode.uid === this.uid ? 6 : this.#isIn(inode.gid) ? 3 : 0
-    return this.can('DAC_OVERRIDE') || ((inode.mode >> shift) & bits) === bits
-  }
-
-  #isIn(gid: number): boolean {
-    return gid === this.gid || this.groups.includes(gid)
+    return permits(this, inode, bit)
   }
 
   /**
@@ -826,7 +783,7 @@ export class FileSystem {
     const { inode, path: at } = parent
     if (parent.readOnly) throw this.refuse({ code: 'EROFS', path, inode, at, mayExist })
     if (parent.type === 'proc') throw this.refuse({ code: 'ENOENT', path })
-    if (!this.#allowsAll(inode, 3)) throw this.refuse({ code: 'EACCES', path, inode, at, bit: 2, mayExist })
+    if (!permitsAll(this, inode, 3)) throw this.refuse({ code: 'EACCES', path, inode, at, bit: 2, mayExist })
     return parent
   }
 
@@ -887,25 +844,4 @@ function targetOf({ target }: LinkInode, directory: string): string {
 /** Image files with equal contents may share an inode, and a shared folder makes a new one for each lookup. */
 function isSameInode(one: Found, other: Found): boolean {
   return one.path === other.path || (!one.inode.shared && one.inode === other.inode)
-}
-
-/** The mounts under a directory, with paths relative to it. */
-function mountsBelow(mounts: MountTable, directory: string): MountTable {
-  const inner = function* (): Iterable<readonly [string, MountPoint]> {
-    for (const [path, point] of mounts)
-      if (path.startsWith(`${directory}/`)) yield [path.slice(directory.length), point]
-  }
-  return {
-    // The root is the new file system itself, not a mount.
-    get: (path) => (path === '/' ? undefined : mounts.get(directory + path)),
-    has: (path) => path !== '/' && mounts.has(directory + path),
-    keys: () => [...inner()].map(([path]) => path),
-    [Symbol.iterator]: () => inner()[Symbol.iterator](),
-    ...(mounts.attach
-      ? {
-          attach: (path: string, point: MountPoint) => mounts.attach!(directory + path, point),
-          detach: (path: string) => mounts.detach?.(directory + path),
-        }
-      : {}),
-  }
 }

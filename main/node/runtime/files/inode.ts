@@ -282,6 +282,8 @@ const wholeBytesMax = 512 * 1_048_576
 
 /** A directory. `DirectoryInode` itself keeps a map; dynamic ones (/proc) override `get` and `names`. */
 export class DirectoryInode extends Node {
+  /** Counts the entries that were set or deleted in any directory. It only invalidates caches. */
+  static changes = 0
   readonly kind = 'directory'
   /** Called after an entry is added or removed. */
   onChange: (() => void) | undefined
@@ -304,12 +306,14 @@ export class DirectoryInode extends Node {
   set(name: string, inode: Inode): void {
     this.#entries ??= new Map()
     this.#entries.set(name, inode)
+    DirectoryInode.changes++
     this.tracker?.changed()
     this.onChange?.()
   }
 
   delete(name: string): void {
     this.#entries?.delete(name)
+    DirectoryInode.changes++
     this.tracker?.changed()
     this.onChange?.()
   }

@@ -23,10 +23,13 @@ export function keptWrites(root: DirectoryInode): DirectoryInode | undefined {
     }
     if (inode.kind !== 'file') return inode
     if (inode.generated || inode.program !== undefined) return inode.copy()
-    const start = inode.parts.held.slice(0, fileLimits.bytes)
+    const { held } = inode.parts
+    // Nothing writes to the run's buffers again, so one is copied only to let go of the rest of it.
+    const isSnug = held.length <= fileLimits.bytes && held.buffer.byteLength <= 2 * held.length + entryBytes
+    const start = isSnug ? held : held.slice(0, fileLimits.bytes)
     leftBytes -= start.length
     const copy = new FileInode(start, inode)
-    copy.truncate(inode.size)
+    copy.allocate(inode.size)
     return copy
   }
   const kept = keep(root) as DirectoryInode

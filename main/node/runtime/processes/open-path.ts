@@ -4,6 +4,7 @@ import { absolutePath } from '../files/path.ts'
 import { isSameFile, SharedFile } from '../files/shared-folder.ts'
 import type { ProcessContext } from './program.ts'
 import { nullFile, type OpenFile } from './open-file.ts'
+import { ifReadable } from '../files/config-file.ts'
 
 export type OpenMode = 'read' | 'write' | 'append' | 'read-write' | 'exclusive'
 
@@ -26,7 +27,7 @@ export function openPath(context: ProcessContext, path: string, mode: OpenMode):
     if (inode.kind === 'block') return fileHandle(context, inode.data, absolute, false, true)
     if (inode.kind === 'directory') throw context.files.refuse({ code: 'EISDIR', path: absolute }, path)
     if (inode.kind !== 'file') throw new FileError('EINVAL', path)
-    if (!context.files.allows(absolute, 4)) throw new FileError('EACCES', path)
+    if (!ifReadable(() => context.files.access(absolute, 4))) throw new FileError('EACCES', path)
     return fileHandle(context, inode, absolute, false)
   }
   const existing = context.files.find(absolute)

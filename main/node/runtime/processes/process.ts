@@ -3,7 +3,7 @@ import { encodeBytes, normalizeBytes } from '../../../kernel/byte-text.ts'
 import { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
-import { anyPort, type NetworkStack } from '../../../kernel/network/stack.ts'
+import { anyPort, type NetworkStack, type Listener } from '../../../kernel/network/stack.ts'
 import { NotSimulatedError, type NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import { Scope } from '../../../kernel/scope.ts'
@@ -762,16 +762,20 @@ export class ContainerProcess implements ProcessContext {
     else if (this.ended) await never()
   }
 
-  refusePort(port: number): void {
-    this.#namespace.recorder?.portTaken(this, port)
+  refusePort(taken: Listener): void {
+    this.#namespace.recorder?.portTaken(this, taken)
   }
 
   refuseLock(path: string, holder: ProcessContext): void {
     this.#namespace.recorder?.lockTaken(this, path, holder)
   }
 
-  checkBind(port: number, protocol: Protocol = 'tcp', address = '*'): void {
-    if (this.stack.hasListener(port, protocol, address)) return this.refusePort(port)
+  checkBind(port: number, protocol: Protocol = 'tcp', address = '*'): this {
+    const listener = { port, protocol, address }
+    if (this.stack.hasListener(listener)) {
+      this.refusePort(listener)
+      return this
+    }
     if (this.causes) this.causes.run.hasListened = true
     if (!this.boundPorts?.includes(port)) this.boundPorts = [...(this.boundPorts ?? []), port]
     if (needsBindCapability(this.files, port))
@@ -779,6 +783,7 @@ export class ContainerProcess implements ProcessContext {
         manual: 'component-configuration.md#container-security',
       })
     this.refusals?.wentOn()
+    return this
   }
 
   serveHttp(port: number, handler: HttpHandler, address?: string, tls?: TlsServer): (graceful?: boolean) => void {
@@ -801,7 +806,7 @@ export class ContainerProcess implements ProcessContext {
         if (!this.ended) unlessStopped(exchange)
       })
     }
-    return serveWeb(this.stack, port, accept, { scope: this.scope, address, tls })
+    return serveWeb(this.stack, port, accept, { scope: this.scope, address, tls, holder: this })
   }
 
   /** Terminates the process immediately. */

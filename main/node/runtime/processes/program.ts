@@ -3,7 +3,7 @@ import type { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
 import type { TlsServer } from '../../../kernel/tls.ts'
 import type { CallOrigin } from '../../../kernel/network/call-watcher.ts'
-import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import type { NetworkStack, Listener } from '../../../kernel/network/stack.ts'
 import type { NoteOptions } from '../../../kernel/not-simulated.ts'
 import type { Random } from '../../../kernel/random.ts'
 import type { Scope } from '../../../kernel/scope.ts'
@@ -182,10 +182,13 @@ export interface ProcessContext extends ChildProcess {
   readonly stderr: ByteWriter
   readonly terminal: Terminal | undefined
   readonly stack: NetworkStack
-  /** Call it before listening. It records a port that is taken, and notes one that needs a capability. */
-  checkBind(port: number, protocol?: Protocol, address?: string): void
+  /**
+   * Call it before listening. It records a port that is taken, and notes one that needs a capability. Returns the holder
+   * to give to `stack.listen`.
+   */
+  checkBind(port: number, protocol?: Protocol, address?: string): object
   /** Both record that another process has what this one asked for. */
-  refusePort(port: number): void
+  refusePort(taken: Listener): void
   refuseLock(path: string, holder: ProcessContext): void
   readonly resolver: Resolver | undefined
   readonly clock: Clock

@@ -25,6 +25,13 @@ const writtenMax = 500
 const has = (files: FileSystem, path: string): boolean => ifReadable(() => files.find(path, false)) !== undefined
 const treeHas = (root: DirectoryInode, path: string): boolean => has(new FileSystem({ root, now: () => 0 }), path)
 
+/** The names in the directories of a PATH. */
+export function programsIn(files: FileSystem, searchPath: string): string[] {
+  const all = files.unrestricted()
+  const directories = searchPath.split(':').filter((each) => each.startsWith('/'))
+  return directories.flatMap((each) => (all.isDirectory(each) ? all.list(each) : []))
+}
+
 function nearestPath({ files }: Scene, { directory, rest }: Miss): string | undefined {
   const [, name = '', ...below] = rest.split('/')
   const names = ifReadable(() => files.list(directory)) ?? []

@@ -1,5 +1,7 @@
 import type { Holder, RecordedRefusal, Refusal } from '../../../api/machinery/refusal.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import type { Listener } from '../../../kernel/network/stack.ts'
+import { byteOrderMark } from '../../../kernel/text-file.ts'
 import { FileError } from '../../file-error.ts'
 import type { Container } from '../container.ts'
 import { ifReadable } from '../files/config-file.ts'
@@ -9,6 +11,8 @@ import { baseName, joinPath } from '../files/path.ts'
 import type { ExecError, ProcessContext } from '../processes/program.ts'
 import type { RuntimeState } from '../state.ts'
 import { describeDenial, mountOf, type Facts, type Scene } from './file-refusal.ts'
+import { programsIn } from './missing-file.ts'
+import { SearchCache } from './search-cache.ts'
 import { RefusalLog } from './refusal-log.ts'
 import type { Needs } from './refusal-trail.ts'
 import { failureIn, withFailure } from '../../../api/machinery/typed-failure.ts'
@@ -23,6 +27,8 @@ type Caller =
 export class RefusalRecorder {
   readonly #container: Container
   readonly #state: RuntimeState
+  readonly #misses = new SearchCache<Facts | undefined>()
+  readonly #nearestPrograms = new SearchCache<string | undefined>()
 
   constructor(container: Container, state: RuntimeState) {
     this.#container = container
@@ -49,13 +55,10 @@ export class RefusalRecorder {
     if (origin === 'command') this.#container.refusals?.endedBy(refusal, files.now())
   }
 
-  portTaken(caller: ProcessContext, port: number): void {
-    const binders = [...this.#state.containers.values()].flatMap(({ processes }) =>
-      processes?.stack === caller.stack
-        ? [...processes.living()].filter((each) => each.boundPorts?.includes(port))
-        : [],
-    )
-    const holder = this.#holder(caller, binders.find((each) => each !== caller) ?? binders[0])
+  /** `listener` is the one that the bind conflicts with. */
+  portTaken(caller: ProcessContext, listener: Listener): void {
+    const { port } = listener
+    const holder = this.#holder(caller, caller.stack.holderOf(listener) as ProcessContext | undefined)
     this.#record(caller, { reason: { type: 'port', port, holder } }, caller.files)
   }
 
@@ -76,7 +79,11 @@ export class RefusalRecorder {
   }
 
   #describe(denial: Denial, files: FileSystem): Facts | undefined {
-    return describeDenial(denial, this.#scene(files))
+    const describe = (): Facts | undefined => describeDenial(denial, this.#scene(files))
+    const { code, path, bit } = denial
+    // The entries of /proc, /sys and /dev come and go without a count.
+    const isSearch = code === 'ENOENT' && !/^\/(?:proc|sys|dev)\//.test(path)
+    return isSearch ? this.#misses.get(files, `${bit} ${path}`, describe) : describe()
   }
 
   #execFacts(error: ExecError, files: FileSystem, searchPath: string): Facts | undefined {
@@ -90,18 +97,19 @@ export class RefusalRecorder {
       .find((facts) => facts?.reason.type === 'missing' && facts.reason.isHidden)
     if (hidden) return hidden
     if (path === undefined) {
-      const all = files.unrestricted()
-      const names = directories.flatMap((folder) => ifReadable(() => all.list(folder)) ?? [])
-      return { reason: { type: 'missing', nearest: nearestName(command, names) }, path: command }
+      const nearest = this.#nearestPrograms.get(files, `${searchPath} ${command}`, () =>
+        nearestName(command, programsIn(files, searchPath)),
+      )
+      return { reason: { type: 'missing', nearest }, path: command }
     }
-    if (error.inScript) {
-      const mount = mountOf(this.#scene(files), path)
-      const hasBom = ifReadable(() => files.unrestricted().read(path)[0] === 0xef)
-      return { reason: { type: 'interpreter', interpreter, hasBom }, path, mount }
-    }
+    // The zeros of a script in UTF-16 make it pass for a binary.
+    const hasBom = reason === 'not-executable' && startsWithBom(files, path)
+    if (error.inScript || hasBom)
+      return { reason: { type: 'interpreter', interpreter, hasBom }, path, mount: mountOf(this.#scene(files), path) }
     if (reason === 'is-directory') return this.#describe({ code: 'EISDIR', path }, files)
     let facts: Facts | undefined
-    files.watchedBy((denial) => (facts = this.#describe(denial as Denial, files))).allows(path, 1)
+    const watched = files.watchedBy((denial) => (facts = this.#describe(denial as Denial, files)))
+    ifReadable(() => watched.access(path, 1))
     return facts
   }
 
@@ -124,6 +132,11 @@ export class RefusalRecorder {
   }
 }
 
+function startsWithBom(files: FileSystem, path: string): boolean {
+  const file = ifReadable(() => files.unrestricted().find(path))
+  return file?.kind === 'file' && byteOrderMark(file.slice(0, 3)) !== undefined
+}
+
 function originOf(caller: Caller): Origin {
   if ('origin' in caller) return caller.origin
   return caller.fromExecSession ? 'session' : caller.refusals?.isOfCommand ? 'command' : 'probe'
@@ -132,9 +145,9 @@ function originOf(caller: Caller): Origin {
 const programOf = ({ argv }: Pick<ProcessContext, 'argv'>): string => baseName(argv[0] ?? '').replace(/^-/, '')
 
 function unmet({ capabilities, directories }: Needs, files: FileSystem): Needs {
-  const silent = files.watchedBy(undefined)
+  const silent = files.watchedBy(() => {})
   return {
     capabilities: files.uid === 0 ? capabilities.filter((name) => !files.can(name)) : [],
-    directories: directories.filter((path) => !silent.allows(path, 2)),
+    directories: directories.filter((path) => !ifReadable(() => silent.access(path, 2))),
   }
 }

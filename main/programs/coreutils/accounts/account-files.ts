@@ -1,6 +1,7 @@
 import { accountRows, findRow, membersOf } from '../../../node/runtime/files/accounts.ts'
 import type { FileSystem } from '../../../node/runtime/files/file-system.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 
 export interface NewUser {
   readonly name: string
@@ -45,7 +46,10 @@ export class AccountFiles {
   }
 
   get isWritable(): boolean {
-    return this.#files.demand() && (!this.#files.isReadOnly('/etc/passwd') || this.#files.allows('/etc/passwd', 2))
+    return (
+      this.#files.demand() &&
+      (!this.#files.isReadOnly('/etc/passwd') || !!ifReadable(() => this.#files.access('/etc/passwd', 2)))
+    )
   }
 
   user(name: string): string[] | undefined {

@@ -3,6 +3,7 @@ import type { Inode } from '../../../node/runtime/files/inode.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { refusal, ShellError } from '../shell-error.ts'
 import type { AccessBit } from '../../../node/runtime/files/denial.ts'
+import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 
 /** The file and string tests of `test`, `[` and `[[`. */
 
@@ -28,7 +29,7 @@ export function unaryTest(
   const { files } = context
   const find = (followLast = true): Inode | undefined => inodeAt(context, operand, followLast)
   const allows = (bit: AccessBit): boolean => {
-    const isAllowed = operand !== '' && files.allows(context.path(operand), bit)
+    const isAllowed = operand !== '' && !!ifReadable(() => files.access(context.path(operand), bit))
     if (!isAllowed) context.refusals?.failsOnLast()
     return isAllowed
   }

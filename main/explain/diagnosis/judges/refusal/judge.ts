@@ -19,7 +19,7 @@ export interface Verdict extends Pick<Ruling, 'title' | 'why' | 'suspects' | 'ad
 }
 
 function ruleOnInterpreter(refusal: Case<ReasonOf<'interpreter'>>): Ruling {
-  const { subject, path, reason } = refusal
+  const { subject, path, reason, mounted } = refusal
   if (reason.interpreter?.endsWith('\r')) return windowsLineEnds(refusal)
   const file = mountedFiles(subject).find((each) => each.path === path)
   const source = file ? [withoutValue(file.suspect())] : []
@@ -35,8 +35,9 @@ function ruleOnInterpreter(refusal: Case<ReasonOf<'interpreter'>>): Ruling {
     why: reason.hasBom
       ? `A byte order mark stands before the script's ${code('#!')} line.`
       : `The file has no ${code('#!')} line to name its interpreter.`,
-    suspects: source,
-    advice: reason.hasBom ? 'Save it without the mark' : 'Start it with a line such as #!/bin/sh',
+    // A script in UTF-16 is binary data, and so none of the container's inputs.
+    suspects: !file && mounted?.isProjected ? [withoutValue(mounted.volumeField())] : source,
+    advice: reason.hasBom ? 'Save it as UTF-8 without the mark' : 'Start it with a line such as #!/bin/sh',
   }
 }
 
