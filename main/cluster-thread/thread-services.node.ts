@@ -13,7 +13,7 @@ import type { TrafficCalls, TrafficStreams } from '../../preload/contract/traffi
 import { listenAnatomy } from '../explain/story/anatomy/feed.node.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { fileSources, storySnapshots } from '../cluster/lab-snapshot.ts'
-import { listenCommands, listenRecords, listenStory, listenWork } from '../explain/story/history-feed.ts'
+import { listenCommands, listenKeys, listenRecords, listenStory, listenWork } from '../explain/story/history-feed.ts'
 import { listenDns, listenNodeRules } from '../explain/observer/feeds/node-feeds.ts'
 import { listenPod } from '../explain/observer/pod-interior/feed.node.ts'
 import { readFiles, readPath } from '../explain/observer/container-files/files-reader.ts'
@@ -151,6 +151,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.commands': (_, emit) => listenCommands(observer, emit),
       'observe.records': (query, emit) =>
         listenRecords(observer, { ...query, limit: bounded(query.limit, 1, 200) }, emit),
+      'observe.keys': (query, emit) => listenKeys(observer, query, emit),
       'observe.story': (query, emit) => listenStory(observer, query, storySnapshots(cluster), emit),
       'observe.work': (query, emit) => listenWork(observer, query, emit),
       'observe.trace': ({ rootId }, emit) => observer.listenTrace(rootId, emit),

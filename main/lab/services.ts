@@ -240,6 +240,7 @@ export function labServices(
       'observe.metrics': relayStream('observe.metrics'),
       'observe.commands': relayStream('observe.commands'),
       'observe.records': relayStream('observe.records'),
+      'observe.keys': relayStream('observe.keys'),
       'observe.story': relayStream('observe.story'),
       'observe.work': relayStream('observe.work'),
       'observe.trace': relayStream('observe.trace'),

@@ -1,6 +1,7 @@
 /** The history of what components did, by time, command and object. */
 
 import type { ComponentName } from './components.ts'
+import type { ObjectDelta } from './object-delta.ts'
 import type { Story, StepFocus } from './story.ts'
 import type { ObjectKey, RecordFacts, RecordKind } from './topics/records.ts'
 import type { ComponentWork, RecordPick } from './work.ts'
@@ -113,11 +114,62 @@ export interface ShownStory extends Story {
   readonly hasSecrets?: boolean
 }
 
+export interface KeyQuery {
+  /** Without one, every write counts. */
+  readonly subject?: Subject | undefined
+  readonly at?: number | undefined
+  /** The key to open, as it was at that revision of the store. */
+  readonly opened?: { readonly key: string; readonly revision: number } | undefined
+}
+
+/** A write to etcd. */
+export interface KeyWrite {
+  readonly record: HistoryRecord<'etcd-write'>
+  /** What it did, in a few words, such as `replicas 3 → 4`. */
+  readonly change: string
+}
+
+/** A key, by the write that stands for a subject's writes to it. */
+export interface ChangedKey extends KeyWrite {
+  readonly writeCount: number
+  /** The cluster keeps it for itself, and the user did not ask for it. */
+  readonly isSystem: boolean
+}
+
+export interface KeyVersion {
+  readonly revision: number
+  /** 1 for a creation, and 0 for a deletion. */
+  readonly version: number
+  /** Absent if the history does not have it. */
+  readonly write?: KeyWrite | undefined
+}
+
+export interface OpenedKey {
+  readonly key: string
+  /** The first versions, and those around the opened one, oldest first. */
+  readonly versions: readonly (KeyVersion & { readonly place: number })[]
+  /** Of all versions that etcd or the history has. */
+  readonly versionCount: number
+  /** That of the opened version. */
+  readonly revision: number
+  /** The opened version and the one before: an object, or else text. Each is absent if etcd does not have it. */
+  readonly value: ObjectDelta
+  readonly form: 'plain' | 'masked' | 'encrypted' | 'deleted' | 'compacted'
+}
+
+export interface KeyList {
+  /** The first ones, with the system's last. */
+  readonly changed: readonly ChangedKey[]
+  readonly changedCount: number
+  readonly opened?: OpenedKey | undefined
+}
+
 /** Each emits immediately, then on changes, at most four times a second. */
 export interface HistoryStreams {
   /** Newest first. */
   'observe.commands': { readonly argument: null; readonly event: readonly CommandSummary[] }
   'observe.records': { readonly argument: RecordQuery; readonly event: RecordList }
+  'observe.keys': { readonly argument: KeyQuery; readonly event: KeyList }
   'observe.story': { readonly argument: StoryQuery; readonly event: ShownStory }
   'observe.work': { readonly argument: WorkQuery; readonly event: ComponentWork }
 }

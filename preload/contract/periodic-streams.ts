@@ -22,5 +22,6 @@ export const periodicStreams = [
   'observe.traces',
   'observe.records',
   'observe.work',
+  'observe.keys',
   'observe.story',
 ] as const

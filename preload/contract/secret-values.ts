@@ -159,9 +159,9 @@ function maskedValues(values: unknown, old: unknown): unknown {
 /** A Secret with its values masked, or the object itself if it has none. Values that differ from `old`'s say so. */
 export function maskedObject<T>(object: T, old?: T): T {
   const { apiVersion, kind, metadata, data, stringData } = (object ?? {}) as Secret
-  if (apiVersion !== 'v1' || kind !== 'Secret' || !(data || stringData)) return object
   const annotations = metadata?.annotations
   const hasCopy = isObject(annotations) && lastApplied in annotations
+  if (apiVersion !== 'v1' || kind !== 'Secret' || !(data || stringData || hasCopy)) return object
   return {
     ...object,
     ...(hasCopy && { metadata: { ...metadata, annotations: { ...annotations, [lastApplied]: mask } } }),

@@ -448,6 +448,7 @@ export function fakeLab(
       'observe.commands': once([]),
       'observe.work': once({ groups: [], partial: false }),
       'observe.records': once({ records: [], focus: [], total: 0, partial: false }),
+      'observe.keys': once({ changed: [], changedCount: 0 }),
       'observe.story': once({
         chapters: [],
         outcome: { type: 'done', state: 'done', title: 'Done', sentence: '', isDiagnosis: false },

@@ -3,7 +3,7 @@ import { proseList } from './prose-list.ts'
 
 /** What each score plugin favours. */
 export const scoreLabels: Readonly<Record<string, string>> = {
-  NodeResourcesFit: 'resource fit',
+  NodeResourcesFit: 'room on the node',
   NodeResourcesBalancedAllocation: 'CPU and memory balance',
   PodTopologySpread: 'spreading replicas',
   ImageLocality: 'having the image',
@@ -14,7 +14,12 @@ export const scoreLabels: Readonly<Record<string, string>> = {
   VolumeBinding: 'storage capacity',
 }
 
-export const unsetRequestNote = 'an unset request counts as 100m CPU or 200Mi'
+export const unsetRequestNote = 'a container that requests nothing counts as 100m CPU and 200Mi'
+
+/** Each plugin gives up to 100 points before its weight, so one small pod more or less makes this much difference. */
+const nearTiePoints = 5
+
+export const isNearTie = ({ gap }: Lead): boolean => gap <= nearTiePoints
 
 /** Why the best node of a decision won, as a clause about that node. */
 export function choiceReason(decision: Decision): string {
@@ -26,10 +31,11 @@ export function choiceReason(decision: Decision): string {
     : 'it had been nominated for the pod, and passed the filters'
 }
 
-export function rankingReason({ tiedCount, tied, leads: [lead] }: Ranking): string {
+export function rankingReason({ total, tiedCount, tied, leads: [lead] }: Ranking): string {
   if (tiedCount > 0)
     return `it tied with ${proseList(tied) || `${tiedCount} other nodes`} for the highest score, and was picked at random`
   if (!lead) return 'it scored highest'
+  if (isNearTie(lead)) return `it won a near tie with ${lead.node}, by ${total} points to ${total - lead.gap}`
   const { node, better, worse, worseBrief = worse, isSole } = lead
   return `it scored highest${isSole ? '' : ' mainly'} for having ${better}, where runner-up ${node} had ${worseBrief}${noteText(lead)}`
 }

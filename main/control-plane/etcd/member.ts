@@ -388,6 +388,7 @@ export class EtcdMember {
       memberId: this.options.facts.id,
       leaderId: this.#log?.leader ?? '',
       members: this.state.membership.members,
+      store,
     })
   }
 

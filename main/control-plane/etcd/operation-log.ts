@@ -1,8 +1,8 @@
 import type { EtcdOperation } from '../../../preload/contract/topics/etcd.ts'
 import type { Member } from './client.ts'
+import type { MvccStore } from './mvcc/store.ts'
 
 const operationsKept = 100
-const keysKept = 16
 
 /** A span event, which each member emits under the call that proposed an entry when it has applied that entry. */
 export interface AppliedEntry {
@@ -12,21 +12,20 @@ export interface AppliedEntry {
   readonly memberId: string
   readonly leaderId: string
   readonly members: readonly Member[]
+  /** The member's keys, for an observer to read. */
+  readonly store: KeyReader
 }
+
+export type KeyReader = Pick<MvccStore, 'versionsOf'>
 
 export const isLeaseKey = (key: string): boolean =>
   key.startsWith('/registry/leases/') || key.startsWith('/registry/masterleases/')
 
-/** The operations that a member applied, for the dashboard. Both lists are oldest first. */
+/** The operations that a member applied, for the dashboard. Oldest first. */
 export class OperationLog {
   readonly recent: EtcdOperation[] = []
-  /** The keys that changed last, leaving out leases and Events. */
-  readonly keys: string[] = []
 
   add(operation: EtcdOperation): void {
     if (this.recent.push(operation) > operationsKept * 2) this.recent.splice(0, operationsKept)
-    const { key } = operation
-    if (key === '' || isLeaseKey(key) || key.startsWith('/registry/events/') || this.keys.includes(key)) return
-    if (this.keys.push(key) > keysKept) this.keys.shift()
   }
 }

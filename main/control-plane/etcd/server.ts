@@ -11,7 +11,7 @@ import { serveMetrics } from './metrics.ts'
 import { discoverCluster, PeerTransport, type PeerOptions } from './peers.ts'
 import { SentMessages } from './raft-view.ts'
 import { etcdVersion, Replica, type ReplicaSettings } from './replica.ts'
-import { etcdView, keysView } from './view.ts'
+import { etcdView } from './view.ts'
 
 export interface EtcdServerOptions extends ReplicaSettings, PeerOptions {
   /** `etcd --name`. kubeadm uses the node's name. */
@@ -177,14 +177,12 @@ class EtcdServer implements Program {
       },
       onAdvance: ({ committed, mustSyncState }) => {
         if (committed.length > 0 || mustSyncState) process.changed('etcd')
-        if (committed.length > 0) process.changed('etcd-keys')
       },
       onFatal: (error) => this.#die('etcd server stopped', error),
     })
     const peers = new PeerTransport(process, replica, this.#options)
     const clients = new ClientListener(process, replica)
     process.expose('etcd', etcdView({ replica, sent, connections: () => clients.connectionCount }))
-    process.expose('etcd-keys', () => keysView(replica.member))
     await replica.started
     // A lone member commits the end of its log now. Even serializable reads should see it.
     while (!replica.log.isIdle) await process.clock.sleep(0.1)

@@ -1,15 +1,10 @@
-import type { EtcdView, KeyTree } from '../../../preload/contract/topics/etcd.ts'
-import { keyTree } from './key-tree.ts'
-import type { EtcdMember } from './member.ts'
+import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import { raftView } from './raft-view.ts'
 import type { ServerFacts } from './server.ts'
 
 const targetsShown = 60
 const leasesShown = 30
 const operationsShown = 50
-
-export const keysView = ({ operations: { keys, recent }, state }: EtcdMember): KeyTree =>
-  keyTree(state.store, [...keys, ...recent.slice(-1).map(({ key }) => key)])
 
 export function etcdView({ replica, sent, connections }: ServerFacts): () => EtcdView {
   const { member, log } = replica

@@ -78,11 +78,14 @@ function keptResults({ selection, explained = [] }: AttemptFacts): NodeResults {
   }
 }
 
-function bytesOf({ loads, ranking, message, rules = '', preemption = [] }: AttemptHead, results: NodeResults): number {
+function bytesOf(head: AttemptHead, results: NodeResults): number {
+  const { loads, ranking, message, rules = '', keptOff = '', preemption = [] } = head
   const { feasible, scores, preFilter, explained } = results
   const perNode =
     180 * loads.length + 300 * (ranking?.leads.length ?? 0) + 400 * explained.length + 150 * preemption.length
-  return (
-    900 + message.length + rules.length + 60 * preFilter.length + perNode + scores.length * (150 + 16 * feasible.length)
+  const texts = loads.reduce(
+    (sum, { obstacle = '' }) => sum + obstacle.length,
+    message.length + rules.length + keptOff.length,
   )
+  return 900 + texts + 60 * preFilter.length + perNode + scores.length * (150 + 16 * feasible.length)
 }

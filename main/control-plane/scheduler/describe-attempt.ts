@@ -27,6 +27,7 @@ export interface AttemptFacts {
   readonly explained?: readonly NodeExplanation[]
   readonly ranking?: Ranking | undefined
   readonly rules?: string | undefined
+  readonly keptOff?: string | undefined
   readonly preemption?: readonly PreemptionTrial[] | undefined
 }
 
@@ -67,6 +68,7 @@ export function headOf(id: number, facts: AttemptFacts): AttemptHead {
     endedAt: undefined,
     ...(facts.ranking && { ranking: facts.ranking }),
     ...(facts.rules && { rules: facts.rules }),
+    ...(facts.keptOff && { keptOff: facts.keptOff }),
     ...(facts.preemption && { preemption: facts.preemption }),
   }
 }

@@ -10,6 +10,7 @@ import type { PodInfo } from './framework/pod-info.ts'
 import { amountOf } from './framework/resources.ts'
 import type { Status } from './framework/status.ts'
 import { computeOf } from './node-loads.ts'
+import { amountText } from './obstacles.ts'
 
 const uncordon = `uncordon the node, or let the pod tolerate ${cordonTaint.key}`
 
@@ -132,9 +133,4 @@ function shortages({ requests }: PodInfo, info: NodeInfo): string[] {
     else if (amountOf(requests, name) > 0 && missing > 0) lines.push(`${amountText(name, missing)} more ${name} free`)
   }
   return lines
-}
-
-export function amountText(name: string, amount: number): string {
-  if (name === 'cpu') return `${amount}m`
-  return name === 'memory' || name === 'ephemeral-storage' ? `${Math.ceil(amount / 1_048_576)}Mi` : String(amount)
 }

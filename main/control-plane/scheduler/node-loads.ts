@@ -4,6 +4,7 @@ import { taintText } from '../../api/machinery/taints.ts'
 import type { SchedulerCache } from './cache/cache.ts'
 import type { Selection } from './cycle.ts'
 import type { PodInfo } from './framework/pod-info.ts'
+import { obstacleText } from './obstacles.ts'
 
 /** The best of the feasible nodes are kept, and as many of the rejected ones. */
 export const nodesMax = 12
@@ -11,7 +12,7 @@ export const nodesMax = 12
 export const computeOf = ({ milliCpu, memory }: ComputeResources): ComputeResources => ({ milliCpu, memory })
 
 /** The requests on the best and the first rejected nodes, as an attempt saw them. Call it before assuming the pod. */
-export function nodeLoads(selection: Selection, cache: SchedulerCache, { pod }: PodInfo): NodeLoad[] {
+export function nodeLoads(selection: Selection, cache: SchedulerCache, info: PodInfo): NodeLoad[] {
   const names = new Set([selection.node, ...bestIndexes(selection).map((index) => selection.feasible[index]!.name)])
   let rejected = 0
   for (const name of selection.nodeToStatus.byNode.keys()) {
@@ -22,8 +23,11 @@ export function nodeLoads(selection: Selection, cache: SchedulerCache, { pod }: 
     const node = cache.node(name)
     if (!node) return []
     const load = { node: name, requested: computeOf(node.requested), allocatable: computeOf(node.allocatable) }
-    if (selection.nodeToStatus.byNode.get(name)?.plugin !== 'TaintToleration') return load
-    return { ...load, taints: barringTaints(pod, node.node).map(taintText) }
+    const { plugin: filter, details } = selection.nodeToStatus.byNode.get(name) ?? {}
+    if (!filter) return load
+    if (filter === 'TaintToleration') return { ...load, taints: barringTaints(info.pod, node.node).map(taintText) }
+    const rejection = { filter, detail: details?.[0] ?? '', count: 1 }
+    return { ...load, obstacle: obstacleText(info, selection.state, rejection, [node]) }
   })
 }
 

@@ -7,7 +7,6 @@ import { barringTaints } from '../../api/machinery/node-fit.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
 import { nodeMisses } from '../../api/machinery/selector-misses.ts'
 import { taintText } from '../../api/machinery/taints.ts'
-import { amountText } from './explain.ts'
 import type { CycleState } from './framework/cycle-state.ts'
 import type { NodeInfo } from './framework/node-info.ts'
 import type { PodInfo } from './framework/pod-info.ts'
@@ -19,6 +18,11 @@ export type NodeOf = (name: string) => NodeInfo | undefined
 
 export const nodesText = ({ nodes = [], count }: Pick<FilterRejection, 'nodes' | 'count'>): string =>
   nodes.length === count ? proseList(nodes.toSorted()) : `${count} nodes`
+
+export function amountText(name: string, amount: number): string {
+  if (name === 'cpu') return `${amount}m`
+  return name === 'memory' || name === 'ephemeral-storage' ? `${Math.ceil(amount / 1_048_576)}Mi` : String(amount)
+}
 
 const plainObstacles: Readonly<Record<string, string>> = {
   NodeUnschedulable: 'a cordon keeps new pods off',

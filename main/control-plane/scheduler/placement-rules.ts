@@ -46,7 +46,8 @@ const preferences: Readonly<Record<string, (pod: Pod, chosen: Node, worse: reado
       .map((taint) => `a node without the taint ${taintText(taint)}`),
 }
 
-function ruledOut(info: PodInfo, { nodeToStatus, state }: Selection, nodeOf: NodeOf): string | undefined {
+/** The filters' part of `placementRules`. */
+export function ruledOut(info: PodInfo, { nodeToStatus, state }: Selection, nodeOf: NodeOf): string | undefined {
   const isUsual = (node: NodeInfo | undefined): boolean => !node || isKeptOffControlPlane(info, node)
   const byNode = new Map([...nodeToStatus.byNode].filter(([name]) => !isUsual(nodeOf(name))))
   if (byNode.size === 0) return undefined

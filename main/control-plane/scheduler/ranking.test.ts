@@ -38,12 +38,11 @@ test.each<[string, (Node | Pod)[], Pod]>([
     pod('p', {}),
   ],
   [
-    'for having no pod with unset requests, where runner-up b had 2 (an unset request counts as 100m CPU or 200Mi)',
+    'for having 96% CPU and 96% memory left, where runner-up b had 87% CPU and 87% memory (a container that requests nothing counts as 100m CPU and 200Mi)',
     [
       ...plain,
       pod('x', { nodeName: 'a' }, { cpu: '50m', memory: '50Mi' }),
-      pod('y', { nodeName: 'b' }),
-      pod('z', { nodeName: 'b' }),
+      ...['t', 'u', 'v', 'w'].map((name) => pod(name, { nodeName: 'b' })),
     ],
     pod('p', {}),
   ],
@@ -89,6 +88,12 @@ test.each<[string, (Node | Pod)[], Pod]>([
   ],
 ])('a node wins %s', async (reason, objects, placed) => {
   expect(await reasonFor(objects, placed)).toBe(`it scored highest ${reason}`)
+})
+
+test('a lead of a few points is a near tie', async () => {
+  const reason = await reasonFor([...plain, pod('x', { nodeName: 'b' })], pod('p', {}))
+  const [, won, lost] = /^it won a near tie with b, by (\d+) points to (\d+)$/.exec(reason)!
+  expect(Number(won) - Number(lost)).toBe(2)
 })
 
 test('a tie names a few nodes, and counts many', async () => {

@@ -17,10 +17,12 @@ export function rankingOf(framework: Framework, pod: PodInfo, selection: Selecti
     const scorer = framework.plugins.find((each) => each.plugin.name === plugin && each.plugin.score)?.plugin
     const contrast = scorer?.contrast?.(state, pod, feasible[chosen]!, feasible[index]!)
     const isSole = gaps.filter((gap) => gap > 0).length === 1
-    return contrast ? { node: feasible[index]!.name, plugin, isSole, ...contrast } : []
+    const gap = totals[chosen]! - totals[index]!
+    return contrast ? { node: feasible[index]!.name, plugin, gap, isSole, ...contrast } : []
   }
   const tied = feasible.filter((_, index) => index !== chosen && totals[index] === totals[chosen])
   return {
+    total: totals[chosen]!,
     tiedCount: tied.length,
     tied: tied.length > tiedNamesMax ? [] : tied.map(({ name }) => name).sort(),
     leads: bestIndexes(selection)

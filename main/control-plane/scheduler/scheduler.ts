@@ -34,7 +34,7 @@ import { PodReports, type PodReportsOptions } from './pod-reports.ts'
 import { PreemptionExecutor } from './preemption-executor.ts'
 import type { QueueEntry } from './queue/queue-entry.ts'
 import { SchedulingQueue } from './queue/scheduling-queue.ts'
-import { placementRules } from './placement-rules.ts'
+import { placementRules, ruledOut } from './placement-rules.ts'
 import { deviceShortage } from './plugins/dynamic-resources.ts'
 import { rankingOf } from './ranking.ts'
 import { placementReason } from './reason.ts'
@@ -391,9 +391,11 @@ export class Scheduler {
         this.#decided(waitsForNode(info, rejections, selection, (name) => this.cache.node(name), devices))
     }
     this.metrics.attempted(framework.profileName, outcome, 0)
+    const isExplained = outcome === 'unschedulable' && process.kernel.trace.keepsHistory
     const setOutcome = this.decisions.add({
       time: process.clock.now(),
       loads: nodeLoads(selection, this.cache, entry.info),
+      keptOff: isExplained ? ruledOut(info, selection, (name) => this.cache.node(name)) : undefined,
       entry,
       profile: framework.profileName,
       nodeCount: this.cache.nodes.length,

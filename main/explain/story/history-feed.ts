@@ -1,5 +1,7 @@
 import type {
   CommandSummary,
+  KeyList,
+  KeyQuery,
   RecordList,
   RecordQuery,
   ShownStory,
@@ -14,6 +16,8 @@ import type { History } from '../observer/history/history.ts'
 import type { StoredRecord } from '../observer/history/record-store.ts'
 import { queryRecords } from '../observer/history/selection.ts'
 import { sendChanges } from '../observer/polling/send-changes.ts'
+import { queryKeys } from '../observer/feeds/etcd-keys.ts'
+import type { Recorders } from '../observer/recording/recorders.ts'
 import type { KnownSecrets } from '../observer/feeds/known-secrets.ts'
 import { maskedArguments } from '../../../preload/contract/secret-values.ts'
 import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
@@ -100,6 +104,16 @@ export function listenWork(source: MaskedHistory, query: WorkQuery, emit: Emit<C
     emit,
   )
   return onRecords(history, query.at, (record) => mayConcern(record, query.subject), poke, stop)
+}
+
+type KeySource = MaskedHistory & { readonly recorders: Recorders | undefined }
+
+export const shownKeys = (source: KeySource, query: KeyQuery): KeyList =>
+  maskedData(queryKeys(source.history, source.recorders?.etcdHistory.store, query), maskFor(source, query.subject))
+
+export function listenKeys(source: KeySource, query: KeyQuery, emit: Emit<KeyList>): () => void {
+  const { poke, stop } = sendChanges(300, () => shownKeys(source, query), emit)
+  return onRecords(source.history, query.at, ({ kind }) => kind === 'etcd-write', poke, stop)
 }
 
 /** Some findings need time to pass and no record, so a recent story is judged again this often, in lab ms. */

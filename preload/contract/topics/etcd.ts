@@ -46,17 +46,6 @@ export interface EtcdView {
   readonly operations: readonly EtcdOperation[]
 }
 
-/** Entries by folder. A folder's path ends with a slash, except for the root, ''. */
-export type KeyTree = Readonly<Record<string, readonly KeyTreeEntry[]>>
-
-export interface KeyTreeEntry {
-  readonly path: string
-  /** A folder's number of keys. */
-  readonly keys?: number
-  /** The revision of a key's last change; 0 if it was deleted. */
-  readonly revision?: number
-}
-
 export interface EtcdOperation {
   /** Its place in the Raft log. */
   readonly index: number

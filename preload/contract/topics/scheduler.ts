@@ -47,7 +47,9 @@ export interface Decision {
    */
   readonly explained: readonly NodeExplanation[]
   /** The rules that narrowed or swayed the choice, as a clause that follows the pod's name. */
-  readonly rules?: string
+  readonly rules?: string | undefined
+  /** For a pod that fit nowhere: the main obstacles, as such a clause. */
+  readonly keptOff?: string | undefined
   /** The preemption dry run, if there was one. */
   readonly preemption?: readonly PreemptionTrial[]
   /** The queue that an unscheduled pod moved to. `wakes` lists the cluster events that requeue it. */
@@ -68,6 +70,8 @@ export interface NodeLoad {
   readonly allocatable: ComputeResources
   /** The taints that kept the pod off the node, as `key=value:effect`. */
   readonly taints?: readonly string[]
+  /** What another filter found in the way, as a clause about the pod. */
+  readonly obstacle?: string | undefined
 }
 
 /** What one score plugin read on two nodes. Each phrase completes "the node had". */
@@ -84,11 +88,15 @@ export interface ScoreContrast {
 export interface Lead extends ScoreContrast {
   readonly node: string
   readonly plugin: string
+  /** By how many points the chosen node won, with all plugins. */
+  readonly gap: number
   /** Whether no other plugin favoured the chosen node. */
   readonly isSole: boolean
 }
 
 export interface Ranking {
+  /** The chosen node's score. */
+  readonly total: number
   /** The number of other nodes with the chosen node's score. */
   readonly tiedCount: number
   /** Their names, if they are few. */

@@ -1,7 +1,7 @@
 import type { RequestsView } from './api-server.ts'
 import type { CloudView } from './cloud.ts'
 import type { ControllerView, ElectionView, WorkQueueMetrics } from './controllers.ts'
-import type { EtcdView, KeyTree } from './etcd.ts'
+import type { EtcdView } from './etcd.ts'
 import type { EvictionView } from './eviction.ts'
 import type { CriView, KubeletPod, ProbeView, ProxyView, WorkerView } from './node.ts'
 import type { ContainerHistory } from './restarts.ts'
@@ -21,7 +21,6 @@ export interface Topics {
   authorizers: readonly string[]
   etcd: EtcdView
   /** The folders above the keys that changed last. */
-  'etcd-keys': KeyTree
   /** Newest first. */
   decisions: readonly Decision[]
   queues: QueuesView

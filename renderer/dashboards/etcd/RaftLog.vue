@@ -122,7 +122,6 @@ function choose({ record }: LogEntry): void {
         <div class="commit" data-part="commit"><span>commit line</span></div>
       </template>
     </template>
-    <i data-anchor="entry" />
   </div>
 </template>
 
@@ -131,29 +130,7 @@ function choose({ record }: LogEntry): void {
   display: flex;
   flex: 1;
   max-height: calc(160px + var(--members) * 64px);
-  padding-bottom: 10px;
   overflow-x: clip;
-  position: relative;
-}
-/* The arrow to the key leaves the chosen entry, and runs under the later ones to the anchor. */
-.log:not(.unlinked) [aria-pressed='true']::after {
-  content: '';
-  position: absolute;
-  top: 100%;
-  left: 50%;
-  width: 100vw;
-  height: 10px;
-  border: solid var(--accent);
-  border-width: 0 0 2px 2px;
-  border-bottom-left-radius: 6px;
-  pointer-events: none;
-}
-[data-anchor] {
-  position: absolute;
-  right: 0;
-  bottom: 1px;
-  width: 1px;
-  height: 2px;
 }
 .column {
   --head: 52px;
@@ -185,7 +162,6 @@ function choose({ record }: LogEntry): void {
   padding-left: 20px;
 }
 .entry {
-  position: relative;
   flex: 1;
   border-radius: var(--radius);
   color: var(--text-third);

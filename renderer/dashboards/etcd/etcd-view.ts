@@ -1,3 +1,5 @@
+import { maskedObject } from '../../../preload/contract/secret-values.ts'
+
 /** Breadcrumbs for a key prefix: each path segment, with the prefix that lists it. */
 export function breadcrumbs(prefix: string): { readonly name: string; readonly prefix: string }[] {
   const parts = prefix.split('/').filter(Boolean)
@@ -26,10 +28,10 @@ export function foldersOf<K extends { readonly key: string }>(
   return { folders: [...counts].map(([name, count]) => ({ name, prefix: `${prefix}${name}/`, keys: count })), own }
 }
 
-/** Pretty-prints JSON, and returns any other value unchanged. */
+/** Pretty-prints JSON with a Secret's values masked, and returns any other value unchanged. */
 export function formatValue(value: string): string {
   try {
-    return JSON.stringify(JSON.parse(value), undefined, 2)
+    return JSON.stringify(maskedObject(JSON.parse(value)), undefined, 2)
   } catch {
     return value
   }

@@ -24,11 +24,12 @@ function effectText(operation: EtcdOperation): string {
 
 /** Follows the client's name in the caption. */
 export function commitText(write: EtcdWrite): string {
-  const { index, members, resource } = write
-  const way = resource ? ', through the API server,' : ''
-  const majority = members.length > 1 ? `, once a majority of the ${members.length} members had stored it` : ''
-  return `${way} was committed as entry #${index}${majority}. It ${effectText(write)}.`
+  const { members, resource } = write
+  const majority = members.length > 1 ? ` A majority of the ${members.length} members had stored it first.` : ''
+  return `${resource ? ', through the API server,' : ''} ${effectText(write)}.${majority}`
 }
+
+export const writerOf = ({ isUsers, client }: EtcdWrite): string => (isUsers ? 'you' : client)
 
 export const writeSteps = (write: EtcdWrite): string[] => [
   `The leader appends the change to its log, as entry #${write.index} of term ${write.term}.`,

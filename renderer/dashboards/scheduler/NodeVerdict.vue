@@ -6,7 +6,7 @@ import { memoryText } from '../../shared/format/resources.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import NodeName from '../picture/NodeName.vue'
 import type { Playback } from '../picture/use-playback.ts'
-import { differenceText, millicoreText, pointsOf, taintMeaning, type NodeRow, type ScoreSegment } from './node-rows.ts'
+import { differenceText, millicoreText, scoreBar, type NodeRow, type ScoreSegment } from './node-rows.ts'
 import { draggedPodType } from './use-placement.ts'
 
 /** One node in a scheduling decision: its room, the filters' verdict and its score. */
@@ -27,11 +27,6 @@ const isChosen = computed(
 const isBest = computed(() => props.boundTo && props.row.score?.total === props.decision.scored[0]?.total)
 const rejection = computed(() => (props.playback.reached(1) && !props.placing ? props.row.rejection : undefined))
 const isUnderDrag = ref(false)
-const advice = computed(() => {
-  const { plugin, remedy } = rejection.value ?? {}
-  if (remedy && !props.decision.node) return remedy
-  return taintMeaning(props.row.load?.taints) || `Filtered out by ${plugin}`
-})
 const resources = [
   { name: 'CPU', key: 'milliCpu', text: millicoreText },
   { name: 'memory', key: 'memory', text: memoryText },
@@ -46,15 +41,9 @@ const meters = computed(() =>
     return { name, free: text(Math.max(0, total - used)), bar: { label, used, total, added, failed } }
   }),
 )
-const bars = computed(() => {
-  const { score } = props.row
-  if (!score) return []
-  const longest = props.segments.reduce((sum, segment) => sum + pointsOf(props.decision.scored[0]!, segment), 0)
-  return props.segments
-    .map((segment) => ({ ...segment, points: pointsOf(score, segment) }))
-    .filter(({ points }) => points > 0)
-    .map((bar) => ({ ...bar, width: `${(100 * bar.points) / longest}%` }))
-})
+const bars = computed(
+  () => props.row.score && scoreBar(props.row.score, props.segments, props.decision.scored[0]!.total),
+)
 const difference = computed(() => props.row.score && differenceText(props.decision, props.row.score))
 
 function dragOver(event: DragEvent): void {
@@ -89,23 +78,27 @@ function drop(event: DragEvent): void {
       </template>
     </div>
     <button v-if="placing" class="target" @click="emit('bind', decision.pod)">Bind here</button>
-    <div v-else-if="rejection" class="rejection" :title="advice">
+    <div
+      v-else-if="rejection"
+      class="rejection"
+      :title="`${rejection.title}. ${rejection.detail} (${rejection.plugin})`"
+    >
       <X :size="16" :class="{ error: !decision.node }" />
-      <b class="second">{{ rejection.reason }}</b>
-      <span class="clip remedy">{{ advice }}</span>
+      <b class="second">{{ rejection.title }}</b>
+      <span class="clip remedy">{{ rejection.detail }}</span>
       <span v-if="isChosen" class="bound">Yours</span>
     </div>
     <div v-else-if="row.score && playback.reached(1)" class="result">
       <span class="passed"><Check :size="16" /> fits</span>
       <div class="score" :class="{ later: !playback.reached(2) }">
-        <span v-if="decision.feasible === 1" class="second bar">Only fit, so not scored</span>
+        <span v-if="decision.feasible === 1" class="second bar">The only one, so no scores</span>
         <template v-else>
           <span class="bar">
             <i
               v-for="bar in bars"
-              :key="bar.plugin"
-              :style="{ width: bar.width, background: bar.colour }"
-              :title="`${bar.plugin}: ${bar.points} more than the lowest`"
+              :key="bar.label"
+              :style="{ width: `${100 * bar.share}%`, background: bar.colour }"
+              :title="`${bar.points}: ${bar.label}`"
             />
           </span>
           <b class="fact">{{ Math.round(row.score.total) }}</b>
@@ -181,11 +174,10 @@ function drop(event: DragEvent): void {
 }
 .bar {
   flex: 1;
-  gap: 1px;
 }
 .bar i {
+  min-width: 1px;
   height: 10px;
-  border-radius: 2px;
 }
 .target {
   grid-column: 3 / -1;

@@ -19,7 +19,7 @@ const unexamined = computed(() => props.decision.nodeCount - props.decision.eval
   <span>
     <MoreItems :count="decision.nodeCount - shown.length" label="Other nodes">
       <span v-for="{ node, score, rejection } in rows" :key="node" class="row">
-        <NodeName :name="node" />{{ score ? `fits, score ${Math.round(score.total)}` : rejection?.reason }}
+        <NodeName :name="node" />{{ score ? `fits, score ${Math.round(score.total)}` : rejection?.title }}
       </span>
       <span v-if="unlisted > 0" class="second"
         >The results for {{ counted(unlisted, 'other node') }} were not kept.</span

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { keyOf, splitKey } from '../../../main/api/machinery/object.ts'
+import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import { countText } from '../../../main/text/number.ts'
+import MoreItems from '../../shared/design/MoreItems.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
@@ -15,6 +17,7 @@ import { draggedPodType, type Placement } from './use-placement.ts'
 const props = defineProps<{
   queues: QueuesView | undefined
   placed: readonly string[]
+  placedTitle: string
   /** The pod whose decision is drawn. */
   chosen: string | undefined
   placement: Placement
@@ -47,8 +50,11 @@ const rest = computed(() => waiting.value.pods.filter((pod) => !shown.value.incl
 const unlisted = computed(() => waiting.value.count - waiting.value.pods.length)
 const placedShown = computed(() => {
   const taken = Math.max(1, shown.value.length) + Number(waiting.value.count > shown.value.length)
-  return props.placed.slice(0, Math.max(0, Math.min(3, props.rows - taken)))
+  const room = Math.max(0, props.rows - taken)
+  const own = props.placed.filter((pod) => pod === props.chosen || !isSystemNamespace(pod))
+  return firstOf(own, props.placed.length > room ? Math.max(0, room - 1) : room)
 })
+const placedRest = computed(() => props.placed.filter((pod) => !placedShown.value.includes(pod)))
 
 function choose(pod: string): void {
   const canPlace = props.placement.pods.includes(pod)
@@ -81,7 +87,7 @@ function choose(pod: string): void {
         <span v-if="unlisted > 0" class="second">Objects lists the other {{ countText(unlisted) }}.</span>
       </template>
     </QueueTray>
-    <h2 v-if="placedShown.length > 0" class="heading placed">Placed</h2>
+    <h2 v-if="placedShown.length > 0" class="heading placed">{{ placedTitle }}</h2>
     <PodChip
       v-for="pod in placedShown"
       :key="pod"
@@ -91,6 +97,14 @@ function choose(pod: string): void {
       :data-anchor="pod === chosen ? 'source' : undefined"
       @choose="choose(pod)"
     />
+    <MoreItems
+      v-slot="{ close }"
+      :count="placedRest.length"
+      label="Other placed pods"
+      :text="placedShown.length > 0 ? undefined : placedTitle"
+    >
+      <PodChip v-for="pod in placedRest" :key="pod" :pod="pod" mark="completed" @choose="(choose(pod), close())" />
+    </MoreItems>
   </div>
 </template>
 

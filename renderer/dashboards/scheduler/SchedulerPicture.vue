@@ -15,7 +15,7 @@ import type { Wire } from '../picture/wire.ts'
 import BindingReport from './BindingReport.vue'
 import { decisionCaption, decisionSteps } from './decision-text.ts'
 import IdleNodes from './IdleNodes.vue'
-import { millicoreText, nodeRows, scoreSegments, type NodeRow, type ScoreSegment } from './node-rows.ts'
+import { millicoreText, nodeRows, scoreSegments, sharedSegment, type NodeRow, type ScoreSegment } from './node-rows.ts'
 import NodeVerdict from './NodeVerdict.vue'
 import OtherNode from './OtherNode.vue'
 import OtherVerdicts from './OtherVerdicts.vue'
@@ -43,15 +43,15 @@ const segmentsIn = (height: number): ScoreSegment[] =>
   isPlacing.value ? [] : scoreSegments(rowsIn(height).flatMap(({ score }) => score ?? []))
 /** The meters show plain requests, so they differ from what NodeResourcesFit counts. */
 const needsFitNote = computed(() => {
-  const { leads = [], tiedCount = 0 } = decision.value?.ranking ?? {}
-  return !isPlacing.value && (tiedCount > 0 || leads.some(({ plugin }) => plugin === 'NodeResourcesFit'))
+  const { leads = [] } = decision.value?.ranking ?? {}
+  return !isPlacing.value && leads.some(({ plugin }) => plugin === 'NodeResourcesFit')
 })
 const preFiltered = computed(() => {
   const { preFilter = [], evaluated = 0, nodeCount = 0 } = decision.value ?? {}
   const found = preFilter.find(({ status, nodes }) => nodes || (status !== 'success' && status !== 'skipped'))
   if (!found || evaluated >= nodeCount) return ''
   const reason = found.nodes ? `the pod can run only on ${found.nodes.join(', ')}` : found.status
-  return `${found.plugin} ruled out ${counted(nodeCount - evaluated, 'node')} beforehand: ${reason}.`
+  return `Ruled out beforehand, ${counted(nodeCount - evaluated, 'node')}: ${reason} (${found.plugin}).`
 })
 const wires = computed((): Wire[] => {
   const { scored = [], rejected = [], node: chosen } = decision.value ?? {}
@@ -105,6 +105,7 @@ const wires = computed((): Wire[] => {
         <PodColumn
           :queues="queues"
           :placed="shown.placed"
+          :placed-title="shown.placedTitle"
           :chosen="decision?.pod"
           :placement="placement"
           :held="!!debug.holdOf('scheduler')"
@@ -164,12 +165,17 @@ const wires = computed((): Wire[] => {
                 :decision="decision"
                 :shown="rowsIn(height)"
               />
-              <span v-if="segmentsIn(height).length > 0">Extra points for</span>
+              <template v-if="segmentsIn(height).length > 0">
+                <span><i :style="{ background: sharedSegment.colour }" />{{ sharedSegment.label }}</span>
+                <span>Extra points for</span>
+              </template>
               <span v-for="segment in segmentsIn(height)" :key="segment.plugin" :title="segment.plugin"
                 ><i :style="{ background: segment.colour }" />{{ segment.label }}</span
               >
             </p>
-            <p v-if="needsFitNote" class="legend second">Scores include this pod, and {{ unsetRequestNote }}.</p>
+            <p v-if="needsFitNote" class="legend third" data-part="detail">
+              The room left counts this pod, and {{ unsetRequestNote }}.
+            </p>
           </template>
           <IdleNodes v-else :max="rowCount(height)" />
         </div>

@@ -9,10 +9,11 @@ import { reasonText } from './node-rows.ts'
 
 /** What happened to the pod, as the rest of a sentence that starts with its name. */
 export function decisionCaption(decision: Decision): string {
-  const { outcome, node, nominatedNode } = decision
+  const { outcome, node, nominatedNode, rules, keptOff } = decision
   const message = filterResults(decision.message)
-  if (outcome === 'bound') return `was bound to ${node}: ${choiceReason(decision)}.`
-  if (outcome === 'binding') return `was being bound to ${node}: ${choiceReason(decision)}.`
+  const lead = rules ? `${rules}. It ` : ''
+  if (outcome === 'bound') return `${lead}was bound to ${node}: ${choiceReason(decision)}.`
+  if (outcome === 'binding') return `${lead}was being bound to ${node}: ${choiceReason(decision)}.`
   if (outcome === 'waiting') return `was given ${node}, and waited in the Permit phase.`
   if (node) return `was given ${node}, but could not be bound there: ${message}.`
   if (outcome === 'error') return `was not scheduled, because the attempt failed: ${message}.`
@@ -20,7 +21,7 @@ export function decisionCaption(decision: Decision): string {
   if (victims) return `fit nowhere. With priority ${decision.priority}, it preempted ${victims} on ${nominatedNode}.`
   if (nominatedNode)
     return `fit nowhere, so ${nominatedNode} was nominated: pods of lower priority had to leave it first.`
-  return `fit nowhere and stayed Pending. ${message}.`
+  return `fit nowhere and stayed Pending. ${keptOff ? `It ${keptOff}` : message}.`
 }
 
 /** Why the scheduler had no part in a subject, where its story shows that. */
@@ -47,7 +48,7 @@ export function decisionSteps(decision: Decision): string[] {
     ...start,
     feasible === 1
       ? 'One node was left, so scoring was skipped.'
-      : 'Each score plugin rates the feasible nodes, and the weighted scores are added up.',
+      : 'Each node that fits gets points, such as for free room. Score plugins give them, and they are added up.',
     `It chose ${node}: ${choiceReason(decision)}.${decision.outcome === 'bound' ? ' It sent a Binding to the API server.' : ''}`,
   ]
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest'
 import type { Decision, FilterVerdict } from '../../../preload/contract/topics/scheduler.ts'
 import { eventually, show, withLab } from '../../testing/mount.ts'
 import DecisionDetail from './DecisionDetail.vue'
-import { pointsOf, scoreSegments, taintMeaning } from './node-rows.ts'
+import { nodeRows, scoreBar, scoreSegments } from './node-rows.ts'
 
 afterEach(() => (document.body.innerHTML = ''))
 
@@ -91,7 +91,7 @@ it('shows every filter on every node, what would have to change, and the events 
   detail.unmount()
 })
 
-it('draws only the points that differ', () => {
+it('draws a near tie as bars of nearly one length', () => {
   const scored = [95, 92].map((fit) => ({
     node: `n${fit}`,
     total: 300 + fit,
@@ -103,12 +103,19 @@ it('draws only the points that differ', () => {
       weighted,
     })),
   }))
-  expect(scored.map((node) => scoreSegments(scored).map((segment) => pointsOf(node, segment)))).toEqual([[3], [0]])
+  const shares = scored.map((node) => scoreBar(node, scoreSegments(scored), 395).map(({ share }) => share))
+  expect(shares).toEqual([[392 / 395, 3 / 395], [392 / 395]])
 })
 
 it('calls a node reserved only for the control plane’s taint', () => {
   const controlPlane = 'node-role.kubernetes.io/control-plane:NoSchedule'
-  expect(taintMeaning([controlPlane])).toBe('Reserved for the control plane')
-  expect(taintMeaning([controlPlane, 'node.kubernetes.io/unreachable:NoExecute'])).toMatch(/^Unreachable/)
-  expect(taintMeaning(['team=ml:NoSchedule'])).toBe('team=ml:NoSchedule')
+  const titleFor = (taints: string[]) => {
+    const rejected = [{ node: 'a', plugin: 'TaintToleration', reasons: [], resolvable: false }]
+    const none = { milliCpu: 0, memory: 0 }
+    const loads = [{ node: 'a', requested: none, allocatable: none, taints }]
+    return nodeRows({ ...decision, rejected, loads }, 1)[0]!.rejection!.title
+  }
+  expect(titleFor([controlPlane])).toBe('Reserved for the control plane')
+  expect(titleFor([controlPlane, 'node.kubernetes.io/unreachable:NoExecute'])).toMatch(/^Unreachable/)
+  expect(titleFor(['team=ml:NoSchedule'])).toBe('Has the taint team=ml:NoSchedule')
 })

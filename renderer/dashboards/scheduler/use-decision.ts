@@ -1,4 +1,6 @@
 import { computed, reactive, watch } from 'vue'
+import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
+import { counted } from '../../../main/text/number.ts'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -7,13 +9,18 @@ import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { idleReason } from './decision-text.ts'
 
+/** A story's step names no more objects than this. */
+const namedMax = 300
+
 /** The decision that the dashboard shows. Reactive, so do not destructure it. */
 export interface ShownDecision {
   readonly decision: Decision | undefined
   /** The user chose it, in the story or in the list of decisions. */
   readonly isChosen: boolean
-  /** The pods that it and the subject's last decisions bound. */
+  /** The pods that were bound for the subject, the user's first. */
   readonly placed: readonly string[]
+  /** Counts them. */
+  readonly placedTitle: string
   /** The caption if there is no decision. */
   readonly absence: string
 }
@@ -51,14 +58,27 @@ export function useDecision(part: Part<'decision'>, logged: () => readonly Decis
   const decision = computed(() => routed.value ?? record.value?.facts)
   const placed = computed(() => {
     const until = (isOwnStep.value ? decision.value?.time : undefined) ?? Infinity
-    const others = part.records.map(({ facts }) => facts).filter(({ time }) => time <= until)
-    const all = [decision.value ?? [], others.toReversed()].flat()
-    return [...new Set(all.filter(({ outcome }) => outcome === 'bound').map(({ pod }) => pod))]
+    const recent = [decision.value ?? [], part.records.map(({ facts }) => facts)].flat()
+    const pods = [
+      // Decisions are large, so only the last few are read. The story names the other pods.
+      ...(part.hasSubject ? player.steps : [])
+        .filter(({ type, component, time }) => type === 'bound' && component === 'scheduler' && time <= until)
+        .flatMap(({ about }) => about.flatMap((key) => /^Pod\/(.+)/.exec(key)?.[1] ?? [])),
+      ...recent.filter(({ outcome, time }) => outcome === 'bound' && time <= until).map(({ pod }) => pod),
+    ]
+    return [...new Set(pods)].sort((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)))
+  })
+  const placedTitle = computed(() => {
+    const { length } = placed.value
+    const pods = counted(length, 'pod')
+    if (!part.hasSubject) return `Last ${pods} placed`
+    return length >= namedMax ? `Placed ${pods} or more` : `Placed ${pods}`
   })
   return reactive({
     decision,
     isChosen: computed(() => routed.value !== undefined || isOwnStep.value),
     placed,
+    placedTitle,
     absence,
   })
 }

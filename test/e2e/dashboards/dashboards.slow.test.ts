@@ -115,7 +115,7 @@ test.each([
       /created 5 Pods for.*kubectl delete|found 0.*created 5 Pods.*kubectl delete/s,
     ],
   ],
-  ['scheduler', [/spread-\S+\s+was bound to worker/, /spread-\S+\s+fit nowhere.*Insufficient cpu/]],
+  ['scheduler', [/spread-\S+\s+was bound to worker/, /spread-\S+\s+fit nowhere.*requests 64000m of CPU/]],
 ])('the picture of %s shows each command that it offers', async (view, captions) => {
   await go(view)
   await page
@@ -144,8 +144,8 @@ test('with reduced motion, Look inside goes one stage further for each key press
   expect(await named('group', 'Node worker-1').innerText()).toContain('Insufficient cpu')
 })
 
-test('a key in etcd’s tree opens its value', async () => {
+test('a changed key opens its value', async () => {
   await go('etcd')
-  await named('group', 'Key tree').getByTitle('/registry/deployments/default/spread').press('Enter')
+  await named('group', 'Changed keys').getByTitle('/registry/deployments/default/spread').press('Enter')
   await named('region', 'Value').filter({ hasText: 'spread' }).waitFor()
 })

@@ -90,7 +90,7 @@ describe.skipIf(!chromiumPath)('what a window loads and receives', () => {
 
   test('an idle dashboard gets each topic at most once a second, and nothing that has not changed', async () => {
     await page.evaluate(() => (location.hash = '#/etcd'))
-    await page.getByRole('group', { name: 'Raft log' }).waitFor()
+    await page.getByRole('group', { name: 'Changed keys' }).waitFor()
     await eventsWhileIdle(2_000)
     const from = Date.now()
     const idle = await eventsWhileIdle(5_000)
@@ -103,7 +103,7 @@ describe.skipIf(!chromiumPath)('what a window loads and receives', () => {
   test('a command ends the idleness before its records arrive', async () => {
     const from = events.length
     await orrery(['kubectl', 'create', 'configmap', 'greeting'], { KUBECONFIG: lab.facts.kubeconfig })
-    await page.getByRole('group', { name: 'Raft log' }).getByText('greeting').first().waitFor()
+    await page.getByRole('group', { name: 'Changed keys' }).getByText('greeting').first().waitFor()
     const indexOf = (part: string): number => events.slice(from).findIndex(({ text }) => text.includes(part))
     expect(indexOf('"isIdle":false')).toBeGreaterThanOrEqual(0)
     expect(indexOf('"isIdle":false')).toBeLessThan(indexOf('greeting'))

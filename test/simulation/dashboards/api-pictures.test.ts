@@ -88,8 +88,8 @@ test('each write of a story has its entry in etcd’s log, also for a followed p
 const etcdctl = `etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key`
 
 test.each([
-  [`${etcdctl} put /colour/a green`, /It created the key \/colour\/a, as revision \d+\.$/],
-  [`${etcdctl} put /colour/b red; ${etcdctl} del /colour/ --prefix`, /It deleted 2 keys from \/colour\/ on/],
+  [`${etcdctl} put /colour/a green`, /^ created the key \/colour\/a, as revision \d+\.$/],
+  [`${etcdctl} put /colour/b red; ${etcdctl} del /colour/ --prefix`, /^ deleted 2 keys from \/colour\/ on/],
   [`${etcdctl} del /colour/a`, /changed nothing \(no key matched \/colour\/a\)/],
   ['kubectl run web --image=nginx', /changed nothing, because the key \/registry\/pods\/default\/web was not/],
 ])('etcd’s caption tells what %s did', async (line, text) => {

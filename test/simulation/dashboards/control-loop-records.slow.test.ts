@@ -116,7 +116,10 @@ test.each([
   ['an idle scheduler', /^removing a pod needs no choice of node$/],
   ['the first step', /had no ReplicaSet for its pod template\. It created ReplicaSet shop-/],
   ['the second step', /wanted 2 replicas for default\/shop, and its current ReplicaSet was set to 2\./],
-  ['bound', /^was bound to worker-2: it was the only node that passed the filters\.$/],
+  [
+    'bound',
+    /^is kept off worker-1 and worker-3 \(the label \S+ .*\)\. It was bound to worker-2: it was the only node that passed the filters\.$/,
+  ],
   ['pending', /^fit nowhere and stayed Pending/],
 ])('wording: %s', (name, words) => {
   expect(texts[name]).toMatch(words)

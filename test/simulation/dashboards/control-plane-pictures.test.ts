@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { shownKeys } from '../../../main/explain/story/history-feed.ts'
 import { mainReconcile } from '../../../renderer/dashboards/controllers/choose-reconcile.ts'
 import { goalOf } from '../../../renderer/dashboards/controllers/goals.ts'
 import { reconcileCaption } from '../../../renderer/dashboards/controllers/reconcile-text.ts'
-import { keyRows } from '../../../renderer/dashboards/etcd/key-rows.ts'
+import { mainLines, valueLines } from '../../../renderer/dashboards/etcd/value-lines.ts'
 import { effectOf } from '../../../renderer/dashboards/etcd/write-text.ts'
 import { decisionCaption } from '../../../renderer/dashboards/scheduler/decision-text.ts'
 import { nodeRows } from '../../../renderer/dashboards/scheduler/node-rows.ts'
+import { withheldDecision } from '../../../renderer/shared/bridge/withheld/control-plane.ts'
 import { lastCommand, recordsOf } from '../support/history.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { shownRequest, shownWrite } from '../support/story-records.ts'
@@ -25,6 +27,8 @@ async function kubectl(command: string) {
 }
 const request = () => shownRequest(lab, { subject: lastCommand(lab) })!.facts.summary
 const write = () => shownWrite(lab, { subject: lastCommand(lab) })!.facts
+const keys = (opened: { key: string; revision: number } = write()) =>
+  shownKeys(lab.cluster.observer, { subject: lastCommand(lab), opened })
 const reconciles = () => recordsOf(lab, 'reconcile', { subject: lastCommand(lab) })
 const chain = () => reconciles().records.map(({ facts }) => facts)
 const shownReconcile = () => mainReconcile(reconciles().records, reconciles().focus)!.facts
@@ -61,14 +65,8 @@ test('each picture keeps a scaling, also after a quarter of an hour of heartbeat
   })
   const { key, client } = write()
   expect([key, client]).toEqual(['/registry/deployments/default/web', 'kubectl scale'])
-  const rows = keyRows(process('etcd').view('etcd-keys')!, key, 8)
-  expect(rows).toHaveLength(8)
-  expect(rows.filter(({ isOnPath }) => isOnPath).map(({ name }) => name)).toEqual([
-    '/registry/',
-    'deployments/',
-    'default/',
-    'web',
-  ])
+  expect(keys().changed[0]!.change).toBe('replicas 2 → 5')
+  expect(keys().opened!.form).toBe('compacted')
   const corrections = chain().filter(({ writes }) => writes.some(({ action }) => action !== 'status'))
   expect(corrections.map(({ trigger, controller }) => [trigger?.client, controller])).toEqual([
     ['kubectl scale', 'deployment-controller'],
@@ -79,6 +77,39 @@ test('each picture keeps a scaling, also after a quarter of an hour of heartbeat
   )
   const placed = recordsOf(lab, 'decision', { subject: lastCommand(lab) }).records
   expect(placed.map(({ facts }) => facts.outcome)).toEqual(['bound', 'bound', 'bound'])
+})
+
+test('etcd shows the keys that a command changed, and what a version changed in its value', async () => {
+  await kubectl('scale deployment web --replicas=6')
+  const { changed, changedCount, opened } = keys()
+  expect(changed.map(({ record, change }) => [record.facts.key.split('/')[2], record.facts.client, change])).toEqual([
+    ['deployments', 'kubectl scale', 'replicas 5 → 6'],
+    ['replicasets', 'deployment-controller', 'replicas 5 → 6'],
+    ['pods', 'replicaset-controller', 'created'],
+  ])
+  expect(changedCount).toBe(3)
+  expect(opened!.versions.at(-1)!.write!.change).toBe('6 of 6 ready')
+  expect(mainLines(valueLines(opened!.value), 5).map(({ text, change }) => `${text} ${change}`.trim())).toEqual([
+    'kind: Deployment',
+    'metadata:',
+    'name: web',
+    'spec:',
+    'replicas: 6 was 5',
+  ])
+})
+
+test('every version of a Secret is masked, with its last-applied annotation', async () => {
+  const apply = (literal: string) =>
+    kubectl(`create secret generic pin ${literal} --dry-run=client -o yaml | kubectl apply -f -`)
+  // Values this short are not searched for in text, so only the Secret's structure can mask them.
+  for (const literal of ['--from-literal=a=q1', '--from-literal=a=q2', '']) await apply(literal)
+  await kubectl(`annotate secret pin --overwrite 'kubectl.kubernetes.io/last-applied-configuration={"a":"cTE="}'`)
+  await kubectl('delete secret pin')
+  const { key, versions } = keys().opened!
+  const all = versions.map(({ revision }) => keys({ key, revision }))
+  expect(all.map(({ opened }) => opened!.form)).toEqual(['masked', 'masked', 'masked', 'masked', 'deleted'])
+  expect(JSON.stringify(all)).not.toMatch(/cT[EI]=/)
+  expect(valueLines(all[1]!.opened!.value).filter(({ change }) => change)).toMatchObject([{ path: ['data', 'a'] }])
 })
 
 test.each([
@@ -124,7 +155,7 @@ test('a decision has the requests that the scheduler saw, and stays while its po
   const [huge, fits] = ['huge', 'fits'].map((name) => decisions().find(({ pod }) => pod === `default/${name}`)!)
   const requested = [fits!, huge!].map(({ loads }) => loads.find(({ node }) => node === fits!.node)!.requested.milliCpu)
   expect(requested[1]! - requested[0]!).toBe(1_500)
-  expect(decisionCaption(huge!)).toMatch(/fit nowhere.*Insufficient cpu/)
+  expect(decisionCaption(huge!)).toMatch(/fit nowhere.*requests 64000m of CPU/)
   expect(nodeRows(huge!, 2).map(({ rejection }) => rejection!.reason)).toEqual([
     'Untolerated taint',
     'Insufficient cpu',
@@ -135,6 +166,25 @@ test('a decision has the requests that the scheduler saw, and stays while its po
       .map(({ pod }) => pod)
       .filter((pod) => !pod.includes('many')),
   ).toEqual(['default/huge'])
+})
+
+test('a decision names the label and the taint that its filters read', async () => {
+  const run = (name: string, disk: string) =>
+    kubectl(`run ${name} --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"${disk}"}}}'`)
+  const shown = () => recordsOf(lab, 'decision', { subject: lastCommand(lab) }).focus.at(-1)!.facts
+  await kubectl('label node worker-1 worker-2 disk=ssd; kubectl taint node worker-1 team=ml:NoSchedule')
+  await run('picky', 'ssd')
+  expect(decisionCaption(shown())).toMatch(/(?=.*disk=ssd)(?=.*team=ml:NoSchedule).*bound to worker-2/)
+  expect(nodeRows(shown(), 4).map(({ rejection }) => rejection?.title)).toEqual([
+    'Reserved for the control plane',
+    expect.stringContaining('team=ml:NoSchedule'),
+    undefined,
+    expect.stringContaining('disk=ssd'),
+  ])
+  await run('stuck', 'tape')
+  expect(decisionCaption(shown())).toMatch(/fit nowhere.*disk=tape/)
+  expect(JSON.stringify(withheldDecision(shown()))).not.toContain('disk=tape')
+  await kubectl('delete pod stuck; kubectl taint node worker-1 team-')
 })
 
 test('a kubelet’s request is not the user’s, even if the same script caused it', async () => {

@@ -17,7 +17,7 @@ test('three members give one record for a write, which names those that applied 
     expect(step?.title).toBe('Change committed')
     expect(recordsOf(lab, 'etcd-write', { subject }).total).toBe(1)
     const { facts } = shownWrite(lab, { subject, step })!
-    expect(commitText(facts)).toMatch(new RegExp(`majority of the 3 members .* created the key \\S+/${name},`))
+    expect(commitText(facts)).toMatch(new RegExp(`created the key \\S+/${name},.* majority of the 3 members`))
     expect(facts.members.filter(({ isLeader }) => isLeader)).toHaveLength(1)
     return facts.members.filter(({ appliedAt }) => appliedAt !== undefined).map((member) => member.name)
   }

@@ -84,6 +84,11 @@ export class MvccStore {
     return this.#index.get(key)?.current
   }
 
+  /** The versions of a key that are not compacted, oldest first. A deletion has the version 0. */
+  versionsOf(key: string): readonly KeyValue[] {
+    return this.#index.get(key)?.versions ?? []
+  }
+
   /** Throws EtcdError for a compacted or future revision. */
   range(request: RangeRequest): RangeResult {
     const wanted = request.revision ?? 0

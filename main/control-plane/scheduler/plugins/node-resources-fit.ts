@@ -9,7 +9,7 @@ import { podInfoOf, type PodInfo } from '../framework/pod-info.ts'
 import { amountOf, isScalar, type Resources } from '../framework/resources.ts'
 import { detailed, unresolvable, unschedulable } from '../framework/status.ts'
 import { ratioRate } from './utilization-shape.ts'
-import { podCounts, resourceText } from './contrast.ts'
+import { resourceText } from './contrast.ts'
 
 /** An insufficient resource. `unresolvable` means that even the empty node has too little. */
 interface Shortage {
@@ -76,11 +76,7 @@ export function nodeResourcesFit(
     contrast(_, pod, better, worse) {
       const isLeast = type === 'LeastAllocated'
       // By the requests that users can see, `worse` may have as much room. The defaults have then decided.
-      if (isLeast && scoreWith(requestedAmount, pod, better) <= scoreWith(requestedAmount, pod, worse)) {
-        const fewer = podsWithDefaults(better)
-        const more = podsWithDefaults(worse)
-        if (fewer < more) return { ...podCounts(fewer, more, 'with unset requests'), note: unsetRequestNote }
-      }
+      const isByDefaults = isLeast && scoreWith(requestedAmount, pod, better) <= scoreWith(requestedAmount, pod, worse)
       const share = (node: NodeInfo, name: string): string => {
         if (!isScored(pod, node, name)) return 'no'
         const percent = isLeast ? leastRequested : mostRequested
@@ -96,6 +92,7 @@ export function nodeResourcesFit(
         better: `${shares(better)} ${state}`,
         worse: `${shares(worse)} ${state}`,
         worseBrief: shares(worse),
+        ...(isByDefaults && { note: unsetRequestNote }),
         ...(!isLeast && { note: `the scoring strategy is ${type}` }),
       }
     },
@@ -115,13 +112,6 @@ function requestedAmount(pod: PodInfo, node: NodeInfo, name: string): number {
 function scoredAmount(pod: PodInfo, node: NodeInfo, name: string): number {
   if (name !== 'cpu' && name !== 'memory') return requestedAmount(pod, node, name)
   return amountOf(node.nonZeroRequested, name) + amountOf(pod.scoredRequests, name)
-}
-
-function podsWithDefaults(node: NodeInfo): number {
-  let count = 0
-  for (const { requests, nonZeroRequests } of node.pods.values())
-    if (nonZeroRequests.milliCpu > requests.milliCpu || nonZeroRequests.memory > requests.memory) count++
-  return count
 }
 
 function leastRequested(asked: number, allocatable: number): number {

@@ -1,6 +1,6 @@
 import type { EtcdWrite } from '../../../../preload/contract/topics/etcd.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import { isLeaseKey, type AppliedEntry } from '../../../control-plane/etcd/operation-log.ts'
+import { isLeaseKey, type AppliedEntry, type KeyReader } from '../../../control-plane/etcd/operation-log.ts'
 import type { Span, Trace } from '../../../kernel/trace.ts'
 import type { Command } from '../history/command.ts'
 import type { History } from '../history/history.ts'
@@ -14,7 +14,9 @@ export const directPrefix = 'direct '
 const commitBytes = 450
 
 /** One entry, as each member applied it. The list grows while members catch up. */
-type Commit = [AppliedEntry, ...AppliedEntry[]]
+type Commit = [KeptEntry, ...KeptEntry[]]
+/** A record must not keep a stopped member's store alive. */
+type KeptEntry = Omit<AppliedEntry, 'name' | 'store'>
 type Sender = Pick<EtcdWrite, 'client' | 'isUsers' | 'resource'>
 
 /** Adds etcd's entries to the history: those of recorded API requests, and the user's own calls. */
@@ -23,12 +25,15 @@ export class EtcdHistory {
   readonly #history: History
   /** By the span that proposed the entry. */
   readonly #commits = new WeakMap<Span, Commit>()
+  /** The keys of the member that led last. */
+  store: KeyReader | undefined
   readonly close: () => void
 
   constructor(trace: Trace, history: History) {
     this.#trace = trace
     this.#history = history
     this.close = trace.on<AppliedEntry>('etcd-apply', (spanId, applied) => {
+      if (applied.memberId === applied.leaderId) this.store = applied.store
       const span = trace.get(spanId)
       if (span) this.#applied(span, applied)
     })
@@ -57,9 +62,10 @@ export class EtcdHistory {
     }
   }
 
-  #applied(span: Span, applied: AppliedEntry): void {
-    const { index, key } = applied.operation
+  #applied(span: Span, { operation, clusterId, memberId, leaderId, members }: AppliedEntry): void {
+    const { index, key } = operation
     if (isLeaseKey(key) && !this.#history.commands.ofSpan(span.id)) return
+    const applied = { operation, clusterId, memberId, leaderId, members }
     const known = this.#commits.get(span)
     if (known?.[0].operation.index === index) return void known.push(applied)
     if (known && known[0].operation.index > index) return
@@ -71,7 +77,7 @@ export class EtcdHistory {
     const command = this.#history.commands.ofRoot(root)
     if (!command?.start) return
     const sender = { client: command.title, isUsers: true, resource: '' }
-    const member = applied.members.find(({ id }) => id === applied.memberId)
+    const member = members.find(({ id }) => id === memberId)
     const process = isCall ? span.where : `etcd@${member?.name ?? ''}`
     const pod = /^\/registry\/pods\/([^/]+\/[^/]+)$/.exec(key)?.[1]
     const event = eventOf(commit, `${directPrefix}${span.id} ${index}`, process, pod ? [`Pod/${pod}`] : [], sender)

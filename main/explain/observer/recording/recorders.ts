@@ -25,6 +25,7 @@ export class Recorders {
   readonly writes: WriteLog
   readonly history: History
   readonly machineRecords: MachineRecords
+  readonly etcdHistory: EtcdHistory
   readonly requestHistory: RequestHistory
   readonly #stops: (() => void)[] = []
 
@@ -35,7 +36,7 @@ export class Recorders {
     this.writes = new WriteLog(trace)
     const history = (this.history = new History(kernel, log.stories))
     this.machineRecords = new MachineRecords(kernel, history)
-    const etcdHistory = new EtcdHistory(trace, history)
+    const etcdHistory = (this.etcdHistory = new EtcdHistory(trace, history))
     this.requestHistory = new RequestHistory(trace, requests, history, etcdHistory)
     this.#stops.push(recordSpans(trace, history), recordDecisions(trace, history), recordRules(trace, history))
     this.#stops.push(followWaits(history), followCalls(history), recordContainerEdits(trace, history))

@@ -30,6 +30,9 @@ export const withheldRequest = (request: RequestDetail): RequestDetail => ({
 
 export const withheldDecision = (decision: Decision): Decision => ({
   ...decision,
+  rules: undefined,
+  keptOff: undefined,
+  loads: decision.loads.map((load) => ({ ...load, obstacle: undefined })),
   explained: decision.explained.map((node) => ({
     ...node,
     failures: node.failures.map((failure) => ({ ...failure, change: '' })),

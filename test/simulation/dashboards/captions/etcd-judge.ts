@@ -13,7 +13,7 @@ export const judge: Judge = ({ lab, subject, step, at, changes, check, claim }) 
   const { facts } = record
   const isOneKey = facts.key && facts.outcome === 'ok' && facts.changedKeys === 1
   const [effect, key, revision] =
-    claim(caption, /It (created|updated|deleted) the key (\S+), as revision (\d+)/, isOneKey) ?? []
+    claim(caption, / (created|updated|deleted) the key (\S+), as revision (\d+)/, isOneKey) ?? []
   if (!effect) return
   const isOneCommit = step?.type === 'committed' && step.until === step.time && step.about.length === 1
   const told = step?.component === 'etcd' && claim(step.sentence, /as revision (\d+)/, isOneCommit)?.[0]

@@ -1,3 +1,4 @@
+import { filterResults } from '../../../../main/api/machinery/scheduler-message.ts'
 import { decisionCaption, idleReason } from '../../../../renderer/dashboards/scheduler/decision-text.ts'
 import { recordsOf, storyOf } from '../../support/history.ts'
 import type { Judge } from './reading.ts'
@@ -38,9 +39,13 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, objectA
       `it went to ${binding?.object.spec.nodeName} at ${binding?.time}`,
     )
   const isPending = decision.outcome === 'unschedulable' && !decision.node && !decision.nominatedNode
-  const [reasons] = claim(caption, /stayed Pending\. (.*)\.$/, isPending) ?? []
+  const [told] = claim(caption, /stayed Pending\. (.*)\.$/, isPending) ?? []
+  const reasons = told && (decision.keptOff ? filterResults(decision.message) : told)
   const isReported = ({ object }) => object.status.conditions?.some(({ message }) => message?.startsWith(reasons))
   if (reasons) check(caption, own.some(isReported), 'its status never said so')
+
+  const [, label, value] = /the label ([^\s=]+)=(\S+) of its nodeSelector/.exec(caption) ?? []
+  if (label) check(caption, own[0]?.object.spec.nodeSelector?.[label] === value, 'it selects no such label')
 
   const nodes = new Set(changes.filter(({ kind }) => kind === 'Node').map((change) => change.key))
   const open = [...nodes]
@@ -48,7 +53,12 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, objectA
     .filter((each) => each && !each.spec.taints?.length)
   const [first, second] = decision.scored
   const hasLead = decision.outcome === 'bound' && second && first.total !== second.total
-  const [runnerUp] = claim(caption, /runner-up (\S+) had/, hasLead) ?? []
+  const isNear = hasLead && first.total - second.total <= 5
+  const [runnerUp, ...points] =
+    claim(caption, /near tie with (\S+), by (\d+) points to (\d+)/, isNear) ??
+    claim(caption, /runner-up (\S+) had/, hasLead && !isNear) ??
+    []
+  if (isNear) check(caption, points.join() === `${first.total},${second.total}`, 'those were not the scores')
   if (!runnerUp) return
   check(caption, runnerUp === second!.node, `${second!.node} came second`)
   check(caption, decision.feasible <= open.length, `${open.length} nodes had no taint`)
