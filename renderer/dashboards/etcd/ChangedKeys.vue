@@ -30,7 +30,7 @@ const rest = computed(() => props.list.changed.filter((each) => !shown.value.inc
 const unlisted = computed(() => props.list.changedCount - props.list.changed.length)
 
 function lineOf({ change, record, writeCount }: ChangedKey): string {
-  return `${change}, by ${writerOf(record.facts)}${writeCount > 1 ? ` · ${counted(writeCount, 'write')}` : ''}`
+  return `${change}, by ${writerOf(record.facts)}${writeCount > 1 ? ` (1 of ${countText(writeCount)} writes)` : ''}`
 }
 </script>
 

@@ -30,7 +30,7 @@ import {
   type LogEntry,
   type WriteRecord,
 } from './log-entries.ts'
-import { presentRows, recordedRows, type MemberColumn } from './members.ts'
+import { presentRows, recordedRows, roleOf, type MemberColumn } from './members.ts'
 import { areMembersNews, storedText } from './members-news.ts'
 import RaftLog from './RaftLog.vue'
 import { commitText, leaderText, writeAbsence, writeSteps } from './write-text.ts'
@@ -62,10 +62,10 @@ const playback = usePlayback(
 )
 const isLive = computed(() => isAvailable('observe.topic'))
 
-/** The user's choice between the keys and the members. */
+/** The user's choice between the keys and the members, until there is news of either. */
 const wantsMembers = ref<boolean>()
 watch(
-  () => story.part.position,
+  () => [story.part.position, props.quorumText, ...props.members.map(roleOf)].join(),
   () => (wantsMembers.value = undefined),
 )
 const showsMembers = computed(() => {
@@ -91,7 +91,12 @@ const { value: latestKeys } = useLatest('observe.keys', () => {
 })
 const keys = computed<KeyList>((before) => latestKeys.value ?? before ?? { changed: [], changedCount: 0 })
 const keysTitle = computed(() => {
-  const count = counted(keys.value.changedCount, 'key')
+  const { changed, changedCount } = keys.value
+  // One entry can delete a range.
+  const count = counted(
+    changed.reduce((sum, { record }) => sum + record.facts.changedKeys - 1, changedCount),
+    'key',
+  )
   const { command } = subject
   if (!command) return subject.current ? `${count} changed for ${subject.text}` : 'The keys that changed last'
   return command.origin === 'command' ? `Your ${command.title} changed ${count}` : `${count} changed: ${command.title}`
@@ -193,13 +198,17 @@ const wires = computed((): Wire[] =>
           />
           <section v-if="keys.opened" class="tile value" aria-label="Value" data-anchor="value" data-part="value">
             <KeyVersions :opened="keys.opened" :max="fitting(width * 0.57 - 100, 110)" @choose="chooseVersion" />
-            <KeyValue :opened="keys.opened" :max="fitting(height - 132, 17)" />
+            <KeyValue :opened="keys.opened" :max="fitting(height - 124, 17)" />
           </section>
-          <p v-else class="tile missing none">No value was stored.</p>
+          <p v-else class="tile missing none">{{ latestKeys && !story.isLoading ? 'No value was stored.' : '' }}</p>
         </div>
         <div class="members" data-part="quorum">
           <Database :size="14" class="second" />
-          <p v-if="!showsMembers && chosen && !unrecorded" class="second" data-part="explanation">
+          <p
+            v-if="!showsMembers && chosen && !unrecorded && (instance.leader || !isLive)"
+            class="second"
+            data-part="explanation"
+          >
             {{ storedText(chosen, viewedAt) }}
           </p>
           <p v-else-if="recorded || !isLive" class="second">
@@ -235,7 +244,13 @@ const wires = computed((): Wire[] =>
   display: flex;
   flex-direction: column;
   gap: 4px;
-  padding: 6px 8px 0;
+  padding: 6px 8px 2px;
+}
+.layout :deep(.link) {
+  color: var(--accent-text);
+}
+.layout :deep(.link:hover) {
+  text-decoration: underline;
 }
 .none {
   display: grid;

@@ -23,6 +23,7 @@ const firstKeys = ['apiVersion', 'kind', 'metadata', 'name', 'type']
 const placeOf = (key: string): number =>
   firstKeys.includes(key) ? firstKeys.indexOf(key) - firstKeys.length : Number(key === 'status')
 const scalarText = (value: unknown): string => stringify(value, { lineWidth: 0 }).trimEnd()
+const isInBookkeeping = (path: Path): boolean => path.some((_, at) => isBookkeeping(path.slice(0, at + 1)))
 const hasParts = (value: unknown): boolean => typeof value === 'object' && Object.keys(value ?? {}).length > 0
 
 function pairsOf(before: unknown, after: unknown): readonly Pair[] {
@@ -41,7 +42,7 @@ function pairsOf(before: unknown, after: unknown): readonly Pair[] {
 export function valueLines({ before, after }: ObjectDelta): ValueLine[] {
   const isUpdate = before !== undefined && after !== undefined
   function changeOf(old: unknown, now: unknown, path: Path): string {
-    if (!isUpdate || path.some((_, at) => isBookkeeping(path.slice(0, at + 1)))) return ''
+    if (!isUpdate || isInBookkeeping(path)) return ''
     if (old === undefined || now === undefined) return old === undefined ? 'new' : 'removed'
     if (old === now || (typeof old === 'object' && typeof now === 'object')) return ''
     return `was ${scalarText(old)}`
@@ -68,7 +69,11 @@ export function valueLines({ before, after }: ObjectDelta): ValueLine[] {
   return [{ path: [], depth: 0, text: value, parent: undefined, change: changeOf(before, after, []), isHeading: false }]
 }
 
-const familiar = /^(spec|status) (.* )?(replicas|readyReplicas|image|nodeName|phase|clusterIP|port)$/
+const familiar = /^(spec|status) (.* )?(replicas|readyReplicas|image|nodeName|phase|clusterIP|port|cpu|memory)$/
+/** The API server fills these in for nearly every workload and Service. */
+const defaulted =
+  /^spec (.* )?(dnsPolicy|enableServiceLinks|imagePullPolicy|\w+TrafficPolicy|ipFamil\w+|clusterIPs|preemptionPolicy|priority|progressDeadlineSeconds|revisionHistoryLimit|schedulerName|securityContext|serviceAccount|sessionAffinity|strategy|termination\w+|tolerations|projected)( |$)/
+const depthMax = 4
 const sectionRanks: Readonly<Record<string, number>> = { apiVersion: 3, metadata: 3, status: 2 }
 
 /** The lowest is shown first: what names the object, what changed, and then the least nested fields. */
@@ -76,8 +81,9 @@ function rankOf({ path, change }: ValueLine): number {
   const text = path.join(' ')
   if (text === 'kind' || text === 'metadata name') return 0
   if (change) return path[0] === 'metadata' || path[0] === 'status' ? 2 : 1
-  if (path.some((_, at) => isBookkeeping(path.slice(0, at + 1)))) return Infinity
-  return familiar.test(text) ? 3 : 3 + path.length + (sectionRanks[path[0]!] ?? 0)
+  if (familiar.test(text) && !defaulted.test(text)) return 3
+  const isDetail = defaulted.test(text) || isInBookkeeping(path) || path.length > depthMax
+  return isDetail ? Infinity : 3 + path.length + (sectionRanks[path[0]!] ?? 0)
 }
 
 /** At most `max` lines, in their order, each with the lines that it stands under. */

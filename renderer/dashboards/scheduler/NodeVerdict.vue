@@ -85,7 +85,7 @@ function drop(event: DragEvent): void {
     >
       <X :size="16" :class="{ error: !decision.node }" />
       <b class="second">{{ rejection.title }}</b>
-      <span class="clip remedy">{{ rejection.detail }}</span>
+      <span class="remedy">{{ rejection.detail }}</span>
       <span v-if="isChosen" class="bound">Yours</span>
     </div>
     <div v-else-if="row.score && playback.reached(1)" class="result">
@@ -191,7 +191,18 @@ function drop(event: DragEvent): void {
   background: var(--held-quiet);
 }
 .remedy {
+  display: -webkit-box;
   grid-column: 2;
+  overflow: hidden;
+  overflow-wrap: anywhere;
+  line-height: 15px;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 1;
+}
+@container picture (min-height: 300px) and (min-width: 961px) {
+  .remedy {
+    -webkit-line-clamp: 2;
+  }
 }
 .rejection .bound {
   grid-area: 1 / 3 / 3;

@@ -74,16 +74,19 @@ export function queryKeys(history: History, store: KeyReader | undefined, query:
   const { subject, opened, at = Infinity } = query
   const all = (): Write[] => writesIn(history.store.ofKind('etcd-write'), at)
   const writes = subject ? writesIn(select(history, subject, at).records, at) : all()
-  const rank = (write: Write): number => (isSystem(write) ? 2 : Number(!write.facts.isUsers))
+  // Without a subject, the newest come first, whoever wrote them.
+  const rankOf = (write: Write): number => (!subject ? 0 : isSystem(write) ? 2 : Number(!write.facts.isUsers))
   const keys = byKey(subject ? writes : writes.toReversed())
     .map((group) => ({ write: subject?.type === 'command' ? mainOf(group) : group.at(subject ? -1 : 0)!, group }))
-    .map((each) => ({ ...each, rank: rank(each.write) }))
+    .map((each) => ({ ...each, rank: rankOf(each.write) }))
     .sort((a, b) => a.rank - b.rank)
-  const changed = keys.slice(0, keysMax).map(({ write, group }): ChangedKey => ({
-    ...described(history, write),
-    writeCount: group.length,
-    isSystem: isSystem(write),
-  }))
+  const changed = keys
+    .filter(({ write }, place) => place < keysMax || write.facts.key === opened?.key)
+    .map(({ write, group, rank }): ChangedKey => ({
+      ...described(history, write),
+      writeCount: group.length,
+      isSystem: rank === 2,
+    }))
   if (!opened) return { changed, changedCount: keys.length }
   const object = writes.find(({ facts }) => facts.key === opened.key)?.stored.objects[0]
   const ofKey = (object ? writesIn(history.store.naming(object), at) : all()).filter(
