@@ -130,6 +130,10 @@ const recorded = computed(() => {
   return !isLive.value || (chosen.value && chosen.value.clusterId !== present?.clusterId) ? write : undefined
 })
 const view = computed(() => (recorded.value ? undefined : props.known.get(source.value?.machine ?? '')))
+const hasElected = computed(
+  () =>
+    props.members.length > 1 && props.instance.leader && (chosen.value?.term ?? Infinity) < (view.value?.raftTerm ?? 0),
+)
 const rows = computed(() => {
   if (recorded.value) return recordedRows(recorded.value)
   return isLive.value ? presentRows(props.members, props.known) : []
@@ -140,7 +144,7 @@ function entriesIn(width: number, height: number): LogEntry[] {
   // At full speed, a proposal is committed too soon to be seen, and would only shift the log.
   const isSlow = time.paused || time.speed < 1 || !props.instance.leader
   const proposed = present && isSlow ? proposedEntries(present) : []
-  const room = fitting(width - (height > 230 ? 260 : 340), 100)
+  const room = fitting(width - (height > 230 ? 280 : 340), 100)
   const count = Math.max(1, Math.min(entriesMax, Math.max(2, room)) - proposed.length)
   const others = latest.records.filter(({ facts }) => !present || facts.clusterId === present.clusterId)
   const entries = logEntries(own.value, others, count)
@@ -216,6 +220,7 @@ const wires = computed((): Wire[] =>
             renewals.
           </p>
           <p v-else :class="instance.leader ? 'second' : 'error'">
+            <b v-if="hasElected">The members have held an election since this write. </b>
             <span data-part="explanation">{{ quorumText }}</span>
             <b v-if="view?.alarms.length" class="error"> Alarm {{ view.alarms.join(', ') }}: writes are refused.</b>
           </p>

@@ -12,7 +12,9 @@ const stops = computed(() => {
   const own = versions.find((each) => each.revision === revision)!.place
   const rankOf = ({ place, write }: (typeof versions)[number]): number => {
     if (place === own || place === 0 || place === versionCount - 1) return 0
-    return write?.record.facts.isUsers ? 0.5 : Math.abs(place - own)
+    if (write?.record.facts.isUsers) return 0.5
+    const repeats = write && versions.some((next) => next.place === place + 1 && next.write?.change === write.change)
+    return Math.abs(place - own) + (repeats ? versionCount : 0)
   }
   const shown = versions
     .toSorted((a, b) => rankOf(a) - rankOf(b))

@@ -143,7 +143,7 @@ function choose({ record }: LogEntry): void {
   border: 1px solid transparent;
 }
 .labels {
-  flex: 0 0 130px;
+  flex: 0 0 150px;
 }
 .labels .heading small {
   margin: 0;

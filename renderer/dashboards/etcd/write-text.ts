@@ -23,11 +23,8 @@ function effectText(operation: EtcdOperation): string {
 }
 
 /** Follows the client's name in the caption. */
-export function commitText(write: EtcdWrite): string {
-  const { members, resource } = write
-  const majority = members.length > 1 ? ` A majority of the ${members.length} members had stored it first.` : ''
-  return `${resource ? ', through the API server,' : ''} ${effectText(write)}.${majority}`
-}
+export const commitText = (write: EtcdWrite): string =>
+  `${write.resource ? ', through the API server,' : ''} ${effectText(write)}.`
 
 export const writerOf = ({ isUsers, client }: EtcdWrite): string => (isUsers ? 'you' : client)
 
