@@ -42,9 +42,9 @@ it('marks what a version changed, and pairs list items by name', () => {
   expect(valueLines({ before, after }).map(({ depth, text, change }) => [depth, text, change])).toEqual([
     [0, 'items:', ''],
     [0, '- name: a', ''],
+    [0, '- name: c', 'new'],
     [0, '- name: b', ''],
     [1, 'image: new', 'was old'],
-    [0, '- name: c', 'new'],
     [0, 'gone: 1', 'removed'],
   ])
 })

@@ -29,7 +29,10 @@ const hasParts = (value: unknown): boolean => typeof value === 'object' && Objec
 function pairsOf(before: unknown, after: unknown): readonly Pair[] {
   if (Array.isArray(after ?? before)) {
     const [old = [], now = []] = [before, after].map((list): unknown[] => (Array.isArray(list) ? list : []))
-    const pairs = pairItems(old, now, identities)?.map(([, a, b], index): Pair => [index, a, b])
+    const orderOf = ([, , item]: Pair): number => (item === undefined ? now.length : now.indexOf(item))
+    const pairs = pairItems(old, now, identities)
+      ?.toSorted((a, b) => orderOf(a) - orderOf(b))
+      .map(([, a, b], index): Pair => [index, a, b])
     return pairs ?? (old.length > now.length ? old : now).map((_, index) => [index, old[index], now[index]])
   }
   const [old, now] = [before, after].map((each) => new Map(isObject(each) ? Object.entries(each) : []))
