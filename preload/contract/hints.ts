@@ -11,6 +11,8 @@ export interface Hint {
   readonly topic: 'syntax' | 'cluster' | 'effect'
   /** Backticks mark names and values. It has no control characters. */
   readonly text: string
+  /** For a `cluster` hint, the rule without the cluster's objects. Lessons that hide diagnoses show it instead. */
+  readonly rule?: string | undefined
   /** A quoted command line without control characters, for the terminal in which the mistake was made. */
   readonly correction?: string | undefined
   /** The correction holds a secret value, so it is typed but not shown. */
@@ -21,6 +23,13 @@ export interface Hint {
 
 /** Lessons and cards ask for such commands on purpose, and explain their effects themselves. */
 export const isShownInLessons = ({ topic }: Pick<Hint, 'topic'>): boolean => topic !== 'effect'
+
+/** What is left of a hint where diagnoses are hidden. */
+export function withoutDiagnosis(hint: Hint): Hint | undefined {
+  const { id, commandId, machine, topic, rule } = hint
+  if (topic === 'syntax') return hint
+  return rule === undefined ? undefined : { id, commandId, machine, topic: 'syntax', text: rule }
+}
 
 export interface HintState {
   /** Oldest first. */

@@ -14,6 +14,7 @@ import { programOf } from '../../node/runtime/processes/user-commands.ts'
 import { isWorthExamining, mayMissAim, mayShowWait, type FinishedLine, type HintedCluster } from './line-log.ts'
 import { missedAim, reachingAim, wrongExec } from './outcome/outcome.ts'
 import { emptyVariable, shellSlip } from './outcome/shell.ts'
+import { capitalPlaceholder } from './placeholders.ts'
 import { isDestructive, isMoreDestructive } from './safety.ts'
 import { crictlAdvice } from './tools/crictl.ts'
 import { etcdctlAdvice } from './tools/etcdctl.ts'
@@ -59,7 +60,7 @@ export async function findHint(cluster: HintedCluster, line: FinishedLine): Prom
   const commands = line.runs.map(({ argv }) => argv)
   const masked = cluster.observer.secrets.mask(commands, manifests.flatMap(writtenSecrets))
   const hasSecrets = hint.correction !== undefined && lineHasSecrets(hint.correction, masked)
-  return { ...hint, text: masked(hint.text), ...(hasSecrets && { hasSecrets }) }
+  return { ...hint, text: masked(hint.text), rule: hint.rule && masked(hint.rule), ...(hasSecrets && { hasSecrets }) }
 }
 
 async function unmaskedHint(
@@ -103,6 +104,11 @@ async function unmaskedHint(
     now: cluster.kernel.now(),
     files: new NodeFiles(line.host.files, cluster.kernel.readings, run.cwd, onRead),
     unitsOn: (name) => cluster.nodes.get(name)?.systemd.names() ?? [],
+    stoppedOn: (unit) =>
+      [...cluster.nodes].flatMap(([name, node]) => {
+        const status = node.machine.poweredOn ? node.systemd.find(unit) : undefined
+        return status?.enabled && status.state === 'inactive' ? name : []
+      }),
     socketsAt: (address) => stack.network.stackAt(address, stack)?.listening() ?? [],
     refusals: line.refusals.filter(({ session }) => session === run.client?.session),
     writes: writesOf(line, run, state),
@@ -123,9 +129,9 @@ async function unmaskedHint(
   const awaited = remedyIn(line.runs.filter(({ argv, exitCode }) => exitCode !== 0 && argv.includes('wait')))
   if (awaited) return awaited
   const hintOf = (run: CommandRun, typed: TypedCommand | undefined, advice: Advice): Omit<Hint, 'id'> => {
-    const { topic, text, place } = advice
+    const { topic, text, place, rule } = advice
     const correction = typed && correctionOf(line, typed, run, advice)
-    return { machine, commandId: run.commandId, topic, text: `${text}.`, correction, place }
+    return { machine, commandId: run.commandId, topic, text: `${text}.`, correction, place, rule: rule && `${rule}.` }
   }
   /** It may have been meant, so any mistake on the line goes before it. */
   let effect: Omit<Hint, 'id'> | undefined
@@ -144,7 +150,10 @@ async function unmaskedHint(
     if (isExpected || run.client?.error instanceof NotSimulatedError) continue
     const rule = run.exitCode === undefined ? unknownProgram : rules.get(programOf(run.argv))
     const scene = sceneOf(run, typed)
-    const advice = (run.client && run.exitCode ? emptyVariable(scene) : undefined) ?? (await rule?.(scene))
+    const advice =
+      (run.client && run.exitCode ? emptyVariable(scene) : undefined) ??
+      (rule && run.exitCode ? capitalPlaceholder(scene) : undefined) ??
+      (await rule?.(scene))
     if (advice) return hintOf(run, typed, advice)
   }
   return remedyIn(line.runs.filter(({ exitCode }) => exitCode === 0)) ?? effect

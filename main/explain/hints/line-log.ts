@@ -13,7 +13,11 @@ import type { RefusedSession } from '../../node/runtime/refusals/refused-session
 
 interface HintedNode {
   readonly spec: { readonly name: string; readonly address: string; readonly role: string }
-  readonly systemd: { names(): readonly string[] }
+  readonly machine: { readonly poweredOn: boolean }
+  readonly systemd: {
+    names(): readonly string[]
+    find(unit: string): { readonly state: string; readonly enabled: boolean } | undefined
+  }
 }
 
 /** What hints read of a `Cluster`. */
@@ -42,7 +46,7 @@ const quotedValue = /(?:^|=)[‘“]/
 
 /** Whether a run failed, or may have found nothing by mistake. It is cheap, so that working commands cost nothing. */
 export function isWorthExamining({ exitCode, client, argv }: CommandRun): boolean {
-  if (exitCode !== 0 || client?.missesPods) return true
+  if (exitCode !== 0 || client?.missesPods || client?.runningUnits?.length) return true
   const program = programOf(argv)
   if (program === 'kubectl')
     return !client?.hasOutput || argv.some((word) => pathFlags.test(word) || quotedValue.test(word))

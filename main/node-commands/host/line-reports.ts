@@ -14,6 +14,8 @@ export interface ClientOutcome {
   hasOutput?: boolean
   /** `docker ps` listed nothing, on a node whose pods run in another runtime. */
   missesPods?: boolean
+  /** The units that `systemctl start` or `restart` found running. */
+  runningUnits?: readonly string[]
   /** Helm's `Rendering`. */
   rendering?: object
   /** The value of its `kubectl-session` header. */

@@ -2,6 +2,7 @@ import { journalctl as runJournalctl } from '../../node/systemd/journalctl.ts'
 import { systemctl as runSystemctl } from '../../node/systemd/systemctl.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import type { Host } from '../host/host.ts'
+import { outcomeOf } from '../host/line-reports.ts'
 import { editUnits } from './edit-unit.ts'
 import { shutDownMachine } from './power-commands.ts'
 import { readOptions } from '../../programs/lib/options.ts'
@@ -22,6 +23,8 @@ export function systemctl(host: Host): Program {
     const [verb = '', ...units] = flags.has('h') || flags.has('version') ? [] : operands
     if (verb === 'poweroff' || verb === 'reboot') return shutDownMachine(host, context, verb, flags.has('f'))
     if (verb === 'edit') return editUnits(context, systemd, units, flags)
+    if (verb === 'start' || verb === 'restart')
+      outcomeOf(context).runningUnits = units.filter((unit) => systemd.find(unit)?.state === 'active')
     const result = await runSystemctl(machine, systemd, words, {
       note: (...note) => context.notSimulated(...note),
       parseSignal,

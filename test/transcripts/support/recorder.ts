@@ -136,7 +136,8 @@ export class Recorder {
       const hint = mayNeedHint(line, this.#cluster) ? await findHint(this.#cluster, line) : undefined
       if (!hint) continue
       const correction = hint.maskedCorrection ?? hint.correction
-      this.#said.push(this.#normalise(`Hint: ${hint.text}${correction ? `\n  Correction: ${correction}` : ''}`))
+      const lines = [`Hint: ${hint.text}`, correction && `Correction: ${correction}`, hint.rule && `Rule: ${hint.rule}`]
+      this.#said.push(this.#normalise(lines.filter(Boolean).join('\n  ')))
     }
   }
 

@@ -2,7 +2,7 @@ import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { Hint } from '../../../../preload/contract/hints.ts'
 
 /** What a rule knows about a mistake. `find-hint.ts` turns it into a hint. */
-export interface Advice extends Pick<Hint, 'topic' | 'place'> {
+export interface Advice extends Pick<Hint, 'topic' | 'place' | 'rule'> {
   /** A sentence without its full stop. */
   readonly text: string
   /** The corrected command, which replaces the failed one in its pipeline. */
@@ -19,6 +19,8 @@ export interface Advice extends Pick<Hint, 'topic' | 'place'> {
 
 export const syntax = (text: string, argv?: readonly string[]): Advice => ({ topic: 'syntax', text, argv })
 export const state = (text: string, argv?: readonly string[]): Advice => ({ topic: 'cluster', text, argv })
+/** Adds the sentence for lessons that hide diagnoses. It may name only what the user typed. */
+export const withoutState = (advice: Advice, rule: string): Advice => ({ ...advice, rule })
 
 /** Characters that a terminal acts on, or that hide or reorder text. */
 export const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u

@@ -23,6 +23,8 @@ export interface Scene extends CommandRun {
   readonly files: NodeFiles
   /** The systemd units of a machine. */
   unitsOn(machine: string): readonly string[]
+  /** The running machines on which an enabled unit is stopped. */
+  stoppedOn(unit: string): readonly string[]
   /** The listening sockets of the host that has an address. */
   socketsAt(address: string): readonly Socket[]
   /** The run's requests that the API server refused, oldest first. */

@@ -1,7 +1,7 @@
 /** Too few or too many arguments, or one in the wrong form. */
 import type { PodSpec } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { code, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
+import { code, listOf, only, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import type { Diagnosis } from '../syntax/diagnosis.ts'
 import { usageOf, useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import { unflagged } from './required-flags.ts'
@@ -80,20 +80,40 @@ function spacedSelector(run: KubectlRun): Advice | undefined {
   )
 }
 
+export const containerRule = (image: string): string =>
+  `An image is set for a container: write ${code(`CONTAINER=${image}`)}, with the name of one in the pod`
+
+/** `line` builds the command from `CONTAINER=IMAGE`. */
+function forContainer(run: KubectlRun, image: string, line: (pair: string) => string[]): Advice {
+  const type = resourceIn(run)
+  const spec = type && run.cluster.get<Workload>(type, run.namespace, nameIn(run))?.spec
+  const names = ((spec?.template?.spec ?? spec)?.containers ?? []).map(({ name }) => name)
+  const rule = containerRule(image)
+  if (names.length === 0) return syntax(rule)
+  const pair = `${names[0]}=${image}`
+  const advice = only(names)
+    ? state(`An image is set for a container, as in ${code(pair)}`, line(pair))
+    : state(`${rule}: ${listOf(names, 'or')}`)
+  return withoutState(advice, rule)
+}
+
 function imageWithoutContainer(run: KubectlRun): Advice | undefined {
-  const [image, type] = [run.args.at(-1), resourceIn(run)]
-  if (
-    run.name !== 'kubectl set image' ||
-    !type ||
-    !image ||
-    image.text.includes('=') ||
-    image.text.endsWith(nameIn(run))
-  )
-    return undefined
-  const spec = run.cluster.get<Workload>(type, run.namespace, nameIn(run))?.spec
-  const container = only((spec?.template?.spec ?? spec)?.containers ?? [])
-  const pair = `${container?.name}=${image.text}`
-  return container && state(`An image is set for a container, as in ${code(pair)}`, run.argv.with(image.index, pair))
+  const image = run.args.at(-1)
+  const targetWords = run.args[0]?.text.includes('/') ? 1 : 2
+  if (run.name !== 'kubectl set image' || !resourceIn(run) || !image || run.args.length <= targetWords) return undefined
+  return image.text.includes('=')
+    ? undefined
+    : forContainer(run, image.text, (pair) => run.argv.with(image.index, pair))
+}
+
+/** `set image deployment/web --image=nginx`, as `run` and `create` take it. */
+export function flaggedImage(run: KubectlRun): Diagnosis | undefined {
+  const at = run.name === 'kubectl set image' ? run.argv.findIndex((word) => /^--image(?:=.|$)/.test(word)) : -1
+  const isJoined = run.argv[at]?.includes('=')
+  const image = isJoined ? run.argv[at]?.slice('--image='.length) : run.argv[at + 1]
+  if (at < 0 || !image) return undefined
+  const advice = forContainer(run, image, (pair) => run.argv.toSpliced(at, isJoined ? 1 : 2, pair))
+  return { repairs: [advice.argv ? [advice] : []], otherwise: { ...advice, argv: undefined } }
 }
 
 /** Says what is missing, as far as the usage line tells. */
@@ -130,7 +150,7 @@ export function wrongArguments(run: KubectlRun): Diagnosis {
   return {
     repairs: [certain ? [certain] : [], files, pairs],
     certain: certain ?? only(files),
-    otherwise: missingPart(run),
+    otherwise: certain && !certain.argv ? certain : missingPart(run),
   }
 }
 

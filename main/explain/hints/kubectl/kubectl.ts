@@ -1,6 +1,6 @@
 import { ConnectionError } from '../../../cli/common/connection/connection-error.ts'
 import { mistakeOf, type Mistake } from '../../../cli/common/mistake.ts'
-import { code, state, syntax, type Advice } from '../base/advice.ts'
+import { code, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import { unknownChoice } from '../base/choices.ts'
 import { missingFile } from '../base/missing-file.ts'
 import { missingPlugin } from '../base/not-installed.ts'
@@ -18,7 +18,8 @@ import { decisiveRefusal, refused, wrongPatch } from './refusals.ts'
 import { kubectlRun, resourceIn, scopeWords, type KubectlRun } from './run.ts'
 import { tryKubectl, type Trial } from './trial.ts'
 import { unknownType, unsupportedKind } from './types.ts'
-import { wrongArguments, wrongForm } from './arguments.ts'
+import { extraWords } from './extra-words.ts'
+import { containerRule, flaggedImage, wrongArguments, wrongForm } from './arguments.ts'
 import { wrongSyntax } from './commands.ts'
 import { addedFlag, missingFlag, namedEverywhere } from './required-flags.ts'
 import { missingRevision, timedOut, undrainable } from './waits.ts'
@@ -47,9 +48,11 @@ export async function kubectlAdvice(scene: Scene): Promise<Advice | undefined> {
   if (mistake?.reason === 'no-objects') return foundNothing(run, attempt)
   const diagnosis =
     unquotedValue(run) ??
+    flaggedImage(run) ??
     wrongSyntax(run) ??
     brokenTemplate(run) ??
     connection(run) ??
+    extraWords(run) ??
     (mistake && fromMistake(run, mistake)) ??
     manifestMistake(run, refusal?.error.code) ??
     (refusal && refused(run, refusal)) ??
@@ -158,7 +161,10 @@ function fromMistake(run: KubectlRun, mistake: Mistake): Diagnosis | undefined {
           state(`${code(mistake.value)} is a namespace, not a context: make it the current context's namespace`, argv),
         )
       }
-      const { repairs, otherwise } = unknownChoice(run.argv, mistake)
+      const found = unknownChoice(run.argv, mistake)
+      const isContainer = run.name === 'kubectl set image' && mistake.subject === 'container'
+      const ruled = (advice: Advice): Advice => (isContainer ? withoutState(advice, containerRule('IMAGE')) : advice)
+      const [repairs, otherwise] = [found.repairs.map(ruled), ruled(found.otherwise)]
       return { repairs: [repairs], certain: repairs.length === 1 ? repairs[0] : undefined, otherwise }
     }
     case 'wrong-form':

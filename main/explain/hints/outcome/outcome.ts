@@ -6,6 +6,7 @@ import { programOf } from '../../../node/runtime/processes/user-commands.ts'
 import { pathText } from '../../objects/field-path.ts'
 import { code, plain, syntax, type Advice } from '../base/advice.ts'
 import type { Scene, Write } from '../base/scene.ts'
+import { kindAfterRun } from '../kubectl/extra-words.ts'
 import { wrongPatch } from '../kubectl/refusals.ts'
 import { filenamesIn, kubectlRun, resourceIn, scopeWords, type KubectlRun } from '../kubectl/run.ts'
 import { tryKubectl } from '../kubectl/trial.ts'
@@ -116,7 +117,7 @@ export async function missedAim(scene: Scene): Promise<Advice | undefined> {
   const typed = kubectlRun(scene)
   const run = { ...typed, manifests: manifestsOf(scene, filenamesIn(typed)) }
   if (useOf(run, 'help')) return undefined
-  const ofWords = flagsBehindDashes(run) ?? execScript(run) ?? emptyContext(run)
+  const ofWords = flagsBehindDashes(run) ?? execScript(run) ?? emptyContext(run) ?? kindAfterRun(run)
   if (ofWords) return repaired(run, ofWords, run.writes[0])
   const lost = lostInManifest(run) ?? ignoredFlag(run) ?? ignoredPatch(run)
   const slip = lost ? undefined : slipIn(run, run.writes)
@@ -148,6 +149,7 @@ export async function reachingAim(scene: Scene, advice: Advice | undefined): Pro
   const argv = slip.argv && (await reaches(scene, slip.argv)) ? slip.argv : undefined
   return {
     topic: slip.topic === 'cluster' ? 'cluster' : advice.topic,
+    rule: advice.rule,
     text: `${advice.text}. Also, ${slip.text}`,
     argv,
   }

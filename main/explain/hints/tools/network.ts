@@ -1,12 +1,14 @@
 /** A node's network clients, pointed at names and ports that exist only for pods. */
 import type { Pod, Service } from '../../../api/generated/types.ts'
 import { endpointGap, listenerGap } from '../../diagnosis/judges/connection.ts'
-import { code, listOf, only, state, type Advice } from '../base/advice.ts'
+import { code, listOf, only, state, withoutState, type Advice } from '../base/advice.ts'
 import type { Scene } from '../base/scene.ts'
 import { addressesIn, portsOf, servicesNamed, webClients, wrongPort, type Address } from '../base/service-names.ts'
 
 /** curl's and wget's exit codes for a name that does not resolve and a connection that fails. */
 const networkFailures: Readonly<Record<string, readonly number[]>> = { curl: [6, 7, 28], wget: [1, 4] }
+
+const nameRule = 'A node does not know the names of Services or pods: use an IP address'
 
 function serviceName({ argv, cluster }: Scene, address: Address, services: readonly Service[]): Advice {
   const [client = ''] = argv
@@ -89,13 +91,16 @@ export function networkAdvice(scene: Scene): Advice | undefined {
     if (podAtIp) return podPort(scene, address, podAtIp)
     const isResolved = argv[0] === 'curl' && exitCode !== 6
     const services = isResolved ? [] : servicesNamed(cluster, host)
-    if (services.length > 0) return serviceName(scene, address, services)
+    if (services.length > 0) return withoutState(serviceName(scene, address, services), nameRule)
     const pod = isResolved ? undefined : only(cluster.list<Pod>('Pod').filter(({ metadata }) => metadata.name === host))
     const ip = pod?.status?.podIP
     if (ip)
-      return state(
-        `A pod's name is no host name: ${code(host)} has the address ${code(ip)}`,
-        argv.with(address.index, address.with(ip)),
+      return withoutState(
+        state(
+          `A pod's name is no host name: ${code(host)} has the address ${code(ip)}`,
+          argv.with(address.index, address.with(ip)),
+        ),
+        nameRule,
       )
     const homes = cluster.list('Deployment').filter(({ metadata }) => metadata.name === host && !isResolved)
     if (homes.length > 0)

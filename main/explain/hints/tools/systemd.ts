@@ -2,7 +2,7 @@ import type { Pod } from '../../../api/generated/types.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { isMirrorPod } from '../../../api/machinery/pod.ts'
 import { verbs } from '../../../node/systemd/systemctl.ts'
-import { code, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
+import { code, listOf, only, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import type { Scene } from '../base/scene.ts'
 
@@ -33,10 +33,25 @@ function unknownUnit(scene: Scene, typed: string): Advice | undefined {
   return state(units.length > 0 ? `${problem}, only ${listOf(units)}` : problem)
 }
 
+/** A unit that was running here, while it is stopped on another node. */
+function wrongMachine({ argv, client, cluster, machine, stoppedOn }: Scene, verb: string): Advice | undefined {
+  const unit = only(client?.runningUnits ?? [])
+  const others = unit ? stoppedOn(unit).filter((name) => cluster.get('Node', '', name)) : []
+  if (!unit || others.length === 0) return undefined
+  const fact = `${code(unit)} was already running on ${code(machine)}`
+  const text = `${fact}: it is stopped on ${listOf(others)}`
+  // A restart has an effect here too, and may have been meant.
+  if (verb === 'restart') return { topic: 'effect', text }
+  const meant = only(others)
+  const advice = meant ? { ...state(text, argv), machine: meant } : state(text)
+  return withoutState(advice, `${fact}, and ${code('systemctl')} acts only on the machine where it runs`)
+}
+
 export function systemctlAdvice(scene: Scene): Advice | undefined {
   const { argv } = scene
   const [verb, unit] = argv.slice(1).filter((word, at) => !word.startsWith('-') && !/^-[tpnsoP]$/.test(argv[at] ?? ''))
   if (verb === undefined) return undefined
+  if (scene.exitCode === 0) return wrongMachine(scene, verb)
   if (verbs.includes(verb)) {
     if (unit !== undefined) return verb.startsWith('is-') ? undefined : unknownUnit(scene, unit)
     return /^(?:start|stop|restart|enable|disable|reload|cat)$/.test(verb)

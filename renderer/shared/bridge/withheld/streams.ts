@@ -1,3 +1,4 @@
+import { withoutDiagnosis } from '../../../../preload/contract/hints.ts'
 import type { HistoryRecord } from '../../../../preload/contract/history.ts'
 import type { ArgumentOf, EventOf, StreamName, Streams } from '../../../../preload/contract/services.ts'
 import type { RecordFacts, RecordKind } from '../../../../preload/contract/topics/records.ts'
@@ -66,5 +67,5 @@ export const withheldStreams: { readonly [N in StreamName]?: Filter<N> } = {
   }),
   'observe.calls': (calls) =>
     calls.map((call) => ({ ...call, failure: call.failure && { ...call.failure, cause: undefined, call: undefined } })),
-  'hints.state': (state) => ({ ...state, recent: state.recent.filter(({ topic }) => topic === 'syntax') }),
+  'hints.state': (state) => ({ ...state, recent: state.recent.flatMap((hint) => withoutDiagnosis(hint) ?? []) }),
 }
