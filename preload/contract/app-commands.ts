@@ -68,6 +68,7 @@ const declared = {
   'lab.notes': { title: 'Show what was not simulated' },
   'lab.exercise': { title: 'Make an exercise from this lab', needs: 'exercises' },
   'lab.restart': { title: 'Restart the lab' },
+  'lab.reset': { title: 'Reset the lab' },
   'lab.connect': { title: 'Connect to a cluster', needs: 'realClusters' },
   'lab.copyNamespace': { title: 'Copy a namespace into a lab', needs: 'realClusters' },
   'lab.disconnect': { title: 'Disconnect' },
@@ -207,7 +208,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
     ['view.reload', 'view.devTools'],
   ],
   Lab: [
-    ['lab.new', 'lab.manage', 'lab.addons', 'lab.restart'],
+    ['lab.new', 'lab.manage', 'lab.addons', 'lab.restart', 'lab.reset'],
     ['lab.traffic', 'lab.notes', 'lab.exercise'],
     ['lab.connect', 'lab.copyNamespace', 'lab.disconnect'],
   ],

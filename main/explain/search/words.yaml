@@ -25,6 +25,7 @@ synonyms:
   - reach access connect communicate talk accessible reachable contact speak
   - another other
   - stuck hang hung
+  - gracefully politely gently cleanly carefully
   - environment env
   - variable var
   - argument arg

@@ -117,6 +117,8 @@ function labCommands(): CommandHandlers {
     'lab.notes': { run: () => (overlay.value = 'notes') },
     'lab.exercise': { when: () => isAvailable('exercise.markStart'), run: useExercise().open },
     'lab.restart': { run: () => restartLab('lab.restart') },
+    // Settings asks before it erases anything.
+    'lab.reset': { when: () => isOffered('lab.reset'), run: () => navigation.go('settings', 'reset') },
   }
 }
 

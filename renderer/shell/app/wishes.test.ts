@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { effectScope, ref, type ComputedRef } from 'vue'
 import { parse } from 'yaml'
 import { builtInKinds } from '../../../main/api/kinds/registry.ts'
+import { referenceTo } from '../../../main/explain/objects/object.ts'
 import { cardSummaries } from '../../../main/lab/lessons/cards/catalogue.ts'
 import { studyPlan } from '../../../main/lab/lessons/progress/study-plan.ts'
 import { listLessons } from '../../../main/lab/lessons/progress/summaries.ts'
@@ -15,8 +16,10 @@ import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { phrasings } from '../../shared/search/phrasings.ts'
 import { wordsOf } from '../../../main/explain/search/terms.ts'
 import { provideCommands, useAppCommands } from '../../shared/stores/app-commands.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
 import { withLab } from '../../testing/mount.ts'
 import { addDeployment, addService } from '../../testing/scenarios.ts'
 import { listedPages } from '../help/pages.ts'
@@ -115,8 +118,34 @@ test.each([
   ['make a quiz', /lab.exercise/],
   ['quiz', /quiz.open/],
   ['floor', /^object .*PodDisruptionBudget/],
+  ['stop a node politely', /^action Drain/],
+  ['gently shut down worker-1', /^action Drain worker-1/],
+  ['stop a node', /^action Power off/],
+  ['reset my cluster', /^lab.reset/],
 ])('%j first finds %s', (wish, id) => {
   expect(ask(wish)[0]?.id, firstThree(wish)).toMatch(id)
+})
+
+test('starting over offers a new lab and a reset', () => {
+  const firstTwo = ask('start over').slice(0, 2)
+  expect(firstTwo.map(({ id }) => id).sort()).toEqual(['lab.new', 'lab.reset'])
+})
+
+test('a wish that names no object is about the selected one', () => {
+  const navigation = useNavigation()
+  onTestFinished(navigation.clear)
+  const pod = useCluster().pods.findLast(({ metadata }) => metadata.name.startsWith('store-'))!
+  navigation.selectObject(referenceTo(pod))
+  const actions = {
+    'show me the yaml': 'YAML',
+    'describe it': 'Describe',
+    'show the logs': 'Follow logs',
+    'delete it': 'Delete',
+  }
+  for (const [wish, action] of Object.entries(actions))
+    expect(ask(wish)[0]?.id, firstThree(wish)).toContain(`action ${action} Pod ${pod.metadata.name}`)
+  expect(ask('show me the yaml for api')[0]?.id).toContain('YAML Deployment api')
+  expect(ask('delete everything').filter(({ id }) => id.startsWith('action Delete'))).toEqual([])
 })
 
 test('the cards on devices are found', () => {

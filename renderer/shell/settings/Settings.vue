@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, useTemplateRef, watch } from 'vue'
 import AddonSettings from '../addons/AddonSettings.vue'
 import AssistantSettings from '../assistant/AssistantSettings.vue'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { speeds, speedText } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
@@ -23,6 +24,13 @@ const lab = useLab()
 const toasts = useToasts()
 const confirming = ref(false)
 const busy = ref(false)
+const navigation = useNavigation()
+const resetButton = useTemplateRef('resetButton')
+watch(
+  [resetButton, () => navigation.visits],
+  ([button]) => navigation.place.path[0] === 'reset' && button?.focus({ focusVisible: true }),
+  { flush: 'post' },
+)
 
 async function restartOrReset(what: 'lab.restart' | 'lab.reset'): Promise<void> {
   if (what === 'lab.reset' && !confirming.value) {
@@ -178,6 +186,7 @@ const motions = [
               Restart
             </button>
             <button
+              ref="resetButton"
               class="button danger"
               :disabled="busy"
               title="Erases the cluster; workspace files stay"

@@ -9,7 +9,7 @@ import type { MenuAction } from '../../../shared/design/menu-action.ts'
 import type { FoundEntry, PaletteEntry } from '../../../shared/design/palette-entry.ts'
 import { phrased } from '../../../shared/search/phrasings.ts'
 import type { Search, SearchDocument } from '../../../../main/explain/search/search.ts'
-import { termsOf } from '../../../../main/explain/search/terms.ts'
+import { isKindTerm, termsOf } from '../../../../main/explain/search/terms.ts'
 import { nameTerm, type Wish } from '../../../../main/explain/search/wish.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
@@ -150,6 +150,14 @@ function likeliestFirst(objects: readonly ApiObject[], title: string): ApiObject
     .sort((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || rank(a) - rank(b))
 }
 
+/** The selected object, if the wish names no other. What acts at once needs an "it", since "delete everything" has none. */
+function impliedSubject({ names, terms, text }: Wish, index: ObjectIndex, title: string): ApiObject | undefined {
+  const { selection } = useNavigation()
+  if (selection?.type !== 'object' || names.length > 0 || terms.some(isKindTerm)) return undefined
+  if (actionWords[title]?.warning && !/\b(?:it|this)\b/.test(text)) return undefined
+  return index.all.find((each) => each.metadata.name === selection.reference.name && isSelected(each))
+}
+
 const actionTopic = (title: string, needsSubject = false): Topic => ({
   document: phrased(`action.${title}`),
   entries(search, index) {
@@ -162,7 +170,8 @@ const actionTopic = (title: string, needsSubject = false): Topic => ({
     )
     // A name alone may mean a Deployment or its Service.
     const isAmbiguous = needsSubject && !firstOfEach(groups).some(isMentioned)
-    for (const objects of isAmbiguous ? [firstOfEach(groups)] : groups) {
+    const implied = impliedSubject(wish, index, title)
+    for (const objects of [implied ? [implied] : [], ...(isAmbiguous ? [firstOfEach(groups)] : groups)]) {
       const found = entriesAbout(search, index, this.document, likeliestFirst(objects, title), (object) => {
         const action = menuAction(object, title, wish)
         return action && actionEntry(action, titleOf(object), placeOf(object))

@@ -70,6 +70,9 @@ lab.exercise: create homework, make an assignment, write a lesson for my student
 lab.restart: reboot the cluster, restart everything, restart the cluster, turn it off and on again, reboot all machines,
   power cycle the lab, restart the simulation, cold start, boot the cluster again, bounce the whole cluster,
   relaunch the lab, reboot the lab
+lab.reset: reset, start over, start again, start from scratch, clean slate, erase the cluster, wipe everything,
+  factory reset, delete everything, reset everything, reset the cluster, wipe the lab, back to the beginning,
+  throw it all away and start over, delete it all and start again
 lab.connect: use my real cluster, connect to production, attach to eks, look at my gke cluster, open an aks cluster,
   use my kubeconfig, connect to minikube, view a live cluster, remote cluster, my company's cluster,
   pick a kube context, point this at my own cluster, connect to kind, hook up a real cluster,

@@ -20,7 +20,9 @@ action.Uncordon: uncordon a node, make a node schedulable, undrain, allow pods o
 action.Drain: drain a node, node maintenance, empty a node, evacuate a machine, move pods off a node,
   evict everything from a worker, take a server out for patching, safely remove a node, clear a node,
   prepare a node for a reboot, migrate workloads to other nodes, decommission a machine, retire a server,
-  take a node out of service, move everything off it, patch a node, take a worker down for maintenance, drain it
+  take a node out of service, move everything off it, patch a node, take a worker down for maintenance, drain it,
+  stop a node gracefully, shut down a node gracefully, turn off a node gracefully, reboot a node gracefully,
+  take a node down gracefully, stop a node safely, shut down a node safely, stop a node without downtime
 action.Follow logs: logs, show the logs, tail the logs, what is it printing, container output, stdout, read the log,
   stream logs, app logs, see error messages, console output, watch the pod's logs, what did it say, stack trace,
   check the logs, view its output, logs of the failing pod, logs of the crashed container, pod logs, what is in the log,

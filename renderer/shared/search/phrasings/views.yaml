@@ -96,9 +96,9 @@ go.lessons: learn kubernetes, tutorials, teach me, courses, where do I start, ge
   recommend a lesson, easiest lesson, advanced lessons
 go.settings: preferences, options, configure the app, terminal font size, turn off animations, reduce motion,
   screen reader support, turn off hints, change the appearance, accessibility, change the api port,
-  customize the window, change the theme, erase the cluster, reset the lab, wipe everything, factory reset,
+  customize the window, change the theme,
   where is my kubeconfig, default speed, disable animations, stop the animations, fewer animations, change settings,
-  delete everything, reset everything, reset the cluster, allow an ai assistant, mcp configuration
+  allow an ai assistant, mcp configuration
 go.manual: help, documentation, docs, user guide, how do I use this app, read the instructions, handbook, rtfm,
   reference, faq, I need help, I am lost, how does this tool work, what can I do here, readme, how do I use this,
   how does this app work, open the docs, read the manual, search the documentation, how to use orrery,
