@@ -368,7 +368,7 @@ function keydown(event: KeyboardEvent): void {
           @point="pointedService = $event"
         />
         <OtherServices v-if="layout.otherServices" :services="otherServices" :style="place(layout.otherServices)" />
-        <PathNumbers v-if="isNumbered" :wires="wires" :chosen="path" :is-step="!!step" />
+        <PathNumbers v-if="isNumbered" :wires="wires" :layout="layout" :chosen="path" :is-step="!!step" />
         <WireFailure v-for="wire in wires.filter(({ failing }) => failing)" :key="wire.key" :wire="wire" />
       </div>
     </div>

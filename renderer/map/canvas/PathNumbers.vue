@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import type { MapLayout } from './layout.ts'
 import { pathPlaces } from './path-places.ts'
 import { paths, type PathId } from './paths.ts'
 import { pathText } from './route.ts'
 import type { Wire } from './wiring.ts'
 
 /** The paths together, each with its number and an arrow from the caller. */
-const props = defineProps<{ wires: readonly Wire[]; chosen: PathId | undefined; isStep: boolean }>()
+const props = defineProps<{ wires: readonly Wire[]; layout: MapLayout; chosen: PathId | undefined; isStep: boolean }>()
 const navigation = useNavigation()
-const places = computed(() => pathPlaces(props.wires))
+const places = computed(() => pathPlaces(props.wires, props.layout))
 </script>
 
 <template>

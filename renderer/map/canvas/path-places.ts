@@ -1,3 +1,5 @@
+import { clamp, type Rect } from './geometry.ts'
+import type { MapLayout } from './layout.ts'
 import type { Wire } from './wiring.ts'
 import { numberedPaths, numberOf, wireOf, type PathId } from './paths.ts'
 import { lengthOf, pointAt, reversed, type Point, type Route } from './route.ts'
@@ -15,13 +17,18 @@ const outward: ReadonlySet<PathId> = new Set(['to-kubelet', 'proxy', 'cri', 'etc
 const nodeShare: Readonly<Partial<Record<PathId, number>>> = { 'to-kubelet': 0.5, proxy: 0.5, 'kube-proxy': 1 }
 
 /** One wire and one place for the number of each path that the map has. The cloud's has an arrow, but no number. */
-export function pathPlaces(wires: readonly Wire[]): PathPlace[] {
+export function pathPlaces(wires: readonly Wire[], layout: MapLayout): PathPlace[] {
+  const taken: Point[] = []
   return [...numberedPaths, 'cloud' as const].flatMap((id) => {
     const own = wires.filter(({ path }) => path === wireOf(id))
     const wire = own[Math.round((nodeShare[id] ?? 0) * (own.length - 1))]
     if (!wire) return []
     const route = outward.has(id) ? reversed(wire.route) : wire.route
-    return { id, number: numberOf(id), route, ...placeOn(wire, id, own.length) }
+    const wanted = placeOn(wire, id, own.length)
+    const isFree = (point: Point): boolean => isClear(point, layout, taken)
+    const place = isFree(wanted) ? wanted : (placesNear(wanted, route).find(isFree) ?? wanted)
+    taken.push(place)
+    return { id, number: numberOf(id), route, ...place }
   })
 }
 
@@ -34,4 +41,31 @@ function placeOn({ route }: Wire, id: PathId, wireCount: number): Point {
   const isShared = wireOf(id) !== id && wireCount === 1
   const along = Math.max(22, lengthOf(route) * (isShared ? 0.6 : 0.22))
   return pointAt(route, Math.min(0.9, along / lengthOf(route)))
+}
+
+/** Of a number's circle. */
+const radius = 11
+const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
+
+function isClear(point: Point, { bodies, machines }: MapLayout, numbers: readonly Point[]): boolean {
+  const distanceTo = ({ x, y, width, height }: Rect): number =>
+    distance(point, { x: clamp(point.x, x, x + width), y: clamp(point.y, y, y + height) })
+  return (
+    numbers.every((other) => distance(point, other) >= 2 * radius) &&
+    bodies.every((body) => distance(point, body) >= body.radius + radius) &&
+    machines.every(({ agents }) => agents.every(({ rect }) => distanceTo(rect) >= radius))
+  )
+}
+
+/** For a low map: the places on a route, nearest first, and then those beside it. */
+function placesNear(wanted: Point, route: Route): Point[] {
+  const along = Array.from({ length: 41 }, (_, step) => pointAt(route, step / 40))
+  along.sort((a, b) => distance(a, wanted) - distance(b, wanted))
+  const angles = Array.from({ length: 8 }, (_, step) => (step * Math.PI) / 4)
+  const beside = [radius / 2, radius, 2 * radius, 3 * radius].flatMap((offset) =>
+    along.flatMap(({ x, y }) =>
+      angles.map((angle) => ({ x: x + offset * Math.sin(angle), y: y - offset * Math.cos(angle) })),
+    ),
+  )
+  return [...along, ...beside]
 }
