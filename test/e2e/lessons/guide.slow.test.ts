@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import { guideId } from '../../../preload/contract/lessons.ts'
+import { mentionsIn } from '../../../renderer/shell/glossary/find-terms.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { naming } from '../../support/facts.ts'
 import { axeViolations } from '../support/accessibility.ts'
@@ -22,6 +24,7 @@ const panel = () => page.getByRole('complementary', { name: 'Lesson' })
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const press = (name: string) => panel().getByRole('button', { name, exact: true }).click()
 const chapter = () => page.getByRole('status', { name: 'Current chapter' })
+const termsIn = (text: string): string[] => mentionsIn(text).map(({ term }) => term.name)
 const deployments = async () =>
   (await orrery(['kubectl', 'get', 'deployments', '-o', 'name'], { KUBECONFIG: lab.facts.kubeconfig })).stdout
 
@@ -55,7 +58,7 @@ test('a first launch opens on the guide, whose application is serving, and leave
   await panel().getByText('How Kubernetes works · 1 of 11').waitFor()
   await page.getByText(/3 of 3 pods ready · [\d.]+ requests? a second/).waitFor()
   await button('The guide’s own cluster').waitFor()
-  await expect.poll(() => page.locator('[data-lit]').count(), { timeout: 30_000 }).toBe(5)
+  await expect.poll(() => page.locator('[data-lit]').count(), { timeout: 30_000 }).toBe(4)
   expect(await axeViolations(page, '.lesson', {})).toEqual([])
   expect(await deployments()).toBe('')
 })
@@ -72,6 +75,9 @@ test('a command plays its story beside the guide, and the map is live again at i
   // The guide asks for every step, so the scheduler and the kubelet each have a chapter.
   const sentences = await Promise.all(dots.map((dot) => dot.getAttribute('aria-label')))
   expect(sentences.find((each) => each!.includes('scheduler'))).not.toContain('kubelet')
+  // The replay runs ahead of the pages, but names nothing that the guide leaves unexplained.
+  const bold = builtInLesson(guideId).steps.flatMap(({ text }) => text.match(/\*\*[^*]+\*\*/g) ?? [])
+  expect(termsIn(sentences.join(' ')).filter((term) => !termsIn(bold.join()).includes(term))).toEqual([])
   // The last chapter before the outcome.
   await page.locator('[role=option][aria-selected=true]:nth-last-child(2)').waitFor()
   await chapter().waitFor({ state: 'detached' })
@@ -108,7 +114,27 @@ async function expectSelfHealing(): Promise<void> {
   expect(await page.getByRole('region', { name: 'Story', exact: true }).count()).toBe(0)
 }
 
-test('each page lights its part, fits the panel and can be skipped, and deleted pods come back on the map', async () => {
+const invitations: Record<number, readonly string[]> = {
+  2: ['API server', 'etcd'],
+  3: ['Scheduler'],
+  4: ['Controllers'],
+  5: ['Cloud'],
+  6: ['kubelet', 'Container runtime'],
+  7: ['kube-proxy'],
+}
+
+async function lookInside(number: number): Promise<void> {
+  for (const name of invitations[number] ?? []) {
+    await press(name)
+    await page.locator('.dashboard').waitFor()
+    await panel().getByRole('button', { name, pressed: true }).waitFor()
+    await press('Back to the map')
+    await page.locator('[data-lit]').first().waitFor({ state: 'attached' })
+  }
+}
+
+test('each page lights its part, leads to its dashboard and back, fits the panel and can be skipped, and deleted pods come back on the map', async () => {
+  await lookInside(2)
   for (let number = 3; number <= 11; number++) {
     await next(number)
     await page
@@ -121,6 +147,7 @@ test('each page lights its part, fits the panel and can be skipped, and deleted 
         .locator('.body')
         .evaluate((body) => body.scrollHeight - body.clientHeight),
     ).toBe(0)
+    await lookInside(number)
     if (number === 3) await page.locator('.map').getByText('disktype=ssd').waitFor()
     if (number === 4) await expectSelfHealing()
   }
