@@ -70,6 +70,8 @@ export interface PagePicture {
   readonly inspect?: string
   /** The id of the inspector's question about it, whose answer replaces the picture. Or `files`, for a pod. */
   readonly ask?: string
+  /** A tour's page hides diagnoses, as a task does. */
+  readonly hideDiagnosis?: boolean
   /** Plain text that says what to see in it. */
   readonly caption?: string
 }
@@ -139,7 +141,8 @@ export interface LessonState {
 export function hidesDiagnosis(lesson: LessonState | null | undefined): boolean {
   // An object's picture, a summary's picture and Problems are opened to be read.
   const opensDiagnosis = lesson?.page.inspect ?? lesson?.page.pictures ?? lesson?.page.view === 'problems'
-  return !!lesson && lesson.kind !== 'tour' && !lesson.completed && !opensDiagnosis
+  const isTask = lesson?.kind !== 'tour' || lesson.page.hideDiagnosis === true
+  return !!lesson && isTask && !lesson.completed && !opensDiagnosis
 }
 
 /** Whether the open page waits for the learner's prediction. */

@@ -19,6 +19,6 @@ export const leftBroken: Readonly<Record<string, readonly string[]>> = {
   'tasks/etcd-member': ['Unschedulable'],
   'tasks/ha-control-plane': ['NotReady'],
   'tasks/priority-class': ['Unschedulable'],
-  'tour/06-kubelet': ['ImagePullBackOff'],
+  'tour/06-kubelet': ['FailedMount'],
   'tour/build-2-api-server': ['Replicas missing'],
 }

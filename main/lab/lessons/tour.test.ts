@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { componentDeclarations, viewOfComponent } from '../../../preload/contract/components.ts'
-import { guideId } from '../../../preload/contract/lessons.ts'
+import { guideId, hidesDiagnosis, type LessonState } from '../../../preload/contract/lessons.ts'
 import { builtInIds, builtInLesson } from './format/catalogue.ts'
+import { pagePicture } from './format/lesson.ts'
 
 const tours = builtInIds()
   .filter((id) => id.startsWith('tour/') && id !== guideId)
@@ -37,6 +38,12 @@ test('a step to do alone has its tested solution in the hints, and not in the te
     expect(wrong).not.toEqual([])
     for (const command of solution.trim().split('\n')) expect(hints.join()).toContain(`\`${command}\``)
   }
+})
+
+test('the step that asks for a stopped kubelet hides its diagnosis, and the guided steps do not', () => {
+  const { kind, steps } = builtInLesson('tour/06-kubelet')
+  const stateAt = (step) => ({ kind, completed: false, page: pagePicture(step) }) as LessonState
+  expect(steps.map((step) => hidesDiagnosis(stateAt(step)))).toEqual([false, false, false, true])
 })
 
 test('each component has a lesson that points at its picture and asks for a prediction about it', () => {

@@ -14,7 +14,8 @@ import { scratchFolder } from '../../../main/lab/lessons/testing/fixtures.ts'
 import stored from './typed-answer-lesson.json' with { type: 'json' }
 
 // `stored` is what an attempt at this lesson kept while its first step asked for an answer in ~/answer.
-const current = builtInLesson('tour/06-kubelet')
+// Its fingerprint is from before the lesson had an asset.
+const current: Lesson = { ...builtInLesson('tour/06-kubelet'), assets: [] }
 const withOtherSetup: Lesson = { ...current, intro: { text: '', background: 'true' } }
 
 test.each([

@@ -59,6 +59,7 @@ const page = v.object({
     v.pipe(string, v.regex(/^[A-Z][\w.-]*\/([^/]+\/)?[^/]+$/, 'must name an object, such as Service/default/web')),
   ),
   ask: v.optional(v.pipe(string, v.regex(/^[a-z][a-z-]*$/, 'must be the id of a question, such as pending'))),
+  hideDiagnosis: v.optional(v.boolean('must be true or false')),
   caption: optionalString,
   open: v.optional(v.pipe(string, v.regex(/^[^\0]*[^\0/]$/, 'must be the path of a file'))),
 })

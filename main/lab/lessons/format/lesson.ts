@@ -122,8 +122,9 @@ export interface Lesson extends Partial<LessonConcepts> {
   readonly finish?: Page
 }
 
-export function pagePicture({ view, highlight, parts, inspect, ask, caption }: PagePicture = {}): PagePicture {
-  return { view, highlight, parts, inspect, ask, caption }
+export function pagePicture(page: PagePicture = {}): PagePicture {
+  const { view, highlight, parts, inspect, ask, hideDiagnosis, caption } = page
+  return { view, highlight, parts, inspect, ask, hideDiagnosis, caption }
 }
 
 /** `controlplane` and the workers `node01`, `node02`, …; `fields` are those of a spec file. */

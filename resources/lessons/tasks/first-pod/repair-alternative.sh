@@ -1,2 +1,10 @@
-kubectl run cache --image=redsi:7
-kubectl set image pod/cache cache=redis:7
+kubectl create -f - <<'EOF'
+apiVersion: v1
+kind: Pod
+metadata: {name: db}
+spec:
+  containers:
+  - name: postgres
+    image: docker.io/library/postgres:18
+    env: [{name: POSTGRES_PASSWORD, value: another}]
+EOF

@@ -1,4 +1,4 @@
-kubectl run cache --image=redsi:7
+kubectl run db --image=postgres:18
 # The name is taken until the broken pod is gone.
-kubectl delete pod cache
-kubectl run cache --image=redis:7
+kubectl delete pod db
+kubectl run db --image=postgres:18 --env=POSTGRES_PASSWORD=letmein

@@ -1,14 +1,19 @@
 . /opt/orrery/lesson.sh
 image() {
   local image
-  image=$(field pod/cache '.spec.containers[0].image') || return
-  [[ $image =~ (^|/)redis:7($|@) ]] ||
-    found "cache uses the image $image. The name is taken until you delete this pod."
+  image=$(field pod/db '.spec.containers[0].image') || return
+  same_value postgres:18 "$image" || found "db uses the image $image. The name is taken until you delete this pod."
 }
+password() {
+  saying 'db has no value for POSTGRES_PASSWORD. Delete the pod, and run it with --env.' satisfies pod/db \
+    'any(.spec.containers[0].env[]?; .name == "POSTGRES_PASSWORD" and (.valueFrom or (.value // "") != ""))'
+}
+# A connection would load PostgreSQL's engine, which is a large download on the site.
 answers() {
-  ready pod/cache || return
-  saying 'cache runs, but Redis does not answer in it. Delete the pod, and run it with only a name and an image.' \
-    prints 'PONG|NOAUTH' kubectl exec cache -- redis-cli ping
+  ready pod/db || return
+  saying 'db runs, but PostgreSQL has not started in it. Run it with only a name, an image and --env.' \
+    prints 'ready to accept connections' kubectl logs db
 }
-check 'The pod cache uses the image redis:7' image
-check 'It is ready' answers
+check 'The pod db uses the image postgres:18' image
+check 'It has a password' password
+check 'Its database is running' answers

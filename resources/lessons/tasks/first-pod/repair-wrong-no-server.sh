@@ -1,2 +1,2 @@
-# The command replaces Redis.
-kubectl run cache --image=redis:7 --command -- sleep infinity
+# The command replaces PostgreSQL.
+kubectl run db --image=postgres:18 --env=POSTGRES_PASSWORD=letmein --command -- sleep infinity

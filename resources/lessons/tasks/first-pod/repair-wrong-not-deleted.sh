@@ -1,2 +1,2 @@
-kubectl run cache --image=redsi:7
-kubectl run cache --image=redis:7 || true
+kubectl run db --image=postgres:18
+kubectl run db --image=postgres:18 --env=POSTGRES_PASSWORD=letmein || true

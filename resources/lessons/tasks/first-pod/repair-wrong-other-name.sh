@@ -1,2 +1,2 @@
-kubectl run cache --image=redsi:7
-kubectl run cache2 --image=redis:7
+kubectl run db --image=postgres:18
+kubectl run db2 --image=postgres:18 --env=POSTGRES_PASSWORD=letmein

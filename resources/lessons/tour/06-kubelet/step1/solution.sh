@@ -1,1 +1,1 @@
-kubectl run typo --image=nginx:1.277
+kubectl apply -f reports.yaml

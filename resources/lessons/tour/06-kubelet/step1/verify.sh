@@ -1,4 +1,7 @@
 . /opt/orrery/lesson.sh
-check 'The kubelet has tried to start pod typo' \
-  saying 'It has not reported a failed pull for this pod' \
-  satisfies pod/typo 'any(.status.containerStatuses[]?; .state.waiting.reason // "" | test("ImagePull"))'
+tried() {
+  field pod/reports .metadata.name || return
+  saying 'It has not reported a failed mount for this pod' satisfies events \
+    'any(.items[]; .reason == "FailedMount" and .involvedObject.name == "reports")'
+}
+check 'The kubelet has tried to start pod reports' tried

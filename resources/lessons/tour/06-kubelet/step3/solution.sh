@@ -1,3 +1,3 @@
-kubectl run second --image=nginx
-kubectl get nodes,pods
+kubectl logs web
+ssh node01 crictl ps -q --name web
 ssh node01 systemctl start kubelet

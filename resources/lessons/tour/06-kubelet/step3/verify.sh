@@ -1,3 +1,2 @@
 . /opt/orrery/lesson.sh
 check 'node01 is Ready' ready node/node01
-check 'Pod second is Ready' ready pod/second

@@ -1,0 +1,1 @@
+kubectl run db --image=postgres:18 --env=PASSWORD=letmein
