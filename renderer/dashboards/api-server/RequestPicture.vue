@@ -155,7 +155,7 @@ const mark = computed(() => {
         <ClientColumn
           :requests="requests"
           :chosen="record"
-          :rows="width > 1060 ? Math.min(8, fitting(height - 50, 40)) : 3"
+          :rows="width > 1060 ? Math.min(8, fitting(height - 56, 45)) : 3"
           @choose="story.pick"
         />
         <div class="server">
@@ -175,7 +175,7 @@ const mark = computed(() => {
           <StageNote v-if="noted" :stage="noted" :error="notedError" />
           <p v-else class="note idle" data-part="reason">
             {{ detail && gatesText(detail) }}
-            <span class="second">Click a gate to see {{ detail ? 'its reasons' : 'what it does' }}.</span>
+            <span class="second hint">Click a gate to see {{ detail ? 'its reasons' : 'what it does' }}.</span>
           </p>
           <button
             class="tile cache"
@@ -248,6 +248,9 @@ const mark = computed(() => {
 }
 .note {
   margin: 0 0 var(--space-2) var(--space-2);
+}
+.hint {
+  display: block;
 }
 .idle {
   place-self: center;

@@ -54,7 +54,7 @@ const open = (name: string): void =>
 
 <style scoped>
 .slots {
-  --slot: clamp(24px, 14cqh, 44px);
+  --slot: clamp(24px, 15cqh, 56px);
   display: grid;
   grid-template-columns: auto auto minmax(0, 1fr);
   align-items: center;

@@ -45,6 +45,15 @@ const server = computed(
   () => view.value?.servers.find(({ pod }) => nameIn(pod) === instance.chosen?.name) ?? view.value?.servers[0],
 )
 
+/** CoreDNS learns or forgets a Service's name, which is a part without a lookup. */
+const absence = computed(() => {
+  const text = part.absence(subject.object ? 'no lookup concerns it' : 'it looked up no name')
+  const hasService = player.steps.some(({ about }) => about.some((key) => key.startsWith('Service/')))
+  return text && !part.partial && subject.command && hasService
+    ? `No name was looked up for ${subject.command.title}.`
+    : text
+})
+
 const lookUp = (name: string): string =>
   `kubectl run dns --image=busybox:1.28 --rm -i --restart=Never -- nslookup ${name}`
 const suggestions: readonly Suggestion[] = [
@@ -65,7 +74,7 @@ function show(lookup: RecordOf<'lookup'>): void {
       v-if="view && !part.isLoading"
       :record="record"
       :server="record ? record.facts.server : server"
-      :absence="part.absence(subject.object ? 'no lookup concerns it' : 'it looked up no name')"
+      :absence="absence"
     />
     <EmptyState v-else title="Loading" busy />
     <template #lookups><LookupsPanel @choose="show" /></template>

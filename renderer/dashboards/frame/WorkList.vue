@@ -6,7 +6,6 @@ import type { ComponentWork, WorkGroup, WorkItem } from '../../../preload/contra
 import ActionMenu from '../../shared/design/ActionMenu.vue'
 import type { MenuAction } from '../../shared/design/menu-action.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { usePickedWork } from '../../shared/stores/work.ts'
 import { useSize } from '../picture/use-size.ts'
@@ -15,28 +14,29 @@ import { layOutWork } from './work-layout.ts'
 
 /** What a component did for the user's last command. Each item opens in the picture. */
 const props = defineProps<{ work: Work; done: ComponentWork; isHealthy: boolean }>()
-const diagnosis = useDiagnosisVisibility()
 const lesson = useLesson()
 const picked = usePickedWork()
 const size = useSize(useTemplateRef('root'))
-const characterPx = 7
+const [characterPx, paddingPx] = [6.9, 28]
 const commandMax = 64
 const about = computed(() => {
-  const max = Math.min(commandMax, Math.floor(size.width / characterPx / 2.4))
+  const max = Math.min(commandMax, Math.floor(size.width / characterPx / (lesson.state ? 3.6 : 2.4)))
   return props.work.about.length > max ? `${props.work.about.slice(0, max - 1)}…` : props.work.about
 })
-/** Two lines, less what wrapping wastes. A lesson's picture needs the second one. */
 const layout = computed(() =>
-  layOutWork(
-    props.done.groups,
-    (size.width / characterPx) * (lesson.state ? 0.95 : 1.8) - about.value.length * 1.15 - 6,
-  ),
+  layOutWork(props.done.groups, {
+    width: (size.width - paddingPx) / characterPx,
+    // A lesson's picture needs the second line.
+    lines: lesson.state ? 1 : 2,
+    // The command is in a wider font.
+    taken: about.value.length * 1.14 + 5,
+  }),
 )
 const idleText = computed(() => {
   if (props.done.partial) return 'the history has no record of its work.'
   return props.work.isRunning ? 'it has done nothing so far.' : 'it did nothing.'
 })
-const reason = computed(() => props.isHealthy && diagnosis.visible && props.done.idleReason)
+const reason = computed(() => props.isHealthy && props.done.idleReason)
 
 function actionsOf({ items, count }: WorkGroup, from = 0): MenuAction[] {
   const actions = items

@@ -58,7 +58,7 @@ export function useWork(component: ComponentName, hasPicture: () => boolean): Wo
     }),
     otherSubject: computed(() => {
       if (!asked.value || isShown.value) return undefined
-      if (!subject.command) return 'Not from your command'
+      if (!subject.command) return held.value?.done.groups.length === 0 ? 'Other work' : undefined
       const isLater = subject.command.startedAt > (command.value?.startedAt ?? 0)
       return `${isLater ? 'Later' : 'Earlier'}: ${subject.command.title}`
     }),

@@ -12,11 +12,12 @@ function group(title: string, count: number, isRoutine = false): WorkGroup {
 const groups = [group('Stopped 1 pod', 1), group('Started 5 pods', 5), group('Started 2 system pods', 2, true)]
 
 test.each([
-  [300, [1, 3, 0], 0],
-  [100, [1, 0, 0], 0],
-  [55, [0, 0], 1],
-  [5, [0], 2],
-])('%i characters name %j items, and fold %i groups', (room, named, folded) => {
-  const layout = layOutWork(groups, room)
+  [200, 2, [1, 3, 0], 0],
+  [90, 2, [1, 1, 0], 0],
+  [90, 1, [0, 0, 0], 0],
+  [75, 1, [0, 0], 1],
+  [25, 1, [0], 2],
+])('%i characters in %i lines name %j items, and fold %i groups', (width, lines, named, folded) => {
+  const layout = layOutWork(groups, { width, lines, taken: 20 })
   expect([layout.shown.map((each) => each.named), layout.folded.length]).toEqual([named, folded])
 })

@@ -7,25 +7,36 @@ export interface WorkLayout {
   readonly folded: readonly WorkGroup[]
 }
 
-const namedMax = 3
-/** In characters: a group's border and gap, and a menu's button. */
-const [groupGap, menuWidth] = [6, 10]
+/** Widths are in characters. `taken` is the start of the first line. */
+export interface WorkRoom {
+  readonly width: number
+  readonly lines: number
+  readonly taken: number
+}
 
-/** Fits groups into `room` characters: first their titles, in order, and then their items. */
-export function layOutWork(groups: readonly WorkGroup[], room: number): WorkLayout {
-  let left = room - menuWidth
-  const cut = groups.findIndex(({ title }, index) => (left -= title.length + groupGap) < 0 && index > 0)
-  const kept = cut < 0 ? groups : groups.slice(0, cut)
-  left = kept.reduce((rest, { title }) => rest - title.length - groupGap, room - (cut < 0 ? 0 : menuWidth))
-  const shown = kept.map((group) => {
-    const { items, count, isRoutine } = group
-    const widthOf = (named: number): number =>
-      items.slice(0, named).reduce((sum, { label, note = '' }) => sum + label.length + note.length + 4, 0) +
-      (named < count ? menuWidth : 0)
-    let named = isRoutine ? 0 : Math.min(namedMax, items.length)
-    while (named > 0 && widthOf(named) > left) named--
-    if (named > 0) left -= widthOf(named)
-    return { group, named }
-  })
-  return { shown, folded: groups.slice(kept.length) }
+const namedMax = 3
+const [groupGap, menuWidth] = [6, 12]
+
+function widthOf({ group: { title, items, count }, named }: WorkLayout['shown'][number]): number {
+  const names = items.slice(0, named).reduce((sum, { label, note = '' }) => sum + label.length + note.length + 3, 0)
+  return title.length + groupGap + names + (named > 0 && named < count ? menuWidth : 0)
+}
+
+function fits(widths: readonly number[], { width, lines, taken }: WorkRoom): boolean {
+  let [line, used] = [1, taken]
+  for (const each of widths) [line, used] = used + each > width ? [line + 1, each] : [line, used + each]
+  return line <= lines && widths.every((each) => each <= width)
+}
+
+/** Fits as many titles as it can, in order and at least one, and then their items. */
+export function layOutWork(groups: readonly WorkGroup[], room: WorkRoom): WorkLayout {
+  const shown = groups.map((group) => ({ group, named: 0 }))
+  const allFit = (): boolean =>
+    fits([...shown.map(widthOf), ...(shown.length < groups.length ? [menuWidth] : [])], room)
+  while (shown.length > 1 && !allFit()) shown.pop()
+  for (const each of shown.filter(({ group }) => !group.isRoutine)) {
+    each.named = Math.min(namedMax, each.group.items.length)
+    while (each.named > 0 && !allFit()) each.named--
+  }
+  return { shown, folded: groups.slice(shown.length) }
 }

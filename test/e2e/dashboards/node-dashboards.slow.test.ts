@@ -132,6 +132,39 @@ test('DNS shows why a short name works only in its namespace', async () => {
   await expectAccessible(page)
 })
 
+test('a dashboard lists its work on all nodes, opens each item, and says when it did nothing', async () => {
+  await go('nodes')
+  await run('kubectl create deployment pair --image=nginx --replicas=2')
+  await shows('work', /For kubectl create deployment pair.*Started 2 pods/)
+  const items = page.locator('main [data-part=work]').getByRole('button', { name: /^pair-/ })
+  await expect.poll(() => items.count()).toBe(2)
+  for (const item of await items.all()) {
+    const [pod, , node] = (await item.innerText()).split(' ')
+    await item.press('Enter')
+    await shows('caption', `Started pod ${pod}, because it was assigned to ${node}`)
+  }
+  await expectAccessible(page)
+
+  await go('runtime')
+  await named('button', /^Started 2 containers|^nginx in pod pair-/)
+    .first()
+    .waitFor()
+  await go('controllers')
+  await page
+    .locator('main [data-part=work]')
+    .getByRole('button', { name: /^pair-\w+$|created 1 ReplicaSet/ })
+    .click()
+  await shows('caption', /^\s*deployment-controller .*created ReplicaSet pair-/)
+
+  await run('kubectl get pods')
+  await shows('work', /For kubectl get pods it did nothing\. The command only read/)
+  await shows('caption', 'Earlier: kubectl create deployment')
+  await go('api-server')
+  await shows('work', /Answered 1 read:\s*list pods/)
+  await shows('caption', 'kubectl get asked to list pods')
+  await run('kubectl delete deployment pair')
+})
+
 test('tabs and the node page’s routes show resources, CRI calls and a Service’s endpoints', async () => {
   const apply = ['kubectl', 'apply', '-f', join(root, 'test/e2e/fixtures/dashboards.yaml')]
   expect(await orrery(apply, { KUBECONFIG: lab.facts.kubeconfig })).toMatchObject({ code: 0 })

@@ -27,11 +27,11 @@ type Readers = {
   readonly [K in RecordKind]?: (facts: HistoryRecord<K>['facts'], record: StoredRecord) => readonly Deed[]
 }
 
-/** `Started # pod` becomes `Started 1 pod` or `Started 3 pods`. The word after `#` takes the plural. */
+/** `Started # pod` becomes `Started 1 pod` or `Started 3 pods`. The word after `#` takes the plural, and `_` joins words. */
 const words =
-  (pattern: string, many?: string) =>
+  (pattern: string) =>
   (count: number): string =>
-    pattern.replace(/# ([\w-]+)/, (_, noun: string) => counted(count, noun.replaceAll('_', ' '), many))
+    pattern.replace(/# ([\w-]+)/, (_, noun: string) => counted(count, noun.replaceAll('_', ' ')))
 
 const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 const nameIn = (key: string): string => key.replace(/^default\//, '')
@@ -100,9 +100,11 @@ function writeDeeds(controller: string, { action, kind, objects, replicas }: Wri
     const label = lastPart(id)
     if (action === 'status')
       return { title: words('Updated the status of # object'), label: `${kind} ${label}`, id, isRoutine: true }
-    const title = (count: number): string => `${controller} ${writeVerbs[action]} ${kindCount(count, kind)}`
+    const isRoutine = isSystem(id.split('/')[1])
+    const title = (count: number): string =>
+      `${controller} ${writeVerbs[action]} ${kindCount(count, isRoutine ? `system ${kind}` : kind)}`
     const note = replicas && objects.length === 1 ? `to ${replicas[1]}` : undefined
-    return { title, label, id, note, isRoutine: isSystem(id.split('/')[1]) }
+    return { title, label, id, note, isRoutine }
   })
 }
 
@@ -160,14 +162,15 @@ const kubelet: Readers = {
 const runtime: Readers = {
   'cri-call'({ pod, calls, exited }, record) {
     const last = calls.at(-1)
-    const inPod = pod ? `in ${nameIn(pod)}` : onNode(record)
+    const inPod = pod ? `in pod ${nameIn(pod)}` : onNode(record)
     const isRoutine = isSystem(pod)
     if (exited)
       return [{ title: words('Saw # container exit'), label: exited, note: inPod, id: `${pod} ${exited}`, isRoutine }]
     if (!last) return []
     const { method, container, about, error, pending } = last
     const [done, todo, object] = criWords(method)
-    const title = words(`${error ? `Failed to ${todo}` : pending ? `Began to ${todo}` : done} ${object}`)
+    const verb = error ? `Failed to ${todo}` : pending ? `Began to ${todo}` : done
+    const title = words(`${verb} ${isRoutine ? object.replace('# ', '# system_') : object}`)
     const isImage = method.endsWith('Image')
     const label = isImage ? lastPart(about) : (container ?? nameIn(pod ?? about))
     const note = container && !isImage ? inPod : onNode(record)
@@ -236,7 +239,14 @@ function mayConcern(component: ComponentName, { request }: StoredRecord): boolea
   return component === 'dns' ? request.writes.some(({ kind }) => kind === 'Service') : request.isRelayed
 }
 
+/** A rollout has thousands of requests, and its list is made again while it grows. */
+const endedRequests = new WeakMap<StoredRecord, readonly Deed[]>()
+
 export function deedsOf(component: ComponentName, record: StoredRecord): readonly Deed[] {
   const read = readers[component][record.kind] as ((facts: unknown, of: StoredRecord) => readonly Deed[]) | undefined
-  return read && mayConcern(component, record) ? read(factsOf(record), record) : []
+  if (!read || !mayConcern(component, record)) return []
+  const isFinal = component === 'api-server' && record.request?.span.end !== undefined && !record.request.userRoot
+  const deeds = (isFinal && endedRequests.get(record)) || read(factsOf(record), record)
+  if (isFinal) endedRequests.set(record, deeds)
+  return deeds
 }

@@ -1,6 +1,7 @@
 import type { ComponentName } from '../../../../preload/contract/components.ts'
+import type { ServiceConnection } from '../../../../preload/contract/topics/node-network.ts'
 import type { Command } from '../../observer/history/command.ts'
-import type { StoredRecord } from '../../observer/history/record-store.ts'
+import { factsOf, type StoredRecord } from '../../observer/history/record-store.ts'
 
 /** Why a component had no work in a command's records. There is no reason if they hold something that it should act on. */
 export function idleReason(
@@ -28,6 +29,8 @@ export function idleReason(
     case 'cloud':
       return 'Only Nodes and Services of type LoadBalancer need anything from the cloud.'
     case 'kube-proxy':
+      if (records.some((record) => record.kind === 'connection' && (factsOf(record) as ServiceConnection).obstacle))
+        return undefined
       return wrote('Service', 'EndpointSlice')
         ? 'No rule had to change.'
         : 'No Service gained or lost a pod, and no connection went to one.'

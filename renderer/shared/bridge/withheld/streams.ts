@@ -47,6 +47,7 @@ export const withheldStreams: { readonly [N in StreamName]?: Filter<N> } = {
     records: list.records.map(withheldRecord),
     focus: list.focus.map(withheldRecord),
   }),
+  'observe.work': (work) => ({ ...work, idleReason: undefined }),
   'observe.request': (request) => request && withheldRequest(request),
   'observe.components': withheldComponents,
   'observe.instance': withheldReport,
