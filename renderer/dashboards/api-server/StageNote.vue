@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { RequestStage } from '../../../preload/contract/dashboards.ts'
-import { stages } from './stages.ts'
+import { refusals, stages } from './stages.ts'
 
 /** What one stage found, or the error that the client received. */
 const props = defineProps<{ stage: RequestStage; error: string }>()
@@ -23,7 +23,10 @@ const facts = computed((): RequestStage['facts'] => {
     tabindex="0"
     data-part="reason"
   >
-    <p v-if="error" class="fact">{{ error }}</p>
+    <p v-if="error">
+      <b v-if="!isAnswer && refusals[stage.name]">{{ refusals[stage.name] }}&ensp;</b
+      ><span class="fact">{{ error }}</span>
+    </p>
     <p v-else>
       <b>{{ stage.name }}&nbsp;</b>
       <span class="second"

@@ -26,6 +26,14 @@ export const stages: Readonly<Record<StageName, Stage>> = {
   Watchers: { icon: Radio, text: 'Receive the change' },
 }
 
+/** What a gate's refusal means, before the server's own words. */
+export const refusals: Readonly<Partial<Record<StageName, string>>> = {
+  Authentication: 'The sender is not known.',
+  'Flow control': 'The server is too busy.',
+  Authorization: 'This user may not do this.',
+  Validation: 'The object is not valid.',
+}
+
 /** The stages without a request. */
 export const idleStages: readonly RequestStage[] = (Object.keys(stages) as StageName[]).map((name) => ({
   name,

@@ -37,7 +37,9 @@ const size = useSize(useTemplateRef('room'))
   <figure class="picture" :class="{ 'last-known': isLastKnown }" :aria-label="label">
     <figcaption data-part="caption">
       <span v-if="isLastKnown" class="badge"><History :size="12" /> Last known</span>
-      <span v-else-if="otherSubject && (time || mark)" class="badge"><History :size="12" /> {{ otherSubject }}</span>
+      <span v-else-if="otherSubject && (time || mark === 'running')" class="badge"
+        ><History :size="12" /> {{ otherSubject }}</span
+      >
       <StateMark v-else-if="mark && playback?.step === undefined && !diagnosis.awaitsPrediction" :mark="mark" />
       <p class="selectable" :aria-live="playback?.step === undefined ? 'off' : 'polite'">
         <span v-if="diagnosis.awaitsPrediction" class="second">{{ withheldCaption }}</span>

@@ -69,12 +69,16 @@ export const useSubject = defineStore('subject', () => {
     if (chosen.value === undefined || chosen.value !== inspected.value) return chosen.value !== undefined
     return !component.value || (offered.story?.components.includes(component.value) ?? true)
   })
-  /** A read counts if it was typed in the lab. Other clients poll, and in a lesson a look follows the change that matters. */
+  /**
+   * A read counts if it was typed in the lab, because other clients poll. It does not replace a change on its own line or
+   * in a lesson, where it only looks at the result.
+   */
   const lastCommand = computed(() => {
     if (followsCommands.value) return latestOf(() => true)
     const act = commands.stories.find(({ origin }) => origin !== 'cluster')
     const typed = commands.begun.find(({ argv }) => argv)
-    const isRead = typed && (!act || (!lesson.state && typed.startedAt > act.startedAt))
+    const isSameLine = typed?.lineId !== undefined && typed.lineId === act?.lineId
+    const isRead = typed && (!act || (!lesson.state && typed.startedAt > act.startedAt && !isSameLine))
     const last = isRead ? typed : act
     return last && (!lesson.presentation.tellsOnMap || isOfPage(last)) ? last : undefined
   })
