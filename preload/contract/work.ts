@@ -6,8 +6,8 @@ import type { RecordKind } from './topics/records.ts'
 export interface RecordPick {
   readonly kind: RecordKind
   readonly key: string
-  /** The time of an earlier version. Without it, the newest is meant. */
-  readonly until?: number | undefined
+  /** Names an earlier version. Without it, the newest is meant. */
+  readonly serial?: number | undefined
 }
 
 export interface WorkItem {

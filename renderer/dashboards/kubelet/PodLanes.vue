@@ -76,11 +76,11 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
     <span
       v-for="(titles, name, index) in stageTitles"
       :key="name"
-      class="stage"
+      class="heading stage"
       :data-part="name"
       :style="{ gridColumn: index + 2 }"
-      ><span class="heading">{{ hasPurposes ? stagePurposes[name] : titles[0] }}</span
-      ><span v-if="hasPurposes" class="third">{{ titles[width > 1120 ? 1 : 0] }}</span></span
+      >{{ hasPurposes ? stagePurposes[name] : titles[0] }}
+      <small v-if="hasPurposes">{{ titles[width > 1120 ? 1 : 0] }}</small></span
     >
     <span class="heading status">Status</span>
     <div v-if="unseen.length > 0" class="unseen">
@@ -143,6 +143,9 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
   max-width: 100%;
   overflow: hidden;
   text-overflow: ellipsis;
+}
+.lanes .stage small {
+  margin: 0;
 }
 .stage {
   display: grid;

@@ -143,7 +143,7 @@ export function queryRecords(history: History, query: RecordQuery): RecordList {
   const picked =
     pick &&
     versions.findLast(
-      ({ kind, key, time }) => kind === pick.kind && key === pick.key && time <= (pick.until ?? Infinity),
+      ({ kind, key, serial }) => kind === pick.kind && key === pick.key && serial === (pick.serial ?? serial),
     )
   if (picked) focus = [picked]
   return {

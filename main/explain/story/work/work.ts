@@ -26,8 +26,8 @@ export function workOf(history: History, { component, subject, at }: WorkQuery):
   const all = records.flatMap((record) => deedsOf(component, record).map((deed): Done => ({ ...deed, record })))
 
   function itemOf({ label, note, record }: Done): WorkItem {
-    const { kind, key, time } = record
-    return { label, note, pick: { kind, key, until: newest.get(recordId(record)) === record ? undefined : time } }
+    const { kind, key, serial } = record
+    return { label, note, pick: { kind, key, serial: newest.get(recordId(record)) === record ? undefined : serial } }
   }
   function groupOf(deeds: readonly Done[]): WorkGroup {
     const distinct = lastOfEach(deeds, ({ id, record }) => id ?? record.key)

@@ -16,7 +16,7 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, check, 
     return check('The cloud controller manager has had no part.', !served, `${served?.key} got an address`)
   }
   const { facts, objects, time } = record
-  const caption = `${callCause(facts)} ${facts.operation}. ${callOutcome(facts)}`
+  const caption = `${callCause(facts)} (${facts.operation}). ${callOutcome(facts)}`
   const versions = changes.filter(({ key }) => key === objects[0])
   const before = versions.filter((change) => change.time <= time).map(({ object }) => object)
   if (facts.operation === 'PutLoadBalancer')
