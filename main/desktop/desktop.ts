@@ -47,6 +47,7 @@ async function runDesktop({ flags, launchedAt, markLaunched }: Launch): Promise<
     openExternal: (url) => shell.openExternal(url),
     ...fileDialogs,
     log,
+    reopensLesson: !flags.namesLab,
   })
   const quitting = new Quitting(open, log)
   handleLaterLaunches(open, quitting)

@@ -8,6 +8,7 @@ import { serveControl } from './checkpoints/control.ts'
 import { exerciseServices } from './exercises/services.ts'
 import { afterGuide } from './first-launch.ts'
 import { fileServices } from './files/services.ts'
+import { lastLesson, lastLessonRecorder } from './lessons/attempts/last-lesson.ts'
 import { lessonOf } from './lessons/services.ts'
 import { preloadThread } from './lifecycle/cluster-thread.ts'
 import { CurrentLab } from './lifecycle/current-lab.ts'
@@ -119,12 +120,31 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       log.write(`The guide did not open: ${(error as Error).message}`)
     }
   }
+  const stopRecording = listenToLesson(simulation)(lastLessonRecorder(options.home))
+  let lessonToReopen = shell.reopensLesson ? lastLesson(options.home) : undefined
+  const reopenLesson = async (isWanted: boolean): Promise<null> => {
+    const id = lessonToReopen
+    lessonToReopen = undefined
+    if (!id || !isWanted || current.lab !== current.own || current.own.state.phase === 'failed') return null
+    try {
+      await simulation.calls['lesson.continue']({ id })
+    } catch (error) {
+      log.write(`The last lesson did not reopen: ${(error as Error).message}`)
+    }
+    return null
+  }
   return {
     get lab() {
       return current.own
     },
     services: {
-      calls: limitedTo(options.host, { ...remotes.services.calls, ...help, ...files.calls, ...assistant.calls }),
+      calls: limitedTo(options.host, {
+        ...remotes.services.calls,
+        ...help,
+        ...files.calls,
+        ...assistant.calls,
+        'lesson.reopen': ({ namesView }) => reopenLesson(!namesView),
+      }),
       streams: { ...remotes.services.streams, ...files.streams, ...assistant.streams },
       onFailure: (name, error) => log.write(`${name} failed: ${stackText(error)}`),
     },
@@ -156,6 +176,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     },
     onChange: (listener) => current.onOwnChange(listener),
     async close() {
+      stopRecording()
       closeControl()
       files.opener.closeAll()
       await Promise.all([

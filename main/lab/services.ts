@@ -45,6 +45,8 @@ export interface ShellFacts extends Partial<FileDialogs> {
   openExternal(url: string): Promise<void>
   /** Default: kept in memory. */
   readonly log?: AppLog
+  /** The launch names nothing to open, so the first window returns to the lesson that was open last. */
+  readonly reopensLesson?: boolean
 }
 
 const noNotes = { entries: [], dropped: 0 }

@@ -56,7 +56,10 @@ export function replay([file, ...flags]: readonly string[]): Promise<number> {
 async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
   const product = productFolder()
   const isFirst = isFirstLaunch(flags)
-  const open = openLab(labOptionsOf(flags, 'server', launchedAt), { openExternal: async (url) => openBrowser(url) })
+  const open = openLab(labOptionsOf(flags, 'server', launchedAt), {
+    openExternal: async (url) => openBrowser(url),
+    reopensLesson: !flags.namesLab,
+  })
   let window: WindowServer | undefined
   const print = (line: string): void => writeEscaped(process.stderr, `orrery serve: ${line}\n`)
   let exit!: (code: number) => void

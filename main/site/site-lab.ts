@@ -32,7 +32,7 @@ export function openSiteLab(
       speed: 1,
       launchedAt,
     },
-    { openExternal: () => Promise.reject(new Error('only the page can open a tab')) },
+    { openExternal: () => Promise.reject(new Error('only the page can open a tab')), reopensLesson: !hasLink },
   )
   let onLinkTried = (): void => {}
   open.startWhenShown(hasLink ? new Promise((resolve) => (onLinkTried = resolve)) : undefined)

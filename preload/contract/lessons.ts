@@ -219,6 +219,14 @@ export interface LessonCalls {
   'lesson.skipTime': Action<{ readonly seconds: number }>
 }
 
+export interface ReopenCalls {
+  /**
+   * A new window asks to return to the unfinished lesson that was open when Orrery last ended. Only a launch's first
+   * call counts, and it does nothing if the launch or the window's link names something else to show.
+   */
+  'lesson.reopen': Action<{ readonly namesView: boolean }>
+}
+
 export interface LessonStreams {
   /** Emits immediately, then on each change; null outside a lesson. */
   'lesson.state': { readonly argument: null; readonly event: LessonState | null }

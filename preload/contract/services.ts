@@ -19,7 +19,7 @@ import type { ImageCalls, ImageStreams } from './images.ts'
 import type { HelpCalls } from './help.ts'
 import type { HintStreams } from './hints.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
-import type { LessonCalls, LessonStreams } from './lessons.ts'
+import type { LessonCalls, LessonStreams, ReopenCalls } from './lessons.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
 import type { PacketCalls } from './packet.ts'
 import type { PictureCalls, PictureStreams } from './picture.ts'
@@ -64,6 +64,7 @@ export interface Calls
     FileCalls,
     FixCalls,
     HelpCalls,
+    ReopenCalls,
     ImageCalls,
     ForwardCalls,
     WorkspaceCalls,

@@ -292,6 +292,7 @@ export function fakeLab(
       'lesson.saved': () => [],
       'lesson.next': () => null,
       'lesson.continue': () => null,
+      'lesson.reopen': () => null,
       'lesson.discard': () => null,
       'lesson.addCourse': () => null,
       'lesson.removeCourse': () => null,

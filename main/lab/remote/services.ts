@@ -2,6 +2,7 @@ import type { AssistantCalls, AssistantStreams } from '../../../preload/contract
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { FileCalls, FileStreams } from '../../../preload/contract/files.ts'
 import type { HelpCalls } from '../../../preload/contract/help.ts'
+import type { ReopenCalls } from '../../../preload/contract/lessons.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import { clusterlessServices, type RemoteCalls } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
@@ -16,7 +17,7 @@ import type { RemoteCluster } from './client/remote-cluster.ts'
 export interface SimulationServices {
   readonly calls: Omit<
     LabServices['calls'],
-    keyof RemoteCalls | keyof HelpCalls | keyof FileCalls | keyof AssistantCalls
+    keyof RemoteCalls | keyof HelpCalls | keyof FileCalls | keyof AssistantCalls | keyof ReopenCalls
   >
   readonly streams: Omit<LabServices['streams'], keyof FileStreams | keyof AssistantStreams>
 }

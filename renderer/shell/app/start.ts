@@ -24,6 +24,8 @@ export function startWindow(port: FramePort, selector: string): void {
 /** For a page that also calls the lab itself. */
 export function startWindowOn(bridge: Bridge, selector: string): void {
   leaveComposingKeys()
+  // The desktop app has no links: its route is the one that it was closed with.
+  const namesView = !window.orrery && /^#\/./.test(location.hash)
   // Electron has no translator.
   if (!window.orrery) supportTranslation(document.body)
   // The terminal comes first, and can load while the port opens. The view that shows it reports a failure.
@@ -32,6 +34,8 @@ export function startWindowOn(bridge: Bridge, selector: string): void {
   // The terminal measures its characters once, when it opens.
   const faces = ['Inter Variable', 'JetBrains Mono Variable'].map((face) => document.fonts.load(`1em '${face}'`))
   whenConnected(bridge, () => void Promise.allSettled(faces).then(() => mount(bridge, selector)))
+  // If it fails, the panel still offers the lesson.
+  bridge.call('lesson.reopen', { namesView }).catch(() => {})
 }
 
 const connectWaitMs = 250

@@ -86,10 +86,8 @@ test('a command plays its story beside the guide, and the map is live again at i
   await page.getByText('Run a command, and its story appears here.').waitFor()
 })
 
-test('the next launch offers to continue, and the application serves again', async () => {
+test('the next launch returns to the guide, and the application serves again', async () => {
   await launch()
-  await button('Lab standard').waitFor()
-  await page.getByRole('region', { name: 'Unfinished lesson' }).getByRole('button', { name: 'Continue' }).click()
   await panel().getByText('2 of 11').waitFor()
   await page.getByText(/4 of 4 pods ready · [\d.]+ requests? a second/).waitFor()
 })
