@@ -54,7 +54,7 @@ const toggle = (part: 'diff' | 'undo'): void => void (open.value = open.value ==
     <AddonRemedy v-if="finding.addon && isAvailable('addons.enable')" :name="finding.addon" />
     <p v-else-if="finding.remedy" class="selectable"><CauseText :text="remedyText(finding)!" /></p>
     <WaitActions v-if="finding.waitsFor" v-bind="finding.waitsFor" />
-    <ImageRemedies v-if="missing" :missing="missing" />
+    <ImageRemedies v-if="missing && finding.remedy" :missing="missing" />
     <p><CauseText :text="`${purpose}${fix.type === 'undo' ? '.' : ':'}`" /></p>
     <FixCommands v-if="fix.type !== 'undo'" :commands="fix.commands" />
     <div class="actions">
@@ -91,6 +91,10 @@ const toggle = (part: 'diff' | 'undo'): void => void (open.value = open.value ==
     </template>
     <FixTrial :trial="trial" :fix="fix" @apply="trials.apply(request)" />
     <ChangeSearch :search="search" />
+    <template v-if="missing && !finding.remedy">
+      <p>If the image name is right:</p>
+      <ImageRemedies :missing="missing" />
+    </template>
   </div>
 </template>
 

@@ -227,10 +227,9 @@ export const usePlayer = defineStore('player', () => {
       navigation.clear()
       open(id, undefined, 'story')
     },
-    /** A command that failed waits at its hint. */
     openLatest(): void {
       const { latest } = commands
-      if (latest) open(latest.id, latest.failed && !latest.hasCalls ? commandStepKey : undefined)
+      if (latest) open(latest.id)
       else if (lab.state?.restarted)
         toasts.note(
           'Earlier stories are gone',

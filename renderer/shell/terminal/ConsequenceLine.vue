@@ -5,7 +5,9 @@ import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { countedProblems } from '../../objects/diagnosis/counted-problems.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useHints } from '../../shared/stores/hints.ts'
+import { useImages } from '../../shared/stores/images.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { consequenceOf, consequenceText } from './consequence.ts'
 import HintLine from './HintLine.vue'
@@ -15,12 +17,21 @@ const props = defineProps<{ command: CommandSummary }>()
 const hints = useHints()
 const evidence = useEvidence()
 const navigation = useNavigation()
+const images = useImages()
+const subject = useSubject()
 const terminals = useTerminals()
 const isGone = ref(false)
 
 const problem = computed(() =>
   isGone.value ? undefined : consequenceOf(props.command, countedProblems.value, evidence.writes),
 )
+/** One mistake gives one notice: the story's caption or the missing image's notice may have it already. */
+const isTold = computed(() => {
+  const { image, remedy } = problem.value?.diagnosis ?? {}
+  if (image && remedy && images.missingFor(image)) return true
+  const { command, story } = subject.offered
+  return subject.hasView && !terminals.maximised && command?.id === props.command.id && Boolean(story?.outcome.problem)
+})
 // A finding can take a while, so the line stays for the first command after it has appeared.
 watch(
   () => terminals.lastLine,
@@ -29,7 +40,11 @@ watch(
 </script>
 
 <template>
-  <HintLine v-if="problem && !hints.current" :text="consequenceText(command, problem)" @dismiss="isGone = true">
+  <HintLine
+    v-if="problem && !hints.current && !isTold"
+    :text="consequenceText(command, problem)"
+    @dismiss="isGone = true"
+  >
     <template #mark><Stethoscope :size="14" /></template>
     <button class="link" @click="navigation.go('problems')">Open Problems</button>
   </HintLine>

@@ -7,7 +7,7 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import ImageRemedies from '../../objects/diagnosis/ImageRemedies.vue'
 import { failureOf } from '../../../main/explain/diagnosis/rules/failures.ts'
-import { notInCatalogue } from '../../../main/explain/diagnosis/rules/image.ts'
+import { looksMistyped, notInCatalogue } from '../../../main/explain/diagnosis/rules/image.ts'
 import { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
@@ -31,7 +31,9 @@ const waiting = computed(() => {
       const missing = reason.includes('ImagePull') && images.missingFor(image)
       if (!missing || dismissed.has(missing.image)) continue
       const failure = failureOf({ object: pod, container: name, snapshot }, 'pull')
-      if (failure?.reason.endsWith('not-in-catalogue')) found.set(missing, notInCatalogue)
+      // The command's own notice tells of a mistake, and leads to its correction.
+      if (!failure || looksMistyped(image, failure)) continue
+      if (failure.reason === 'image-not-in-catalogue') found.set(missing, notInCatalogue)
       // A rejection by the registry may be the fault that a lesson asks the user to find.
       else if (visibility.visible) found.set(missing, 'cannot be pulled from its registry')
     }

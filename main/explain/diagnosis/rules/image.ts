@@ -40,6 +40,11 @@ function nearestImage(image: string, { similar = [] }: ImagePullFailure): string
   return near ? ` The nearest image is ${code(near)}.` : ''
 }
 
+/** Whether a typing mistake is more likely than a real image that Orrery lacks. */
+export function looksMistyped(image: string, failure: ImagePullFailure): boolean {
+  return failure.reason === 'tag-not-in-catalogue' || nearestImage(image, failure) !== ''
+}
+
 function missingPullSecret({ object: pod, snapshot }: ContainerSubject): Lead | undefined {
   const { namespace } = pod.metadata
   const names = (pod.spec?.imagePullSecrets ?? []).map(({ name = '' }) => name)
