@@ -47,7 +47,7 @@ const root = useTemplateRef('root')
 useKeepFocus(() => root.value)
 useCommandTable()
 provideCommands(windowCommands())
-const { hasTerminal, terminalPlace, terminalWidth, isFilled, isGuided } = useArrangement(useTemplateRef('room'))
+const { hasTerminal, terminalPlace, terminalWidth, isFilled, isGuided, isSnug } = useArrangement(useTemplateRef('room'))
 useTyping(() => {
   if (!isOffered('terminal.open') || lab.port === 'closed') return 'none'
   if (!lab.state || lesson.state === undefined) return 'unknown'
@@ -86,7 +86,7 @@ watchEffect((onCleanup) => {
   >
     <a class="skip" href="#main" @click.prevent="($refs['main'] as HTMLElement).focus()">Skip to the main view</a>
     <TopBar v-show="!isPresenting" translate="no" />
-    <div class="below" :class="[`terminal-${terminalPlace}`, { guided: isGuided, filled: isFilled }]">
+    <div class="below" :class="[`terminal-${terminalPlace}`, { guided: isGuided, filled: isFilled, snug: isSnug }]">
       <Sidebar
         v-show="!isPresenting"
         translate="no"
@@ -145,6 +145,8 @@ watchEffect((onCleanup) => {
   display: flex;
   flex-direction: column;
   height: 100%;
+  /* A terminal that has just lost rows overflows for a frame, and its cursor would scroll the page. */
+  overflow: clip;
 }
 .real {
   --frame: var(--real-cluster);
@@ -228,6 +230,13 @@ main:has(> .present-notice) {
   grid-column: picture / panel;
   width: auto;
   max-width: none;
+}
+/* An object's picture takes the height that it draws, and the terminal the rest. */
+.snug:has(.object-picture.full:not(.stretches), .files-picture) {
+  grid-template-rows: minmax(0, max-content) auto minmax(min-content, 1fr);
+}
+.snug:has(.object-picture.full:not(.stretches), .files-picture) :deep(aside.panel-part) {
+  flex-basis: auto;
 }
 .terminal-maximised {
   grid-template-rows: 0 auto minmax(0, 1fr);

@@ -19,6 +19,8 @@ export interface Arrangement {
   readonly isFilled: ComputedRef<boolean>
   /** A lesson or a card stands at the side. */
   readonly isGuided: ComputedRef<boolean>
+  /** The terminal may take the room that a lesson's picture leaves. */
+  readonly isSnug: ComputedRef<boolean>
 }
 
 /** Where the window's parts stand. `room` is an element as wide as the picture and the terminal together. */
@@ -64,5 +66,6 @@ export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrange
     terminalWidth,
     isFilled: computed(() => navigation.filled !== undefined && place.value !== 'maximised'),
     isGuided: computed(() => Boolean(lesson.state ?? cards.round)),
+    isSnug: computed(() => lesson.isPractising && place.value === 'below' && !settings.terminalHeight),
   }
 }

@@ -18,10 +18,12 @@ import { copyText, readClipboard } from '../../shared/design/clipboard.ts'
 import { reviewPasted, takePaste } from '../files/paste.ts'
 import { workFocus } from '../menu/work-focus.ts'
 import { useCommandLinks } from './command-links.ts'
+import { useCommandStart } from './command-start.ts'
 import { useConnection } from './connection.ts'
 import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
 import { useNeededHeight } from './needed-height.ts'
+import PinnedLines from './PinnedLines.vue'
 import TerminalMenu from './TerminalMenu.vue'
 import TerminalSearch from './TerminalSearch.vue'
 import { terminalTheme } from './theme.ts'
@@ -62,8 +64,10 @@ const notResized = reportFailure('The terminal was not resized', 'not-found', 'u
 useConnection(terminal, props.session)
 useTerminalKeys(terminal)
 useWebLinks(terminal)
-useNeededHeight(terminal, props.session.id)
-if (!useLesson().state?.exam) useCommandLinks(terminal)
+const commandStart = useCommandStart(terminal, props.session.id)
+useNeededHeight(terminal, props.session.id, commandStart)
+const isExam = Boolean(useLesson().state?.exam)
+if (!isExam) useCommandLinks(terminal)
 terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
 terminal.buffer.onBufferChange(({ type }) =>
   terminals.fullScreen[type === 'alternate' ? 'add' : 'delete'](props.session.id),
@@ -165,6 +169,7 @@ watch(
         <div ref="host" class="host" @paste.capture="isAtNodePrompt() && takePaste($event, true)" />
       </div>
     </TerminalMenu>
+    <PinnedLines v-if="commandStart && !isExam && !searching" :terminal="terminal" :start="commandStart" />
     <TerminalSearch v-if="searching" ref="searchBox" :search="search" @close="closeSearch" />
   </div>
 </template>

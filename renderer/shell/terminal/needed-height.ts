@@ -1,5 +1,5 @@
 import type { IMarker, Terminal } from '@xterm/xterm'
-import { onScopeDispose, ref, watch, watchEffect } from 'vue'
+import { onScopeDispose, ref, watch, watchEffect, type Ref } from 'vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
@@ -15,7 +15,11 @@ const settleMs = 150
  * Reports the height that the active screen needs. In a tour, whose text discusses each command's output, that covers
  * the last command, until the page turns or the user resizes the terminal.
  */
-export function useNeededHeight(terminal: Terminal, sessionId: string): void {
+export function useNeededHeight(
+  terminal: Terminal,
+  sessionId: string,
+  start: Readonly<Ref<IMarker | undefined>>,
+): void {
   const lesson = useLesson()
   const settings = useSettings()
   const terminals = useTerminals()
@@ -28,31 +32,15 @@ export function useNeededHeight(terminal: Terminal, sessionId: string): void {
     const rowPx = (terminal.element?.querySelector('.xterm-screen')?.clientHeight ?? 0) / terminal.rows
     if (rowPx === 0) return
     const { baseY, cursorY } = terminal.buffer.normal
-    // The marker is disposed when the screen is cleared.
     const rows = commandStart?.isDisposed === false ? baseY + cursorY - commandStart.line + 1 : 0
     const rowsMax = Math.floor((innerHeight * outputShareMax) / rowPx)
     height.value = Math.ceil(Math.max(rowsMin, Math.min(rows, rowsMax)) * rowPx)
   }
   const schedule = (): void => void (timer ??= setTimeout(measure, settleMs))
-  function forgetCommand(): void {
-    commandStart?.dispose()
-    commandStart = undefined
-  }
 
-  watch(
-    () => terminals.lastLine,
-    (line) => {
-      if (line?.id !== sessionId || lesson.state?.kind !== 'tour') return
-      forgetCommand()
-      const { normal } = terminal.buffer
-      let offset = 0
-      while (normal.getLine(normal.baseY + normal.cursorY + offset)?.isWrapped) offset--
-      commandStart = terminal.registerMarker(offset)
-    },
-    { flush: 'sync' },
-  )
+  watch(start, (marker) => (commandStart = lesson.state?.kind === 'tour' ? marker : undefined), { flush: 'sync' })
   watch([() => lesson.state?.pageIndex, () => settings.terminalHeight], () => {
-    forgetCommand()
+    commandStart = undefined
     measure()
   })
   terminal.onWriteParsed(schedule)

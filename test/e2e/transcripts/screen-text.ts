@@ -10,6 +10,8 @@ const ignored = [
   '.map-cell:not(.is-failed) .inside',
   // When an add-on notices that the control plane is down depends on the phase of its probes.
   '.map-cell.system',
+  // It repeats the start of the terminal's output, with its random names and times.
+  '.pinned-lines',
   // How many of a story's times have room depends on their values.
   '[data-part=storyboard] .time',
 ].join(', ')

@@ -189,7 +189,7 @@ const unavailable = computed(() => whyUnavailable('observe.files'))
 
 <style scoped>
 .files-picture {
-  container: files / size;
+  container: files / inline-size;
   flex: 1;
   min-height: 0;
   border-top: 1px solid var(--hairline);
@@ -328,7 +328,7 @@ label {
     position: relative;
     gap: var(--space-1);
     width: auto;
-    max-height: 45%;
+    max-height: min(60%, 30vh);
     padding-block: var(--space-2);
     border-top: 1px solid var(--hairline);
     border-left: 0;

@@ -211,7 +211,8 @@ figcaption :deep(.button) {
 }
 .full .drawing {
   min-height: 100%;
-  padding-inline: var(--space-3);
+  /* The last row stays clear of the excerpt. */
+  padding: var(--space-2) var(--space-3) 28px;
 }
 .drawing :deep([data-pointed]) {
   outline: 1px solid var(--accent);

@@ -20,7 +20,7 @@ const frame = useTemplateRef('frame')
 const size = useSize(computed(() => (frame.value?.$el as HTMLElement | undefined) ?? null))
 /** In pixels. */
 const tallFrom = 540
-/** How many of each part are drawn. */
+/** How many of each part are drawn. It depends on the height, so the class `stretches` keeps that from the terminal. */
 const most = computed(() => {
   if (!props.full) return { kinds: 4, names: 0, limits: 2, defaults: 1, crossings: 5 }
   return size.height < tallFrom
@@ -65,6 +65,7 @@ function open({ object }: NamespaceDefault): void {
 <template>
   <ObjectPicture
     ref="frame"
+    class="stretches"
     :object="object"
     :label="`Namespace ${object.metadata.name}: what is inside, what is shared, and what crosses its edge`"
     :verdict="model.verdict.text"
