@@ -31,7 +31,7 @@ export interface CommandSummary {
   readonly failed: boolean
   /** It sent a request that writes, whether or not that succeeded. */
   readonly wrote: boolean
-  /** The names in its first DELETE requests. */
+  /** What its first DELETE requests name, such as `pods/web`. */
   readonly deleted: readonly string[]
   /** It made connections or lookups of its own. */
   readonly hasCalls?: boolean

@@ -95,7 +95,7 @@ async function onClick(event: MouseEvent): Promise<void> {
   background: color-mix(in srgb, var(--text) 15%, transparent);
 }
 .text :deep(:is(p, ul, ol, pre, table, details, blockquote, h1, h2, h3, h4)) {
-  margin: 0 0 10px;
+  margin: 0 0 var(--paragraph-gap, 10px);
 }
 .text > :deep(:last-child) {
   margin-bottom: 0;
@@ -165,7 +165,8 @@ async function onClick(event: MouseEvent): Promise<void> {
   transform: translateY(-50%);
 }
 .text :deep(pre > button:not([data-action='copy'])) {
-  padding: 8px 54px 8px 10px;
+  padding-block: var(--command-padding, 8px);
+  padding-inline: 10px 54px;
 }
 .text :deep(pre > button:not([data-action='copy'])::after) {
   content: 'Run' / '';

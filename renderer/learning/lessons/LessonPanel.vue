@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { FastForward, RotateCcw, Undo2, X } from '@lucide/vue'
-import { computed, ref } from 'vue'
+import { ChevronLeft, FastForward, RotateCcw, Undo2, X } from '@lucide/vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import { soughtAt } from '../../shared/bridge/past.ts'
 import Splitter from '../../shared/design/Splitter.vue'
@@ -8,6 +8,7 @@ import { useBranches } from '../../shared/stores/branches.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import Debrief from '../lesson-text/Debrief.vue'
+import { useFittingWidth } from './fitting-width.ts'
 import IncidentScore from './IncidentScore.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
@@ -46,10 +47,27 @@ const help = computed(() => ({
   canStartOver: page.value.startOver === 'possible',
   inert: !ready.value,
 }))
-const suggestsUndo = computed(() => !isSpent.value && needsUndo(page.value.result?.checks ?? [], commands.all))
+/** What the page's checks have found so far, which may have told the learner to delete something. */
+const findings = ref(new Set<string>())
+watch(
+  [() => props.state.pageIndex, () => page.value.result],
+  ([index, result], [indexBefore]) => {
+    if (index !== indexBefore) findings.value.clear()
+    for (const { found } of result?.checks ?? []) if (found) findings.value.add(found)
+  },
+  { immediate: true },
+)
+const suggestsUndo = computed(() => {
+  const advice = [page.value.solution ?? '', ...findings.value]
+  return !isSpent.value && needsUndo(page.value.result?.checks ?? [], commands.all, advice)
+})
 const skipping = ref(false)
 const confirming = ref<'restart' | 'close'>()
-const { width, isDebrief } = useLessonLayout(() => props.state)
+const fittingWidth = useFittingWidth(useTemplateRef('root'), () => props.state)
+const { width, isDebrief } = useLessonLayout(
+  () => props.state,
+  () => fittingWidth.value,
+)
 
 function discard(action: 'restart' | 'close'): void {
   const isKept = action === 'close' && props.state.saved
@@ -66,7 +84,7 @@ async function skipMinute(): Promise<void> {
 </script>
 
 <template>
-  <aside class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson" data-instructions>
+  <aside ref="root" class="lesson" :style="{ width: `${width}px` }" aria-label="Lesson" data-instructions>
     <Splitter v-model="width" label="Width of the lesson" side="right" :min="320" :max="720" />
     <header>
       <div class="title">
@@ -141,30 +159,37 @@ Setup is incomplete: {{ page.setup.error }}</pre>
     <p v-if="suggestsUndo" class="confirm">If that was a mistake, <b>Go back…</b> at the top undoes it.</p>
     <footer class="row">
       <button
+        v-if="state.pageIndex > (state.firstPageIndex ?? 0)"
+        class="button previous"
+        aria-label="Previous"
+        title="Previous page"
+        :disabled="!ready"
+        @click="lesson.goTo(state.pageIndex - 1)"
+      >
+        <ChevronLeft :size="14" aria-hidden="true" />{{ isLast ? 'Previous' : '' }}
+      </button>
+      <button
         v-if="!isDebrief"
-        class="button skip"
+        class="button quiet"
         :disabled="!ready || skipping"
         title="Run the cluster's clock ahead"
         @click="skipMinute"
       >
         <FastForward :size="13" aria-hidden="true" />Skip 1 minute
       </button>
-      <button
-        v-if="state.pageIndex > (state.firstPageIndex ?? 0)"
-        class="button"
-        :disabled="!ready"
-        @click="lesson.goTo(state.pageIndex - 1)"
-      >
-        Previous
+      <button v-if="!isLast && !done" class="button quiet" :disabled="!ready" @click="lesson.goTo(state.pageIndex + 1)">
+        Skip this step
       </button>
+      <!-- It keeps its place while it waits, so that an early or a second click skips nothing. -->
       <button
         v-if="!isLast"
-        class="button"
+        class="button continue"
         :class="{ primary: ready && done }"
-        :disabled="!ready"
+        :disabled="!ready || !done"
+        :title="done ? undefined : 'The step has not passed yet'"
         @click="lesson.goTo(state.pageIndex + 1)"
       >
-        {{ isBriefing && !traffic.score ? 'Start the incident' : done ? 'Continue' : 'Skip this step' }}
+        {{ isBriefing && !traffic.score ? 'Start the incident' : 'Continue' }}
       </button>
     </footer>
   </aside>
@@ -197,15 +222,21 @@ h3 {
   font-weight: 600;
 }
 .body {
+  --column-gap: var(--space-2);
   display: flex;
-  flex: 1;
+  flex: auto;
   flex-direction: column;
-  gap: 10px;
-  padding: var(--space-3) var(--space-4);
+  gap: var(--column-gap);
+  padding: var(--column-gap) var(--space-4);
   overflow: auto;
   /* Clear of the More strip. */
   scroll-padding-bottom: 28px;
   outline-offset: -2px;
+}
+.body :deep(.text) {
+  --paragraph-gap: 7px;
+  --command-padding: 5px;
+  line-height: 1.45;
 }
 .introduction {
   flex: 0 1 auto;
@@ -225,8 +256,21 @@ h3 {
     max-height: none;
   }
 }
-.skip {
-  margin-right: auto;
+.previous {
+  gap: 2px;
+  padding-inline: 6px;
+}
+.quiet {
+  gap: var(--space-1);
+  padding-inline: var(--space-1);
+  border-color: transparent;
+  background: none;
+}
+.quiet:not(:disabled) {
+  color: var(--text-second);
+}
+.continue {
+  margin-left: auto;
 }
 pre {
   margin: 0;
@@ -261,9 +305,9 @@ pre {
 .finish > :deep(.button) {
   max-width: 100%;
 }
-footer {
-  justify-content: flex-end;
-  padding: var(--space-2) var(--space-3);
+footer.row {
+  gap: var(--space-1);
+  padding: 6px var(--space-3);
   border-top: 1px solid var(--hairline);
 }
 .row {

@@ -37,7 +37,7 @@ function scroll(): void {
 .end,
 .cue {
   /* Cancels the column's gap. */
-  margin-top: -10px;
+  margin-top: calc(-1 * var(--column-gap, 10px));
 }
 .cue {
   position: sticky;
@@ -46,7 +46,7 @@ function scroll(): void {
 /* A strip across the column, so that the text ends above it and no button is half covered. */
 .more {
   position: absolute;
-  inset: auto calc(-1 * var(--space-4)) calc(-1 * var(--space-3));
+  inset: auto calc(-1 * var(--space-4)) calc(-1 * var(--column-gap, var(--space-3)));
   display: flex;
   align-items: center;
   justify-content: center;

@@ -2,6 +2,7 @@
 import { Circle, CircleCheck } from '@lucide/vue'
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
 import type { CheckLine, LessonPage } from '../../../preload/contract/lessons.ts'
+import { onResize } from '../../shared/design/on-resize.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { call } from '../../shared/bridge/bridge.ts'
@@ -49,6 +50,19 @@ const firstFailing = computed(() => lines.value.findIndex(({ passed }) => !passe
 const scrollTo = (index: number): void =>
   root.value?.querySelectorAll('li')[index]?.scrollIntoView({ block: 'nearest' })
 
+/** When the step's text needs the room, the list keeps its heading and the first line that fails, and scrolls. */
+const leastPx = ref(0)
+const framePx = 42
+const keptLine = (): HTMLElement | undefined => root.value?.querySelectorAll('li')[Math.max(0, firstFailing.value)]
+onResize(
+  () => (lines.value.length > 0 ? [keptLine()] : []),
+  () => (leastPx.value = framePx + (keptLine()?.offsetHeight ?? 0)),
+)
+const hasNotes = computed(() => {
+  const { remarks = [], output, passed } = props.page.result ?? {}
+  return remarks.length > 0 || (Boolean(output) && !passed)
+})
+
 // Only news scrolls the list, so that the learner can read the other lines between two checks.
 const shown = new Set<string>()
 watch(
@@ -82,7 +96,15 @@ poll()
 </script>
 
 <template>
-  <section ref="root" class="checks" aria-label="Checks" aria-live="polite" tabindex="0">
+  <section
+    ref="root"
+    class="checks"
+    :class="{ yields: leastPx > 0 && !hasNotes }"
+    :style="{ '--least': `${leastPx}px` }"
+    aria-label="Checks"
+    aria-live="polite"
+    tabindex="0"
+  >
     <p v-if="page.result?.passed" class="verdict passed">
       <strong>Step passed</strong>
       <button v-if="page.check === 'manual' && !page.settled" class="button" :disabled="checking" @click="check(false)">
@@ -120,10 +142,15 @@ poll()
   max-height: 30%;
   padding: 0 var(--space-4) var(--space-2);
   /* A line that is scrolled into view clears the heading. */
-  scroll-padding: 44px 0 var(--space-2);
+  scroll-padding: 34px 0 var(--space-2);
   border-top: 1px solid var(--hairline);
   overflow: auto;
   overflow-wrap: anywhere;
+}
+.yields {
+  /* It shrinks before the text does. */
+  flex-shrink: 100000;
+  min-height: min(30%, var(--least));
 }
 li {
   display: flex;

@@ -13,7 +13,7 @@ const debriefWidth = 540
 let lastPage: string | undefined
 
 /** Arranges the window for a lesson. Nothing is saved, so the user's own layout returns with their lab. */
-export function useLessonLayout(state: () => LessonState) {
+export function useLessonLayout(state: () => LessonState, fittingWidth: () => number = () => 0) {
   const navigation = useNavigation()
   const settings = useSettings()
   const terminals = useTerminals()
@@ -38,10 +38,12 @@ export function useLessonLayout(state: () => LessonState) {
   const resized = ref(false)
   // A wide debrief and the inspector together would leave the map no room.
   const isWide = computed(() => isDebrief.value && !resized.value && !navigation.selection)
+  const neededWidth = computed(() => (isWide.value ? debriefWidth : resized.value ? 0 : fittingWidth()))
+  watch(isDebrief, () => (resized.value = false), { flush: 'sync' })
   const width = computed({
-    get: () => Math.max(settings.lessonWidth, isWide.value ? debriefWidth : 0),
+    get: () => Math.max(settings.lessonWidth, neededWidth.value),
     set: (next) => {
-      resized.value = isDebrief.value
+      resized.value = true
       settings.lessonWidth = next
     },
   })

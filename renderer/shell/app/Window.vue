@@ -238,6 +238,11 @@ main:has(> .present-notice) {
 .snug:has(.object-picture.full:not(.stretches), .files-picture) :deep(aside.panel-part) {
   flex-basis: auto;
 }
+/* They span the terminal's row, and would otherwise make it as high as their content. */
+.snug:has(.object-picture.full:not(.stretches), .files-picture) > :is(.guide, .sidebar) {
+  height: 0;
+  min-height: 100%;
+}
 .terminal-maximised {
   grid-template-rows: 0 auto minmax(0, 1fr);
 }

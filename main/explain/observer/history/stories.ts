@@ -143,7 +143,7 @@ export class Stories {
     const isListed = command.rootIds.length === 0 || !discoveryPath.test(path)
     if (isListed && command.rootIds.length < rootsMax) command.rootIds.push(root.id)
     if (method === 'DELETE' && command.deleted.length < rootsMax)
-      command.deleted.push(path.slice(path.lastIndexOf('/') + 1))
+      command.deleted.push(path.split('/').slice(-2).join('/'))
     command.wrote ||= method !== 'GET' && method !== 'HEAD'
     command.lastRequestAt = command.activeAt = root.start
     command.hasEffects ||= method === undefined

@@ -1,2 +1,1 @@
-cat pod.yaml
 kubectl -n shop apply -f pod.yaml
