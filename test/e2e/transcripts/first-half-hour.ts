@@ -65,7 +65,8 @@ async function readLesson(id: string, visit: (reader: Reader, state: LessonState
   await panel().waitFor()
   await page.locator('.xterm-rows').getByText('root@controlplane').waitFor()
   for (let index = first; index < pageCount; index++) {
-    if (index > first) await panel().locator('footer button').last().click()
+    // That is Skip on a step that has not passed.
+    if (index > first) await panel().locator('footer button:enabled').last().click()
     const state = await pageIsReady(id, index)
     await reader.advance()
     await visit(reader, state)
