@@ -2,6 +2,7 @@
 import { programOf } from '../../node/runtime/processes/user-commands.ts'
 import { code, listOf, state, syntax, withoutState, type Advice } from './base/advice.ts'
 import type { Scene } from './base/scene.ts'
+import { decisiveRefusal } from './kubectl/refusals.ts'
 import { kubectlRun, resourceIn, takesPod, type KubectlRun } from './kubectl/run.ts'
 
 const stems =
@@ -28,7 +29,7 @@ function inKubectl(run: KubectlRun): Advice | undefined {
   const inFlags = run.flags.flatMap(({ flag, value }) => (namingFlags.test(flag?.name ?? '') && value) || [])
   const word = [...inArgs, ...inFlags].map(placeholderIn).find(Boolean)
   if (!word) return undefined
-  const isMissing = run.refusals.some(({ error }) => error.code === 404)
+  const isMissing = decisiveRefusal(run)?.error.code === 404
   const isTarget = args.slice(0, 2).some((text) => text.split('/').at(-1) === word)
   const kind = type ?? (takesPod(run) ? 'Pod' : undefined)
   const names = kind && isMissing && isTarget && !run.isDestructive ? run.cluster.names(kind, run.namespace) : []
