@@ -9,12 +9,12 @@ import StandbyNotice from '../../shared/design/StandbyNotice.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import type { ViewTab } from '../../shared/design/view-content.ts'
 import { useComponents } from '../../shared/stores/components.ts'
-import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import ConfigurationTab from '../health/ConfigurationTab.vue'
@@ -44,12 +44,12 @@ const props = defineProps<{
   workedOn?: string | undefined
 }>()
 const components = useComponents()
-const diagnosis = useDiagnosisVisibility()
 const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
 const parts = usePictureParts()
 const player = usePlayer()
+const subject = useSubject()
 const terminals = useTerminals()
 const overview: ViewTab = { id: 'overview', title: 'Overview' }
 const commonTabs: Readonly<Record<string, Component>> = {
@@ -98,7 +98,7 @@ provide(
 <template>
   <PictureView
     :title="declaration.title"
-    :purpose="diagnosis.awaitsPrediction ? undefined : declaration.purpose"
+    :purpose="subject.offered.isWithheld ? undefined : declaration.purpose"
     :tabs="allTabs.map(({ title }) => title)"
     :tab="tab.title"
     @choose="(title) => navigation.adjust({ tab: allTabs.find((each) => each.title === title)!.id })"

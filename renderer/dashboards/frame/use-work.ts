@@ -5,7 +5,6 @@ import type { Subject } from '../../../preload/contract/history.ts'
 import type { ComponentWork, WorkItem } from '../../../preload/contract/work.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
-import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
@@ -24,7 +23,6 @@ export interface Work {
 }
 
 export function useWork(component: ComponentName, hasPicture: () => boolean): Work {
-  const diagnosis = useDiagnosisVisibility()
   const navigation = useNavigation()
   const parts = usePictureParts()
   const picked = usePickedWork()
@@ -32,7 +30,7 @@ export function useWork(component: ComponentName, hasPicture: () => boolean): Wo
   const command = computed(() => (subject.isChosen ? subject.command : subject.lastCommand))
   const asked = computed((): Subject | undefined => {
     // A story's step has its own sentence, and a lesson that explains a picture part by part has not come to this.
-    if (!hasPicture() || subject.isOpen || diagnosis.awaitsPrediction || parts.shown !== undefined) return undefined
+    if (!hasPicture() || subject.isOpen || subject.offered.isWithheld || parts.shown !== undefined) return undefined
     return subject.isChosen ? subject.current : command.value && { type: 'command', id: command.value.id }
   })
   const { value: latest } = useLatest(
