@@ -93,7 +93,7 @@ test('a command that works and leads to a finding links to it', async () => {
   await enter('clear; kubectl -n shop set image deployment/web nginx=nginx:nope')
   // On the map, the story's caption is the only notice.
   await page.locator('[data-part=following]').filter({ hasText: 'nginx:nope cannot be pulled' }).waitFor()
-  await page.getByRole('button', { name: /^Problems.*1/ }).waitFor()
+  await page.getByRole('button', { name: 'Problems', exact: true }).getByRole('img').waitFor()
   await noHint()
   expect(await page.getByRole('region', { name: 'Missing image' }).count()).toBe(0)
   await page.evaluate(() => (location.hash = '#/objects'))
