@@ -24,6 +24,8 @@ interface Entry {
   /** The pod has terminated, so it can be deleted from the API once its status is written. */
   finished: boolean
   writing: boolean
+  /** The API object changed during a write, as when an earlier write that had timed out was stored after all. */
+  needsReconcile: boolean
   retry: { cancel(): void } | undefined
 }
 
@@ -91,7 +93,9 @@ export class StatusManager {
    */
   reconcile(uid: string): void {
     const entry = this.#entries.get(uid)
-    if (!entry || entry.writing) return
+    if (!entry) return
+    entry.needsReconcile = entry.writing
+    if (entry.writing) return
     const api = this.#apiPod(entry)
     if (api && podStatusPatch(api, entry.status) !== undefined) {
       entry.version++
@@ -151,6 +155,7 @@ export class StatusManager {
           written: undefined,
           finished: false,
           writing: false,
+          needsReconcile: false,
           retry: undefined,
         }),
       )
@@ -173,6 +178,7 @@ export class StatusManager {
     void this.#writeAll(entry).then(
       () => {
         entry.writing = false
+        if (entry.needsReconcile) this.reconcile(entry.uid)
       },
       (error: unknown) => {
         entry.writing = false
