@@ -29,6 +29,9 @@ import { randomToken, tokenText } from '../node-commands/kubeadm/bootstrap-token
 import { LoadBalancer } from '../control-plane/load-balancer/load-balancer.ts'
 import { Debugger } from './debugger/debugger.ts'
 import { Observer } from '../explain/observer/observer.ts'
+import { PastProblems } from '../explain/observer/health/past-problems.ts'
+import { Survey } from '../explain/observer/health/survey.ts'
+import { observedCluster } from './observed-cluster.ts'
 import { causeOfFault, faultText, injectedFault, recoveryOf } from './fault-text.ts'
 import { Timeline } from '../explain/observer/timeline/timeline.ts'
 import { LiveTraffic } from './live-traffic/live-traffic.ts'
@@ -76,6 +79,8 @@ export class Cluster {
   readonly observer: Observer
   readonly timeline: Timeline
   readonly debugger: Debugger
+  /** Undefined if the cluster keeps no history. */
+  readonly pastProblems: PastProblems | undefined
   readonly inputs: ExternalInputs
   /** The API servers' calls to webhooks outside the simulation. */
   readonly outsideCalls: RecordingEgress
@@ -235,6 +240,9 @@ export class Cluster {
     this.inputs = new ExternalInputs(this.kernel, this.pacer, this.observer.messages, this.apiServers)
     this.timeline = new Timeline(this.network, this.machines, () => this.apiServers.machineFor(windowSource))
     this.debugger = new Debugger(this)
+    const { recorders, contacts } = this.observer
+    const survey = (): Survey => new Survey(observedCluster(this))
+    this.pastProblems = recorders && new PastProblems(this.kernel.trace, recorders.history, contacts, survey)
     this.inputs.paused.onChange = () => this.#timeChanged()
     this.pacer.onChange(() => this.#timeChanged())
   }

@@ -1,6 +1,7 @@
 import { lazy } from '../explain/diagnosis/lazy.ts'
 import { snapshotOfCache } from '../explain/diagnosis/read/from-cache.ts'
 import type { Snapshot, Sources } from '../explain/diagnosis/snapshot.ts'
+import { isCausedBy } from '../explain/observer/history/command-log.ts'
 import { Survey } from '../explain/observer/health/survey.ts'
 import type { Snapshots } from '../explain/story/outcome/findings.ts'
 import { pastObjects } from '../explain/observer/timeline/past-objects.ts'
@@ -36,15 +37,18 @@ export const fileSources = (cluster: Cluster): FileSources => ({
 
 /** What Problems would judge now, and would have judged when a story began. */
 export function storySnapshots(cluster: Cluster): Snapshots {
-  const { load, observer, timeline } = cluster
+  const { load, observer, timeline, pastProblems } = cluster
   return {
     versions: versionReader(timeline, load.objects),
     traffic: ({ from, until }) => load.results({ from, to: until }),
+    blamedFor: (finding) => observer.log.blamedFor(finding),
+    endedProblem: (story) => pastProblems?.find((fault) => isCausedBy(fault, story)),
     present: () => labSnapshot(cluster),
     before({ startedAt, failing }) {
       if (startedAt < timeline.from) return undefined
       const objects = pastObjects(timeline.objects, load.objects.kinds(), startedAt)
       return snapshotOfCache(objects, startedAt, {
+        componentProblems: () => pastProblems?.at(startedAt) ?? [],
         evidence: lazy(() => ({ ...observer.evidence.view(), ...failing })),
         writes: lazy(() => observer.log.writes.list().filter(({ time }) => time < startedAt)),
       })

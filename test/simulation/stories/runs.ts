@@ -114,6 +114,7 @@ export function judgeFaults(seed: number, count: number): Promise<Verdict> {
       await wait(lastsMs)
       // Without an API server, its history says nothing of the present.
       const isServed = cluster.machines.get('controlplane')!.process('kube-apiserver') !== undefined
+      if (isServed) judge.reread()
       if (isServed && lastsMs > settleMs) judge.read(since)
       if (trouble.repair) await act(trouble.repair)
       judge.brokenNodes.clear()

@@ -12,7 +12,7 @@ import { hasFailed, isSettled, workloadKinds } from './settled.ts'
 import { judgeCounts, judgeSequences } from './chapter-claims.ts'
 import { judgeWaits, type Check } from './wait-claims.ts'
 
-export type ClaimKind = 'order' | 'count' | 'wait' | 'outcome' | 'picture' | 'countdown' | 'legibility'
+export type ClaimKind = 'order' | 'count' | 'wait' | 'outcome' | 'picture' | 'countdown' | 'legibility' | 'finality'
 
 export interface Verdict {
   readonly claims: Record<ClaimKind, number>
@@ -39,9 +39,10 @@ export class StoryJudge {
   readonly #cluster: Cluster
   readonly #api: ApiHistory
   readonly #countdowns: ReturnType<typeof checkCountdowns>
-  readonly #claims = { order: 0, count: 0, wait: 0, outcome: 0, picture: 0, countdown: 0, legibility: 0 }
+  readonly #claims = { order: 0, count: 0, wait: 0, outcome: 0, picture: 0, countdown: 0, legibility: 0, finality: 0 }
   readonly #faults = new Set<string>()
   readonly #lengths = new Map<string, readonly [string, number]>()
+  readonly #finished = new Map<string, { readonly name: string; readonly words: string }>()
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
@@ -63,6 +64,8 @@ export class StoryJudge {
           this.#claims[kind]++
           if (!holds) this.#faults.add(`${kind}: ${name}: "${caption}" But ${truth}`)
         }
+      if (story.outcome.state === 'done' && !story.outcome.problem)
+        this.#finished.set(command.id, { name, words: wordsOf(story) })
       this.#lengths.set(command.id, [name, story.chapters.length])
       this.#judgeOrder(story.also?.chapters ?? [], checkOf('order'))
       // A call's hops write nothing to the API. test/simulation/requests judges them.
@@ -80,6 +83,16 @@ export class StoryJudge {
         judgePicture({ lab, subject, at: undefined, step: { ...chapter, deltas }, check: checkOf('picture') })
       }
     }
+  }
+
+  /** Checks that what has happened since the last `read` has not changed the stories that were done then. */
+  reread(): void {
+    for (const [id, { name, words }] of this.#finished) {
+      const now = wordsOf(storyOf({ cluster: this.#cluster }, { type: 'command', id }))
+      this.#claims.finality++
+      if (now !== words) this.#faults.add(`finality: ${name}: "${words}" But later it is "${now}"`)
+    }
+    this.#finished.clear()
   }
 
   verdict(): Verdict {
@@ -204,6 +217,9 @@ export class StoryJudge {
     }
   }
 }
+
+const wordsOf = (story: Story): string =>
+  [`${story.outcome.title}.`, ...[story.outcome, ...allChapters(story)].map(({ sentence }) => sentence)].join(' ')
 
 const isWriting = ({ origin, changed, argv }: CommandSummary): boolean =>
   origin !== 'command' || changed || (argv?.[0]?.endsWith('systemctl') ?? false)

@@ -1,5 +1,6 @@
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { Pod } from '../../../api/generated/types.ts'
+import { nameOfKey } from '../../../api/machinery/component-record.ts'
 import type { Command } from './command.ts'
 import type { Stories } from './stories.ts'
 import type { RecordStore } from './record-store.ts'
@@ -60,6 +61,8 @@ export class Causes {
   startingUntil = Infinity
   readonly waits = new Waits()
   readonly load = new ServiceLoad()
+  /** By `process@machine`: when it last started or was thawed, and in which story. It then catches up on older writes. */
+  readonly resumed = new Map<string, { readonly time: number; readonly story: Command | undefined }>()
   /** Called before a story gets the autoscaling that its pod's calls led to. */
   onLoad: ((story: Command, caller: Caller, spanId: number) => void) | undefined
   readonly #commands: Stories
@@ -82,9 +85,11 @@ export class Causes {
     const own = this.#ofSpan(spanId)
     const node = !own && machine && object?.startsWith('Pod/') ? this.#openOf(nodeKey(machine)) : undefined
     // A control plane's static pods fail with each other.
-    const isStatic =
-      this.#struck.size > 0 && machine && object?.startsWith('Pod/kube-system/') && object.endsWith(`-${machine}`)
-    const struck = isStatic ? this.ofMachine(nodeKey(machine)) : undefined
+    const isOn = (key: ObjectKey): boolean =>
+      object!.endsWith(`-${nameOfKey(key)}`) && (!machine || key === nodeKey(machine))
+    const home = this.#struck.size > 0 && object?.startsWith('Pod/kube-system/') && [...this.#struck.keys()].find(isOn)
+    // Their timers still carry the story that started them.
+    const struck = home ? (own ? this.#struck.get(home)!.command : this.ofMachine(home)) : undefined
     return newer(newer(newer(own, this.#openOf(object)?.command), struck), node?.reachesPods ? node.command : undefined)
   }
 

@@ -1,4 +1,5 @@
 import type { Recovery } from '../../../../preload/contract/bisect.ts'
+import type { Finding } from '../../../../preload/contract/finding.ts'
 import { typedCommandsMax, type ExactMoment } from '../../../../preload/contract/moment.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { TimelineMark } from '../../../../preload/contract/time.ts'
@@ -8,10 +9,11 @@ import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Span } from '../../../kernel/trace.ts'
 import type { FileEdited } from '../../../node/runtime/files/edit-log.ts'
 import type { LineStart, ProgramRun, RunStart } from '../../../node/runtime/processes/user-commands.ts'
+import { sameReference } from '../../objects/object.ts'
 import type { WatchedRequest } from '../evidence/api-calls.ts'
 import { Changes } from './changes.ts'
 import { Command, momentOf, textMax, titleOf } from './command.ts'
-import { ObjectWrites, writeOf } from './object-writes.ts'
+import { ObjectWrites, writeOf, type LoggedWrite } from './object-writes.ts'
 import { isClient, isKernelSetting, mayChangeUnseen } from './programs.ts'
 import { Stories } from './stories.ts'
 
@@ -28,6 +30,13 @@ interface Program {
   readonly command: Command
   readonly run: ProgramRun
   readonly process: { readonly ended: boolean }
+}
+
+/** Whether a finding blames the injected fault or the edit of a manifest with which this story began. */
+export function isCausedBy({ history }: Finding, { origin, title, startedAt }: Command): boolean {
+  if (origin !== 'fault' || !history) return false
+  if (history.injected) return history.injected === title && history.worked === true && history.until === startedAt
+  return history.change?.time === startedAt && !('kind' in history.change.target)
 }
 
 /**
@@ -70,6 +79,14 @@ export class CommandLog {
   /** The last client that had started by `time`. */
   clientAt(time: number): ProgramRun | undefined {
     return this.#programs.find(({ run }) => run.time <= time && isClient(run))?.run
+  }
+
+  /** The story of the change or the fault that a finding blames. */
+  blamedFor(finding: Finding): Command | undefined {
+    const { target, time } = finding.history?.change ?? {}
+    if (!target || !('kind' in target)) return this.stories.find((story) => isCausedBy(finding, story))
+    const isBlamed = (write: LoggedWrite): boolean => write.time === time && sameReference(write.object, target)
+    return this.changes.list.find(({ writes }) => writes.some(isBlamed))?.story
   }
 
   /** Call in the event of an input that enters a line or runs a command. */

@@ -1,4 +1,5 @@
 import type { Recovery } from '../../../../preload/contract/bisect.ts'
+import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { LabEvidence } from '../../../../preload/contract/evidence.ts'
 import type { CommandSummary } from '../../../../preload/contract/history.ts'
@@ -79,6 +80,8 @@ export class Command {
   hasEffects = false
   /** What was failing when it began. */
   failing: Failing | undefined
+  /** The component's fault that kept its last request from being served. */
+  outage: ComponentFault | undefined
   /** The connections and lookups that it made itself. */
   calls: CallWays | undefined
   /** Some of its records were dropped. */

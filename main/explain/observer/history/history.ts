@@ -95,7 +95,7 @@ export class History {
 
   #noteWork(command: Command, kind: RecordKind): void {
     command.activeAt = this.#kernel.now()
-    if (command.origin === 'fault' || command.wrote) command.failing ??= this.readFailing?.()
+    if (command.origin === 'fault' || command.wrote || kind === 'span') command.failing ??= this.readFailing?.()
     const component = componentsByKind[kind]
     if (component ? command.components.has(component) : command.hasEffects) return
     if (component) command.components.add(component)

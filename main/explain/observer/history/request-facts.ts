@@ -38,7 +38,7 @@ export interface RequestFacts {
   /** The client's own span, if the user sent it. */
   readonly userRoot: Span | undefined
   /** The reconcile or scheduling cycle that sent it. */
-  readonly work: Span | undefined
+  work: Span | undefined
   /** The request whose write woke the sender, and the kind that it wrote. */
   readonly cause: { readonly spanId: number; readonly kind: string } | undefined
   /** Its calls to etcd, webhooks and kubelets. */

@@ -43,9 +43,9 @@ export class Stories {
     return this.#commands.get(id)
   }
 
-  /** The first command or fault since then that may have changed something. */
-  firstChangeAfter(time: number): Command | undefined {
-    return [...this.#commands.values()].find(({ startedAt, failing }) => startedAt > time && failing)
+  /** The oldest that matches. */
+  find(matches: (command: Command) => boolean): Command | undefined {
+    return [...this.#commands.values()].find(matches)
   }
 
   /** Newest first. */

@@ -190,7 +190,9 @@ function podEffect(before: Pod, after: Pod): WriteEffect {
   if (after.metadata.deletionTimestamp) return { type: 'none' }
   const { conditions, phase, containerStatuses = [], initContainerStatuses = [] } = after.status ?? {}
   const unscheduled = conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')
-  if (unscheduled) return { type: 'unschedulable', message: quoted(filterResults(unscheduled.message ?? '')) }
+  // The report of an earlier attempt can arrive after the binding.
+  if (unscheduled && !after.spec?.nodeName)
+    return { type: 'unschedulable', message: quoted(filterResults(unscheduled.message ?? '')) }
   if (phase === 'Succeeded') return before.status?.phase === phase ? { type: 'none' } : { type: 'phase', phase }
   const known = [...(before.status?.initContainerStatuses ?? []), ...(before.status?.containerStatuses ?? [])]
   for (const { name: container, state } of [...initContainerStatuses, ...containerStatuses]) {

@@ -65,7 +65,7 @@ const isRelabelling = ({ request }: StoredRecord): boolean =>
   request?.userRoot !== undefined &&
   request.writes.some(({ effect, isContent }) => effect.type === 'updated' && isContent)
 
-/** The story that has just written one of the `gates` or what they own, or has relabelled one of the `parties`. */
+/** The story that has just written one of the `gates`, what they own or their rules, or has relabelled one of the `parties`. */
 export function lastWriter(
   store: RecordStore,
   now: number,
@@ -75,7 +75,10 @@ export function lastWriter(
   const writes = [
     ...gates.flatMap((gate) => [...store.ofObject(gate)]),
     ...parties.flatMap((party) => [...store.naming(party)].filter(isRelabelling)),
-  ].filter(({ request, time }) => request?.writes.length && now - time < noticedMs)
+  ].filter(
+    ({ kind, command, request, time }) =>
+      (request?.writes.length || (kind === 'rule-change' && command)) && now - time < noticedMs,
+  )
   return writes.sort((a, b) => a.order - b.order).at(-1)?.command
 }
 

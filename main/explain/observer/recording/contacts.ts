@@ -77,12 +77,16 @@ function failureOf(outcome: Outcome): Failure | undefined {
 
 /** The last outcome on each communication path, as its client saw it. */
 export class Contacts {
+  /** For each call of kubectl or Helm on a node. `status` is undefined if no response arrived. */
+  onUserCall: ((from: string, to: Endpoint, status: number | undefined) => void) | undefined
   readonly #network: Network
   readonly #byPath = new Map<LinkPath, Map<string, Contact>>()
 
   constructor(network: Network) {
     this.#network = network
     network.onCall = ({ name, stack }, to, url, outcome) => {
+      if (!stack.parent && (name === 'kubectl' || name === 'helm'))
+        this.onUserCall?.(stack.machine, to, outcome instanceof Error ? undefined : outcome.status)
       const path = stack.parent ? pathOfPodCall(to, url) : pathOfCall(name, url)
       if (!path) return
       const failure = failureOf(outcome)

@@ -6,10 +6,11 @@ import type { RunningProcess, ShutdownBegun } from '../../../kernel/machine.ts'
 import type { FileEdit, FileEdited } from '../../../node/runtime/files/edit-log.ts'
 import { Absences } from './absences.ts'
 import { outageText } from '../../objects/outage.ts'
-import { nodeKey } from '../history/causes.ts'
+import { isNewer, nodeKey } from '../history/causes.ts'
 import type { Command } from '../history/command.ts'
 import type { History, Placement } from '../history/history.ts'
 import type { ObjectKey, RecordEvent } from '../../../../preload/contract/topics/records.ts'
+import type { StoredRecord } from '../history/record-store.ts'
 import type { Standing } from '../history/standing.ts'
 
 export type FaultTarget = 'process' | 'machine' | 'network'
@@ -50,6 +51,8 @@ const recovered: Standing = { mark: 'running', sentence: 'ready', isSettled: tru
 
 const staticPodKey = (program: string, machine: string): ObjectKey =>
   objectKey('Pod', `kube-system/${program}-${machine}`)
+
+export const isMachineRecord = ({ kind, key }: StoredRecord): boolean => kind === 'span' && key.startsWith('machine ')
 
 function editWords({ before, move, author }: FileEdit): readonly [verb: string, does: string, done: string] {
   if (before === undefined) return ['Add', 'add', 'added']
@@ -98,6 +101,8 @@ export class MachineRecords {
     // Its probes take over a minute to notice that a process hangs.
     if (controlPlane.has(name)) this.#history.causes.expect(staticPodKey(name, machine), story, { isSettled: isRepair })
     if (isRepair) this.#absences.returned(name, machine, story)
+    if (isRepair && texts.target === 'process')
+      this.#history.causes.resumed.set(process, { time: story.startedAt, story })
   }
 
   #shutDown({ machine, isReboot }: ShutdownBegun): void {
@@ -122,6 +127,10 @@ export class MachineRecords {
     const { causes } = this.#history
     this.#absences.processChanged(process, isStarted)
     if (name === 'kube-apiserver') this.#apiServers.add(machine.name)
+    if (name === 'kube-proxy' && isStarted) {
+      const story = causes.of(this.#kernel.trace.current, undefined) ?? causes.ofMachine(nodeKey(machine.name))
+      causes.resumed.set(id, { time: process.startedAt, story })
+    }
     const agent = agents.get(name)
     if (!machine.poweredOn || !(agent || controlPlane.has(name))) return
     const object = agent ? nodeKey(machine.name) : staticPodKey(name, machine.name)
@@ -166,10 +175,15 @@ export class MachineRecords {
     const isFromFile = action === 'start' || shutdown?.cause === 'manifest'
     if (!last || !isFromFile || actedAt < last.edit.time || actedAt > last.edit.time + rereadMs) return undefined
     const { path, time } = last.edit
+    // The lane still names the start that followed the edit when a later fault makes the pod fail.
+    const struck = this.#history.causes.ofMachine(nodeKey(machine))
+    if (last.story && struck && isNewer(struck, last.story)) return undefined
     if (!last.story) {
       const [verb, does, done] = editWords(last.edit)
       last.story = this.#history.commands.addFault(`${verb} ${path.slice(path.lastIndexOf('/') + 1)}`, time)
       const program = objects[0] ? nameOfKey(objects[0]).slice(0, -machine.length - 1) : ''
+      // The others fail while it is still shutting down.
+      if (controlPlane.has(program)) this.#history.causes.strike(machine, last.story)
       const effect = done === 'removed' ? outageText(program, this.#apiServers.size < 2) : ''
       const words = { step: `Manifest ${done}`, effect, sentence: `You ${does} ${path} on ${machine}.`, failed: false }
       this.#add(last.story, `kubelet@${machine}`, words, { time, order: this.#kernel.trace.newest + 0.25 })

@@ -91,27 +91,33 @@ export class ReconcileHistory {
     return woken
   }
 
-  /** Reconciles that wait for one token all go on in the span of the first. Then the write's owner says who sent it. */
+  /** Reconciles that wait for one token all go on in the span of the first. Then the written object or its owner says who sent it. */
   #senderOf({ reconcile, userRoot }: ObservedRequest, { request }: StoredRecord): Running | undefined {
     const own = this.#running.get(reconcile)
     const write = request?.writes.at(-1)
-    if (!reconcile || userRoot || !write?.owner || (own && reasonFor(own.record, write.kind, write.name))) return own
-    for (const other of this.#running.values()) {
-      const { kind, key } = other.record
-      const isOwner = kind !== undefined && objectKey(kind, key) === write.owner
-      if (isOwner && write.isTrigger && reasonFor(other.record, write.kind, write.name)) return other
+    if (!reconcile || userRoot || !write) return own
+    const isSender = ({ record }: Running): boolean => {
+      const object = record.kind === undefined ? undefined : objectKey(record.kind, record.key)
+      return (
+        !!object && (object === write.object || object === write.owner) && !!reasonFor(record, write.kind, write.name)
+      )
     }
+    if (own && isSender(own)) return own
+    const isUnexplained = write.isTrigger && !(own && reasonFor(own.record, write.kind, write.name))
+    for (const other of this.#running.values())
+      if ((isUnexplained || other.record.controller === own?.record.controller) && isSender(other)) return other
     return own
   }
 
   #written(record: StoredRecord): void {
     const request = record.request && this.#requests.get(record.spanId)
     const running = request && this.#senderOf(request, record)
-    if (!running || request.userRoot || request.span.attributes.resource === 'events') return
+    if (!record.request || !running || request.userRoot || request.span.attributes.resource === 'events') return
+    record.request.work = running.span
     // A write can begin a story, or know a newer one. The earlier story keeps the writes so far.
     if (running.facts && running.command && record.command && record.command !== running.command) this.#add(running, '')
     running.command = record.command ?? running.command
-    const writes = record.request?.writes.filter(({ etcdKey }) => !isSideEffect(request.span, etcdKey)) ?? []
+    const writes = record.request.writes.filter(({ etcdKey }) => !isSideEffect(request.span, etcdKey))
     for (const write of writes) write.reason = reasonFor(running.record, write.kind, write.name)
     if (!isDrawn(running.span)) return
     const facts = factsOf(running)

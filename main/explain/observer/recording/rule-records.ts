@@ -1,12 +1,10 @@
 import type { RuleChange, RuleEndpoint } from '../../../../preload/contract/topics/node-network.ts'
-import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { RulesReplaced } from '../../../node/proxy/rule-activity.ts'
 import { ruleEndpoint, ruleView } from '../../../node/proxy/rules-view.ts'
 import { internalEndpoints, type ServicePortRules } from '../../../node/proxy/service-rules.ts'
 import type { ProxyEndpoint } from '../../../api/kinds/discovery/usable-endpoints.ts'
-import type { Command } from '../history/command.ts'
 import type { History } from '../history/history.ts'
 import { factsOf } from '../history/record-store.ts'
 
@@ -36,7 +34,13 @@ export function recordRules(trace: Trace, history: History): () => void {
     const objects = [objectKey('Service', service), ...pods]
     // kube-proxy merges its work, so the write to the EndpointSlice knows the story better than the span does.
     const pod = after.length > 0 ? pods[0] : undefined
-    const command = sliceStory(history, pod) ?? history.causes.of(cause, pod ? undefined : objects[0])
+    const slice = pod && [...history.store.naming(pod)].findLast(({ request }) => request?.writes[0]?.endpoints)
+    const process = `kube-proxy@${machine}`
+    const resumed = history.causes.resumed.get(process)
+    const isCatchingUp = resumed && (slice?.time ?? trace.get(cause)?.start ?? Infinity) < resumed.time
+    const command = isCatchingUp
+      ? resumed.story
+      : (slice?.command ?? history.causes.of(cause, pod ? undefined : objects[0]))
     const previous = history.store.latest('rule-change', key)
     // A command's change may take several syncs, and is told from its start.
     const begun = command && previous?.command === command ? factsOf(previous) : undefined
@@ -55,13 +59,9 @@ export function recordRules(trace: Trace, history: History): () => void {
     }
     const listed = facts.rules.reduce((sum, { endpoints }) => sum + 2 + endpoints.length, 0)
     const bytes = 200 + 110 * listed + 250 * pods.length
-    const record = { kind: 'rule-change', key, process: `kube-proxy@${machine}`, objects, facts, bytes } as const
+    const record = { kind: 'rule-change', key, process, objects, facts, bytes } as const
     history.add(record, command ? spanId : 0, { command })
   })
-}
-
-function sliceStory({ store }: History, pod: ObjectKey | undefined): Command | undefined {
-  return pod && [...store.naming(pod)].findLast(({ request }) => request?.writes[0]?.endpoints)?.command
 }
 
 /** A deleted pod has lost its address, but its EndpointSlice named it. */

@@ -55,17 +55,15 @@ export function decidedWords({ shown, events }: Group<ActOf<'decided'>>): Words 
   const sentences = groups
     .slice(0, decisionsMax)
     .flatMap((group, index) => [...(index === 0 ? told : group.slice(0, 1)).map(sentenceOf), ...sameText(group)])
+  const others = /^(keeps|acts)$/.test(decision.type) && !decision.isFault ? sameText(groups[0]!) : []
   return {
     ...decisionTitle(decision, shown.actor),
     sentence: [...new Set(sentences)].join(' '),
     forms: [
-      [
-        ...new Set(told.map(sentenceOf)),
-        ...(/^(keeps|acts)$/.test(decision.type) && !decision.isFault ? sameText(groups[0]!) : []),
-      ].join(' '),
+      [...new Set(told.map(sentenceOf))].join(' '),
       sentenceOf(last),
       `${own[0]!.act.decision.action === last.act.decision.action ? subject : `Later, ${whom(shown.actor)}`} ${last.act.decision.action}.`,
-    ],
+    ].map((form) => [form, ...others].join(' ')),
   }
 }
 

@@ -46,13 +46,16 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
   const hasEnded = shown.predecessors.some(({ act: { type } }) =>
     /^(deleted|terminating|phase|exited|shut down)$/.test(type),
   )
+  const isEdited = shown.causes.some(({ write }) => write?.effect.type === 'updated' && write.kind !== 'EndpointSlice')
   const removals = new Set(all.map(({ removal }) => removal))
   const state = {
     terminating: `${are} terminating`,
     unready: `${are} not Ready`,
     unlisted: hasEnded
       ? `${are} no longer running`
-      : `no longer ${oneOr(count, 'matches', 'match')} the Service’s selector`,
+      : isEdited
+        ? `no longer ${oneOr(count, 'matches', 'match')} the Service’s selector`
+        : 'can no longer serve',
     mixed: 'can no longer serve',
   }[removals.size === 1 ? all[0]!.removal : 'mixed']
   const { ready, isWhole, added } = all.at(-1)!

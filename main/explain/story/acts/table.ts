@@ -32,7 +32,7 @@ import { sentencesOf } from '../../../text/sentences.ts'
 interface Entry<A extends Act = Act> {
   /** By default, a main event with a stage of its own. */
   readonly role?: Traits | ((event: Observation<A>) => Traits)
-  /** What its actor always sees, and therefore does not record. */
+  /** What its actor saw, where the act's own values say that. */
   readonly saw?: (event: Observation<A>) => string | undefined
   /** For `StoryStep.variant`. */
   readonly variant?: (act: A) => string
@@ -211,13 +211,17 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
       stage: write?.endpoints?.added.length ? 'routing in' : 'routing out',
       variant: act.side,
     }),
-    saw: ({ act }) => (act.side === 'added' ? 'a selected pod is Ready' : 'a pod can no longer serve'),
+    saw: ({ act }) => (act.side === 'added' ? 'a selected pod counts as ready' : 'a pod can no longer serve'),
     variant: ({ side }) => side,
     words: endpointsWords,
   },
 
   // On a node.
-  admitted: { role: { stage: 'start', continues: true }, saw: () => 'the pod is bound to its node', words: laneWords },
+  admitted: {
+    role: { stage: 'start', continues: true },
+    saw: ({ act }) => (act.lane.static ? 'a manifest file describes the pod' : 'the pod is bound to its node'),
+    words: laneWords,
+  },
   synced: { role: { stage: 'start' }, words: laneWords },
   held: { words: laneWords },
   'shut down': {
@@ -246,7 +250,7 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
       variant: added.length > 0 ? 'added' : removed.length > 0 && type !== 'removed' ? 'removed' : `all ${type}`,
       ...(record.objects.length > 1 ? { weight: 'follows' } : { stage: 'routing in' }),
     }),
-    saw: () => 'the Service or its endpoints changed',
+    saw: () => 'its rules differ from the Service and its endpoints',
     words: rulesWords,
   },
   routes: {

@@ -10,6 +10,7 @@ import { endpointsBrief } from '../storyboard/endpoints.ts'
 import { statesOf, type Change } from '../storyboard/states.ts'
 import { objectText } from '../../observer/history/causes.ts'
 import type { Command } from '../../observer/history/command.ts'
+import { isMachineRecord } from '../../observer/recording/machine-records.ts'
 import { isEviction, isHelmRecord, objectOf, type StoryEvent } from '../acts/event.ts'
 import { timesText, titleOf } from '../acts/phrases.ts'
 import { isDiagnosis, wordsOfOne } from '../acts/table.ts'
@@ -39,7 +40,7 @@ export const placeOf = perObject((event: StoryEvent): Place => {
   const isElection = act.type === 'decided' && (act.decision.type === 'elected' || actor === 'etcd')
   if (object && act.type !== 'noted' && !isElection && kindOfKey(object) !== 'Lease') return { object }
   const name = act.type === 'requested' || event.record.request ? 'API server' : actor
-  const isMachine = act.type === 'noted' && record.key.startsWith('machine ')
+  const isMachine = act.type === 'noted' && isMachineRecord(record)
   const label = isMachine ? `Machine ${name}` : name === 'etcd' ? name : capitalized(name)
   const program = processOf(record.process)
   if (isMachine && act.target === 'process')

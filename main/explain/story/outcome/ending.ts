@@ -84,6 +84,8 @@ export interface Ending extends Outage {
   readonly familyOf: (object: ObjectKey) => ObjectKey
   /** Whether the result does not depend on the object. */
   readonly isUnrelated: (object: ObjectKey) => boolean
+  /** Whether what a decision saw ended right after it, in another story. */
+  readonly isOvertaken: (event: StoryEvent) => boolean
 }
 
 export interface EndingInput {
@@ -151,11 +153,16 @@ export function endingOf(input: EndingInput): Ending {
   const later = continued?.record.command
   const results = entries.filter(isResult)
   const isRunning = command?.start !== undefined && (command.exitCode === undefined || command.endedAt > at)
-  const isFinished = command?.origin === 'command' && open.length === 0 && !later && !isRunning
-  const next = isFinished ? history.commands.firstChangeAfter((events.at(-1)?.time ?? 0) + quietMs) : undefined
+  const isFinished = command && command.origin !== 'cluster' && open.length === 0 && !later && !isRunning
+  const quietAt = (events.findLast(({ weight }) => weight === 'main')?.time ?? 0) + quietMs
+  const next = isFinished
+    ? history.commands.find(({ startedAt, failing }) => startedAt > quietAt && failing !== undefined)
+    : undefined
   const present = input.isJudged && events.length > 0 ? snapshots?.present() : undefined
   const findings = present
     ? findingsOf(snapshots!, present, store, { objects, open: openKeys, events, command, next })
+        // The cluster's own recovery says more than the problem that it ended.
+        .filter(({ hasEnded }) => !hasEnded || !(outage.restart ?? outage.election))
     : []
 
   function verdictOf(): Verdict {
@@ -165,7 +172,7 @@ export function endingOf(input: EndingInput): Ending {
         events.findLast(({ act, failed }) => failed && act.type === 'relayed') ??
         events.find((event) => event.failed && (isUsers(event) || event.actor === command.start?.argv[0])) ??
         events.findLast(({ failed }) => failed)
-      const cause = snapshots && input.isJudged ? failureCause(command, events, failure, snapshots, store) : undefined
+      const cause = snapshots && input.isJudged ? failureCause(command, events, failure, snapshots) : undefined
       return { type: 'refused', command, failure, cause }
     }
     const refusal = isRunning ? openRefusal(events) : undefined
@@ -193,7 +200,10 @@ export function endingOf(input: EndingInput): Ending {
   const finding = findings.find(({ object }) => subject && object === subject) ?? findings[0]
   const writes = events.filter((event) => isUsers(event) && event.write?.effect === event.act && !isHelmRecord(event))
   const isRepairable = snapshots && present && command && verdict.type !== 'refused' && !later
-  const sound = objects.filter((object) => !openKeys.has(object) && !findings.some((each) => each.object === object))
+  const statics = results.map(({ object }) => object).filter(isSystemPod)
+  const sound = [...objects, ...statics].filter(
+    (object) => !openKeys.has(object) && !findings.some((each) => each.object === object),
+  )
   const targets = entries.filter(({ isTarget }) => isTarget)
 
   const refusal = verdict.type === 'blocked' || verdict.type === 'refused' ? openRefusal(events) : undefined
@@ -225,6 +235,14 @@ export function endingOf(input: EndingInput): Ending {
       : (isSystems(family) && !namespaces.has(namespaceOfKey(family))) || settled.has(family)
   }
 
+  // A Service that is created with its workload gets its endpoints in that one's story.
+  const isOvertaken = ({ act, about: [object], order: decided }: StoryEvent): boolean =>
+    act.type === 'decided' &&
+    kindOfKey(object!) === 'Service' &&
+    [...store.ofObject(object!)].some(
+      ({ time, order, request }) =>
+        order > decided && time <= Math.min(at, quietAt) && request?.writes[0]?.endpoints?.added.length,
+    )
   const podChanges = podChangesOf(events, familyOf)
   return {
     verdict,
@@ -242,10 +260,11 @@ export function endingOf(input: EndingInput): Ending {
     podChanges,
     services: services.filter(({ service }) => !isUnrelated(service)),
     // A CronJob's outcome is not that of one of its Jobs.
-    standing: stillStanding(events).filter(
-      ({ about: [object] }) =>
-        !isUnrelated(object!) && (familyOf(object!) === object || kindOfKey(familyOf(object!)) !== 'CronJob'),
-    ),
+    standing: stillStanding(events).filter((event) => {
+      const object = event.about[0]!
+      const isOfJob = familyOf(object) !== object && kindOfKey(familyOf(object)) === 'CronJob'
+      return !isUnrelated(object) && !isOfJob && !isOvertaken(event)
+    }),
     ...outage,
     reversal: reversalOf(events, writes),
     watched: [...new Set([...open, ...left].map(({ object }) => object))]
@@ -254,6 +273,7 @@ export function endingOf(input: EndingInput): Ending {
       .slice(0, watchedMax),
     familyOf,
     isUnrelated,
+    isOvertaken,
   }
 }
 

@@ -1,10 +1,8 @@
 /** The finding on the path of a command that failed. */
-import { objectKey } from '../../../api/machinery/component-record.ts'
 import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
 import { explainRefusal } from '../../diagnosis/judges/refusal/explain.ts'
 import type { Command } from '../../observer/history/command.ts'
-import type { RecordStore } from '../../observer/history/record-store.ts'
 import { isOf, type StoryEvent } from '../acts/event.ts'
 import type { Snapshots } from './findings.ts'
 
@@ -23,24 +21,8 @@ function webhookFinding(command: Command, failure: StoryEvent | undefined, snaps
   if (!snapshot) return undefined
   const all = [...snapshot.list('MutatingWebhookConfiguration'), ...snapshot.list('ValidatingWebhookConfiguration')]
   const configuration = all.find(({ webhooks }) => webhooks?.some((each) => each.name === name))
-  return createDiagnoser(snapshot)(configuration)
-}
-
-/** The only API server, or its etcd, was already down when the command's request got no answer. */
-function outageFinding(command: Command, events: readonly StoryEvent[], snapshots: Snapshots): Finding | undefined {
-  const isAnswer = ({ act }: StoryEvent): boolean =>
-    act.type !== 'requested' && !(act.type === 'rejected' && act.code >= 500)
-  if (command.rootIds.length === 0 || events.some(isAnswer)) return undefined
-  const snapshot = snapshots.present()
-  const isControlPlane = ({ labels = {} }: { labels?: object | undefined }): boolean =>
-    'node-role.kubernetes.io/control-plane' in labels
-  if (snapshot.list('Node').filter(({ metadata }) => isControlPlane(metadata)).length > 1) return undefined
-  return snapshot.sources
-    .componentProblems()
-    .find(
-      ({ component, fault }) =>
-        /^(api-server|etcd)$/.test(component) && fault.state === 'down' && fault.since <= command.startedAt,
-    )?.fault
+  const finding = createDiagnoser(snapshot)(configuration)
+  return finding?.effect ? { ...finding, symptom: `${finding.effect} ${finding.symptom ?? finding.cause}` } : finding
 }
 
 export interface FailureCause {
@@ -50,16 +32,7 @@ export interface FailureCause {
   readonly blamed?: Command | undefined
 }
 
-function blamedBy({ history }: Finding, store: RecordStore): Command | undefined {
-  const { target, time = 0 } = history?.change ?? {}
-  if (!target || !('kind' in target)) return undefined
-  const records = [...store.naming(objectKey(target.kind, `${target.namespace}/${target.name}`))]
-  return records.find(
-    ({ request, time: own }) => request?.userRoot && request.writes.length > 0 && Math.abs(own - time) < 1_000,
-  )?.command
-}
-
-/** Components are judged only in the present, and the story keeps its cause after their repair. */
+/** The timeline drops the past before the history drops the story. */
 const causes = new WeakMap<Command, { readonly endedAt: number; readonly cause: FailureCause }>()
 
 export function failureCause(
@@ -67,14 +40,13 @@ export function failureCause(
   events: readonly StoryEvent[],
   failure: StoryEvent | undefined,
   snapshots: Snapshots,
-  store: RecordStore,
 ): FailureCause | undefined {
   const { endedAt } = command
   if (causes.get(command)?.endedAt === endedAt) return causes.get(command)!.cause
-  const finding = webhookFinding(command, failure, snapshots) ?? outageFinding(command, events, snapshots)
+  const finding = webhookFinding(command, failure, snapshots) ?? command.outage
   const text = finding ? (finding.symptom ?? finding.cause) : sessionRefusal(command, events, snapshots)
   if (!text) return undefined
-  const cause = { text, blamed: finding && blamedBy(finding, store) }
+  const cause = { text, blamed: finding && snapshots.blamedFor(finding) }
   causes.set(command, { endedAt, cause })
   return cause
 }

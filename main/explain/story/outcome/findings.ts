@@ -1,13 +1,7 @@
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { TrafficResults } from '../../../../preload/contract/traffic.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
-import {
-  kindOfKey,
-  nameOfKey,
-  namespaceOfKey,
-  objectKey,
-  objectKeyOf,
-} from '../../../api/machinery/component-record.ts'
+import { kindOfKey, nameOfKey, namespaceOfKey, objectKeyOf } from '../../../api/machinery/component-record.ts'
 import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import type { Diagnosis, Finding as Judged } from '../../diagnosis/diagnosis.ts'
 import { lazy } from '../../diagnosis/lazy.ts'
@@ -15,6 +9,7 @@ import { findProblems } from '../../diagnosis/problems.ts'
 import type { Snapshot } from '../../diagnosis/snapshot.ts'
 import { groupOf, type ObjectReference } from '../../objects/object.ts'
 import type { Command } from '../../observer/history/command.ts'
+import { isCausedBy } from '../../observer/history/command-log.ts'
 import type { RecordStore } from '../../observer/history/record-store.ts'
 import type { Period, VersionReader } from '../storyboard/version-reader.ts'
 import { isUsers, type StoryEvent } from '../acts/event.ts'
@@ -32,6 +27,10 @@ export interface Snapshots {
   present(): Snapshot
   /** Undefined if the timeline no longer reaches back to the command's start. */
   before(command: Pick<Command, 'startedAt' | 'failing'>): Snapshot | undefined
+  /** The story of the change or the fault that a finding blames. */
+  blamedFor(finding: Judged): Command | undefined
+  /** A component's problem that this fault caused, as it last stood. */
+  endedProblem(story: Command): Judged | undefined
   readonly versions: VersionReader
   /** The results of each run of live traffic. */
   traffic(period: Period): readonly TrafficResults[]
@@ -75,6 +74,12 @@ const finalFindings = new WeakMap<Command, { readonly next: Command; readonly fi
 
 /** What Problems said of a story's objects as it ended, or says now, and what it blames on the command. Errors first. */
 export function findingsOf(snapshots: Snapshots, present: Snapshot, store: RecordStore, touched: Touched): Finding[] {
+  return [...ofObjects(snapshots, present, store, touched), ...ofComponents(present, snapshots, touched.command)].sort(
+    (a, b) => Number(a.diagnosis.warning ?? 0) - Number(b.diagnosis.warning ?? 0),
+  )
+}
+
+function ofObjects(snapshots: Snapshots, present: Snapshot, store: RecordStore, touched: Touched): Finding[] {
   const { command, next, events } = touched
   if (command && next && finalFindings.get(command)?.next !== next) {
     const snapshot = snapshots.before(next)
@@ -108,27 +113,20 @@ function findingsIn(
     const isOld = old && (old.code === diagnosis.code || !writes.some(({ write }) => write!.object === object))
     return isOld || isLater(diagnosis, object, store, command, snapshot.now()) ? [] : [{ object, diagnosis }]
   })
-  const isBlamed = ({ history }: Diagnosis): boolean => {
-    const { target, time = 0 } = history?.change ?? {}
-    const key = target && 'kind' in target && objectKey(target.kind, `${target.namespace}/${target.name}`)
-    return writes.some((event) => event.write!.object === key && Math.abs(event.time - time) < slackMs)
-  }
   const isSearched = command && open.size === 0 && writes.length > 0 && snapshot.list('Pod').length <= searchedPodsMax
   const blamed = (isSearched ? findProblems(snapshot, diagnose) : [])
-    .filter(({ diagnosis }) => isBlamed(diagnosis))
+    .filter(({ diagnosis }) => snapshots.blamedFor(diagnosis) === command)
     .map(({ diagnosis }): Finding => ({ object: objectKeyOf(diagnosis.origin.kind, diagnosis.origin), diagnosis }))
-  return [...own, ...blamed, ...ofComponents(snapshot, command)].sort(
-    (a, b) => Number(a.diagnosis.warning ?? 0) - Number(b.diagnosis.warning ?? 0),
-  )
+  return [...own, ...blamed]
 }
 
 /** The components that a fault or an edit of a file broke. */
-function ofComponents(snapshot: Snapshot, command: Command | undefined): Finding[] {
+function ofComponents(snapshot: Snapshot, snapshots: Snapshots, command: Command | undefined): Finding[] {
   if (command?.origin !== 'fault') return []
-  const isOurs = ({ history }: Judged): boolean =>
-    history?.injected === command.title || Math.abs((history?.change?.time ?? 0) - command.startedAt) < slackMs
-  const all = snapshot.sources.componentProblems().map(({ fault }) => fault)
-  return all.filter(isOurs).map((diagnosis) => ({ object: undefined, diagnosis }))
+  const own = snapshot.sources.componentProblems().filter(({ fault }) => isCausedBy(fault, command))
+  const ended = own.length === 0 && snapshots.endedProblem(command)
+  if (ended) return [{ object: undefined, diagnosis: ended, hasEnded: true }]
+  return own.map(({ fault }) => ({ object: undefined, diagnosis: fault }))
 }
 
 /** Whether the fault arose after the story had left the object in order. */

@@ -68,7 +68,7 @@ export function otherCommands(
   )
   const reused = events
     .filter(isOf('decided'))
-    .find(({ act }) => act.decision.type === 'reuses')
+    .find(({ act, actor }) => act.decision.type === 'reuses' && actor !== 'kubelet')
     ?.about.at(-1)
   const makes = ({ request }: StoredRecord): boolean =>
     request?.writes.some(({ object, effect }) => object === reused && effect.type === 'created') ?? false

@@ -1,7 +1,9 @@
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
 import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import { lazy } from '../../diagnosis/lazy.ts'
 import type { Command } from '../../observer/history/command.ts'
+import { isSystemPod } from '../../observer/history/selection.ts'
 import type { StoryEvent } from '../acts/event.ts'
 import { referencesOf, type Snapshots } from './findings.ts'
 
@@ -31,11 +33,18 @@ export function repairOf(
     const snapshot = snapshots.before(command)
     return snapshot && { snapshot, diagnose: createDiagnoser(snapshot) }
   })
-  for (const object of objects.filter((each) => !created.has(each)).slice(0, judgedMax)) {
-    if (!known.has(object)) {
-      const diagnosis = judge()?.diagnose(judge()?.snapshot.find(referenceOf(object)) ?? undefined)
-      known.set(object, diagnosis && !diagnosis.warning ? diagnosis.cause : undefined)
-    }
+  function causeOf(object: ObjectKey): string | undefined {
+    const { snapshot, diagnose } = judge() ?? {}
+    // A static pod's mirror may be out of date, or be created again.
+    const name = `${kindOfKey(object)}/${nameOfKey(object)}`
+    const own = isSystemPod(object) && snapshot?.sources.componentProblems().find((each) => each.objects.includes(name))
+    const diagnosis = own
+      ? own.fault
+      : !created.has(object) && diagnose?.(snapshot?.find(referenceOf(object)) ?? undefined)
+    return diagnosis && !diagnosis.warning ? diagnosis.cause : undefined
+  }
+  for (const object of objects.filter((each) => !created.has(each) || isSystemPod(each)).slice(0, judgedMax)) {
+    if (!known.has(object)) known.set(object, causeOf(object))
     const cause = known.get(object)
     if (cause) return { object, cause }
   }

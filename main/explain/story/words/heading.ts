@@ -177,7 +177,7 @@ export function plainText({ events, command }: Ending): string {
   const isMain = (event: StoryEvent): boolean => event.weight === 'main' && !isUsers(event)
   const last =
     events.findLast((event) => isMain(event) && event.actor === command?.start?.argv[0]) ?? events.findLast(isMain)
-  if (last) return (last.act.type === 'noted' && last.act.result) || titleOf(wordsOfOne(last))
+  if (last) return events.findLast(isOf('noted'))?.act.result || titleOf(wordsOfOne(last))
   return command?.origin === 'command' && !command.changed ? 'Nothing has changed' : 'Done'
 }
 
@@ -234,7 +234,7 @@ export function problemText(
 ): string {
   const subject = object ? objectsText([ending.familyOf(object)]) : componentDeclarations[instance!.component].process
   const hasStopped = !object && ending.results.some(({ standing }) => standing === gone)
-  const own = `${subject} ${hasStopped ? 'has stopped' : warning ? 'has a warning' : `${hasEnded ? 'had' : 'has'} a problem`}`
+  const own = `${subject} ${hasStopped ? `${hasEnded ? 'was' : 'has'} stopped` : warning ? 'has a warning' : `${hasEnded ? 'had' : 'has'} a problem`}`
   if (warning) return object && result ? `${result}, with a warning` : capitalized(own)
   return object ? (joined(result, 'but', own) ?? capitalized(own)) : own
 }

@@ -37,10 +37,7 @@ const isReport = ({ act, failed }: StoryEvent): boolean =>
 function withoutReports(steps: readonly WordedStep[]): WordedStep[] {
   const faults = steps.filter(({ step }) => step.type === 'decided' && step.failed)
   const explained = new Set(faults.flatMap(({ group }) => group.events.map(({ about }) => about[0])))
-  // Told again, one restart would read as two.
-  const isTold = ({ act, causes }: StoryEvent): boolean =>
-    act.type === 'called' && causes.some(({ act: cause }) => cause.type === 'decided' && cause.decision.type === 'acts')
-  return steps.filter(({ group: { shown } }) => !isReport(shown) || !(explained.has(shown.about[0]) || isTold(shown)))
+  return steps.filter(({ group: { shown } }) => !isReport(shown) || !explained.has(shown.about[0]))
 }
 
 const podsOf = ({ group }: WordedStep): Set<ObjectKey> =>
@@ -120,6 +117,11 @@ function isNews(step: WordedStep, options: LineOptions): boolean {
   const key = `${shown.record.command?.id} ${shown.stepKey} ${object?.startsWith('Pod/') ? '' : object}`
   const isNew = !options.said.has(key)
   options.said.add(key)
+  // Told again after the kubelet's decision, one restart would read as two.
+  const restart = `${shown.record.command?.id} restart ${object}`
+  if (shown.act.type === 'decided' && shown.act.decision.type === 'acts') options.said.add(restart)
+  if (shown.act.type === 'shut down') options.said.delete(restart)
+  if (shown.act.type === 'called' && shown.act.isRestart && options.said.delete(restart)) return false
   if (isMain(step) || has(step, (event) => options.cited.has(event))) return true
   if (!isNew || !has(step, ({ weight }) => weight === 'follows')) return false
   const isNewService = shown.act.type === 'rules' && shown.act.change.type === 'added'

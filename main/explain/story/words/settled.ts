@@ -5,6 +5,7 @@ import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { sentencesOf } from '../../../text/sentences.ts'
 import { lengthText } from '../../../text/time.ts'
 import { nodeKey } from '../../observer/history/causes.ts'
+import { isSystemPod } from '../../observer/history/selection.ts'
 import { gone } from '../../observer/history/standing.ts'
 import { relevanceOf, relevance } from '../acts/deciding.ts'
 import { isOf, objectOf, revisionOf, type StoryEvent } from '../acts/event.ts'
@@ -61,10 +62,13 @@ const editsWorkload = (ending: Ending): boolean =>
 const isDrain = ({ command }: Ending): boolean => command?.title === 'kubectl drain'
 
 /** The workload or the object that waited for this story, if it has got on. */
-function unblockedEntry({ events, results, targets, familyOf, edits }: Ending): Entry | undefined {
+function unblockedEntry({ events, results, targets, familyOf, edits, fault }: Ending): Entry | undefined {
   const resumed = new Set(events.filter(isOf('resumed')).map(({ about }) => familyOf(about[0]!)))
   const own = [...results, ...targets].filter(
-    ({ object }) => resumed.has(object) && !edits.some((edit) => edit.object === object),
+    ({ object }) =>
+      resumed.has(object) &&
+      !edits.some((edit) => edit.object === object) &&
+      !(fault?.act.result && isSystemPod(object)),
   )
   return own.find(runs) ?? own[0]
 }
@@ -170,8 +174,8 @@ function ofEdit(ending: Ending): Result | undefined {
 }
 
 /** The events of the workload and all their causes. Lost data and its clients' calls count too. */
-function causesOf({ workload }: Result, { events, familyOf, isUnrelated }: Ending): StoryEvent[] {
-  const related = events.filter((event) => !objectOf(event) || !isUnrelated(objectOf(event)!))
+function causesOf({ workload }: Result, { events, familyOf, isUnrelated, isOvertaken }: Ending): StoryEvent[] {
+  const related = events.filter((event) => !objectOf(event) || !(isUnrelated(objectOf(event)!) || isOvertaken(event)))
   if (!workload) return related
   const found = new Set(
     related.filter(
@@ -193,7 +197,8 @@ function recoveryReasons(
   const repair = repairOf(ending)
   const waiter = causes.filter(isOf('resumed')).find(({ about }) => ending.familyOf(about[0]!) === unblocked)
   // What it waited for says more than the old problem, and that says more than a bare wait.
-  const isAwaited = waiter && (waiter.act.handover.supply !== undefined || waiter.act.handover.wait.type === 'absence')
+  const { supply, wait } = waiter?.act.handover ?? {}
+  const isAwaited = waiter && (supply !== undefined ? supply !== waiter.about[0] : wait?.type === 'absence')
   if (!repair || isAwaited) return { waited: ofEvent(waiter).slice(0, 1), repaired: [] }
   const problem = sentencesOf(unmarked(repair.cause)).slice(0, 2).join(' ')
   const text = `${nameOf(ending.familyOf(repair.object))} no longer has this problem: “${problem}”`

@@ -50,6 +50,7 @@ export function stayedTexts(ending: Ending): (string | false | undefined)[] {
     'No pod is restarted or replaced because of it.'
   return [
     alone.length > 0 &&
+      !edits.some(({ kind }) => kind === 'Namespace') &&
       `${objectsText(alone)} had no controller, so nothing replaces ${alone.length > 1 ? 'them' : 'it'}.`,
     standing.length === 0 && (scopeText(ending) ?? rest),
   ]
