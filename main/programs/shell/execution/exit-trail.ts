@@ -1,6 +1,5 @@
 import type { CommandRole, ExitCauses } from '../../../node/runtime/processes/exit-causes.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import type { RefusalTrail } from '../../../node/runtime/refusals/refusal-trail.ts'
 
 /**
  * The shell's hooks for the two records that explain an exit: what its commands met, which decides on a placeholder, and
@@ -8,7 +7,7 @@ import type { RefusalTrail } from '../../../node/runtime/refusals/refusal-trail.
  */
 export class ExitTrail {
   readonly #causes: ExitCauses | undefined
-  readonly #refusals: RefusalTrail | undefined
+  readonly #refusals: ProcessContext['refusals']
 
   constructor({ causes, refusals }: ProcessContext) {
     this.#causes = causes
