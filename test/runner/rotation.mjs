@@ -15,7 +15,7 @@ export const mainPaths = [
 ].map((name) => `${name}.slow.test.ts`)
 
 /** The sum of the durations in one commit's share. It is what fits in CI's 45 minutes. */
-export const shareSeconds = 900
+export const shareSeconds = 600
 
 /** @type {(files: readonly string[], durations: Durations) => string[]} */
 const longestFirst = (files, durations) =>
