@@ -97,3 +97,16 @@ test('a scheduler that is not running gets no excuse', async () => {
   await run('kubectl run waiting --image=nginx')
   expect(work('scheduler')).toEqual({ groups: [], idleReason: undefined, partial: false })
 })
+
+test('an election is work, although it writes no object', async () => {
+  const own = await bootedLab({ spec: standardSpec('election', 1, 1) })
+  await own.cluster.kernel.runFor(30_000)
+  own.cluster.fault({ type: 'kill', processId: 'kube-scheduler@controlplane' })
+  await own.cluster.kernel.runFor(40_000)
+  const { history } = own.cluster.observer
+  const subject = { type: 'command', id: history.commands.list().find(({ origin }) => origin === 'fault')!.id } as const
+  expect(workOf(history, { component: 'scheduler', subject }).groups).toMatchObject([
+    { items: [{ label: 'controlplane', pick: { kind: 'component-decision' } }] },
+  ])
+  own.cluster.stop()
+})

@@ -3,11 +3,13 @@ import type { WriteGroup } from '../../../../preload/contract/dashboards.ts'
 import type { HistoryRecord } from '../../../../preload/contract/history.ts'
 import { partyName } from '../../../../preload/contract/network-wording.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
+import type { ComponentDecision } from '../../../../preload/contract/topics/decisions.ts'
 import type { RecordKind } from '../../../../preload/contract/topics/records.ts'
 import { cloudWords, criWords } from '../../../../preload/contract/work-wording.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { counted, kindCount } from '../../../text/number.ts'
 import { factsOf, type StoredRecord } from '../../observer/history/record-store.ts'
+import { componentOf } from '../read/actors.ts'
 
 /** One thing that a record says its component did. */
 export interface Deed {
@@ -242,7 +244,15 @@ function mayConcern(component: ComponentName, { request }: StoredRecord): boolea
 /** A rollout has thousands of requests, and its list is made again while it grows. */
 const endedRequests = new WeakMap<StoredRecord, readonly Deed[]>()
 
+/** A choice of this component that left no write. */
+export const decisionOf = (component: ComponentName, record: StoredRecord): ComponentDecision | undefined =>
+  record.kind === 'component-decision' && componentOf(record.process) === component
+    ? factsOf(record as StoredRecord<'component-decision'>)
+    : undefined
+
 export function deedsOf(component: ComponentName, record: StoredRecord): readonly Deed[] {
+  if (decisionOf(component, record)?.type === 'elected')
+    return [{ title: () => 'Elected a leader', label: machineOf(record.process), id: 'leader' }]
   const read = readers[component][record.kind] as ((facts: unknown, of: StoredRecord) => readonly Deed[]) | undefined
   if (!read || !mayConcern(component, record)) return []
   const isFinal = component === 'api-server' && record.request?.span.end !== undefined && !record.request.userRoot

@@ -2,6 +2,7 @@ import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { ServiceConnection } from '../../../../preload/contract/topics/node-network.ts'
 import type { Command } from '../../observer/history/command.ts'
 import { factsOf, type StoredRecord } from '../../observer/history/record-store.ts'
+import { decisionOf } from './deeds.ts'
 
 /** Why a component had no work in a command's records. There is no reason if they hold something that it should act on. */
 export function idleReason(
@@ -9,6 +10,8 @@ export function idleReason(
   command: Command,
   records: readonly StoredRecord[],
 ): string | undefined {
+  const decision = records.flatMap((record) => decisionOf(component, record) ?? []).findLast(({ isMinor }) => !isMinor)
+  if (decision && /^(keeps|waits)$/.test(decision.type)) return `It sees that ${decision.saw}.`
   const writes = records.flatMap(({ request }) => request?.writes ?? []).filter(({ kind }) => kind !== 'Event')
   const wrote = (...kinds: string[]): boolean => writes.some(({ kind }) => kinds.includes(kind))
   const podsWere = (type: string): boolean => writes.some(({ kind, effect }) => kind === 'Pod' && effect.type === type)
