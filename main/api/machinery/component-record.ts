@@ -51,6 +51,12 @@ export function emitWait(
   })
 }
 
+/** A tool's account of what it has done to its machine, which no request shows. */
+export interface ReportEvent {
+  readonly name: 'command-report'
+  readonly sentence: string
+}
+
 /** The span event of `emitDecision`. */
 export interface DecisionEvent {
   readonly name: 'component-decision'

@@ -2,6 +2,7 @@ import type { ApiClient } from '../../api/client/contract.ts'
 import { restClient } from '../../api/client/rest-client.ts'
 import type { ConfigMap } from '../../api/generated/types.ts'
 import { configMapKind } from '../../api/kinds/core/config/config-map.ts'
+import type { ReportEvent } from '../../api/machinery/component-record.ts'
 import { formatLogLine } from '../../api/machinery/logs/format.ts'
 import { HttpClient, type HttpRequest, type HttpTransport } from '../../kernel/http.ts'
 import type { LogLevel } from '../../kernel/journal.ts'
@@ -72,6 +73,13 @@ export class Run {
   /** Says what real kubeadm does not. Like any note, the line cannot be redirected. */
   note(text: string): void {
     this.context.relayNote(`orrery: ${text.replace(/\p{Cc}+/gu, ' ')}`)
+  }
+
+  /** Tells the command's story what was done. A later report replaces it. */
+  report(sentence: string): void {
+    const { trace } = this.environment.host.kernel
+    const event: ReportEvent = { name: 'command-report', sentence }
+    trace.emit(trace.current, event)
   }
 
   warn(text: string): Promise<void> {

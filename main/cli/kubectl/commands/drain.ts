@@ -2,6 +2,9 @@ import type { Pod } from '../../../api/generated/types.ts'
 import { daemonSetOf, drainDecision } from '../../../api/machinery/drain-filters.ts'
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
+import { objectKey, type OwnDecision } from '../../../api/machinery/component-record.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
+import { proseList } from '../../../api/machinery/prose-list.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { CliError, usageError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
@@ -208,6 +211,19 @@ async function drain(context: CommandContext): Promise<void> {
   )
 }
 
+/** `pods` are those that the selector matched, and that were all skipped. */
+function evictsNothing(node: string, pods: readonly Pod[], selector: string | undefined): OwnDecision {
+  const kindOf = (pod: Pod): string =>
+    isMirrorPod(pod) ? 'static pods' : daemonSetOf(pod) ? 'pods of DaemonSets' : 'pods that are already terminating'
+  const found = pods.length > 0 ? `only ${proseList([...new Set(pods.map(kindOf))])}` : 'no pods'
+  return {
+    type: 'acts',
+    object: objectKey('Node', node),
+    saw: `${node} has ${found}${selector ? ` with ${selector}` : ''}`,
+    action: 'evicts nothing',
+  }
+}
+
 async function drainNode(context: CommandContext, node: Info, dryRun: DryRun): Promise<string[]> {
   const { flags, factory, streams } = context
   const resource = await factory.mapper().byKind('v1', 'Pod')
@@ -232,6 +248,8 @@ async function drainNode(context: CommandContext, node: Info, dryRun: DryRun): P
   if (!flags.bool('disable-eviction') || dryRun === 'client')
     for (const { name } of toRemove) streams.out(`evicting pod ${name}${suffix(dryRun)}\n`)
   if (dryRun === 'client') return []
+  if (toRemove.length === 0 && dryRun === 'none')
+    factory.connector.machine.decided?.(evictsNothing(node.name, pods, flags.text('pod-selector')))
   const outcomes = await Promise.all(
     toRemove.map(({ pod, name }) =>
       evict(context, { resource, namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' }, pod, name),

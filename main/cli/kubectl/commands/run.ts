@@ -1,3 +1,4 @@
+import { objectKey } from '../../../api/machinery/component-record.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
@@ -278,6 +279,12 @@ async function remove(context: CommandContext, created: readonly KubeObject[]): 
   for (const object of created) {
     const { name, namespace = factory.namespace() } = object.metadata
     const target = { resource: await factory.mapper().byKind('v1', object.kind!), namespace, name, object }
+    factory.connector.machine.decided?.({
+      type: 'acts',
+      object: objectKey(object.kind!, `${namespace}/${name}`),
+      saw: 'the session has ended, and --rm is set',
+      action: `removes ${object.kind} ${name}`,
+    })
     await deleteObject(context, target, {
       propagationPolicy: propagationOf(context),
       ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),

@@ -1,5 +1,6 @@
 /** Correct commands that do more or less than beginners expect. The user may have meant them, so none is corrected. */
 import type { Pod, Service } from '../../../api/generated/types.ts'
+import { noScheduleEvictsNothing } from '../../../api/kinds/core/cluster/node-unaffected.ts'
 import { unaffectedBy } from '../../../api/kinds/unaffected.ts'
 import { matchesSelector, selectorFromSet } from '../../../api/machinery/labels.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
@@ -63,7 +64,7 @@ const deletedReplicas: EffectRule = ({ resource, after }, { cluster, verb, write
 const stayingPods: EffectRule = ({ resource, before, after }, { cluster, verb }) => {
   if (verb !== 'taint' || resource.kind !== 'Node') return undefined
   const around = { list: (kind: string) => cluster.list(kind), usersOf: () => [] }
-  const [first, ...more] = unaffectedBy(resource.builtIn?.unaffected, { before, after }, around)?.objects ?? []
+  const [first, ...more] = unaffectedBy([noScheduleEvictsNothing], { before, after }, around)?.objects ?? []
   if (!first) return undefined
   const staying =
     more.length > 0 ? `pods such as ${code(first.metadata.name)} stay` : `${code(first.metadata.name)} stays`

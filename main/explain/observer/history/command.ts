@@ -67,6 +67,8 @@ export class Command {
   error: string | undefined
   /** The last of its commands in a container that failed on a refusal. */
   refusedSession: { readonly spanId: number; readonly session: RefusedSession } | undefined
+  /** What it did to its machine, in its own words. */
+  report: string | undefined
   /** When it got its exit code. */
   endedAt = 0
   lastRequestAt = 0

@@ -1,7 +1,15 @@
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { ObjectChange } from '../../../api/contracts/object-change.ts'
-import type { Job, Node, PersistentVolume, PersistentVolumeClaim, Pod, Taint } from '../../../api/generated/types.ts'
+import type {
+  CertificateSigningRequest,
+  Job,
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  Taint,
+} from '../../../api/generated/types.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
@@ -44,10 +52,10 @@ export type WriteEffect =
   | { readonly type: 'node'; readonly state: string; readonly message: string }
   | { readonly type: 'cordoned' | 'uncordoned' }
   | { readonly type: 'tainted' | 'untainted'; readonly taint: string }
-  /** A Job has finished, a claim has gained or lost its volume, or a volume has lost its claim. */
+  /** A Job has finished, a claim has gained or lost its volume, a volume has lost its claim, or a request is signed. */
   | {
       readonly type: 'reached'
-      readonly state: 'Complete' | 'Failed' | 'Bound' | 'Lost' | 'Released'
+      readonly state: 'Complete' | 'Failed' | 'Bound' | 'Lost' | 'Released' | 'Issued'
       readonly message: string
     }
   /** A status changed in no way that is worth a step. */
@@ -257,6 +265,10 @@ function reached(before: KubeObject, after: KubeObject): WriteEffect | undefined
     const { phase: state, message } = (after as PersistentVolume).status ?? {}
     const isNew = (state === 'Released' || state === 'Failed') && (before as PersistentVolume).status?.phase !== state
     return isNew ? { type: 'reached', state, message: quoted(message) } : undefined
+  }
+  if (after.kind === 'CertificateSigningRequest') {
+    const [old, next] = [before, after].map((each) => (each as CertificateSigningRequest).status?.certificate)
+    return next && !old ? { type: 'reached', state: 'Issued', message: '' } : undefined
   }
   if (after.kind !== 'Job') return undefined
   for (const state of ['Complete', 'Failed'] as const) {

@@ -18,10 +18,8 @@ const keyOf = (program: string, machine: string): ObjectKey =>
 function needOf(write: WriteFacts, isUsers: boolean): readonly [program: string, object: ObjectKey] | undefined {
   const { kind, object, owner, effect, node, change, isTrigger } = write
   if (kind !== 'Pod')
-    return isUsers && isTrigger && change?.after && controlledKinds.test(kind)
-      ? ['kube-controller-manager', object]
-      : undefined
-  if (effect.type === 'deleted' && isUsers && owner) return ['kube-controller-manager', owner]
+    return isUsers && isTrigger && controlledKinds.test(kind) ? ['kube-controller-manager', object] : undefined
+  if (effect.type === 'deleted' && owner && !write.isMirror) return ['kube-controller-manager', owner]
   if (node) return isTrigger && effect.type !== 'deleted' ? ['kubelet', object] : undefined
   const isDefault = (change?.after as Pod | undefined)?.spec?.schedulerName === 'default-scheduler'
   return effect.type === 'created' && isDefault ? ['kube-scheduler', object] : undefined

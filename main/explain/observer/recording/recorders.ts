@@ -9,7 +9,7 @@ import type { CommandLog } from '../history/command-log.ts'
 import { History } from '../history/history.ts'
 import { MachineRecords } from './machine-records.ts'
 import { followPodRequests } from './pod-requests.ts'
-import { recordRefusedSessions } from './refused-sessions.ts'
+import { recordRefusedSessions, recordReports } from './command-notes.ts'
 import { recordRules } from './rule-records.ts'
 import { recordSpans } from './span-records.ts'
 import { TrafficRecords } from './traffic-records.ts'
@@ -41,7 +41,7 @@ export class Recorders {
     this.#stops.push(recordSpans(trace, history), recordDecisions(trace, history), recordRules(trace, history))
     this.#stops.push(followWaits(history), followCalls(history), recordContainerEdits(trace, history))
     this.#stops.push(followPodRequests(trace, history, (spanId) => requests.get(spanId)?.record))
-    this.#stops.push(recordRefusedSessions(trace, history))
+    this.#stops.push(recordRefusedSessions(trace, history), recordReports(trace, history))
     const traffic = new TrafficRecords(network, history)
     const reconciles = new ReconcileHistory(kernel, requests, history)
     const { traces, writes, machineRecords, requestHistory } = this

@@ -28,7 +28,7 @@ export function relevanceOf(event: StoryEvent): number {
     case 'decided': {
       const { type, object } = act.decision
       if (event.actor === 'etcd' || (type === 'keeps' && object.startsWith('Node/'))) return rule
-      if (type === 'acts') return failed ? loss : weight === 'main' ? choice : usual
+      if (type === 'acts') return failed ? loss : weight === 'main' || event.actor === 'kubectl' ? choice : usual
       return type === 'reuses' ? choice : type === 'gives-up' || type === 'elected' ? rule : none
     }
     case 'cloud':
@@ -45,6 +45,9 @@ export function relevanceOf(event: StoryEvent): number {
           : none
     case 'noted':
       return event.actor === 'kube-apiserver' ? usual : none
+    case 'unattended':
+      // A lost kubelet is told by its node.
+      return act.program === 'kubelet' ? none : choice
     case 'allowed':
       return choice
     case 'rules': {

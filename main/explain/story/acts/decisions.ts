@@ -78,10 +78,11 @@ export function unattendedWords(group: Group<ActOf<'unattended'>>): Words {
   const kind = kindOfKey(about[0]!)
   const [subject, effect] = absences[act.program]!
   const objects = named(group, kind)
+  const isGone = predecessors.some((event) => event.act.type === 'deleted')
   const isStopping = act.program === 'kubelet' && predecessors.some((event) => event.act.type === 'terminating')
   const sentence = isStopping
     ? `${subject} to confirm the stop, so ${objects} ${oneOr(group, 'stays', 'stay')} Terminating.`
-    : `${subject}, so ${effect} ${objects}.`
+    : `${subject}, so ${isGone ? 'nothing cleans up after' : effect} ${objects}.`
   return { noun: kind, title: 'waiting', sentence }
 }
 

@@ -27,42 +27,38 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
     services.length > 0 && events.every(({ subject }) => subject === shown.subject)
       ? `, in EndpointSlice ${shown.subject}`
       : ''
-  const told = (saw: string, does: string, rest = ''): Pick<Words, 'sentence' | 'forms'> => ({
-    sentence: reasoned(who(shown.actor), `${objectsText(pods)} ${saw}`, `${does} ${where}${slice}${rest}`),
-    forms: [
-      reasoned(who(shown.actor), `${objectsText(pods, 1)} ${saw}`, `${does} ${where}${rest}`),
-      `${who(shown.actor)} ${does.replace(them, objectsText(pods, 1))} ${service}.`,
-    ],
-  })
+  /** `state` is what the slice says of the pods. Of those that it no longer lists, it says nothing. */
+  function told(
+    state: string | undefined,
+    does: (pods: string) => string,
+    rest = '',
+  ): Pick<Words, 'sentence' | 'forms'> {
+    const sentenceOf = (names: string, place: string): string =>
+      state
+        ? reasoned(who(shown.actor), `${names} ${state}`, `${does(them)} ${place}${rest}`)
+        : reasoned(who(shown.actor), services.length === 1 ? events.at(-1)!.saw : undefined, `${does(names)} ${place}`)
+    const short = objectsText(pods, 1)
+    return {
+      sentence: sentenceOf(objectsText(pods), where + slice),
+      forms: [sentenceOf(short, where), `${who(shown.actor)} ${does(short)} ${service}.`],
+    }
+  }
   if (shown.act.side === 'added')
     return {
       title: 'Endpoints ready',
       ...told(
         `${oneOr(count, 'matches', 'match')} the Service’s selector and ${oneOr(count, 'counts', 'count')} as ready`,
-        `adds ${them} to`,
+        (names) => `adds ${names} to`,
       ),
       clause: { is: [`joins ${service}`, `join ${service}`] },
     }
-  const hasEnded = shown.predecessors.some(({ act: { type } }) =>
-    /^(deleted|terminating|phase|exited|shut down)$/.test(type),
-  )
-  const isEdited = shown.causes.some(({ write }) => write?.effect.type === 'updated' && write.kind !== 'EndpointSlice')
-  const removals = new Set(all.map(({ removal }) => removal))
-  const state = {
-    terminating: `${are} terminating`,
-    unready: `${are} not Ready`,
-    unlisted: hasEnded
-      ? `${are} no longer running`
-      : isEdited
-        ? `no longer ${oneOr(count, 'matches', 'match')} the Service’s selector`
-        : 'can no longer serve',
-    mixed: 'can no longer serve',
-  }[removals.size === 1 ? all[0]!.removal : 'mixed']
+  const [removal, ...others] = new Set(all.map((each) => each.removal))
+  const state = others.length === 0 && { terminating: 'terminating', unready: 'not Ready' }[removal as string]
   const { ready, isWhole, added } = all.at(-1)!
   const left = services.length === 1 && isWhole && added.length === 0 ? `, which leaves ${ready || 'none'}` : ''
   return {
     title: 'Endpoints withdrawn',
-    ...told(state, `takes ${them} out of`, left),
+    ...told(state ? `${are} ${state}` : undefined, (names) => `takes ${names} out of`, left),
     clause: { is: [`leaves ${service}`, `leave ${service}`] },
   }
 }
@@ -199,11 +195,11 @@ export function loadedWords({ shown: { act, about } }: Group<ActOf<'loaded'>>): 
   if (act.callsPerSecond === 0)
     return {
       title: 'Load falls',
-      sentence: `${client} was the main client of ${service}, so the pods behind it now have little to do.`,
+      sentence: `${client} was the main client of ${service}.`,
     }
   const rate = `about ${rateText(act.callsPerSecond)} times a second`
   return {
     title: 'Load rises',
-    sentence: `${client} calls ${service} ${rate}, more than all other pods together, and that keeps the pods behind it busy.`,
+    sentence: `${client} calls ${service} ${rate}, more than all other pods together.`,
   }
 }

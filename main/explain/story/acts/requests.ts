@@ -223,11 +223,11 @@ export function consequenceText({ effect, change, isMirror, node }: WriteFacts):
         return 'The object goes at once, with no wait for the kubelet to confirm that its containers have stopped.'
       return node && grace ? `The containers get up to ${grace} s to stop.` : ''
     case 'cordoned':
-      return 'It gets no new pods.'
+      return 'The node gets no new pods, except from DaemonSets.'
     case 'uncordoned':
-      return 'It can get new pods again, but running pods are not moved to it.'
+      return 'It can get new pods again.'
     case 'untainted':
-      return 'New pods need no toleration for it now, and running pods are not moved.'
+      return 'New pods need no toleration for that taint now.'
     case 'tainted':
       if (effect.taint.endsWith(':PreferNoSchedule'))
         return 'The scheduler avoids it for pods that do not tolerate the taint.'

@@ -211,7 +211,6 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
       stage: write?.endpoints?.added.length ? 'routing in' : 'routing out',
       variant: act.side,
     }),
-    saw: ({ act }) => (act.side === 'added' ? 'a selected pod counts as ready' : 'a pod can no longer serve'),
     variant: ({ side }) => side,
     words: endpointsWords,
   },

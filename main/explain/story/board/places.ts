@@ -132,7 +132,7 @@ function noteOf(event: StoryEvent, withCauses: boolean): Texts | undefined {
   if (act.type === 'shut down' && event.failed && withCauses)
     return act.lane.action === 'kill'
       ? [`is killed for a restart (${act.shutdown.cause})`, 'is killed']
-      : [`the kubelet stops it (${act.shutdown.cause})`, 'is stopped']
+      : [`the kubelet stops it (${act.lane.termination?.reason ?? act.shutdown.cause})`, 'is stopped']
   if (act.type !== 'decided' || (isDiagnosis(event) && !withCauses)) return undefined
   const { type, action, label } = act.decision
   if (label) return [label]

@@ -30,10 +30,13 @@ function sideRow(parent: ObjectKey | undefined, key: string, labels: Texts, chan
 
 /** For each node whose kubelet a fault has silenced. Its Lease shows when the heartbeats return. */
 export function heartbeatRows(events: readonly StoryEvent[], past: Past): SideRow[] {
-  const faults = events.filter(
-    ({ act, failed, about, record }) =>
-      act.type === 'noted' && failed && about[0] && processOf(record.process) === 'kubelet',
+  const notes = events.filter(
+    ({ act, about, record }) => act.type === 'noted' && about[0] && processOf(record.process) === 'kubelet',
   )
+  // A kubelet that is restarted at once misses no heartbeat.
+  const isRestart = ({ about, time }: StoryEvent, index: number): boolean =>
+    notes.slice(index).some((each) => !each.failed && each.about[0] === about[0] && each.time < time + waitMs)
+  const faults = notes.filter((note, index) => note.failed && !isRestart(note, index))
   return [...new Map(faults.toReversed().map((fault) => [fault.about[0]!, fault]))].map(([node, fault]) => {
     const lease = objectKey('Lease', `kube-node-lease/${nameOfKey(node)}`)
     const renewal = past.versionsOf(lease).find(({ time = 0, object }) => object && time > fault.time + waitMs)

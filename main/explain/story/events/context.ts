@@ -97,7 +97,9 @@ export function contextOf(all: readonly Observation[]): (event: Observation, rol
       ? isUnready || isProbeWarning(event)
       : isUnready && seen.has(`start ${object}`)
     const isRepeated = act.type === 'warning' || (act.type === 'requested' && record.request!.rejection?.obstacle)
-    if (isBetweenCrashes || isExpected || (isRepeated && isRepeat(`${role.stepKey} ${object}`)))
+    // A new mirror pod only copies the status of containers that ran all along.
+    const isCopy = act.type === 'phase' && event.write!.isMirror && created.has(object) && !statics.has(object)
+    if (isCopy || isBetweenCrashes || isExpected || (isRepeated && isRepeat(`${role.stepKey} ${object}`)))
       return { ...role, weight: 'minor' }
     return statics.has(object) ? { ...role, stage: `${role.stage}:static`, stepKey: `${role.stepKey}/static` } : role
   }

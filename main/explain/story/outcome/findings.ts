@@ -70,7 +70,7 @@ export const referencesOf = perObject((events: readonly StoryEvent[]): ((object:
 })
 
 /** The timeline drops the past before the history drops the story. */
-const finalFindings = new WeakMap<Command, { readonly next: Command; readonly findings: readonly Finding[] }>()
+const finalFindings = new WeakMap<Command, { readonly next: Command; findings: Finding[] }>()
 
 /** What Problems said of a story's objects as it ended, or says now, and what it blames on the command. Errors first. */
 export function findingsOf(snapshots: Snapshots, present: Snapshot, store: RecordStore, touched: Touched): Finding[] {
@@ -88,10 +88,13 @@ function ofObjects(snapshots: Snapshots, present: Snapshot, store: RecordStore, 
   const final = command && finalFindings.get(command)
   if (!final || final.next !== next) return findingsIn(present, snapshots, store, touched)
   const diagnose = createDiagnoser(present)
-  return final.findings.map((finding) => {
-    const object = finding.object && present.find(referencesOf(events)(finding.object))
-    return { ...finding, hasEnded: diagnose(object ?? undefined)?.code !== finding.diagnosis.code }
-  })
+  // The same fault, made again later, belongs to the later story.
+  const holds = ({ object, diagnosis }: Finding): boolean => {
+    const now = diagnose((object && present.find(referencesOf(events)(object))) ?? undefined)
+    return now?.code === diagnosis.code && (snapshots.blamedFor(now)?.startedAt ?? 0) < final.next.startedAt
+  }
+  final.findings = final.findings.map((each) => (each.hasEnded || holds(each) ? each : { ...each, hasEnded: true }))
+  return final.findings
 }
 
 function findingsIn(

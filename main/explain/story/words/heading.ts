@@ -117,10 +117,11 @@ export function editsText(ending: Ending): string | undefined {
   if (only && active.length === 1 && (hasTurned(only) || all(/^(created|scaled)$/))) return settledText(only, ending)
   if (active.length > 1 && all(/^created$/) && active.every((entry) => entry.standing.mark === 'running'))
     return `${capitalized(objectsText(active.map(({ object }) => object)))} are running`
-  const isBound = ending.events.some(
-    ({ act, write }) => act.type === 'reached' && act.state === 'Bound' && write!.object === last.object,
-  )
-  if (all(/^created$/)) return `${subject} ${is} ${isBound && objects.length === 1 ? 'bound' : 'created'}`
+  const reached = ending.events.filter(isOf('reached')).findLast(({ write }) => write!.object === last.object)
+    ?.act.state
+  if (objects.length === 1 && (reached === 'Bound' || reached === 'Issued'))
+    return `${subject} is ${reached.toLowerCase()}`
+  if (all(/^created$/)) return `${subject} ${is} created`
   if (objects.length > 1)
     return `${subject} are ${all(/^scaled$/) ? 'scaled' : all(/^updated$/) ? 'changed' : 'applied'}`
   if (/(cordoned|tainted)$/.test(last.effect.type)) return `${subject} is ${last.effect.type}`

@@ -18,7 +18,6 @@ import { isPodDeletion, isReplacement, longestWait, mostTelling } from '../outco
 import type { RequestCourse } from '../outcome/requests.ts'
 import { movedText, requestsText } from './availability.ts'
 import { nameOf } from './heading.ts'
-import { kubeadmText } from './kubeadm.ts'
 import { budgetText } from './stayed.ts'
 import { sentencesOf } from '../../../text/sentences.ts'
 
@@ -62,9 +61,12 @@ export function ofEvent(event: StoryEvent | undefined, among: readonly StoryEven
   const alike = among.filter(
     ({ stepKey, saw }) => saw && stepKey === event.stepKey && (hasOneCause || saw === event.saw),
   )
+  const isUneven = hasOneCause && alike.length > 1
   const count = new Set(alike.map(objectOf)).size
   const { forms, sentence } = count > 1 ? wordsOf({ events: alike, shown: event, count }) : wordsOfOne(event)
-  const texts = isOf('rejected')(event) ? [refusalSentence(event)] : sentencesOf(forms?.[0] ?? sentence)
+  const texts = isOf('rejected')(event)
+    ? [refusalSentence(event)]
+    : sentencesOf(isUneven ? sentence : (forms?.[0] ?? sentence))
   return texts.map((text) => ({
     text,
     short: texts.length === 1 && event.act.type === 'decided' ? forms?.at(-1) : undefined,
@@ -120,8 +122,8 @@ export function ofLongestWait(events: readonly StoryEvent[]): Reason[] {
   ]
 }
 
-/** What the thing that a fault struck was needed for, or what kubeadm did to it. */
-export const ofFault = ({ fault, command }: Ending): Reason[] => said(fault?.act.effect, kubeadmText(command))
+/** What the thing that a fault struck was needed for, or what a tool did to its machine. */
+export const ofFault = ({ fault, command }: Ending): Reason[] => said(fault?.act.effect, command?.report)
 
 export const withSecond = (own: readonly Reason[], second: readonly Reason[]): Reason[] =>
   own.toSpliced(1, 0, ...second)

@@ -33,6 +33,7 @@ import {
   ofFault,
   ofFinding,
   ofLongestWait,
+  ofObservation,
   othersText,
   said,
   stateText,
@@ -84,13 +85,9 @@ function ofElection({ election, fault, events, podChanges, isUnrelated }: Ending
   const machine = machineOf(election.record.process)
   const isSame = election.about.includes(nodeKey(machine))
   const isAnyPodHit = [...podChanges.keys()].some((family) => !isUnrelated(family) && !family.includes('/kube-system/'))
-  const pause = election.actor === 'controller manager' ? 'No controller ran' : `No ${election.actor} was at work`
   return {
     title: `${machine} ${isSame ? 'took the lead again' : 'took over'} after ${lengthText(election.time - events[0]!.time)}`,
-    reasons: said(
-      `${pause} in that time, because ${isSame ? 'even the restarted process' : 'a standby'} waits until the old Lease has expired.`,
-      !isAnyPodHit && 'Running pods were not affected.',
-    ),
+    reasons: [...ofObservation(election), ...said(!isAnyPodHit && 'Running pods were not affected.')],
   }
 }
 
@@ -219,27 +216,20 @@ function reasonsOf(result: Result, ending: Ending): Reason[] {
   )
   const isUpgrade = causes.some((event) => event.act.type === 'created' && Number(revisionOf(event)) > 1)
   const [service] = services
+  const deciding = decidingOf(causes, ending)
+  // The problem that ended explains a repair better than a rule that was followed on the way.
+  const isOutranked = repaired.length > 0 && deciding && relevanceOf(deciding) === relevance.rule
   const reasons = [
     ...othersText(ending),
     ...ofEvent(reversal),
-    ...said(
-      causes.some(isPodDeletion) &&
-        command?.title === 'kubectl run' &&
-        'kubectl deletes it after its command, because of --rm.',
-    ),
     ...ofFault(ending),
     ...said(budgetText(ending)),
     ...ofEvent(holding.findLast(({ act }) => act.decision.type === 'keeps') ?? holding.at(-1), holding),
     ...waited,
-    ...ofEvent(decidingOf(causes, ending), causes),
-    ...ofLongestWait(causes),
+    ...ofEvent(isOutranked ? undefined : deciding, causes),
     ...repaired,
+    ...ofLongestWait(causes),
     ...said(service && downtimeText(service), moved && `${moved}.`, service ? serviceText(service) : floorText(ending)),
-    ...said(
-      isDrain(ending) &&
-        stored?.act.type === 'cordoned' &&
-        'No pod had to be evicted: a drain skips static pods and those of DaemonSets.',
-    ),
     ...(consequence ? [{ text: consequence, event: stored }] : []),
     ...said(isUpgrade && edits.length === 0 && command?.exitCode === 0 && 'None of its objects has changed.'),
     ...said(...(unblockedEntry(ending) || reversal ? [] : stayedTexts(ending))),

@@ -117,6 +117,11 @@ export async function join(command: Run): Promise<void> {
       ])
     await run.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap')
     await waitForKubeletCertificate(run)
+    run.report(
+      isControlPlane
+        ? 'kubeadm added an etcd member, and wrote static pod manifests for another control plane.'
+        : 'With the bootstrap token, the kubelet got its own certificate.',
+    )
     if (isControlPlane) await markControlPlane(run)
   } finally {
     if (files.exists(bootstrapKubeconfigPath)) files.remove(bootstrapKubeconfigPath)

@@ -54,6 +54,7 @@ export async function reset(run: Run): Promise<void> {
   environment.reconcileEtcdFiles()
   await run.print(`[reset] Deleting files: [${kubeconfigs.join(' ')}]`)
   for (const path of kubeconfigs) if (files.exists(path)) files.remove(path)
+  run.report('kubeadm stopped the kubelet and removed its containers and credentials, but it deletes no Node object.')
   await run.print(
     '',
     'The reset process does not perform cleanup of CNI plugin configuration,',

@@ -52,6 +52,7 @@ export async function createToken(run: Run): Promise<void> {
     .catch((error: unknown) => {
       throw isAlreadyExists(error) ? new Error(`a token with id ${JSON.stringify(token.id)} already exists`) : error
     })
+  run.report('A bootstrap token is a Secret in kube-system, with which a new node can join.')
   await run.print(
     run.isSet('print-join-command')
       ? joinCommand(run, tokenText(token), run.text('certificate-key'))

@@ -41,6 +41,7 @@ export async function writeManifest(
     run.note(`${edit} Real kubeadm makes no backup here; the lab's is ${backup}`)
   }
   run.write(path, formatYaml(pod), 0o600)
+  run.report('kubeadm wrote static pod manifests, from which the kubelet starts the control plane.')
   await run.print(
     `[${component === 'etcd' ? 'etcd' : 'control-plane'}] Creating static Pod manifest for "${component}"`,
   )

@@ -108,6 +108,7 @@ async function replaceStaticPod(run: Run, change: ManifestChange, backup: string
   const edit = droppedEdit(component, before, pod)
   if (edit) run.note(`${edit} To undo this, copy its lines back from the backup, ${backup}`)
   run.write(path, after, 0o600)
+  run.report('kubeadm replaced the control plane’s manifests one at a time, and it upgrades no kubelet.')
   const { name } = run.environment.machine
   // Requests fail while the API server or its etcd restarts.
   await run.retry(

@@ -33,6 +33,13 @@ export const restartsForChange = ({ name }: Container, isResize: boolean): PodDe
   action: 'replaces the container, and keeps the pod and its IP',
 })
 
+export const startsEphemeral = ({ name }: Container): PodDecision => ({
+  type: 'acts',
+  saw: `the pod has a new ephemeral container, ${name}`,
+  action: `adds ${name} to the running pod, without a restart`,
+  label: `has container ${name} too`,
+})
+
 export const defersResize = (problem: string): PodDecision => ({
   type: 'waits',
   saw: `the new size does not fit (${problem})`,

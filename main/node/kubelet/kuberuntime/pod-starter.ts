@@ -24,6 +24,7 @@ import {
   restarts,
   restartsForChange,
   startsAfterInit,
+  startsEphemeral,
   waitsForInit,
   waitsForStartup,
 } from '../events/container-decisions.ts'
@@ -218,7 +219,8 @@ export async function syncPod(
       return false
     }
   }
-  for (const container of actions.ephemeralContainersToStart) await start(container)
+  for (const container of actions.ephemeralContainersToStart)
+    if (await start(container)) dependencies.events.decided(pod, startsEphemeral(container))
   for (const container of actions.initContainersToStart) {
     if (!(await start(container)) && !isRestartableInit(container)) return done()
     if (!isRestartableInit(container)) dependencies.events.decided(pod, waitsForInit(pod, container))

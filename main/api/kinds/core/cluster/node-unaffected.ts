@@ -3,7 +3,7 @@ import { controllerOf } from '../../../machinery/object.ts'
 import { isMirrorPod } from '../../../machinery/pod.ts'
 import { isSystemNamespace } from '../../../machinery/system-namespace.ts'
 import { toleratesTaint } from '../../../machinery/taints.ts'
-import { differsIn, type Surroundings, type UnaffectedRule } from '../../unaffected.ts'
+import { differsIn, runningPods, type Surroundings, type UnaffectedRule } from '../../unaffected.ts'
 
 /** The user's pods that the scheduler could have put elsewhere. */
 const movablePods = (node: Node, around: Surroundings): Pod[] =>
@@ -17,22 +17,38 @@ const movablePods = (node: Node, around: Surroundings): Pod[] =>
       controllerOf(pod)?.kind !== 'DaemonSet',
   )
 
+export const noScheduleEvictsNothing: UnaffectedRule<Node> = {
+  on: ['changed'],
+  when: ({ spec: { taints = [] } = {} }, before) =>
+    taints.some(
+      ({ key, effect }) => effect === 'NoSchedule' && !before.spec?.taints?.some((each) => each.key === key),
+    ) && taints.every(({ effect }) => effect !== 'NoExecute'),
+  objects: (node, around) =>
+    movablePods(node, around).filter(({ spec }) =>
+      node.spec?.taints?.some(
+        (taint) =>
+          taint.effect === 'NoSchedule' &&
+          !spec?.tolerations?.some((each) => toleratesTaint({ ...each, effect: undefined }, taint)),
+      ),
+    ),
+  text: 'NoSchedule keeps only new pods off, so those that run there stay.',
+}
+
 export const unaffectedByNode: readonly UnaffectedRule<Node>[] = [
+  noScheduleEvictsNothing,
   {
     on: ['changed'],
-    when: ({ spec: { taints = [] } = {} }, before) =>
-      taints.some(
-        ({ key, effect }) => effect === 'NoSchedule' && !before.spec?.taints?.some((each) => each.key === key),
-      ) && taints.every(({ effect }) => effect !== 'NoExecute'),
-    objects: (node, around) =>
-      movablePods(node, around).filter(({ spec }) =>
-        node.spec?.taints?.some(
-          (taint) =>
-            taint.effect === 'NoSchedule' &&
-            !spec?.tolerations?.some((each) => toleratesTaint({ ...each, effect: undefined }, taint)),
-        ),
-      ),
-    text: 'NoSchedule keeps only new pods off, so those that run there stay.',
+    when: ({ spec }, before) => !!spec?.unschedulable && !before.spec?.unschedulable,
+    objects: movablePods,
+    text: 'A cordon evicts nothing, so the pods that run there stay.',
+  },
+  {
+    on: ['changed'],
+    when: ({ spec }, { spec: old }) =>
+      (!spec?.unschedulable && !!old?.unschedulable) || (spec?.taints?.length ?? 0) < (old?.taints?.length ?? 0),
+    objects: ({ metadata }, around) =>
+      runningPods(around.list('Pod')).filter(({ spec }) => spec?.nodeName !== metadata.name),
+    text: 'The scheduler places a pod only once, so running pods are not moved to it.',
   },
   {
     on: ['changed'],
