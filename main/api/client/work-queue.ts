@@ -174,6 +174,12 @@ export class WorkQueue {
     this.#delayed.set(key, { at, timer })
   }
 
+  /** Drops the key's delayed add, which would otherwise stand in for a later one, and give it the wrong cause. */
+  cancelDelayed(key: string): void {
+    this.#delayed.get(key)?.timer.cancel()
+    this.#delayed.delete(key)
+  }
+
   /** Adds after the key's back-off, which grows until `forget`. */
   addRateLimited(key: string): void {
     if (this.#shutDown) return

@@ -38,11 +38,13 @@ function timesOf({ steps }: Chapter, verb: string, api: ApiHistory, except: read
 export function judgeCounts(story: Story, api: ApiHistory, check: Check): void {
   for (const chapter of allChapters(story)) {
     for (const [claim, count, verb] of chapter.sentence.matchAll(/(one|\d+) more pods? (start|stop|complete)/g)) {
-      // A pod whose stop an earlier chapter has told may leave the API only now.
+      // A pod whose stop an earlier chapter has told may leave the API only now. One that restarts is not one more.
       const earlier = allChapters(story)
         .slice(0, allChapters(story).indexOf(chapter))
         .flatMap(({ steps }) => steps)
-      const told = earlier.flatMap(({ type, about }) => (verb === 'stop' && type === 'deleted' ? about : []))
+      const told = earlier.flatMap(({ type, variant, about }) =>
+        (verb === 'stop' && type === 'deleted') || (verb === 'start' && variant === 'Ready') ? about : [],
+      )
       const { length } = timesOf(chapter, verb!, api, told)
       check(claim, length === (Number(count) || 1), `${length} did`)
     }

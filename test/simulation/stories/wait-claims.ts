@@ -23,6 +23,8 @@ const statusesOf = (pod: ApiObject | undefined) => [
 ]
 const containersOf = (pod: ApiObject) => [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
 const isMirror = ({ metadata }: ApiObject): boolean => !!metadata.annotations?.['kubernetes.io/config.mirror']
+const heartbeatOf = (node: ApiObject | undefined) =>
+  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.lastHeartbeatTime
 const beginsDeletion = ({ object, previous }: Version): boolean =>
   !!previous && !previous.metadata.deletionTimestamp && (!object || !!object.metadata.deletionTimestamp)
 
@@ -90,7 +92,12 @@ const truths: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
       keysOf(claim, 'Node').some((key) => {
         const isLost = ({ object }: Version): boolean =>
           object?.status?.conditions?.some(({ status }) => status === 'Unknown')
-        const last = claim.api.renewalsOf(key.split('/')[2]!).findLast((time) => time < claim.until - slackMs) ?? 0
+        // A node's status report is a heartbeat too.
+        const reports = claim.api
+          .of(key)
+          .filter(({ object, previous }) => heartbeatOf(object) !== heartbeatOf(previous))
+        const heartbeats = [...claim.api.renewalsOf(key.split('/')[2]!), ...reports.map(({ time }) => time)]
+        const last = Math.max(0, ...heartbeats.filter((time) => time < claim.until - slackMs))
         // A controller that has just started counts from its own first sight of the node.
         const hasRestarted = claim.api
           .renewalsOf('kube-controller-manager')

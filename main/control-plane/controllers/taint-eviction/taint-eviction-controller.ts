@@ -89,8 +89,10 @@ class TaintEvictionController {
     const isTolerated = !untoleratedTaint(evicting(node), pod.spec?.tolerations)
     const now = this.#context.process.clock.now()
     const isCancelled = stayMs === undefined || (!isTolerated && (this.#scheduled.get(key)?.at ?? now) > now)
-    if (isCancelled && this.#scheduled.delete(key))
+    if (isCancelled && this.#scheduled.delete(key)) {
+      this.#queue.cancelDelayed(key)
       this.#context.events.event(pod, 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`)
+    }
     if (stayMs === undefined) return undefined
     const eviction = this.#scheduled.get(key) ?? { at: now + stayMs, stayMs, reason: evictionReason(pod, node, stayMs) }
     this.#scheduled.set(key, eviction)

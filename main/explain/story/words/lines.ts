@@ -135,16 +135,22 @@ function timesLine(steps: readonly WordedStep[]): Line[] {
   return times > 1 ? [{ forms: [`It has exited ${timesText(times)}.`], rank: ranks.normal, isDiagnosis: false }] : []
 }
 
-function repetitionLine(steps: readonly WordedStep[]): Line[] {
+const resultKey = ({ words }: WordedStep, event: StoryEvent): string =>
+  `${event.record.command?.id} ${objectOf(event)} ${words.result?.[0]}`
+
+function repetitionLine(steps: readonly WordedStep[], said: ReadonlySet<string>): Line[] {
   // Pods with a probe and pods without are different steps, and one count.
   const alike = groupBy(steps.filter(isMain), ({ words: { noun, result } }) => (result ? [`${noun} ${result[0]}`] : []))
   const results = [...alike.values()].map((own) => {
     const { noun = '', result } = own[0]!.words
     const events = own.flatMap(({ group }) => group.events)
-    const count = new Set(events.map(objectOf)).size
+    const objects = [...new Set(events.flatMap((event) => objectOf(event) ?? []))]
+    // One that has done so in an earlier chapter is not one more.
+    const count = new Set(events.filter((event) => !said.has(resultKey(own[0]!, event))).map(objectOf)).size
     const times = events.filter(({ weight }) => weight === 'main').length
     const kind = noun === 'Pod' ? 'pod' : shortKind(noun)
-    if (count === 1 && times > 1) return `${shortKind(noun)} ${events[0]!.subject} ${result![0]} ${timesText(times)}`
+    if (count === 0) return `${objectsText(objects, 1)} ${result![Number(objects.length > 1)]} again`
+    if (objects.length === 1 && times > 1) return `${objectsText(objects)} ${result![0]} ${timesText(times)}`
     return count > 1 ? `${count} more ${plural(kind)} ${result![1]}` : `one more ${kind} ${result![0]}`
   })
   const text = `In the same way, ${proseList(results.slice(0, 3))}.`
@@ -179,9 +185,12 @@ export function linesOf({ isRepetition }: Section, steps: readonly WordedStep[],
       isDiagnosis: step.step.isDiagnosis,
     }
   }
+  const repetition = isRepetition ? repetitionLine(steps, options.said) : []
+  for (const step of steps.filter(({ words }) => words.result))
+    for (const event of step.group.events) options.said.add(resultKey(step, event))
   if (isRepetition)
     return [
-      ...repetitionLine(steps),
+      ...repetition,
       ...told
         .filter(
           (step) =>

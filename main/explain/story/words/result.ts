@@ -44,9 +44,11 @@ function continuedResult({ object, standing }: Entry, ending: Ending, requests: 
     .filter(
       ({ act, about }) => act.decision.type === 'waits' && !act.decision.isMinor && familyOf(about[0]!) === family,
     )
-  const wait = waits.findLast(({ failed }) => failed) ?? waits.at(-1)
+  const wasOut = kindOfKey(object) === 'Node' && fault?.failed
+  // What a controller waited for meanwhile is not why a node was out.
+  const wait = waits.findLast(({ failed }) => failed) ?? (wasOut ? undefined : waits.at(-1))
   return {
-    title: `${nameOf(family)} ${kindOfKey(object) === 'Node' && fault?.failed ? 'was out' : 'waited'} until ${commandName(later!)}`,
+    title: `${nameOf(family)} ${wasOut ? 'was out' : 'waited'} until ${commandName(later!)}`,
     reasons: [
       ...(wait ? [{ text: `The reason was: “${wait.act.decision.saw}”.`, event: wait, isDiagnosis: true }] : []),
       ...said(

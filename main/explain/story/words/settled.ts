@@ -170,14 +170,17 @@ function ofEdit(ending: Ending): Result | undefined {
   return title ? { title } : undefined
 }
 
+const relatedEvents = ({ events, isUnrelated, isOvertaken }: Ending): StoryEvent[] =>
+  events.filter((event) => !objectOf(event) || !(isUnrelated(objectOf(event)!) || isOvertaken(event)))
+
 /** The events of the workload and all their causes. Lost data and its clients' calls count too. */
-function causesOf({ workload }: Result, { events, familyOf, isUnrelated, isOvertaken }: Ending): StoryEvent[] {
-  const related = events.filter((event) => !objectOf(event) || !(isUnrelated(objectOf(event)!) || isOvertaken(event)))
+function causesOf({ workload }: Result, ending: Ending): StoryEvent[] {
+  const related = relatedEvents(ending)
   if (!workload) return related
   const found = new Set(
     related.filter(
       (event) =>
-        event.about.some((key) => familyOf(key) === workload) ||
+        event.about.some((key) => ending.familyOf(key) === workload) ||
         relevanceOf(event) === relevance.loss ||
         /^(blocked|arrived)$/.test(event.act.type),
     ),
@@ -226,7 +229,7 @@ function reasonsOf(result: Result, ending: Ending): Reason[] {
     ...said(budgetText(ending)),
     ...ofEvent(holding.findLast(({ act }) => act.decision.type === 'keeps') ?? holding.at(-1), holding),
     ...waited,
-    ...ofEvent(isOutranked ? undefined : deciding, causes),
+    ...ofEvent(isOutranked ? undefined : deciding, relatedEvents(ending)),
     ...repaired,
     ...ofLongestWait(causes),
     ...said(service && downtimeText(service), moved && `${moved}.`, service ? serviceText(service) : floorText(ending)),
