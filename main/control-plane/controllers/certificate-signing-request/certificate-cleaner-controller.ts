@@ -14,6 +14,7 @@ export const certificateCleanerController = defineController({
   name: 'certificatesigningrequest-cleaner-controller',
   noun: 'certificatesigningrequest',
   workers: 1,
+  queue: { polls: true },
   setUp({ because, client, informers, process }, queue) {
     const requests = informers.of(certificateSigningRequestKind)
     const leftMs = (csr: CertificateSigningRequest): number | undefined => {

@@ -153,10 +153,11 @@ export function endingOf(input: EndingInput): Ending {
   const later = continued?.record.command
   const results = entries.filter(isResult)
   const isRunning = command?.start !== undefined && (command.exitCode === undefined || command.endedAt > at)
-  const isFinished = command && command.origin !== 'cluster' && open.length === 0 && !later && !isRunning
+  const isFinished = command && command.origin !== 'cluster' && open.length === 0 && !isRunning
   const quietAt = (events.findLast(({ weight }) => weight === 'main')?.time ?? 0) + quietMs
+  const finishedAt = Math.max(quietAt, continued ? continued.record.time + quietMs : 0)
   const next = isFinished
-    ? history.commands.find(({ startedAt, failing }) => startedAt > quietAt && failing !== undefined)
+    ? history.commands.find(({ startedAt, failing }) => startedAt > finishedAt && failing !== undefined)
     : undefined
   const present = input.isJudged && events.length > 0 ? snapshots?.present() : undefined
   const findings = present
