@@ -106,11 +106,12 @@ export class RunRecording {
     return 'refusal' in found ? found : { ...found, start: this.#start, moment, speed }
   }
 
-  #trail({ after, memoryMiBMax }: TrailRequest): TrailPlan | 'too-large' | null {
+  #trail({ after, branchedAt, memoryMiBMax }: TrailRequest): TrailPlan | 'too-large' | null {
     const { kernel, observer } = this.#cluster
     const time = trailPosition({
       epoch: this.#start.epoch,
       now: kernel.now(),
+      branchedAt,
       lines: observer.log.lines.map(({ startedAt }) => startedAt).reverse(),
       changes: observer.log.marks.map(({ time }) => time),
     })

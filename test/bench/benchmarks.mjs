@@ -44,6 +44,12 @@ export const benchmarks = [
     measures: "A branch before a long run's last command against a start, and the trailing replay's CPU and memory",
     args: '[MINUTES [ROUNDS]]',
   },
+  {
+    name: 'experiments',
+    file: 'experiments.ts',
+    measures: 'The CPU of replaying an idle hour; experiments in a row in a lab of two hours, and the peak memory',
+    args: '[PAUSE_SECONDS…]',
+  },
   { name: 'idle', measures: 'CPU and memory of an idle standard lab' },
   { name: 'idle-events', file: 'idle.ts', measures: 'CPU and events per idle minute', args: '[MINUTES [NODES]]' },
   {

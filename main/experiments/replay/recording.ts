@@ -25,6 +25,7 @@ export interface ReplayPlan {
 export interface TrailRequest {
   /** The lab time at which the trailing replay is. */
   readonly after: number
+  readonly branchedAt?: number | undefined
   readonly memoryMiBMax: number
 }
 

@@ -17,3 +17,9 @@ test.each<[string, number, number[], number[], number | undefined]>([
   const position = trailPosition({ epoch, now: at(now), lines: lines.map(at), changes: changes.map(at) })
   expect(position).toBe(expected && at(expected))
 })
+
+test('after an experiment, it leaves a command of long ago, and stays before a recent one', () => {
+  const run = { epoch, now: at(300), changes: [], branchedAt: at(299) }
+  expect(trailPosition({ ...run, lines: [at(200)] })).toBe(at(298.5))
+  expect(trailPosition({ ...run, lines: [at(295)] })).toBe(at(294.5))
+})

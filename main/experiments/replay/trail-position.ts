@@ -17,12 +17,16 @@ export interface RunActivity {
   readonly lines: readonly number[]
   /** The user's API writes and faults. */
   readonly changes: readonly number[]
+  /** The latest moment that was branched. The next experiment is likely to start near it. */
+  readonly branchedAt?: number | undefined
 }
 
 /** The lab time at which a trailing replay should wait, or undefined if the run is too short to need one. */
-export function trailPosition({ epoch, now, lines, changes }: RunActivity): number | undefined {
+export function trailPosition({ epoch, now, lines, changes, branchedAt = 0 }: RunActivity): number | undefined {
   // Waiting in the first half of the run would cost the next command more than it saves the old one.
-  const recent = [...lines.slice(-linesMax), ...changes.slice(-changesMax)].filter((time) => time > (epoch + now) / 2)
+  const recent = [...lines.slice(-linesMax), ...changes.slice(-changesMax), branchedAt].filter(
+    (time) => time > (epoch + now) / 2,
+  )
   const last = Math.max(...recent)
   const anchor =
     recent.length > 0

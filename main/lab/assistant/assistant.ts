@@ -3,7 +3,8 @@ import { assistantAccess } from '../../../preload/contract/assistant.ts'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import { shortened, type AssistantBridge } from '../../experiments/assistant/bridge.ts'
-import { currentMoment, type BranchOptions } from '../branches/branch.ts'
+import { currentMoment } from '../branches/branch.ts'
+import type { TrailKeeper } from '../branches/trail-keeper.ts'
 import { inHiddenBranch, orRefusal } from '../branches/hidden-branch.ts'
 import type { AssistantRequest } from '../checkpoints/control.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
@@ -18,7 +19,8 @@ import { refusalOf, type Situation } from './rules.ts'
 import { defaultWaitSeconds, tools, type ToolInputs, type ToolName } from './tools.ts'
 import { OpenTrials } from './trials.ts'
 
-export interface AssistantHost extends Pick<BranchOptions, 'trails'> {
+export interface AssistantHost {
+  readonly trails?: Pick<TrailKeeper, 'take' | 'expectAnother'>
   readonly current: CurrentLab<Lab>
   readonly settings: SettingsFile
   readonly lesson: () => LessonState | null
@@ -144,8 +146,7 @@ export class Assistant {
   }
 
   async #inBranch(lab: Lab, cancelled: AbortSignal, work: (branch: ReadCluster) => Promise<string>): Promise<string> {
-    // A lesson's trailing replay has a stored folder, which only the lesson can remove.
-    const trails = lab.options.lesson ? undefined : this.#host.trails
+    const { trails } = this.#host
     const run = async (signal: AbortSignal): Promise<string> =>
       inHiddenBranch(lab, await currentMoment(lab), { signal, trails, isSealed: true }, (_, branch) =>
         work(this.#reader(branch)),
@@ -153,6 +154,7 @@ export class Assistant {
     const trial = this.#trials.then(() => orRefusal(cancelled, trialLimits.wallMs, run))
     this.#trials = trial
     const result = await trial
+    if (this.#trials === trial && !lab.options.lesson) trails?.expectAnother()
     if (typeof result !== 'string') throw new Error(result.message)
     return result
   }

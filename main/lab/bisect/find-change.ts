@@ -6,13 +6,13 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { unlessBlocked } from '../lifecycle/unless-blocked.ts'
 import { Search, type SearchedLab } from './search.ts'
 
-export interface FindOptions extends Pick<HiddenBranchOptions, 'signal'> {
+export interface FindOptions extends Pick<HiddenBranchOptions, 'signal' | 'trails'> {
   readonly onProgress?: ((progress: BisectProgress) => void) | undefined
 }
 
 /** Changes nothing in `lab`. */
-export function findChange(lab: Lab, findingId: string, { signal, onProgress }: FindOptions): Promise<BisectResult> {
-  return orRefusal(signal, bisectWallMs, (limited) => search(lab, findingId, { signal: limited, onProgress }))
+export function findChange(lab: Lab, findingId: string, options: FindOptions): Promise<BisectResult> {
+  return orRefusal(options.signal, bisectWallMs, (signal) => search(lab, findingId, { ...options, signal }))
 }
 
 async function search(lab: Lab, findingId: string, options: FindOptions): Promise<BisectResult> {
@@ -27,7 +27,7 @@ async function search(lab: Lab, findingId: string, options: FindOptions): Promis
   const searched: SearchedLab = {
     now,
     inBranch(moment, work) {
-      const result = inHiddenBranch(lab, moment, { signal }, work)
+      const result = inHiddenBranch(lab, moment, { signal, trails: options.trails }, work)
       branches.push(result)
       return result
     },

@@ -77,7 +77,9 @@ export async function inHiddenBranch<T>(
   options: HiddenBranchOptions,
   work: (branch: HiddenBranch, lab: Lab) => Promise<T>,
 ): Promise<T> {
-  const lab = await branchLab(original, moment, { ...options, paused: true })
+  // A lesson's trailing replay has a stored folder, which only the lesson can remove.
+  const trails = original.options.lesson ? undefined : options.trails
+  const lab = await branchLab(original, moment, { ...options, trails, paused: true })
   // Stopping the lab ends the call that `work` waits for.
   const stop = (): void => void lab.stop()
   options.signal.addEventListener('abort', stop)

@@ -9,22 +9,27 @@ const periodMs = 5_000
 /** A reload, or a look at the other side of a branch, must not cost a whole replay. */
 const unseenMsMax = 60_000
 const retryMs = 300_000
+/** Without a window, a replay waits this long for the next experiment. */
+const expectedMsMax = 600_000
 
 export interface TrailSource extends BranchIdentity {
   readonly lab: Lab
 }
 
-/** Keeps one replay trailing the lab that a window shows. It only saves time, so its failures are not reported. */
+/** Keeps one replay trailing a lab that is shown or experimented on. It only saves time, so it reports no failure. */
 export class TrailKeeper {
   readonly #source: () => TrailSource | undefined
   /** By run: a restarted lab has another bridge. */
   readonly #retryAt = new WeakMap<RecordingBridge, number>()
+  /** By run: the latest lab time from which a branch was made. */
+  readonly #branchedAt = new WeakMap<RecordingBridge, number>()
   #trail: TrailingReplay | undefined
   #unsubscribe: (() => void) | undefined
   #timer: NodeJS.Timeout | undefined
   #discarded: Promise<unknown> = Promise.resolve()
   #windows = 0
   #seenAt = 0
+  #expectedUntil = 0
   #isAsking = false
   #isClosed = false
 
@@ -40,8 +45,15 @@ export class TrailKeeper {
   /** Call the result when the window closes. */
   addWindow(): () => void {
     this.#windows++
-    this.#timer ??= setInterval(() => void this.update(), periodMs).unref()
+    this.#startTimer()
     return () => void this.#windows--
+  }
+
+  /** Prepares the next experiment of a client that has no window. Call it once the last one has freed its memory. */
+  expectAnother(): void {
+    this.#expectedUntil = performance.now() + expectedMsMax
+    this.#startTimer()
+    void this.update()
   }
 
   /** Starts, advances or drops the replay. */
@@ -57,7 +69,11 @@ export class TrailKeeper {
     const trail = this.#trail
     this.#isAsking = true
     try {
-      const next = await run.call('recording.trail', { after: trail?.position ?? 0, memoryMiBMax: spareMiBMax() })
+      const next = await run.call('recording.trail', {
+        after: trail?.position ?? 0,
+        branchedAt: this.#branchedAt.get(run),
+        memoryMiBMax: spareMiBMax(),
+      })
       if (!next || this.#trail !== trail || this.#wanted?.lab !== source.lab || runOf(source.lab) !== run) return
       if (next === 'too-large' || trail?.canReach(next.plan) === false) this.#giveUp(run)
       else if (trail) trail.advance(next.plan)
@@ -69,9 +85,15 @@ export class TrailKeeper {
     }
   }
 
-  /** Hands the replay over, unless it follows another lab or has passed the plan's moment. */
+  /** Hands the replay over, unless it follows another lab or has passed the plan's moment, and starts the next. */
   take(original: Lab, plan: ReplayPlan): TrailingReplay | undefined {
-    return this.#trail?.original === original && this.#trail.canReach(plan) ? this.#detach() : undefined
+    const run = runOf(original)
+    if (run) this.#branchedAt.set(run, Math.max(plan.moment.time, this.#branchedAt.get(run) ?? 0))
+    this.#expectedUntil = 0
+    if (this.#trail?.original !== original || !this.#trail.canReach(plan)) return undefined
+    const trail = this.#detach()
+    void this.update()
+    return trail
   }
 
   /** Resolves when the replay's files are gone. */
@@ -83,7 +105,12 @@ export class TrailKeeper {
   }
 
   get #wanted(): TrailSource | undefined {
-    return this.#windows > 0 && !this.#isClosed ? this.#source() : undefined
+    const isWanted = this.#windows > 0 || performance.now() < this.#expectedUntil
+    return isWanted && !this.#isClosed ? this.#source() : undefined
+  }
+
+  #startTimer(): void {
+    this.#timer ??= setInterval(() => void this.update(), periodMs).unref()
   }
 
   #start({ lab, ...identity }: TrailSource, run: RecordingBridge, plan: TrailPlan): void {

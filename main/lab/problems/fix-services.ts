@@ -57,6 +57,7 @@ export function fixServices(
       throw new LabUsageError('a file needs a node of this lab and an absolute path')
     return new NodeFiles((command) => (bridge as unknown as ConsoleBridge).call('console.run', { ...command, machine }))
   }
+  const { trails } = branching
   const ask = <T>(question: () => Promise<T>): Promise<T> => Promise.resolve().then(question).catch(rethrow)
 
   /** Serves a stream whose last event is the result of `work`. */
@@ -88,19 +89,17 @@ export function fixServices(
     streams: {
       'fix.try': ({ findingId, commands }, emit, end) => {
         checked(commands)
-        return start(emit, end, (lab, cancelled) => {
-          // A lesson's trailing replay has a stored folder, which only the lesson can remove.
-          const trails = lab.options.lesson ? undefined : branching.trails
-          return orRefusal(cancelled, trialLimits.wallMs, (signal) =>
+        return start(emit, end, (lab, cancelled) =>
+          orRefusal(cancelled, trialLimits.wallMs, (signal) =>
             tryFix(lab, findingId, commands, { signal, trails, onProgress: emit }),
-          )
-        })
+          ),
+        )
       },
       'fix.bisect': ({ findingId }, emit, end) =>
         start(emit, end, async (lab, signal) =>
           lab.options.lesson && hidesDiagnosis()
             ? refused('This task asks you to find the cause.')
-            : findChange(lab, findingId, { signal, onProgress: emit }),
+            : findChange(lab, findingId, { signal, trails, onProgress: emit }),
         ),
     },
     async cancel() {

@@ -92,7 +92,7 @@ export async function tryFix(
   if (appeared.length === 0) return { state, elapsedMs, newProblems: [] }
   // An earlier change may only now show its fault.
   onProgress({ state: 'comparing' })
-  const anyway = await inHiddenBranch(original, moment, { signal }, (branch, lab) =>
+  const anyway = await inHiddenBranch(original, moment, { signal, trails }, (branch, lab) =>
     branch.step(elapsedMs).then(() => problemsOf(lab)),
   )
   return { state, elapsedMs, newProblems: appeared.filter(notAmong(anyway)).map(({ cause }) => cause) }

@@ -32,3 +32,25 @@ test('a branch before a recent command continues the trailing replay, and an ear
   expect(await output(branch, read)).toBe(expected)
   expect(workspaceFiles(branch).note).toBe('from the host')
 }, 180_000)
+
+test('without a window, a replay is kept only between two experiments', async () => {
+  const { lab, trails, waiting } = await longRun()
+  trails.expectAnother()
+  const trail = await waiting()
+  expect(await testBranch(lab, await currentMoment(lab), { trails })).toBe(trail.lab)
+  await trails.update()
+  expect(trails.trail).toBeUndefined()
+}, 180_000)
+
+test('the next replay starts as one is taken, and serves the same moment', async () => {
+  const { lab, trails, waiting } = await longRun()
+  trails.addWindow()
+  await waiting()
+  const moment = await currentMoment(lab)
+  const first = await testBranch(lab, moment, { trails, paused: true })
+  // The thread answers in order, so the keeper has had its answer.
+  await currentMoment(lab)
+  const next = trails.trail?.lab
+  expect(next).not.toBe(first)
+  expect(await testBranch(lab, moment, { trails, paused: true })).toBe(next)
+}, 180_000)
