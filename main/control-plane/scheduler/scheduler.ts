@@ -455,14 +455,14 @@ export class Scheduler {
     const { process } = this.#options
     const { info } = entry
     const { state, node } = selection
+    // Only a window, or a step of the debugger, shows why a placement succeeded.
+    const isShown = process.kernel.trace.keepsHistory || this.#options.loop.step !== undefined
     // In large clusters, only failures are explained, because running every filter is expensive.
-    const explained = this.cache.nodes.length <= nodesShown ? this.#explain(framework, info, selection) : []
-    const loads = nodeLoads(selection, this.cache, info)
-    const ranking = rankingOf(framework, info, selection)
+    const explained = isShown && this.cache.nodes.length <= nodesShown ? this.#explain(framework, info, selection) : []
+    const loads = isShown ? nodeLoads(selection, this.cache, info) : []
+    const ranking = isShown ? rankingOf(framework, info, selection) : undefined
     this.#options.loop.step?.explain(placementReason(selection, ranking))
-    const rules = process.kernel.trace.keepsHistory
-      ? placementRules(info, selection, (name) => this.cache.node(name))
-      : undefined
+    const rules = isShown ? placementRules(info, selection, (name) => this.cache.node(name)) : undefined
     const record = (outcome: Decision['outcome'], message: string): ReturnType<DecisionLog['add']> =>
       this.decisions.add({
         explained,

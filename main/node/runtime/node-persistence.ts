@@ -35,7 +35,8 @@ const issued =
   /^etc\/kubernetes\/(?:pki\/(?!.*\bca\.|sa\.).+\.(?:crt|key)|(?:scheduler|controller-manager|super-admin)\.conf)$/
 
 /** These change all the time, which must not slow a terminal down. */
-const busy = under('var/lib/kubelet/pods', 'var/log')
+const untracked = ['var/lib/kubelet/pods', 'var/log']
+const busy = under(...untracked)
 
 /** Whether a path is stored whatever its contents. */
 export function isData(path: string): boolean {
@@ -47,6 +48,7 @@ export function nodePersistencePolicy(madeAt: number): PersistencePolicy {
   return {
     isSystem: (path) => installed.test(path) || installedParents.has(path),
     tracks: (path) => !busy.test(path) && !volatile.test(path),
+    untracked,
     keeps: (files) => (path, inode) =>
       isData(path) ||
       issued.test(path) ||

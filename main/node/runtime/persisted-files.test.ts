@@ -240,3 +240,21 @@ test('a node whose logins stored more than the limit opens whole', () => {
   after.files.write('/var/lib/kubelet/state', 'components have no quota')
   expect(() => after.loginQuota.take(1)).toThrow('128 MiB')
 })
+
+test.each(['/var/log/app', '/var/lib/kubelet/pods/a/volumes/kubernetes.io~empty-dir/cache', '/srv/data'])(
+  'each periodic save stores the changes in %s',
+  (folder) => {
+    const host = new HostFiles()
+    const { files, kept } = machineOn(host)
+    files.makeDirectory(folder, { parents: true })
+    for (const text of ['one', 'one and two']) {
+      kept.savePeriodically()
+      files.write(`${folder}/file`, text)
+      kept.savePeriodically()
+      expect(machineOn(host).files.readText(`${folder}/file`)).toBe(text)
+    }
+    files.remove(`${folder}/file`)
+    kept.savePeriodically()
+    expect(machineOn(host).files.exists(`${folder}/file`)).toBe(false)
+  },
+)

@@ -1,6 +1,6 @@
 import type { DeferredWrite, Disk, WriteDeadline } from '../../kernel/disk.ts'
 import { ArchiveStore } from './files/archive-store.ts'
-import { fingerprintOf, type PathFilter } from './files/archive.ts'
+import { fingerprintOf, inodeAt, type PathFilter } from './files/archive.ts'
 import type { ChangeTracker, DirectoryInode } from './files/inode.ts'
 import { SystemFiles } from './system-files.ts'
 import type { FileQuota } from './processes/budget/file-budget.ts'
@@ -11,9 +11,16 @@ export interface PersistencePolicy {
   readonly keeps: (system: SystemFiles) => PathFilter
   /** Matches the paths whose changes are saved before command output. The others wait for a periodic save. */
   readonly tracks: (path: string) => boolean
+  /** The directories that hold every stored path which it does not track. */
+  readonly untracked: readonly string[]
 }
 
-const everything: PersistencePolicy = { isSystem: () => false, keeps: () => () => true, tracks: () => true }
+const everything: PersistencePolicy = {
+  isSystem: () => false,
+  keeps: () => () => true,
+  tracks: () => true,
+  untracked: [],
+}
 
 /**
  * A file tree that survives a restart of the lab. Its inodes report their own changes, so a stored lab saves every write
@@ -32,6 +39,9 @@ export class PersistedFiles {
   readonly restoredVersion: number | undefined
   /** The fingerprint of the last save, which finds changes to untracked paths. Undefined after a tracked change. */
   #saved: string | undefined
+  /** The fingerprint of the untracked directories at the last periodic save, unless a later save has written them. */
+  #savedUntracked: string | undefined
+  readonly #untracked: readonly string[]
   #isDiscarded = false
 
   readonly #tracker: ChangeTracker = { changed: () => this.#changed('command-output') }
@@ -41,6 +51,7 @@ export class PersistedFiles {
   constructor(disk: Disk, root: DirectoryInode, policy = everything, quota?: FileQuota) {
     this.#disk = disk
     this.#root = root
+    this.#untracked = policy.untracked
     this.#store = new ArchiveStore(disk, quota)
     this.system = new SystemFiles(root, policy.isSystem)
     const keeps = (this.stores = policy.keeps(this.system))
@@ -73,6 +84,25 @@ export class PersistedFiles {
     }
   }
 
+  /** Like `save`, but it looks for changes only where they are not reported. Every node does this while it is idle. */
+  savePeriodically(): void {
+    const fingerprint = this.#untracked
+      .map((path) => {
+        const inode = inodeAt(this.#root, path)
+        return (
+          inode?.kind === 'directory' && [
+            inode.mode,
+            inode.uid,
+            inode.gid,
+            fingerprintOf(inode, this.#keeps, `${path}/`),
+          ]
+        )
+      })
+      .join()
+    if (this.#saved !== undefined && fingerprint === this.#savedUntracked) return
+    if (this.save()) this.#savedUntracked = fingerprint
+  }
+
   /** Stops saving, because the machine and its disk are deleted. */
   discard(): void {
     this.#isDiscarded = true
@@ -100,6 +130,7 @@ export class PersistedFiles {
       throw error
     }
     this.#saved = fingerprint
+    this.#savedUntracked = undefined
   }
 
   #fingerprint(deleted: readonly string[]): string {

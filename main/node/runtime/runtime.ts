@@ -594,7 +594,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
         () => {
           if (rotateLogs(state.files.root)) kernel.notes.record(rotationNote, `node ${machine.name}`)
           state.earlierLogs.save('exited')
-          state.kept.save()
+          state.kept.savePeriodically()
         },
       )
       process.scope.onClose(() => {

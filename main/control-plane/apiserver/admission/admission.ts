@@ -121,9 +121,11 @@ export class Admission {
   async #pass(attributes: AdmissionAttributes, reinvocation: Reinvocation): Promise<void> {
     const { object, context } = attributes
     let lastChange: (() => AdmissionStep['change']) | undefined
+    // Only a window shows what a plugin changed.
+    const isRecorded = context.record && context.process.kernel.trace.keepsHistory
     for (const plugin of this.#mutating) {
       if (!plugin.handles(attributes)) continue
-      if (object && context.record && !plugin.neverMutates) lastChange ??= changeDetector(object)
+      if (object && isRecorded && !plugin.neverMutates) lastChange ??= changeDetector(object)
       const run = (): void | Promise<void> => plugin.admit!(attributes, reinvocation)
       const pending = this.#step(plugin.name, 'admit', attributes, run, lastChange)
       if (pending) await pending

@@ -9,10 +9,10 @@ export interface Account extends Credentials {
 }
 
 /** The fields of each line. A missing file has no lines. */
-export function accountRows(files: FileSystem, path: string): string[][] {
+export function accountRows(files: FileSystem, path: string, containing = ''): string[][] {
   return (ifReadable(() => files.readExact(path)) ?? '')
     .split('\n')
-    .filter((line) => line !== '')
+    .filter((line) => line !== '' && line.includes(containing))
     .map((line) => line.split(':'))
 }
 
@@ -27,10 +27,10 @@ export function membersOf(group: readonly string[]): string[] {
 
 /** Finds a user by name or UID. */
 export function findUser(files: FileSystem, key: string): Account | undefined {
-  const row = findRow(accountRows(files, '/etc/passwd'), key)
+  const row = findRow(accountRows(files, '/etc/passwd', key), key)
   if (!row) return undefined
   const [name = '', , uid, gid, , home, shell] = row
-  const groups = accountRows(files, '/etc/group')
+  const groups = accountRows(files, '/etc/group', name)
     .filter((group) => membersOf(group).includes(name))
     .map((group) => Number(group[2]))
   return { name, uid: Number(uid), gid: Number(gid), groups, home: home || '/', shell: shell || '/bin/sh' }

@@ -57,7 +57,7 @@ function isArchived(inode: Inode): boolean {
 }
 
 /** A fingerprint that changes when anything under the directory changes. */
-export function fingerprintOf(root: DirectoryInode, keeps: PathFilter): number {
+export function fingerprintOf(root: DirectoryInode, keeps: PathFilter, rootPrefix = ''): number {
   let state = 17
   const add = (value: number): void => void (state = (Math.imul(state, 31) + value) | 0)
   const addText = (text: string): void => {
@@ -80,7 +80,7 @@ export function fingerprintOf(root: DirectoryInode, keeps: PathFilter): number {
       else if (inode.kind === 'directory') walk(inode, `${path}/`)
     }
   }
-  walk(root, '')
+  walk(root, rootPrefix)
   return state
 }
 

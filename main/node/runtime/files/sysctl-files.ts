@@ -5,7 +5,7 @@ import type { FileSystem } from './file-system.ts'
 export function sysctlFiles(files: FileSystem): string[] {
   const byName = new Map<string, string>()
   for (const folder of ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'])
-    for (const name of ifReadable(() => files.list(folder)) ?? [])
+    for (const name of (files.isDirectory(folder) && ifReadable(() => files.list(folder))) || [])
       if (name.endsWith('.conf')) byName.set(name, `${folder}/${name}`)
   const paths = [...byName.keys()].sort().map((name) => byName.get(name)!)
   return [...paths, '/etc/sysctl.conf'].filter((path) => ifReadable(() => files.exists(path)))
