@@ -41,7 +41,11 @@ test('a Deployment’s pods are listed by each component that worked on them, fo
     'deployment-controller created 1 ReplicaSet',
     'replicaset-controller created 3 Pods',
   ])
-  expect(titles('runtime')).toEqual(['Set up the network of 3 pods', 'Pulled 2 images', 'Started 3 containers'])
+  expect(titles('runtime')).toEqual([
+    'Set up the network of 3 pods',
+    'Pulled 1 image on 2 nodes',
+    'Started 3 containers',
+  ])
   const placed = items('scheduler', /^Chose a node for 3 pods$/).map(({ label, note }) => `${label} ${note!.slice(2)}`)
   const started = items('kubelet', /^Started 3 pods$/)
   expect(started.map(({ label, note }) => `${label} ${note!.slice(3)}`).sort()).toEqual(placed.sort())
@@ -84,6 +88,13 @@ test.each([
 test('the kubelet’s part in a read of a log counts, although it changes no pod', async () => {
   await run('kubectl logs deploy/web')
   expect(titles('kubelet')).toEqual(['Sent the log of 1 pod'])
+})
+
+test('a pod that ends by itself was not stopped by the kubelet, unlike one that is deleted', async () => {
+  await run('kubectl create job hello --image=busybox -- echo hello')
+  expect(titles('kubelet')).toEqual(['Started 1 pod', 'Reported 1 pod as completed'])
+  await run('kubectl scale deployment web --replicas=2')
+  expect(titles('kubelet')).toEqual(['Stopped 1 pod'])
 })
 
 test('a failure names no cause', async () => {

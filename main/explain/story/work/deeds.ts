@@ -13,8 +13,8 @@ import { componentOf } from '../read/actors.ts'
 
 /** One thing that a record says its component did. */
 export interface Deed {
-  /** The words of its group, for a count. Without them it only empties its slot, as a successful retry does. */
-  readonly title: ((count: number) => string) | undefined
+  /** The words for a group of such deeds. Without them it only empties its slot, as a successful retry does. */
+  readonly title: ((group: readonly Deed[]) => string) | undefined
   readonly label: string
   readonly note?: string | undefined
   /** Of a group's deeds with one id, the last counts. By default it is the record's key. */
@@ -32,8 +32,8 @@ type Readers = {
 /** `Started # pod` becomes `Started 1 pod` or `Started 3 pods`. The word after `#` takes the plural, and `_` joins words. */
 const words =
   (pattern: string) =>
-  (count: number): string =>
-    pattern.replace(/# ([\w-]+)/, (_, noun: string) => counted(count, noun.replaceAll('_', ' ')))
+  ({ length }: readonly unknown[]): string =>
+    pattern.replace(/# ([\w-]+)/, (_, noun: string) => counted(length, noun.replaceAll('_', ' ')))
 
 const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 const nameIn = (key: string): string => key.replace(/^default\//, '')
@@ -103,8 +103,8 @@ function writeDeeds(controller: string, { action, kind, objects, replicas }: Wri
     if (action === 'status')
       return { title: words('Updated the status of # object'), label: `${kind} ${label}`, id, isRoutine: true }
     const isRoutine = isSystem(id.split('/')[1])
-    const title = (count: number): string =>
-      `${controller} ${writeVerbs[action]} ${kindCount(count, isRoutine ? `system ${kind}` : kind)}`
+    const title = ({ length }: readonly Deed[]): string =>
+      `${controller} ${writeVerbs[action]} ${kindCount(length, isRoutine ? `system ${kind}` : kind)}`
     const note = replicas && objects.length === 1 ? `to ${replicas[1]}` : undefined
     return { title, label, id, note, isRoutine }
   })
@@ -150,6 +150,8 @@ const kubelet: Readers = {
     if (outcome === 'held') return []
     if (action === 'start' && outcome === 'stuck')
       return [podDeed('Tried to start # pod', pod, { note, slot, failed: true })]
+    if (action === 'stop' && outcome === 'completed')
+      return [podDeed('Reported # pod as completed', pod, { note, slot })]
     const isUnderWay = action === 'start' ? outcome === 'starting' : action === 'stop' && outcome === 'terminating'
     return [podDeed(`${isUnderWay ? `Began to ${action}` : laneVerbs[action]} # pod`, pod, { note, slot })]
   },
@@ -160,6 +162,15 @@ const kubelet: Readers = {
     return [podDeed(relayWords[subresource]!, `${namespace}/${name}`, { note: /on \S+$/.exec(relay)?.[0] })]
   },
 }
+
+/** Each node pulls its own copy, which is still one image. */
+const imageWords =
+  (pattern: string) =>
+  (group: readonly Deed[]): string => {
+    const images = words(pattern)([...new Set(group.map(({ label }) => label))])
+    const nodes = new Set(group.map(({ note }) => note))
+    return nodes.size > 1 ? `${images} on ${counted(nodes.size, 'node')}` : images
+  }
 
 const runtime: Readers = {
   'cri-call'({ pod, calls, exited }, record) {
@@ -172,8 +183,8 @@ const runtime: Readers = {
     const { method, container, about, error, pending } = last
     const [done, todo, object] = criWords(method)
     const verb = error ? `Failed to ${todo}` : pending ? `Began to ${todo}` : done
-    const title = words(`${verb} ${isRoutine ? object.replace('# ', '# system_') : object}`)
     const isImage = method.endsWith('Image')
+    const title = (isImage ? imageWords : words)(`${verb} ${isRoutine ? object.replace('# ', '# system_') : object}`)
     const label = isImage ? lastPart(about) : (container ?? nameIn(pod ?? about))
     const note = container && !isImage ? inPod : onNode(record)
     const id = `${label} ${note}`

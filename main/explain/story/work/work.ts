@@ -32,7 +32,7 @@ export function workOf(history: History, { component, subject, at }: WorkQuery):
   function groupOf(deeds: readonly Done[]): WorkGroup {
     const distinct = lastOfEach(deeds, ({ id, record }) => id ?? record.key)
     return {
-      title: deeds[0]!.title!(distinct.length),
+      title: deeds[0]!.title!(distinct),
       failed: deeds.some(({ failed }) => failed),
       isRoutine: deeds.every(({ isRoutine }) => isRoutine),
       count: distinct.length,
@@ -41,7 +41,7 @@ export function workOf(history: History, { component, subject, at }: WorkQuery):
   }
 
   const standing = lastOfEach(all, (each) => each.slot ?? each)
-  const groups = [...groupBy(standing, ({ title }) => (title ? [title(0)] : [])).values()]
+  const groups = [...groupBy(standing, ({ title }) => (title ? [title([])] : [])).values()]
     .map(groupOf)
     .sort((a, b) => Number(a.isRoutine) - Number(b.isRoutine))
   const command = subject.type === 'command' ? history.commands.get(subject.id) : undefined
