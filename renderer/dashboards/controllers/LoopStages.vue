@@ -198,6 +198,12 @@ dl {
   overflow: auto;
   overflow-wrap: anywhere;
 }
+@container picture (min-width: 961px) and (min-height: 300px) {
+  dl {
+    gap: var(--space-4) var(--space-3);
+    font-size: var(--size-lead);
+  }
+}
 @container picture (max-width: 960px) {
   .stages {
     gap: 16px;

@@ -28,6 +28,11 @@ const shown = computed(() => {
 })
 const rest = computed(() => props.list.changed.filter((each) => !shown.value.includes(each)))
 const unlisted = computed(() => props.list.changedCount - props.list.changed.length)
+const restText = computed(() =>
+  unlisted.value === 0 && rest.value.every(({ isSystem }) => isSystem)
+    ? `+ ${counted(rest.value.length, 'system key')}`
+    : undefined,
+)
 
 function lineOf({ change, record, writeCount }: ChangedKey): string {
   return `${change}, by ${writerOf(record.facts)}${writeCount > 1 ? ` (1 of ${countText(writeCount)} writes)` : ''}`
@@ -53,7 +58,7 @@ function lineOf({ change, record, writeCount }: ChangedKey): string {
       <span class="second clip">{{ lineOf(each) }}</span>
     </button>
     <p class="others">
-      <MoreItems v-slot="{ close }" :count="rest.length + unlisted" label="Other changed keys">
+      <MoreItems v-slot="{ close }" :count="rest.length + unlisted" :text="restText" label="Other changed keys">
         <button v-for="each in rest" :key="keyOf(each)" class="other" @click="(emit('choose', each.record), close())">
           <span class="fact">{{ keyOf(each) }}</span> <span class="second">{{ lineOf(each) }}</span>
         </button>

@@ -202,7 +202,7 @@ const wires = computed((): Wire[] =>
           />
           <section v-if="keys.opened" class="tile value" aria-label="Value" data-anchor="value" data-part="value">
             <KeyVersions :opened="keys.opened" :max="fitting(width * 0.57 - 100, 110)" @choose="chooseVersion" />
-            <KeyValue :opened="keys.opened" :max="fitting(height - 124, 17)" />
+            <KeyValue :opened="keys.opened" :max="fitting(height - 128, 17)" />
           </section>
           <p v-else class="tile missing none">{{ latestKeys && !story.isLoading ? 'No value was stored.' : '' }}</p>
         </div>

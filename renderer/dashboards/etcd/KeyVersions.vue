@@ -61,6 +61,8 @@ function labelOf({ write, version }: KeyVersion): string {
 <style scoped>
 .versions {
   display: flex;
+  padding-bottom: 3px;
+  border-bottom: 1px solid var(--hairline);
   background: linear-gradient(var(--hairline-strong) 0 0) 0 7px / 100% 2px no-repeat;
 }
 .version {

@@ -72,10 +72,11 @@ export function valueLines({ before, after }: ObjectDelta): ValueLine[] {
   return [{ path: [], depth: 0, text: value, parent: undefined, change: changeOf(before, after, []), isHeading: false }]
 }
 
-const familiar = /^(spec|status) (.* )?(replicas|readyReplicas|image|nodeName|phase|clusterIP|port|cpu|memory)$/
+const familiar =
+  /^(spec|status) (.* )?(replicas|readyReplicas|image|(command|args) \d+|nodeName|phase|clusterIP|port|cpu|memory)$/
 /** The API server fills these in for nearly every workload and Service. */
 const defaulted =
-  /^spec (.* )?(dnsPolicy|enableServiceLinks|imagePullPolicy|\w+TrafficPolicy|ipFamil\w+|clusterIPs|preemptionPolicy|priority|progressDeadlineSeconds|revisionHistoryLimit|schedulerName|securityContext|serviceAccount|sessionAffinity|strategy|termination\w+|tolerations|projected)( |$)/
+  /^spec (.* )?(dnsPolicy|enableServiceLinks|imagePullPolicy|\w+TrafficPolicy|ipFamil\w+|clusterIPs|preemptionPolicy|priority|podReplacementPolicy|manualSelector|allocateLoadBalancerNodePorts|progressDeadlineSeconds|revisionHistoryLimit|schedulerName|securityContext|serviceAccount|sessionAffinity|strategy|termination\w+|tolerations|projected)( |$)/
 const depthMax = 4
 const sectionRanks: Readonly<Record<string, number>> = { apiVersion: 3, metadata: 3, status: 2 }
 

@@ -98,6 +98,12 @@ test('etcd shows the keys that a command changed, and what a version changed in 
   ])
 })
 
+test('a finished Job’s pictures show the creation of its pod, and its command', async () => {
+  await kubectl('create job hello --image=busybox -- echo hello')
+  expect(shownReconcile().writes).toContainEqual(expect.objectContaining({ action: 'create', kind: 'Pod' }))
+  expect(mainLines(valueLines(keys().opened!.value), 12).map(({ text }) => text)).toContain('- echo')
+})
+
 test('every version of a Secret is masked, with its last-applied annotation', async () => {
   const apply = (literal: string) =>
     kubectl(`create secret generic pin ${literal} --dry-run=client -o yaml | kubectl apply -f -`)
