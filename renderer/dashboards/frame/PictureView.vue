@@ -26,22 +26,22 @@ const shortcutWidth = 65
 const controlsMax = 3
 const top = useTemplateRef('top')
 const heading = useTemplateRef('heading')
-const header = useTemplateRef('header')
+const states = useTemplateRef('states')
 const own = useTemplateRef('own')
 /** For how many of the two. Log comes first. */
 const room = ref(0)
 const showsLog = computed(() => room.value > 0 && props.tabs.includes('Log'))
 const showsHold = computed(() => room.value > Number(showsLog.value))
 onResize(
-  () => [top.value, header.value, own.value],
+  () => [top.value, states.value, own.value],
   () => {
     // The padding and More.
     const fixedWidth = 120
     // The purpose may take two lines.
     const purposeWidth = (props.purpose?.length ?? 0) * 3.8
-    const parts = [heading.value, header.value, own.value]
+    const parts = [heading.value, states.value, own.value]
     const used = parts.reduce((sum, part) => sum + (part?.offsetWidth ?? 0), fixedWidth + purposeWidth)
-    const controls = [header.value, own.value].flatMap((part) => [...(part?.querySelectorAll('button, select') ?? [])])
+    const controls = [states.value, own.value].flatMap((part) => [...(part?.querySelectorAll('button, select') ?? [])])
     room.value = Math.min(
       controlsMax - controls.length,
       Math.floor(((top.value?.clientWidth ?? 0) - used) / shortcutWidth),
@@ -56,7 +56,7 @@ onResize(
       <header :class="{ 'has-purpose': showsPurpose }">
         <h1 ref="heading" :title="purpose">{{ title }}</h1>
         <p v-if="showsPurpose" class="purpose selectable">{{ purpose }}</p>
-        <div ref="header" class="states"><slot name="state" /></div>
+        <div ref="states" class="states"><slot name="state" /></div>
       </header>
       <div class="bar">
         <TabRow

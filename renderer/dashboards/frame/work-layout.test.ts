@@ -21,3 +21,7 @@ test.each([
   const layout = layOutWork(groups, { width, lines, taken: 20 })
   expect([layout.shown.map((each) => each.named), layout.folded.length]).toEqual([named, folded])
 })
+
+test('one last item is named, and gets no menu', () => {
+  expect(layOutWork([group('Started 4 pods', 4)], { width: 200, lines: 2, taken: 20 }).shown[0]!.named).toBe(4)
+})

@@ -35,7 +35,9 @@ export function layOutWork(groups: readonly WorkGroup[], room: WorkRoom): WorkLa
     fits([...shown.map(widthOf), ...(shown.length < groups.length ? [menuWidth] : [])], room)
   while (shown.length > 1 && !allFit()) shown.pop()
   for (const each of shown.filter(({ group }) => !group.isRoutine)) {
-    each.named = Math.min(namedMax, each.group.items.length)
+    const { length } = each.group.items
+    // A menu for one item would save no room.
+    each.named = length > namedMax + 1 ? namedMax : length
     while (each.named > 0 && !allFit()) each.named--
   }
   return { shown, folded: groups.slice(shown.length) }

@@ -9,7 +9,7 @@ import DependencyFault from '../picture/DependencyFault.vue'
 import PodChip from '../picture/PodChip.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { fitting } from '../picture/use-size.ts'
-import { orderLanes, outcomes, stagePurposes, stageTitles } from './lane-story.ts'
+import { orderLanes, stagePurposes, stageTitles } from './lane-story.ts'
 import LaneRow from './LaneRow.vue'
 import OtherLanes from './OtherLanes.vue'
 
@@ -46,13 +46,12 @@ const shown = computed(() => {
   return ordered.filter((lane) => kept.has(lane))
 })
 const hidden = computed(() => props.lanes.filter((lane) => !shown.value.includes(lane)))
+/** Short enough for the names' column. The menu has each pod's state. */
 const rest = computed(() => {
-  const system = hidden.value.filter((lane) => isSystem(lane) && lane.outcome !== 'stuck')
-  const others = Object.entries(outcomes).flatMap(([outcome, [, title]]) => {
-    const { length } = hidden.value.filter((lane) => lane.outcome === outcome && !system.includes(lane))
-    return length > 0 ? `${length} more ${title.toLowerCase()}` : []
-  })
-  return [...others, ...(system.length > 0 ? [counted(system.length, 'system pod')] : [])].join(', ')
+  const { length } = hidden.value
+  const stuck = hidden.value.filter(({ outcome }) => outcome === 'stuck').length
+  if (stuck > 0) return `${length} more, ${stuck} not ready`
+  return counted(length, hidden.value.every(isSystem) ? 'system pod' : 'more pod')
 })
 const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 </script>

@@ -3,10 +3,11 @@ import { computed } from 'vue'
 import type { CriView } from '../../../preload/contract/topics/node.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
+import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { counted } from '../../../main/text/number.ts'
 import { firstWith } from '../node/use-choice.ts'
 import PodChip from '../picture/PodChip.vue'
-import { containerMark, containersOf, isSystemPod, sandboxesOf } from './runtime-story.ts'
+import { containerMark, containersOf, sandboxesOf } from './runtime-story.ts'
 
 /** The node's sandboxes, with a mark for each container. Those that do not fit are in a menu. */
 const props = defineProps<{ view: CriView; chosen: string | undefined; rooms: number }>()
@@ -14,14 +15,16 @@ defineEmits<{ choose: [pod: string] }>()
 const all = computed(() => sandboxesOf(props.view))
 const shown = computed(() =>
   firstWith(
-    all.value.filter(({ pod }) => pod === props.chosen || !isSystemPod(pod)),
+    all.value.filter(({ pod }) => pod === props.chosen || !isSystemNamespace(pod)),
     props.rooms,
     all.value.find(({ pod }) => pod === props.chosen),
   ),
 )
 const hidden = computed(() => all.value.filter((sandbox) => !shown.value.includes(sandbox)))
 const restText = computed(() =>
-  hidden.value.every(({ pod }) => isSystemPod(pod)) ? `+ ${counted(hidden.value.length, 'system pod')}` : undefined,
+  hidden.value.every(({ pod }) => isSystemNamespace(pod))
+    ? `+ ${counted(hidden.value.length, 'system pod')}`
+    : undefined,
 )
 </script>
 

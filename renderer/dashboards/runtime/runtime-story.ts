@@ -7,7 +7,6 @@ import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 
-export const isSystemPod = (key: string): boolean => isSystemNamespace(key)
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
 const isTeardown = ({ method }: CallRecord): boolean => /^(Stop|Remove)/.test(method)
 
@@ -18,7 +17,7 @@ export function containerMark({ state, exitCode }: CriContainer): HealthMark {
 /** Each pod's newest sandbox: the user's first, and then the newest. */
 export function sandboxesOf({ sandboxes }: CriView): CriSandbox[] {
   return [...new Map(sandboxes.map((each) => [each.pod, each])).values()].sort(
-    (a, b) => Number(isSystemPod(a.pod)) - Number(isSystemPod(b.pod)) || a.ageMs - b.ageMs,
+    (a, b) => Number(isSystemNamespace(a.pod)) - Number(isSystemNamespace(b.pod)) || a.ageMs - b.ageMs,
   )
 }
 
