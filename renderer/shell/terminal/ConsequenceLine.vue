@@ -25,12 +25,14 @@ const isGone = ref(false)
 const problem = computed(() =>
   isGone.value ? undefined : consequenceOf(props.command, countedProblems.value, evidence.writes),
 )
-/** One mistake gives one notice: the story's caption or the missing image's notice may have it already. */
+/** One mistake gives one notice: Problems, the story's caption or the missing image's notice may have it already. */
 const isTold = computed(() => {
   const { image, remedy } = problem.value?.diagnosis ?? {}
   if (image && remedy && images.missingFor(image)) return true
+  if (terminals.maximised) return false
+  if (navigation.place.view === 'problems') return true
   const { command, story } = subject.offered
-  return subject.hasView && !terminals.maximised && command?.id === props.command.id && Boolean(story?.outcome.problem)
+  return subject.hasView && command?.id === props.command.id && Boolean(story?.outcome.problem)
 })
 // A finding can take a while, so the line stays for the first command after it has appeared.
 watch(
