@@ -75,12 +75,7 @@ function terminalText(rows: readonly string[]): string[] {
 export async function screenText(page: Page): Promise<string> {
   const { Frame, Picture, Pods, Caption, Terminal, Panel } = await visibleWords(page, standIns, ignored)
   const parts = {
-    // The lab is paused just when a failed pull becomes a problem, so this notice may be there or not.
-    Frame: [
-      Frame.join(' | ')
-        .replace(/ \| kubectl run led to a problem\. Image .*Open Problems/, '')
-        .replace(/Problems \d+/, 'Problems N'),
-    ],
+    Frame: [Frame.join(' | ').replace(/Problems \d+/, 'Problems N')],
     Panel,
     Picture: Picture.filter((line) => !isOwnWrite(line)).map(pictureText),
     'Pods on the map': Pods.map(podText).sort(),
