@@ -97,6 +97,11 @@ test('a pod that ends by itself was not stopped by the kubelet, unlike one that 
   expect(titles('kubelet')).toEqual(['Stopped 1 pod'])
 })
 
+test('a pod’s earlier start is not the work of a command that ends its program', async () => {
+  await run('kubectl exec deploy/web -- nginx -s stop')
+  expect(titles('kubelet')).toEqual(['Passed your command into 1 pod', 'Restarted containers of 1 pod'])
+})
+
 test('a failure names no cause', async () => {
   await run('kubectl run bad --image=nginx:nope')
   expect(work('kubelet').groups).toMatchObject([{ title: 'Tried to start 1 pod', failed: true }])

@@ -145,9 +145,14 @@ const laneVerbs = {
 } as const
 
 const kubelet: Readers = {
-  'pod-lane'({ namespace, name, uid, action, outcome }, record) {
+  'pod-lane'({ namespace, name, uid, action, actedAt, outcome }, record) {
     const [pod, note, slot] = [`${namespace}/${name}`, onNode(record), `${uid} ${action}`]
     if (outcome === 'held') return []
+    // A lane still names an action from before the command. A restart that follows replaces this deed.
+    if (action !== 'stop' && actedAt < (record.command?.startedAt ?? 0)) {
+      const state = outcome === 'starting' || outcome === 'stuck' ? 'not ready' : outcome
+      return [podDeed(`Found # pod ${state}`, pod, { note, slot: `${uid} restart`, failed: outcome === 'stuck' })]
+    }
     if (action === 'start' && outcome === 'stuck')
       return [podDeed('Tried to start # pod', pod, { note, slot, failed: true })]
     if (action === 'stop' && outcome === 'completed')
