@@ -12,6 +12,7 @@ import { callsOf, containerMark, shortImage } from './runtime-story.ts'
 /** A pod as its runtime has it, at a replay's `step`. */
 const props = defineProps<{ name: string; pod: CriRecord; step: number | undefined; width: number; height: number }>()
 const navigation = useNavigation()
+const isNarrow = computed(() => props.width < 560)
 const hasHappened = (method: string, name: string): boolean =>
   callsOf(props.pod).findIndex((call) => call.method === method && call.container === name) <= (props.step ?? Infinity)
 
@@ -59,10 +60,10 @@ const emptyText = computed(() => {
       <template v-if="pod.sandbox.state === 'ready'">
         <b class="fact">{{ pod.sandbox.ips.join(', ') }}</b>
         <span data-part="explanation">{{
-          pod.sandbox.hostNetwork ? ' the node’s own IP ' : ' one IP for all its containers '
+          pod.sandbox.hostNetwork ? ' the node’s own IP ' : isNarrow ? ' shared ' : ' one IP for all its containers '
         }}</span>
         <span v-if="pod.sandbox.ports.length > 0" class="second"
-          >· listening on {{ pod.sandbox.ports.join(', ') }}</span
+          >· {{ isNarrow ? 'port' : 'listening on' }} {{ pod.sandbox.ports.join(', ') }}</span
         >
       </template>
       <template v-else>No network: the sandbox is not running</template>

@@ -1,5 +1,5 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { capitalized, lowerFirst } from '../../../preload/contract/letter-case.ts'
 import { criWords } from '../../../preload/contract/work-wording.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
@@ -121,7 +121,7 @@ function words(record: CriRecord): Words {
   const text = callText(last, record)
   const asked = `because ${callerText(last)} asked`
   const inPod = record.pod === undefined ? '' : ` for ${pod}`
-  if (last.error) return ['failed', `${last.method} failed${inPod}.`, text]
+  if (last.error) return ['failed', `Could not ${lowerFirst(callLabel(last))}${inPod} (${last.method}).`, text]
   switch (last.method) {
     case 'RunPodSandbox':
       return ['pending', `Created the sandbox of ${pod},`, `${asked}. It got ${network}, and had no container yet.`]
