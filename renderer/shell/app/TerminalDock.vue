@@ -17,11 +17,10 @@ const settings = useSettings()
 const terminals = useTerminals()
 
 /** Until the user drags it, it has a fifth of the window, and more where the work is typing. */
-const height = computed(
-  () =>
-    settings.terminalHeight ||
-    Math.max(lesson.isPractising && lesson.presentation.needsTyping ? 228 : 140, Math.round(innerHeight * 0.195)),
-)
+const height = computed(() => {
+  const [leastPx, share] = lesson.isPractising && lesson.presentation.needsTyping ? [228, 0.29] : [140, 0.195]
+  return settings.terminalHeight || Math.max(leastPx, Math.round(innerHeight * share))
+})
 const size = computed(() => {
   if (props.place === 'beside') return { width: `${props.width}px` }
   if (props.place !== 'below') return undefined
