@@ -5,8 +5,7 @@ import { commandsToType } from '../../../main/lab/lessons/testing/foundations.ts
 export function typedCommands({ text, solution = '' }: { text: string; solution?: string }): string[] {
   const given = commandsToType(text)
   if (given.length > 0 || !text.includes('**Your turn.**')) return given
-  const hasButton = (line: string): boolean => text.includes(`\n${line}\n`) || text.includes(`\`${line}\`{{exec}}`)
-  return solution.split('\n').filter((line) => /^[^#]/.test(line) && !hasButton(line))
+  return solution.split('\n').filter((line) => /^[^#]/.test(line) && !text.includes(`\n${line}\n`))
 }
 
 /** Fills in a command's words in capitals, from what the terminal has shown. */
