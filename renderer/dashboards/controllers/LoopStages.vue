@@ -65,7 +65,7 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
     </div>
     <div class="stage" data-part="queue">
       <h3 class="heading">
-        <i class="step">2</i>Queue <small v-if="depth">{{ depth }} waiting now</small>
+        <i class="step">2</i>Queue <small v-if="depth">{{ depth }} now</small>
       </h3>
       <QueueTray
         class="body"

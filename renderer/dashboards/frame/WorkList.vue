@@ -34,9 +34,9 @@ const layout = computed(() =>
 )
 const idleText = computed(() => {
   if (props.done.partial) return 'the history has no record of its work.'
-  return props.work.isRunning ? 'it has done nothing so far.' : 'it did nothing.'
+  return props.work.isRunning || props.work.isHeld ? 'it has done nothing so far.' : 'it did nothing.'
 })
-const reason = computed(() => props.isHealthy && props.done.idleReason)
+const reason = computed(() => props.isHealthy && !props.work.isHeld && props.done.idleReason)
 
 function actionsOf({ items, count }: WorkGroup, from = 0): MenuAction[] {
   const actions = items

@@ -5,6 +5,7 @@ import type { Subject } from '../../../preload/contract/history.ts'
 import type { ComponentWork, WorkItem } from '../../../preload/contract/work.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
@@ -17,12 +18,15 @@ export interface Work {
   /** The command, or the object's kind and name. */
   readonly about: string
   readonly isRunning: boolean
+  /** A loop of the component is held or delayed, so its work may still come. */
+  readonly isHeld: boolean
   /** What the picture shows instead, as a label. */
   readonly otherSubject: string | undefined
   show(item: WorkItem): void
 }
 
 export function useWork(component: ComponentName, hasPicture: () => boolean): Work {
+  const debug = useDebugger()
   const navigation = useNavigation()
   const parts = usePictureParts()
   const picked = usePickedWork()
@@ -54,6 +58,7 @@ export function useWork(component: ComponentName, hasPicture: () => boolean): Wo
       const { argv, endedAt = Infinity } = command.value ?? {}
       return argv !== undefined && endedAt > (viewedAt.value ?? Number.MAX_VALUE)
     }),
+    isHeld: computed(() => debug.targetIn(component) !== undefined),
     otherSubject: computed(() => {
       if (!asked.value || isShown.value) return undefined
       if (!subject.command) return held.value?.done.groups.length === 0 ? 'Other work' : undefined
