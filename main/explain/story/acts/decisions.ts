@@ -3,6 +3,7 @@ import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { failureText } from '../../../../preload/contract/network-wording.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { ComponentDecision, Handover, Wait } from '../../../../preload/contract/topics/decisions.ts'
+import { cloudWords } from '../../../../preload/contract/work-wording.ts'
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { shortKind } from '../../objects/short-kind.ts'
@@ -136,7 +137,7 @@ const cloudTitles: Readonly<Record<string, readonly [noun: string, done: string]
   DescribeInstances: ['Instance', 'looked up'],
 }
 
-export function cloudWords({ events, shown, count }: Group<ActOf<'cloud'>>): Words {
+export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>): Words {
   const { operation, reason, state, result } = shown.act.call
   const [noun, title] = cloudTitles[operation]!
   const outcome = {
@@ -144,14 +145,17 @@ export function cloudWords({ events, shown, count }: Group<ActOf<'cloud'>>): Wor
     done: `${result}.`,
     failed: `The call fails, and will be retried: ${result}.`,
   }[state]
-  const calls = `The ${shown.actor} calls the provider’s ${operation}`
+  const [, todo] = cloudWords(operation)
+  const acts = `${shown.actor} ${state === 'done' ? todo.replace(/^\w+/, '$&s') : `tries to ${todo}`}`
+  const object = noun.toLowerCase()
+  const short = `The ${acts} ${count > 1 ? `${count} ${plural(object)}` : `the ${object}`}`
   const sentence =
     count > 1
-      ? `${calls} for ${listed(events.map(({ subject }) => subject).sort())}.`
-      : `${reason}, so the ${shown.actor} calls the provider’s ${operation}. ${outcome}`
+      ? `${short}, for ${listed(events.map(({ subject }) => subject).sort())}.`
+      : `${reason}, so the ${acts} the ${object}. ${outcome}`
   return {
     ...(state === 'done' ? { noun, title } : { title: `${operation} ${state === 'failed' ? state : 'called'}` }),
     sentence,
-    forms: [sentence, `${calls}.`],
+    forms: [sentence, `${short}.`],
   }
 }

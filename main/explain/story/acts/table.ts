@@ -1,6 +1,6 @@
 /** For each type of event: its weight, its stage and its words. */
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
-import { cloudWords, decidedWords, resumedWords, unattendedWords } from './decisions.ts'
+import { cloudCallWords, decidedWords, resumedWords, unattendedWords } from './decisions.ts'
 import { isUsers, type Act, type ActOf, type Observation, type Role, type StoryEvent } from './event.ts'
 import {
   allowedWords,
@@ -275,7 +275,7 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
   },
   cloud: {
     role: ({ act: { call } }) => ({ failed: call.state === 'failed', variant: `${call.operation} ${call.state}` }),
-    words: cloudWords,
+    words: cloudCallWords,
   },
 
   // What leaves no write.
