@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { builtInIds, builtInLesson, examTaskIds } from '../../main/lab/lessons/format/catalogue.ts'
 import { judgesOf } from './judged-lessons.ts'
-import { knownStoryFaults } from './known-story-faults.ts'
 import { leftBroken } from './left-broken.ts'
 import { testAnswers, testDisturbed } from './lesson-runs.ts'
 import { sampleLessons } from './sample.ts'
@@ -20,7 +19,7 @@ export function testEachLesson(part: number): void {
   const inPart = lessonsToTest(partCount).filter((_, index) => index % partCount === part - 1)
 
   test.each(inPart)(
-    '%s: its checks judge each answer correctly, and its solution’s hints and stories have no unlisted fault',
+    '%s: its checks judge each answer correctly, and its solution’s hints and stories have no fault',
     async (id) => {
       const lesson = builtInLesson(id)
       const judges = judgesOf(id)
@@ -29,8 +28,7 @@ export function testEachLesson(part: number): void {
       expect(rejected).toBe(lesson.steps.flatMap(({ wrong }) => wrong).length)
       expect(errors.filter(({ reason }) => !leftBroken[id]?.includes(reason)).map(({ cause }) => cause)).toEqual([])
       expect(falseHints).toEqual([])
-      if (judges)
-        expect(stories!.faults).toEqual((knownStoryFaults[id] ?? []).map((start) => expect.stringContaining(start)))
+      if (judges) expect(stories!.faults).toEqual([])
       expect(twins.flatMap(({ omissions, falseClaims }) => [...omissions, ...falseClaims])).toEqual([])
       expect(twins.some(({ differences, claims }) => differences > 0 && claims > 0)).toBe(judges === 'twin')
     },
