@@ -56,3 +56,9 @@ export interface MachineFiles {
   /** Listens on a new Unix socket. Returns a function that stops listening. */
   listen(path: string, service: RpcService): () => void
 }
+
+/** A relative path and its parent directories, outermost first. */
+export function withParents(path: string): string[] {
+  const parts = path.split('/')
+  return parts.map((_, index) => parts.slice(0, index + 1).join('/'))
+}

@@ -1,9 +1,8 @@
-import { inodeAt } from '../../node/runtime/files/archive.ts'
 import { FileInode } from '../../node/runtime/files/inode.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
 
 /** Installs the built-in pod network's configuration, and a spare copy to restore it from. */
-export function installDefaultCni({ kept, files }: RuntimeState, podCidrs: readonly string[], mtime: number): void {
+export function installDefaultCni({ kept }: RuntimeState, podCidrs: readonly string[], mtime: number): void {
   const ipam = {
     type: 'host-local',
     dataDir: '/run/cni-ipam-state',
@@ -15,8 +14,6 @@ export function installDefaultCni({ kept, files }: RuntimeState, podCidrs: reado
     { type: 'portmap', capabilities: { portMappings: true } },
   ]
   const text = `${JSON.stringify({ cniVersion: '1.0.0', name: 'kubernetes', plugins }, null, 2)}\n`
-  kept.system.install(() => {
-    for (const path of ['etc/cni/net.d/10-ptp.conflist', 'usr/share/cni/10-ptp.conflist'])
-      if (!inodeAt(files.root, path)) files.root.plant(path, new FileInode(text, { mtime }))
-  })
+  for (const path of ['etc/cni/net.d/10-ptp.conflist', 'usr/share/cni/10-ptp.conflist'])
+    kept.system.add(path, new FileInode(text, { mtime }))
 }

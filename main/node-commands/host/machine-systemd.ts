@@ -1,5 +1,4 @@
 import type { Machine } from '../../kernel/machine.ts'
-import { inodeAt } from '../../node/runtime/files/archive.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
 import { LinkInode } from '../../node/runtime/files/inode.ts'
 import { runtimeState } from '../../node/runtime/state.ts'
@@ -17,12 +16,8 @@ export function machineSystemd(
 ): Systemd {
   const state = runtimeState(machine)
   const { files, kept } = state
-  kept.system.install(() => {
-    for (const { name, path, enabled } of units) {
-      const link = bootLinkPath(name).slice(1)
-      if (enabled && !inodeAt(files.root, link)) files.root.plant(link, new LinkInode(path, { mtime: installedAt }))
-    }
-  })
+  for (const { name, path, enabled } of units)
+    if (enabled) kept.system.add(bootLinkPath(name).slice(1), new LinkInode(path, { mtime: installedAt }))
   return new Systemd(machine, units, {
     files: new UnitFiles(files, () => kept.markEdited()),
     hostname: () => state.hostname,

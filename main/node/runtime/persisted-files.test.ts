@@ -258,3 +258,18 @@ test.each(['/var/log/app', '/var/lib/kubelet/pods/a/volumes/kubernetes.io~empty-
     expect(machineOn(host).files.exists(`${folder}/file`)).toBe(false)
   },
 )
+
+test('an added system file is installed at each start, until it is deleted', () => {
+  const host = new HostFiles()
+  const start = (text: string) => {
+    const state = machineOn(host)
+    state.kept.system.add('etc/app/app.conf', new FileInode(text))
+    return state
+  }
+  start('old').kept.save()
+  const { files, kept } = start('new')
+  expect(files.readText('/etc/app/app.conf')).toBe('new')
+  files.remove('/etc/app', { recursive: true })
+  kept.save()
+  expect(start('new').files.exists('/etc/app/app.conf')).toBe(false)
+})

@@ -1,5 +1,6 @@
 import { entriesOf, inodeAt } from './files/archive.ts'
 import type { DirectoryInode, Inode } from './files/inode.ts'
+import { withParents } from '../machine-files.ts'
 
 type Installed = Pick<Inode, 'mode' | 'uid' | 'gid' | 'mtime'> & { readonly inode: Inode }
 
@@ -33,6 +34,16 @@ export class SystemFiles {
     return result
   }
 
+  /** Like `install` for one missing file, without a walk of the whole tree. */
+  add(path: string, inode: Inode): void {
+    const missing = withParents(path).filter((each) => !inodeAt(this.#root, each))
+    if (missing.length === 0) return
+    const deleted = missing.filter((each) => this.#known.has(each))
+    this.#root.plant(path, inode)
+    for (const each of missing) this.#recordOne(each, inodeAt(this.#root, each)!)
+    this.#remove(deleted)
+  }
+
   /** Whether the path has ever been installed or saved. */
   knows(path: string): boolean {
     return this.#known.has(path)
@@ -62,12 +73,14 @@ export class SystemFiles {
   }
 
   #record(before: ReadonlyMap<string, Inode>): void {
-    for (const [path, inode] of entriesOf(this.#root, this.#covers)) {
-      if (before.get(path) === inode) continue
-      const { mode, uid, gid, mtime } = inode
-      this.#installed.set(path, { inode, mode, uid, gid, mtime })
-      this.#known.add(path)
-    }
+    for (const [path, inode] of entriesOf(this.#root, this.#covers))
+      if (before.get(path) !== inode) this.#recordOne(path, inode)
+  }
+
+  #recordOne(path: string, inode: Inode): void {
+    const { mode, uid, gid, mtime } = inode
+    this.#installed.set(path, { inode, mode, uid, gid, mtime })
+    this.#known.add(path)
   }
 
   #remove(paths: readonly string[]): void {

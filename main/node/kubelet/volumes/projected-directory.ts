@@ -1,4 +1,4 @@
-import type { MachineFiles } from '../../machine-files.ts'
+import { withParents, type MachineFiles } from '../../machine-files.ts'
 
 /** A file that the kubelet writes into a volume. */
 export interface ProjectedFile {
@@ -80,12 +80,6 @@ function holds(
 /** `2026_01_02_03_04_05.123456789`: a timestamp and a unique suffix. */
 export function writeStamp(now: number, number: number): string {
   return `${new Date(now).toISOString().slice(0, 19).replace(/[-T:]/g, '_')}.${number}`
-}
-
-/** A path and its parent directories. */
-function withParents(path: string): string[] {
-  const parts = path.split('/')
-  return parts.map((_, index) => parts.slice(0, index + 1).join('/'))
 }
 
 function pathsBelow(files: MachineFiles, directory: string, prefix = ''): string[] {
