@@ -243,8 +243,13 @@ defineExpose({
   ),
 })
 
-const links = computed(() => lines.value.flatMap(({ route, load }) => (load ? { route, ...load } : [])))
-const stayLive = useFlowPainter(useTemplateRef('canvas'), {
+/** Includes a busy Service's lines without requests, so that the canvas keeps its size when a pod gets none for a while. */
+const links = computed(() =>
+  lines.value.flatMap(({ service, route, load: own }) =>
+    load.value?.targets.has(service) ? { route, ok: 0, failed: 0, ...own } : [],
+  ),
+)
+const stayLive = useFlowPainter(useTemplateRef('messages'), useTemplateRef('requests'), {
   view,
   scale: () => zoomed.value,
   layout: () => layout.value,
@@ -372,7 +377,10 @@ function keydown(event: KeyboardEvent): void {
         <WireFailure v-for="wire in wires.filter(({ failing }) => failing)" :key="wire.key" :wire="wire" />
       </div>
     </div>
-    <canvas v-show="!step" ref="canvas" class="flow" aria-hidden="true" />
+    <div v-show="!step" aria-hidden="true">
+      <canvas ref="requests" class="flow" />
+      <canvas ref="messages" class="flow" />
+    </div>
     <EmptyState v-if="lab.machineryKnown && shape.machines.length === 0" class="nothing" title="No machines yet"
       >The lab has not started any machine.</EmptyState
     >
@@ -433,8 +441,6 @@ function keydown(event: KeyboardEvent): void {
   z-index: 1;
   top: 0;
   left: 0;
-  width: 100%;
-  height: 100%;
   pointer-events: none;
 }
 .nothing {

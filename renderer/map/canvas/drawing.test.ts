@@ -4,7 +4,9 @@ import { coalesce } from '../../shared/api/shared.ts'
 import { rangeName } from './close-up.ts'
 import { containersOf } from './containers.ts'
 import { FlowPainter } from './flow-painter.ts'
+import { areaOf } from './flow-surface.ts'
 import { layOut } from './layout.ts'
+import { LoadPainter } from './load-painter.ts'
 import { sumLoad, targetKey } from './load.ts'
 import type { MachineInput } from './node-layout.ts'
 import { polyline } from './route.ts'
@@ -22,6 +24,8 @@ const heartbeat: MessageFlow = {
   spanId: 0,
   user: false,
 }
+
+const view = { x: 0, y: 0, width: 800, height: 600, scale: 1 }
 
 function machines(workers: number): MachineInput[] {
   const agents = ['kubelet', 'kube-proxy', 'containerd']
@@ -45,8 +49,11 @@ describe('animation frames', () => {
 
   function painting() {
     const frames = vi.fn()
-    const context = new Proxy({}, { get: (_, name) => (name === 'clearRect' ? frames : () => {}) })
-    const canvas = { getContext: () => context } as unknown as HTMLCanvasElement
+    const arc = vi.fn<(x: number, y: number, radius: number) => void>()
+    const known: Record<PropertyKey, unknown> = { clearRect: frames, arc, canvas: {} }
+    const context = new Proxy({}, { get: (_, name) => known[name] ?? (() => {}) })
+    const canvas = document.createElement('canvas')
+    Object.assign(canvas, { getContext: () => context, transferControlToOffscreen: () => canvas })
     const route = polyline({ x: 0, y: 0 }, { x: 100, y: 0 })
     const painter = new FlowPainter(canvas, { route: () => route, colour: () => 'red', hidden: () => false })
     const framesIn = (ms: number): number => {
@@ -54,28 +61,48 @@ describe('animation frames', () => {
       vi.advanceTimersByTime(ms)
       return frames.mock.calls.length
     }
-    return { painter, framesIn, link: { route, ok: 5, failed: 0 } }
+    painter.setView(view)
+    const scene = { links: [{ route, ok: 5, failed: 0 }], view, colours: {}, isPaused: false }
+    return { painter, load: new LoadPainter(canvas), canvas, arc, framesIn, scene }
   }
 
   it('are drawn only while a message is animated', () => {
-    const { painter, framesIn } = painting()
-    painter.scrollTo(0, 10)
+    const { painter, canvas, framesIn } = painting()
+    painter.setView({ ...view, y: 10 })
     expect(framesIn(1_000)).toBe(0)
     painter.add([heartbeat])
     expect(framesIn(2_000)).toBeGreaterThan(5)
     expect(framesIn(10_000)).toBe(0)
+    expect(canvas.style.display).toBe('none')
   })
 
   it('are drawn for live traffic, but not while hidden', () => {
-    const { painter, framesIn, link } = painting()
+    const { painter, load, framesIn, scene } = painting()
     setHidden(true)
-    painter.showLoad([link])
+    load.show(scene)
     painter.add([heartbeat])
     expect(framesIn(2_000)).toBe(0)
     setHidden(false)
-    painter.clear()
+    load.show(scene)
     expect(framesIn(2_000)).toBeGreaterThan(20)
-    painter.stop()
+    load.stop()
+  })
+
+  it('move a request by less than its width', () => {
+    const { load, arc, scene } = painting()
+    load.show(scene)
+    const [from, , radius] = arc.mock.lastCall!
+    vi.advanceTimersToNextTimer()
+    expect(arc.mock.lastCall![0]).toBeGreaterThan(from)
+    expect(arc.mock.lastCall![0]).toBeLessThan(from + 2 * radius)
+    load.stop()
+  })
+
+  it.each([{ isPaused: true }, { links: [] }, { view: { ...view, y: 100 } }])('stop for traffic with %j', (change) => {
+    const { load, scene } = painting()
+    load.show(scene)
+    load.show({ ...scene, ...change })
+    expect(vi.getTimerCount()).toBe(0)
   })
 
   it('show heartbeats only for a few seconds after a command', () => {
@@ -108,6 +135,13 @@ describe('animation frames', () => {
     setHidden(false)
     expect(run).toHaveBeenCalledOnce()
   })
+})
+
+it('paints only the visible area around the routes', () => {
+  const routes = [polyline({ x: 100, y: 100 }, { x: 100, y: 400 })]
+  expect(areaOf(routes, view)).toEqual({ x: 88, y: 88, width: 24, height: 324 })
+  expect(areaOf(routes, { ...view, x: 50, y: 200, scale: 2 })).toEqual({ x: 126, y: 0, width: 48, height: 600 })
+  expect(areaOf([], view)).toBeUndefined()
 })
 
 it('fits 5,000 nodes as named groups, which part when they are shown alone', () => {

@@ -1,12 +1,12 @@
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
-import type { LoadLink } from './load.ts'
+import { dot, FlowSurface, type FlowContext, type FlowView } from './flow-surface.ts'
 import { lengthOf, pointAt, type Route } from './route.ts'
 import { trafficGroup, type TrafficGroup } from '../../shared/stores/traffic-groups.ts'
 
 /** Provides routes and colours. The painter requests the route for each message, because boxes move. */
 export interface FlowScene {
   route(flow: MessageFlow): Route | undefined
-  colour(group: TrafficGroup | 'failed'): string
+  colour(group: TrafficGroup): string
   hidden(group: TrafficGroup): boolean
 }
 
@@ -45,14 +45,13 @@ const glowStepMs = 250
 /** Background traffic never stops, so it is drawn at a lower frame rate. */
 const backgroundFrameMs = 36
 const trailMs = 1_900
-const loadPxPerMs = 0.16
 
 /**
  * Draws messages as moving particles, sampled when there are many. With reduced motion, it highlights the path and
  * fades it in steps. Runs only while there is something to draw.
  */
 export class FlowPainter {
-  readonly #canvas: HTMLCanvasElement
+  readonly #surface: FlowSurface
   readonly #scene: FlowScene
   #particles: Particle[] = []
   readonly #glows = new Map<string, Glow>()
@@ -60,36 +59,18 @@ export class FlowPainter {
   #frame = 0
   #nextFrame: ReturnType<typeof setTimeout> | undefined
   #timer: ReturnType<typeof setInterval> | undefined
-  #offset = { x: 0, y: 0 }
+  #view: FlowView = { x: 0, y: 0, width: 0, height: 0, scale: 1 }
   #frozenAt: number | undefined
   #reduced = false
-  #links: readonly LoadLink[] = []
-  #scale = 1
   #blank = true
 
   constructor(canvas: HTMLCanvasElement, scene: FlowScene) {
-    this.#canvas = canvas
+    this.#surface = new FlowSurface(canvas, canvas.getContext('2d'))
     this.#scene = scene
   }
 
-  /** Sizes the canvas to the visible part of the map. */
-  resize(width: number, height: number, scale: number): void {
-    this.#scale = scale
-    const ratio = Math.min(window.devicePixelRatio || 1, 2)
-    this.#canvas.width = Math.round(width * ratio)
-    this.#canvas.height = Math.round(height * ratio)
-    this.#canvas.getContext('2d')?.setTransform(ratio, 0, 0, ratio, 0, 0)
-    this.#scheduleFrame()
-  }
-
-  scrollTo(x: number, y: number): void {
-    this.#offset = { x, y }
-    this.#scheduleFrame()
-  }
-
-  /** Live traffic, drawn as a steady stream along each link. */
-  showLoad(links: readonly LoadLink[]): void {
-    this.#links = links
+  setView(view: FlowView): void {
+    this.#view = view
     this.#scheduleFrame()
   }
 
@@ -197,12 +178,8 @@ export class FlowPainter {
     this.#scheduleFrame()
   }
 
-  get #streaming(): boolean {
-    return this.#links.length > 0 && !this.#reduced
-  }
-
   get #empty(): boolean {
-    return !this.#streaming && this.#particles.length + this.#glows.size + this.#trails.size === 0
+    return this.#particles.length + this.#glows.size + this.#trails.size === 0
   }
 
   #scheduleFrame(): void {
@@ -212,37 +189,29 @@ export class FlowPainter {
 
   readonly #draw = (): void => {
     this.#frame = 0
-    const context = this.#canvas.getContext('2d')
-    if (!context) return
     const now = this.#frozenAt ?? performance.now()
-    context.clearRect(0, 0, this.#canvas.width, this.#canvas.height)
-    context.save()
-    context.translate(-this.#offset.x, -this.#offset.y)
-    context.scale(this.#scale, this.#scale)
-    if (this.#streaming) for (const link of this.#links) this.#drawLoad(context, link, now)
-    for (const glow of this.#glows.values()) this.#drawGlow(context, glow)
-    for (const [key, trail] of this.#trails) {
-      const left = 1 - (now - trail.litAt) / trailMs
-      if (left <= 0) this.#trails.delete(key)
-      else if (left <= 1) this.#drawTrail(context, trail, left)
-    }
-    let alive = 0
-    for (const particle of this.#particles) {
-      const t = (now - particle.bornAt) / particle.livesMs
-      if (t >= 1) continue
-      this.#particles[alive++] = particle
-      if (t > 0) this.#drawParticle(context, particle, t)
-    }
-    this.#particles.length = alive
-    context.restore()
+    for (const [key, { litAt }] of this.#trails) if (now - litAt >= trailMs) this.#trails.delete(key)
+    this.#particles = this.#particles.filter(({ bornAt, livesMs }) => now - bornAt < livesMs)
+    this.#paint(now)
     this.#blank = this.#empty
     if (this.#frozenAt !== undefined) return
     clearTimeout(this.#nextFrame)
     if (this.#trails.size > 0) this.#scheduleFrame()
-    else if (alive > 0 || this.#streaming) this.#nextFrame = setTimeout(() => this.#scheduleFrame(), backgroundFrameMs)
+    else if (this.#particles.length > 0) this.#nextFrame = setTimeout(() => this.#scheduleFrame(), backgroundFrameMs)
   }
 
-  #drawParticle(context: CanvasRenderingContext2D, particle: Particle, t: number): void {
+  #paint(now: number): void {
+    const routes = [...this.#glows.values(), ...this.#trails.values(), ...this.#particles].map(({ route }) => route)
+    const context = this.#surface.begin(routes, this.#view)
+    if (!context) return
+    for (const glow of this.#glows.values()) this.#drawGlow(context, glow)
+    for (const trail of this.#trails.values())
+      if (now >= trail.litAt) this.#drawTrail(context, trail, 1 - (now - trail.litAt) / trailMs)
+    for (const particle of this.#particles)
+      if (now > particle.bornAt) this.#drawParticle(context, particle, (now - particle.bornAt) / particle.livesMs)
+  }
+
+  #drawParticle(context: FlowContext, particle: Particle, t: number): void {
     const eased = t < 0.5 ? 2 * t * t : 1 - (2 - 2 * t) ** 2 / 2
     const fade = Math.min(1, t * 8, (1 - t) * 8)
     const strength = particle.user ? 1 : particle.group === 'heartbeat' ? 0.3 : particle.group === 'probe' ? 0.5 : 0.8
@@ -264,26 +233,8 @@ export class FlowPainter {
     dot(context, point.x, point.y, particle.radius)
   }
 
-  /** Dots for successful requests and crosses for failed ones, in their proportion. */
-  #drawLoad(context: CanvasRenderingContext2D, { route, ok, failed }: LoadLink, now: number): void {
-    const length = lengthOf(route)
-    const spacing = ok + failed < 3 ? 72 : ok + failed < 30 ? 36 : 18
-    const travelled = now * loadPxPerMs
-    const failedShare = failed && Math.max(0.15, failed / (ok + failed))
-    context.globalAlpha = 1
-    context.fillStyle = this.#scene.colour('user')
-    context.strokeStyle = this.#scene.colour('failed')
-    context.lineWidth = 2
-    for (let along = travelled % spacing; along < length; along += spacing) {
-      const { x, y } = pointAt(route, along / length)
-      const serial = Math.abs(Math.round((travelled - along) / spacing))
-      if ((serial * 0.618) % 1 >= failedShare) dot(context, x, y, 2.6)
-      else context.stroke(new Path2D(`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`))
-    }
-  }
-
   /** Draws a glow as a wide faint line under a thin solid one, because blur is slow. */
-  #drawTrail(context: CanvasRenderingContext2D, trail: Trail, left: number): void {
+  #drawTrail(context: FlowContext, trail: Trail, left: number): void {
     context.strokeStyle = this.#scene.colour(trail.group)
     context.lineCap = 'round'
     context.globalAlpha = left * 0.16
@@ -294,7 +245,7 @@ export class FlowPainter {
     stroke(context, trail.route)
   }
 
-  #drawGlow(context: CanvasRenderingContext2D, glow: Glow): void {
+  #drawGlow(context: FlowContext, glow: Glow): void {
     context.globalAlpha = glow.heat * (glow.user ? 0.95 : glow.group === 'heartbeat' ? 0.25 : 0.6)
     context.strokeStyle = this.#scene.colour(glow.group)
     context.lineWidth = glow.user ? 2.5 : 1.5
@@ -307,14 +258,8 @@ function routeKey(route: Route, group: TrafficGroup): string {
   return `${from.x},${from.y},${to.x},${to.y},${group}`
 }
 
-function stroke(context: CanvasRenderingContext2D, route: Route): void {
+function stroke(context: FlowContext, route: Route): void {
   context.beginPath()
   for (const { x, y } of route.points) context.lineTo(x, y)
   context.stroke()
-}
-
-function dot(context: CanvasRenderingContext2D, x: number, y: number, radius: number): void {
-  context.beginPath()
-  context.arc(x, y, radius, 0, Math.PI * 2)
-  context.fill()
 }

@@ -1,4 +1,4 @@
-import { nextTick, onBeforeUnmount, onMounted, ref, watch, type Ref } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, watch, watchEffect, type Ref } from 'vue'
 import { liveMs } from '../../../preload/contract/eventful.ts'
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
@@ -8,6 +8,7 @@ import { useSettings } from '../../shared/stores/settings.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { trafficGroups, type TrafficGroup } from '../../shared/stores/traffic-groups.ts'
 import { FlowPainter } from './flow-painter.ts'
+import { LoadPainter } from './load-painter.ts'
 import type { LoadLink } from './load.ts'
 import type { Route } from './route.ts'
 import { RoutineTraffic } from './routine-traffic.ts'
@@ -25,8 +26,10 @@ export interface PaintedMap {
   readonly isLive: () => boolean
 }
 
-/** Draws the cluster's messages and requests on `canvas`. Returns a function that asks for each message separately. */
-export function useFlowPainter(canvas: Readonly<Ref<HTMLCanvasElement | null>>, map: PaintedMap): () => void {
+type Canvas = Readonly<Ref<HTMLCanvasElement | null>>
+
+/** Draws the cluster's messages and requests. Returns a function that asks for each message separately. */
+export function useFlowPainter(messages: Canvas, requests: Canvas, map: PaintedMap): () => void {
   const settings = useSettings()
   const time = useTime()
   const pageHidden = usePageHidden()
@@ -37,12 +40,14 @@ export function useFlowPainter(canvas: Readonly<Ref<HTMLCanvasElement | null>>, 
   const wantsRoutine = (): boolean => isPointedAt.value || time.paused || (time.speed > 0 && time.speed < 1)
   const activity = useActivity(wantsRoutine)
   let painter: FlowPainter | undefined
-  let colours: Record<string, string> = {}
+  let loadPainter: LoadPainter | undefined
+  const colours = shallowRef<Record<string, string>>({})
+  const view = computed(() => ({ ...map.view, scale: map.scale() }))
 
   function readColours(): void {
     const style = getComputedStyle(document.documentElement)
     const read = (name: string): string => style.getPropertyValue(`--${name}`).trim()
-    colours = {
+    colours.value = {
       ...Object.fromEntries(trafficGroups.map(({ group }) => [group, read(`traffic-${group}`)])),
       failed: read('danger'),
     }
@@ -50,11 +55,12 @@ export function useFlowPainter(canvas: Readonly<Ref<HTMLCanvasElement | null>>, 
 
   onMounted(() => {
     readColours()
-    painter = new FlowPainter(canvas.value!, {
+    painter = new FlowPainter(messages.value!, {
       route: map.route,
-      colour: (group) => colours[group] ?? '#888',
+      colour: (group) => colours.value[group] ?? '#888',
       hidden: (group) => map.hidden().has(group),
     })
+    painter.setView(view.value)
     painter.reduceMotion(settings.reducedMotion)
     painter.freeze(time.paused)
     const leave = activity.onBatch(({ flows }) => {
@@ -65,6 +71,7 @@ export function useFlowPainter(canvas: Readonly<Ref<HTMLCanvasElement | null>>, 
       leave()
       clearTimeout(pointerTimer)
       painter?.stop()
+      loadPainter?.stop()
     })
   })
   watch(
@@ -79,15 +86,15 @@ export function useFlowPainter(canvas: Readonly<Ref<HTMLCanvasElement | null>>, 
     () => time.paused,
     (paused) => painter?.freeze(paused),
   )
-  watch([() => map.view.x, () => map.view.y], ([x, y]) => painter?.scrollTo(x, y))
-  watch([() => map.view.width, () => map.view.height, map.scale], ([width, height, scale]) =>
-    painter?.resize(width, height, scale),
-  )
+  watch(view, (next) => painter?.setView(next))
   const isLive = (): boolean => isAvailable('observe.messages')
   watch([map.layout, isLive, pageHidden], () => painter?.clear())
-  watch([map.links, isLive, map.hidden, () => map.view.height], ([links, live, hidden, height]) =>
-    painter?.showLoad(!live || hidden.has('user') || !height ? [] : links),
-  )
+  watchEffect(() => {
+    const isShown = isLive() && !map.hidden().has('user') && !settings.reducedMotion && !pageHidden.value
+    const links = isShown ? map.links() : []
+    if (links.length > 0 && requests.value) loadPainter ??= new LoadPainter(requests.value)
+    loadPainter?.show({ links, view: view.value, colours: colours.value, isPaused: time.paused })
+  })
   return () => {
     isPointedAt.value = true
     clearTimeout(pointerTimer)
