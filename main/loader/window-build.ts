@@ -1,9 +1,12 @@
 import type { BuildEnvironmentOptions, Rolldown } from 'vite'
 
+/** One request for the first paint, instead of one for each module shared with a later view. */
+const firstPaint: Rolldown.CodeSplittingGroup = { name: 'app', tags: ['$initial'] }
+
 /** How the window is built, for the app and for the site. */
 export function windowBuild(
   page: string,
-  groups: readonly Rolldown.CodeSplittingGroup[] = [],
+  groups: readonly Rolldown.CodeSplittingGroup[] = [firstPaint],
 ): BuildEnvironmentOptions {
   return {
     reportCompressedSize: false,
@@ -18,8 +21,6 @@ export function windowBuild(
         // Large self-contained parts load in parallel with the code that uses them.
         codeSplitting: {
           groups: [
-            // One request for the first paint, instead of one for each module shared with a later view.
-            { name: 'app', tags: ['$initial'] },
             ...groups,
             { name: 'schemas', test: /generated[\\/](schema|column)-text/ },
             { name: 're2js', test: /node_modules[\\/]re2js/ },

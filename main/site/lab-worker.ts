@@ -1,15 +1,12 @@
 import type { FromLabWorker, ToLabWorker } from '../../preload/contract/site.ts'
 import { preloadThread } from '../lab/lifecycle/cluster-thread.ts'
 import { files } from './files/memory-files.ts'
-import { fetchResources } from './files/resources.ts'
+import { loadResources } from './files/resources.ts'
 import { StoredFolder } from './files/stored-folder.ts'
 import { homeFolder, productFolder, temporaryFolder } from './folders.ts'
 import { setThreadEntry } from './node/worker_threads.ts'
 import { scope } from './scope.ts'
 import type { SiteLab } from './site-lab.ts'
-
-/** The archive's name beside the workers' entry, from the build. */
-declare const RESOURCES_FILE: string
 
 const post = (message: FromLabWorker): void => scope.postMessage(message)
 
@@ -19,11 +16,7 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
   preloadThread(productFolder, 'site')
   files.fs.mkdirSync(temporaryFolder)
   const home = new StoredFolder(files, homeFolder, (problem) => post({ type: 'storage', problem }))
-  const [{ openSiteLab }] = await Promise.all([
-    import('./site-lab.ts'),
-    fetchResources(new URL(RESOURCES_FILE, entryUrl)),
-    home.load(),
-  ])
+  const [{ openSiteLab }] = await Promise.all([import('./site-lab.ts'), loadResources('start'), home.load()])
   let lab: SiteLab
   const stop = async (): Promise<void> => {
     await lab.close().catch((error: unknown) => process.stderr.write(`${String(error)}\n`))

@@ -6,7 +6,8 @@ import vue from '@vitejs/plugin-vue'
 import { build, preview } from 'vite'
 import { windowBuild } from '../../loader/window-build.ts'
 import { browsers, buildWorkers } from './workers.ts'
-import { startupChunks, type StartupParts } from './startup-chunks.ts'
+import { pageWorkers } from './page-workers.ts'
+import type { StartupParts } from './startup-chunks.ts'
 import { waitingImports } from './waiting-imports.ts'
 
 const usage = `Write Orrery's site to out/site: static files for any host, under any path.
@@ -19,6 +20,7 @@ Usage:
 `
 
 const windowParts: StartupParts = {
+  page: ['renderer/site/index.html'],
   window: ['renderer/site/window.ts'],
   panels: ['renderer/shell/terminal/TerminalPanel.vue', 'renderer/learning/lessons/GuidePanel.vue'],
 }
@@ -31,16 +33,16 @@ async function buildSite(): Promise<void> {
   const files = await buildWorkers(root, site)
   for (const name of ['LICENSE', 'NOTICE']) copyFileSync(join(root, name), join(site, name))
   const page = join(root, 'renderer', 'site')
+  const workers = pageWorkers(root, windowParts)
   await build({
     configFile: false,
     root: page,
     base: './',
     logLevel: 'warn',
-    plugins: [vue(), waitingImports(root, 'page')],
-    worker: { rolldownOptions: { checks: { bundlerTimings: false } } },
+    plugins: [vue(), workers.plugin, waitingImports(root, 'page')],
     define: { SITE_FILES: JSON.stringify(files) },
     build: {
-      ...windowBuild(join(page, 'index.html'), startupChunks(root, windowParts)),
+      ...windowBuild(join(page, 'index.html'), workers.groups),
       chunkSizeWarningLimit: Infinity,
       outDir: site,
       emptyOutDir: false,

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -6,15 +7,32 @@ import { gzipSync } from 'node:zlib'
 const folders = ['applications', 'cards', 'lessons', 'manifests', 'quiz', 'shell'].map((name) => `resources/${name}`)
 
 /** Gzipped JSON with each file's text by its path. */
-export function packResources(root: string): Uint8Array {
+interface Archive {
+  readonly name: string
+  readonly bytes: Uint8Array
+}
+
+const isExamTask = (name: string): boolean => name.startsWith('resources/lessons/exam/')
+
+export function packResources(root: string): { start: Archive; exam: Archive } {
   const names = folders
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
     )
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => statSync(join(root, name)).isFile())
+    .sort()
+  return {
+    start: pack(root, ['package.json', ...names.filter((name) => !isExamTask(name))]),
+    exam: pack(root, names.filter(isExamTask)),
+  }
+}
+
+function pack(root: string, names: readonly string[]): Archive {
   // A binary file fails the build.
   const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-  const entries = ['package.json', ...names.sort()].map((name) => [name, text.decode(readFileSync(join(root, name)))])
-  return gzipSync(JSON.stringify(Object.fromEntries(entries)), { level: 9 })
+  const entries = names.map((name) => [name, text.decode(readFileSync(join(root, name)))])
+  const bytes = gzipSync(JSON.stringify(Object.fromEntries(entries)), { level: 9 })
+  // Some hosts would mark a `.gz` file as encoded, and the browser would unpack it.
+  return { name: `resources-${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}.bin`, bytes }
 }

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { builtinModules } from 'node:module'
 import { join } from 'node:path'
@@ -88,12 +87,10 @@ export async function bundleWorker(
 
 /** Builds the lab and the simulation for a browser's workers. */
 export async function buildWorkers(root: string, site: string): Promise<SiteFiles> {
-  const resources = packResources(root)
-  // Some hosts would mark a `.gz` file as encoded, and the browser would unpack it.
-  const resourcesFile = `resources-${createHash('sha256').update(resources).digest('hex').slice(0, 8)}.bin`
-  const define = { RESOURCES_FILE: JSON.stringify(resourcesFile) }
+  const { start, exam } = packResources(root)
+  const define = { RESOURCE_FILES: JSON.stringify({ start: start.name, exam: exam.name }) }
   const chunks = await bundleWorker(root, 'main/site/worker.ts', join(site, folder), define, startupParts)
-  writeFileSync(join(site, folder, resourcesFile), resources)
+  for (const { name, bytes } of [start, exam]) writeFileSync(join(site, folder, name), bytes)
   const startup = new Set(
     chunks.filter(({ name, isEntry }) => isEntry || name === 'worker.node' || name.startsWith('start-')),
   )
@@ -106,7 +103,7 @@ export async function buildWorkers(root: string, site: string): Promise<SiteFile
         path: `${folder}/${fileName}`,
         bytes: Buffer.byteLength(code),
       })),
-      { path: `${folder}/${resourcesFile}`, bytes: resources.length },
+      { path: `${folder}/${start.name}`, bytes: start.bytes.length },
     ],
   }
 }

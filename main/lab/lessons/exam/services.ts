@@ -6,6 +6,7 @@ import type { CurrentLab } from '../../lifecycle/current-lab.ts'
 import type { Lab } from '../../lifecycle/lab.ts'
 import type { SimulationServices } from '../../remote/services.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
+import { loadExamTasks } from '../../host/loading.ts'
 import type { LessonController } from '../controller.ts'
 import { examsFolder, holdsNothing } from '../attempts/saved-folders.ts'
 import type { ExamAttempt } from './attempt.ts'
@@ -102,7 +103,7 @@ export function withExams(
           ? { results: [], unfinished: [], warnings: [] }
           : ask((exams) => exams.list()),
       'exam.review': ({ id }) => ask((exams) => exams.review(id)),
-      'exam.start': (options) => act((exams) => exams.start(options)),
+      'exam.start': (options) => loadExamTasks().then(() => act((exams) => exams.start(options))),
       'exam.resume': ({ id }) => act((exams) => exams.resume(id)),
       'exam.discard': ({ id }) => act((exams) => exams.discard(id)),
       'exam.open': ({ number }) => inExam((exam) => exam.open(number)),
@@ -116,6 +117,7 @@ export function withExams(
       'exam.close': close,
       'exam.retry': ({ id, number }) =>
         act(async (exams) => {
+          await loadExamTasks()
           const lesson = exams.taskLesson(id, number)
           await (await lessons()).open(() => lesson)
         }),
