@@ -147,6 +147,19 @@ export const benchmarks = [
     measures: "A first visit's time, bytes and idle CPU in Chromium, against the desktop's first launch",
     args: '[ROUNDS [IDLE_SECONDS]]',
   },
+  {
+    name: 'site-bytes',
+    file: 'site-bytes.ts',
+    measures: "What a first visit fetches until the guide's first command is answered",
+    args: '[FILES_TO_LIST]',
+  },
+  {
+    name: 'reading',
+    file: 'reading.ts',
+    baseline: 'optional',
+    measures: "CPU by process from 25 s after a launch, on the guide's first page and on a still map",
+    args: '[guide|map [SECONDS]]',
+  },
   { name: 'follow', file: 'follow.ts', measures: 'Redraws after a change of subject or time, against a change of tab' },
   {
     name: 'application-window',

@@ -2,6 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
+type ProcessType = 'main' | 'page' | 'compositor' | 'other'
+export type CpuPercent = Record<'all' | ProcessType, number>
+
 /** A process or thread may end while it is read. */
 function read(path: string): string {
   try {
@@ -21,27 +24,35 @@ function family(pid: string): string[] {
   return from(pid)
 }
 
-/** Nanoseconds on a processor, by thread: `renderer 4711`. */
+/** A process that was forked from the zygote may keep its command line, so its threads tell what it is. */
+function typeOf(pid: string, threads: readonly string[]): ProcessType {
+  if (!read(`${pid}/cmdline`).includes('--type=')) return 'main'
+  const names = threads.map((thread) => read(`${pid}/task/${thread}/comm`).trim())
+  return names.includes('VizCompositorTh') ? 'compositor' : names.includes('Compositor') ? 'page' : 'other'
+}
+
+/** Nanoseconds on a processor, by thread: `page 4711`. */
 function threadTimes(pid: number): Map<string, number> {
   const times = new Map<string, number>()
   for (const each of family(String(pid))) {
-    const type = /--type=([\w-]+)/.exec(read(`${each}/cmdline`))?.[1] ?? 'main'
-    for (const thread of readdirSync(`/proc/${each}/task`))
+    const threads = readdirSync(`/proc/${each}/task`)
+    const type = typeOf(each, threads)
+    for (const thread of threads)
       times.set(`${type} ${thread}`, Number(read(`${each}/task/${thread}/schedstat`).split(' ')[0]))
   }
   return times
 }
 
-/** Percent of one core over `sampleMs`, after as long to settle: in all, and in Electron's main process. */
-export async function cpuPercent(pid: number, sampleMs: number): Promise<{ all: number; main: number }> {
-  await sleep(sampleMs)
+/** Percent of one core over `sampleMs`, after `settleMs`: in all, and by process. */
+export async function cpuPercent(pid: number, sampleMs: number, settleMs = sampleMs): Promise<CpuPercent> {
+  await sleep(settleMs)
   const before = threadTimes(pid)
   await sleep(sampleMs)
-  const percent = { all: 0, main: 0 }
+  const percent = { all: 0, main: 0, page: 0, compositor: 0, other: 0 }
   for (const [thread, time] of threadTimes(pid)) {
     const share = Math.max(0, time - (before.get(thread) ?? 0)) / sampleMs / 10_000
     percent.all += share
-    if (thread.startsWith('main ')) percent.main += share
+    percent[thread.split(' ')[0] as ProcessType] += share
   }
   return percent
 }
