@@ -1,7 +1,9 @@
 import type { MessageFlow } from './observe.ts'
 
-/** How long heartbeats and probes are still shown after an eventful message. */
+/** How long heartbeats and probes are still shown after a user's message. */
 export const liveMs = 4_000
+/** Enough for a write's way to etcd and its watchers. A resting cluster writes too, as when a node reports its status. */
+const afterOwnWorkMs = 300
 
 /** A review of a token or of access stores nothing, and a response follows its request. */
 const storesNothing = /reviews$|^\d{3}$/
@@ -11,3 +13,6 @@ export function isEventful({ user, kind, label }: MessageFlow): boolean {
   if (user || kind === 'event') return true
   return kind === 'write' ? !storesNothing.test(label) : kind === 'traffic' && !label.startsWith('TLS')
 }
+
+/** How long every message is shown after an eventful one. */
+export const liveMsAfter = ({ user }: MessageFlow): number => (user ? liveMs : afterOwnWorkMs)

@@ -32,6 +32,21 @@ describe('the message feed', () => {
     expect(batches).toEqual([['1 POST pods', '1 PUT lease']])
   })
 
+  test.each([true, false])('sends heartbeats a second after a write only if a user caused it: %s', async (user) => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const kernel = kernelOf()
+    const feed = new MessageFeed(kernel, new Network(kernel))
+    const kinds: string[] = []
+    feed.listen(({ flows }) => kinds.push(...flows.map(({ kind }) => kind)), { skipsRoutine: true })
+    feed.addOutside('client', 'a', 'write', 'POST pods', user)
+    feed.addOutside('kubelet', 'a', 'write', 'PATCH status', false)
+    await vi.advanceTimersByTimeAsync(1_000)
+    feed.addOutside('kubelet', 'a', 'heartbeat', 'PUT lease', false)
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(kinds).toEqual(['write', 'write', ...(user ? ['heartbeat'] : [])])
+  })
+
   test('merges similar messages, names both ends, and marks those that a user caused', async () => {
     const kernel = kernelOf()
     const network = new Network(kernel)

@@ -3,7 +3,7 @@ import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Delivery, Network } from '../../../kernel/network/network.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { MessageBatch, MessageFlow, MessageQuery, PathEnd } from '../../../../preload/contract/observe.ts'
-import { isEventful, liveMs } from '../../../../preload/contract/eventful.ts'
+import { isEventful, liveMsAfter } from '../../../../preload/contract/eventful.ts'
 import { hasNoPodObject } from '../../../node/network/policy/node-policies.ts'
 import { untracedClient } from '../../../node-commands/clients/request-trace.ts'
 import { Coalescer } from '../polling/coalesce.node.ts'
@@ -93,10 +93,6 @@ export class MessageFeed {
     this.#coalescer.stop()
   }
 
-  get #isLive(): boolean {
-    return this.#coalescer.sincePokeMs < liveMs
-  }
-
   #add(delivery: Delivery): void {
     // The map draws live traffic on its Service's own lines.
     if (delivery.dialer === untracedClient || hasNoPodObject(delivery.from) || hasNoPodObject(delivery.to)) return
@@ -116,7 +112,7 @@ export class MessageFeed {
   }
 
   #merge(flow: OpenFlow): void {
-    if (this.#routineListeners === 0 && !this.#isLive && !isEventful(flow)) return
+    if (this.#routineListeners === 0 && !this.#coalescer.isLive && !isEventful(flow)) return
     const ends = `${flow.from.machine}/${flow.from.process}/${flow.from.pod ?? ''}>${flow.to.machine}/${flow.to.process}/${flow.to.pod ?? ''}|${flow.kind}|${flow.user}`
     const key = this.#flows.size < distinctMax ? `${ends}|${flow.label}` : ends
     const known = this.#flows.get(key)
@@ -125,8 +121,8 @@ export class MessageFeed {
       known.bytes += flow.bytes
     } else if (this.#flows.size < flowsMax) this.#flows.set(key, flow)
     else this.#dropped++
-    if (isEventful(flow)) this.#coalescer.poke()
-    else this.#coalescer.pokeWithin(this.#isLive ? batchPeriodMs : routinePeriodMs)
+    if (isEventful(flow)) this.#coalescer.stayLive(liveMsAfter(flow))
+    this.#coalescer.pokeWithin(this.#coalescer.isLive ? batchPeriodMs : routinePeriodMs)
   }
 
   #flush(): void {

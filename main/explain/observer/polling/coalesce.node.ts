@@ -10,7 +10,7 @@ export class Coalescer {
   readonly #flush: () => void
   #timer: ReturnType<typeof setTimeout> | undefined
   #pendingPeriodMs = 0
-  #pokedAt = 0
+  #liveUntil = 0
   #last = 0
   #restUntil = 0
   #stopped = false
@@ -20,14 +20,15 @@ export class Coalescer {
     this.#flush = flush
   }
 
-  readonly poke = (): void => {
-    this.#pokedAt = Date.now()
-    this.pokeWithin(this.#periodMs)
+  readonly poke = (): void => this.pokeWithin(this.#periodMs)
+
+  /** Keeps `isLive` true for at least this much wall time. */
+  stayLive(forMs: number): void {
+    this.#liveUntil = Math.max(this.#liveUntil, Date.now() + forMs)
   }
 
-  /** Wall time since the last `poke`; `pokeWithin` does not count. */
-  get sincePokeMs(): number {
-    return Date.now() - this.#pokedAt
+  get isLive(): boolean {
+    return Date.now() < this.#liveUntil
   }
 
   /** Like `poke`, with another period. The shortest requested period wins. */
