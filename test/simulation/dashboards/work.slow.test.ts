@@ -124,5 +124,5 @@ test('an election is work, although it writes no object', async () => {
   expect(workOf(history, { component: 'scheduler', subject }).groups).toMatchObject([
     { items: [{ label: 'controlplane', pick: { kind: 'component-decision' } }] },
   ])
-  own.cluster.stop()
+  await own.cluster.stop()
 })
