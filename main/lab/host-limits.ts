@@ -21,6 +21,7 @@ const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   exercise: 'exercises',
   faults: null,
   files: null,
+  progress: null,
   fix: null,
   forward: 'hostPorts',
   help: null,

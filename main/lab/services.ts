@@ -24,6 +24,7 @@ import { labCalls } from './lab-calls.ts'
 import type { Lab } from './lifecycle/lab.ts'
 import { recordLastUsedLab } from './last-used.ts'
 import type { ExamEvidence } from './lessons/progress/evidence.ts'
+import { progressCalls } from './lessons/backup/calls.ts'
 import { cardServices } from './lessons/cards/services.ts'
 import { quizServices } from './lessons/quiz/services.ts'
 import { withExams, type OtherServices } from './lessons/exam/services.ts'
@@ -178,6 +179,7 @@ export function labServices(
       ...cards.calls,
       ...quiz.calls,
       ...lessons.calls,
+      ...progressCalls(current.own.options.home),
       ...resultCalls(current.own.options.home),
       ...downloads.calls,
       ...picture.calls,

@@ -16,7 +16,13 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
   preloadThread(productFolder, 'site')
   files.fs.mkdirSync(temporaryFolder)
   const home = new StoredFolder(files, homeFolder, (problem) => post({ type: 'storage', problem }))
-  const [{ openSiteLab }] = await Promise.all([import('./site-lab.ts'), loadResources('start'), home.load()])
+  const [{ openSiteLab }, { onFirstProgress }] = await Promise.all([
+    import('./site-lab.ts'),
+    import('./first-progress.ts'),
+    loadResources('start'),
+    home.load(),
+  ])
+  onFirstProgress(() => post({ type: 'has-progress' }))
   let lab: SiteLab
   const stop = async (): Promise<void> => {
     await lab.close().catch((error: unknown) => process.stderr.write(`${String(error)}\n`))

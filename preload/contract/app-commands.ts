@@ -51,6 +51,8 @@ const declared = {
   'file.open': { title: 'Open…', keys: ['mod+o', 'mod+shift+o'], macKeys: ['mod+o'] },
   'file.openFolder': { title: 'Open folder…' },
   'file.openResults': { title: 'Open a class’s results…' },
+  'file.saveProgress': { title: 'Save progress…' },
+  'file.restoreProgress': { title: 'Restore progress…' },
   'file.savePicture': { title: 'Save picture…' },
   'file.copyPicture': { title: 'Copy picture' },
   'file.shareHtml': { title: 'Share the story as a web page…' },
@@ -192,6 +194,7 @@ export function keysOf(id: CommandId, isMac: boolean): readonly string[] {
 export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> = {
   File: [
     ['file.open', 'file.openFolder', 'file.openResults', 'file.showWorkspace'],
+    ['file.saveProgress', 'file.restoreProgress'],
     ['file.savePicture', 'file.copyPicture'],
     ['file.shareHtml', 'file.shareSvg', 'file.sharePng', 'file.shareMarkdown'],
     ['go.settings'],

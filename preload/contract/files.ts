@@ -1,4 +1,5 @@
 import type { Unstructured } from '../../main/api/machinery/object.ts'
+import type { ProgressCounts } from './progress.ts'
 import type { ClassResults } from './results.ts'
 
 /** A lesson's folder as a zip archive. */
@@ -48,6 +49,7 @@ export type FileSummary =
   /** It refers to a path outside its folder, which has not been read. */
   | { readonly type: 'outside'; readonly outside: string }
   | { readonly type: 'lab' }
+  | { readonly type: 'progress'; readonly counts: ProgressCounts }
   | { readonly type: 'lesson' | 'course'; readonly title: string; readonly description: string }
   | ({ readonly type: 'results' } & ClassResults)
   /** In the order in which to apply them. With `chart`, they are what it renders. */
@@ -94,6 +96,8 @@ export interface FileCalls {
   'files.installChart': Call<{ id: number; upgrade: boolean }>
   /** Starts a lesson, or adds a course and answers with its id. */
   'files.openLesson': Call<{ id: number }, string | null>
+  /** Merges the file into the learner's progress, and answers whether anything was new. */
+  'files.restoreProgress': Call<{ id: number }, boolean>
   /** The open results as the text of a CSV file: those of one lesson, or all. */
   'files.classCsv': Call<{ id: number; lesson?: string | undefined }, string>
   'files.close': Call<{ id: number }>

@@ -26,6 +26,7 @@ import type { PictureCalls, PictureStreams } from './picture.ts'
 import type { ForwardCalls, ForwardStreams } from './port-forward.ts'
 import type { RehearsalCalls, RehearsalStreams } from './rehearsal-window.ts'
 import type { RemoteCalls } from './remote.ts'
+import type { ProgressCalls } from './progress.ts'
 import type { ResultCalls } from './results.ts'
 import type { RoutingCalls, RoutingStreams } from './routing.ts'
 import type { SettingsCalls, SettingsStreams } from './settings.ts'
@@ -71,6 +72,7 @@ export interface Calls
     RehearsalCalls,
     RemoteCalls,
     ResultCalls,
+    ProgressCalls,
     PictureCalls,
     PacketCalls {}
 

@@ -39,5 +39,7 @@ export type FromLabWorker =
   | { readonly type: 'frame'; readonly text: string }
   /** Why the browser does not store progress. Undefined once it does again. */
   | { readonly type: 'storage'; readonly problem: string | undefined }
+  /** There is progress worth keeping. Sent once. */
+  | { readonly type: 'has-progress' }
   | { readonly type: 'stopped' }
   | { readonly type: 'failed'; readonly message: string }

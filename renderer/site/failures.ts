@@ -1,4 +1,5 @@
 import { inTab } from './ask-to-start.ts'
+import { saveAction } from './keep-storage.ts'
 import type { LabWorker } from './lab-worker.ts'
 import { setNotice, type Message } from './screens.ts'
 
@@ -34,9 +35,9 @@ export const failure = (message: string): Message => ({
 
 export const storageProblem = (problem: string): Message => ({
   title: 'This browser is not storing your progress',
-  lines: [`${problem} You can go on, but export your results before you close or reload this page.`],
+  lines: [`${problem} You can go on, but save your progress to a file before you close or reload this page.`],
   // A browser may refuse storage only to frames.
-  actions: window === top ? {} : inTab,
+  actions: window === top ? saveAction : { ...inTab, ...saveAction },
 })
 
 /** A browser sends no event when a worker dies or hangs. */

@@ -1,6 +1,7 @@
 import { fileWaits } from '../../preload/contract/site-files.ts'
 import { supersededProblem } from '../../preload/contract/site.ts'
 import { failure, lostConnection, missingFile, reportSilence, storageProblem } from './failures.ts'
+import { keepStorage } from './keep-storage.ts'
 import { LabWorker, type LabReport } from './lab-worker.ts'
 import { followLesson, linkInAddress, openLink } from './link.ts'
 import { yieldOnDemand } from './one-tab.ts'
@@ -30,6 +31,8 @@ export async function runLab(lock: TabLock): Promise<void> {
       if (report.problem === supersededProblem) return void lock.onDemand('force')
       isStoring = report.problem === undefined
       setNotice('storage', report.problem === undefined ? undefined : storageProblem(report.problem))
+    } else if (report.type === 'has-progress') {
+      if (isStoring) void keepStorage()
     } else fail('error', failure(report.message))
   }
 

@@ -64,7 +64,10 @@ export function showFinalScreen(message: Message): void {
 }
 
 /** Shows a card over the window, in place of the last one on its topic. Without a message, it removes that card. */
-export function setNotice(topic: 'storage' | 'files' | 'error' | 'silence' | 'size', message?: Message): void {
+export function setNotice(
+  topic: 'storage' | 'eviction' | 'files' | 'error' | 'silence' | 'size',
+  message?: Message,
+): void {
   notices.get(topic)?.remove()
   if (!message) return
   const actions = { ...message.actions, Dismiss: () => setNotice(topic) }

@@ -17,3 +17,7 @@ export async function uploadTo(bridge: Bridge, file: File): Promise<void> {
   useBridge(bridge)
   return uploadFiles([file])
 }
+
+export async function saveProgress(): Promise<void> {
+  await (await import('../shell/files/save-progress.ts')).saveProgress()
+}

@@ -1,5 +1,6 @@
 import type { FileSummary } from '../../../preload/contract/files.ts'
 import type { ReplayFile } from '../../../preload/contract/replay-file.ts'
+import type { Backup } from '../lessons/backup/format.ts'
 
 export type FileSource =
   | {
@@ -31,6 +32,7 @@ export interface UnzippedFile {
 /** What a file turned out to be. Only the summary is for the window. */
 export type FileContents =
   | { readonly summary: FileSummary; readonly path?: string; readonly archive?: Uint8Array; readonly lessonId?: string }
+  | { readonly summary: FileSummary; readonly backup: Backup }
   /** To be written to a folder, and read from there. */
   | { readonly unzipped: readonly UnzippedFile[] }
   | { readonly replay: ReplayFile }

@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path'
 import { constants, gunzipSync } from 'node:zlib'
 import { archiveLimits, labExtension } from '../../../preload/contract/checkpoints.ts'
 import { lessonExtension } from '../../../preload/contract/files.ts'
+import { progressExtension } from '../../../preload/contract/progress.ts'
 import { replayExtension, replayLimits } from '../../../preload/contract/replay-file.ts'
 import { entryFile, entryNames } from '../../cli/manifests/read-paths.node.ts'
 import { InputError } from '../../cli/manifests/manifest.ts'
@@ -10,6 +11,7 @@ import { isHeader, TarParser } from '../../kernel/tar/reader.ts'
 import { decodeText } from '../../kernel/text-file.ts'
 import { isLabEntry } from '../checkpoints/archive.ts'
 import { fileErrorReason } from '../errors/file-error.ts'
+import { looksLikeBackup } from '../lessons/backup/format.ts'
 import { findLessons } from '../lessons/format/catalogue.ts'
 import { hasFile } from '../lessons/format/lesson-folder.ts'
 import { loadLesson } from '../lessons/format/load.ts'
@@ -18,7 +20,8 @@ import { looksLikeExport } from '../lessons/results/read-export.ts'
 import { readSpec } from '../specs/spec-file.ts'
 
 export interface Identified {
-  readonly type: 'lab' | 'replay' | 'lesson' | 'course' | 'zip' | 'results' | 'chart' | 'kustomization' | 'manifests'
+  readonly type:
+    'lab' | 'replay' | 'lesson' | 'course' | 'zip' | 'results' | 'progress' | 'chart' | 'kustomization' | 'manifests'
   /** The folder, if the file stands for it. */
   readonly path: string
 }
@@ -28,7 +31,7 @@ const headBytes = 16_384
 const specLengthMax = 512 * 1024
 const lessonIndexes = ['index.json', 'structure.json']
 const unknown =
-  'Orrery opens Kubernetes manifests, Helm charts, kustomizations, and its own labs, replays, lessons and results'
+  'Orrery opens Kubernetes manifests, Helm charts, kustomizations, and its own labs, replays, lessons, progress and results'
 
 /** Tells what a path holds, by its content where possible. Throws InputError with the reason to refuse it. */
 export function identify(path: string, isUpload = false): Identified {
@@ -80,6 +83,7 @@ function holdsLessons(folder: string): boolean {
 function fileType(path: string, size: number): Identified['type'] | 'folder' {
   const name = basename(path)
   const head = readStart(path, headBytes)
+  if (name.endsWith(progressExtension) || looksLikeBackup(decodeText(head))) return 'progress'
   if (head[0] === 0x1f && head[1] === 0x8b) return archiveType(name, head, size)
   if (name.endsWith(labExtension)) throw new Error('it is damaged, or is not an exported lab')
   if (name.endsWith(replayExtension)) return 'replay'

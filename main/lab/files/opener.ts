@@ -3,6 +3,7 @@ import type { FileSummary, OpenedFile, UploadedFile } from '../../../preload/con
 import type { ReplayFile } from '../../../preload/contract/replay-file.ts'
 import { fileErrorReason } from '../errors/file-error.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
+import type { Backup } from '../lessons/backup/format.ts'
 import type { FileContents, FileSource } from './contents.ts'
 import { topNames, Upload } from './upload.ts'
 
@@ -22,6 +23,7 @@ export interface OpenFile {
   path?: string | undefined
   archive?: Uint8Array | undefined
   lessonId?: string | undefined
+  backup?: Backup
   source?: FileSource
   upload?: Upload
   /** Work that needs the uploaded files. */

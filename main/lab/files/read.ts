@@ -4,6 +4,7 @@ import type { Unstructured } from '../../api/machinery/object.ts'
 import { manifestsIn, textOf } from '../../cli/manifests/documents.ts'
 import { InputError, type Manifest } from '../../cli/manifests/manifest.ts'
 import { readPaths, type ReadOptions } from '../../cli/manifests/read-paths.node.ts'
+import { countsOf, readBackup } from '../lessons/backup/format.ts'
 import { loadLesson } from '../lessons/format/load.ts'
 import { readCourse } from '../lessons/progress/course.ts'
 import { emptyProgress } from '../lessons/progress/progress-file.ts'
@@ -18,6 +19,7 @@ const problemsMax = 10
 const problemLengthMax = 600
 /** Other objects cannot be created without these. */
 const firstKinds = ['Namespace', 'CustomResourceDefinition']
+const nouns: Partial<Record<Identified['type'], string>> = { results: 'folder of results', progress: 'progress file' }
 const zippedTypes: readonly Identified['type'][] = ['lesson', 'course', 'results']
 
 /** Reads what the user asked to open. It runs no script, downloads nothing and writes nothing. */
@@ -37,9 +39,7 @@ export async function readFiles({ source, kubernetesVersion }: ReadRequest): Pro
     parents = found.map(({ path }) => dirname(path))
     const single = found.find(({ type }) => type !== 'manifests' && type !== 'kustomization')
     if (single && found.length > 1)
-      throw new InputError(
-        `${single.path}: ${single.type === 'results' ? 'a folder of results' : `a ${single.type}`} opens alone`,
-      )
+      throw new InputError(`${single.path}: a ${nouns[single.type] ?? single.type} opens alone`)
     if (source.isUnzipped && !zippedTypes.some((type) => type === single?.type))
       throw new InputError(`${paths[0]}: it holds no lesson with an index.json, no course and no results`)
     files = new ConfinedFiles([...found.map(({ path }) => path), ...(source.allowed ?? [])])
@@ -68,6 +68,10 @@ async function readIdentified(found: readonly Identified[], options: ReadOptions
   if (type === 'replay') return { replay: readReplayFile(path) }
   if (type === 'zip') return { unzipped: readZip(path) }
   if (type === 'results') return { summary: { type, ...readClass([path]) } }
+  if (type === 'progress') {
+    const backup = readBackup(path)
+    return { summary: { type, counts: countsOf(backup) }, backup }
+  }
   if (type === 'lesson') {
     const { title, description, ownId } = loadLesson(path)
     return { summary: { type, title, description }, path, lessonId: ownId }

@@ -8,6 +8,7 @@ import {
   type FileStreams,
   type FileType,
 } from '../../../preload/contract/files.ts'
+import { progressExtension } from '../../../preload/contract/progress.ts'
 import { replayExtension, type ReplayFile } from '../../../preload/contract/replay-file.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { rethrow } from '../errors/rethrow.ts'
@@ -36,7 +37,7 @@ export interface FileTargets {
 }
 
 const openable: FileType = {
-  name: 'Manifests, charts, labs, replays, lessons and results',
+  name: 'Manifests, charts, labs, replays, lessons, progress and results',
   extensions: [
     '.yaml',
     '.yml',
@@ -48,6 +49,7 @@ const openable: FileType = {
     labExtension,
     replayExtension,
     lessonExtension,
+    progressExtension,
   ].map((each) => each.slice(1)),
 }
 
@@ -126,6 +128,13 @@ export function fileServices(
             return targets.lessons[type === 'course' ? 'lesson.addCourse' : 'lesson.open']({ folder })
           }
           return opener.use(file, open())
+        }),
+      'files.restoreProgress': ({ id }) =>
+        ask(async () => {
+          const { ProgressStores } = await import('../lessons/backup/stores.ts')
+          const isChanged = new ProgressStores(home).restore(opener.opened(id, 'progress')[0].backup!)
+          opener.close(id)
+          return isChanged
         }),
       'files.classCsv': ({ id, lesson }) =>
         ask(async () =>

@@ -17,7 +17,7 @@ const enginePackages = ['@electric-sql/pglite', '@electric-sql/pglite-prepopulat
 const startupParts: StartupParts = {
   globals: ['main/site/worker.ts'],
   files: ['main/site/thread-worker.ts', 'main/site/lab-worker.ts'],
-  lab: ['main/site/site-lab.ts', 'main/lab/lessons/controller.ts'],
+  lab: ['main/site/site-lab.ts', 'main/site/first-progress.ts', 'main/lab/lessons/controller.ts'],
   cluster: ['main/cluster/cluster.ts', 'main/cluster-thread/thread-services.node.ts'],
   programs: [
     'main/addons/coredns/coredns.ts',

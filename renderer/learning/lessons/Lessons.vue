@@ -8,6 +8,7 @@ import { useCards } from '../../shared/stores/cards.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { progressRevision } from '../../shared/stores/progress-revision.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
 import CardsHome from '../cards/CardsHome.vue'
@@ -23,6 +24,7 @@ import PageList from './PageList.vue'
 import { pagesOf, parts } from './pages.ts'
 import PathView from './PathView.vue'
 import { useStudyPlan } from './plan.ts'
+import ProgressActions from './ProgressActions.vue'
 import SavedLessons from './SavedLessons.vue'
 
 const lab = useLab()
@@ -53,7 +55,7 @@ const reviewedExam = computed(() => (route.value === 'exam' ? navigation.place.p
 
 // Also refreshes on another page, because a course's folder may have changed.
 watch(
-  [() => lab.connected, () => lesson.state?.completed, () => cards.round?.results.length, route],
+  [() => lab.connected, () => lesson.state?.completed, () => cards.round?.results.length, route, progressRevision],
   ([connected]) => connected && void Promise.all([study.refresh(), standing.refresh(), quiz.refresh()]),
   { immediate: true },
 )
@@ -98,7 +100,10 @@ const show = (id: LearnPart): void => navigation.go('lessons', id)
         </h1>
         <PathView v-if="path" :key="path.id" :path="path" />
         <ExamHome v-else-if="route === 'exam'" :reviewed="reviewedExam" :candidate="study.plan.candidate" />
-        <CompetencyProgress v-else-if="route === 'progress'" :plan="study.plan" />
+        <template v-else-if="route === 'progress'">
+          <ProgressActions />
+          <CompetencyProgress :plan="study.plan" />
+        </template>
         <SavedLessons v-else-if="route === 'unfinished'" :saved="study.plan.saved" />
         <Drills v-else-if="route === 'drill'" />
         <QuizHome v-else-if="route === quizRoute && quiz.state" :state="quiz.state" />

@@ -58,7 +58,7 @@ export function pagesOf({ paths, saved }: StudyPlan, cards: CardOverview | undef
       id: 'progress',
       part: planPath,
       title: 'Progress',
-      about: 'Each competency’s rating, and your results as a file.',
+      about: 'Each competency’s rating. Save, restore or reset your progress.',
     },
   ]
 }

@@ -38,6 +38,11 @@ export function windowCommands(): CommandHandlers {
     'file.open': { run: () => chooseAndOpen('file') },
     'file.openFolder': { run: () => chooseAndOpen('folder') },
     'file.openResults': { run: () => chooseAndOpen('results') },
+    'file.saveProgress': {
+      when: () => isOffered('progress.save'),
+      run: () => void import('../files/save-progress.ts').then(({ saveProgress }) => saveProgress()),
+    },
+    'file.restoreProgress': { run: () => chooseAndOpen('file') },
     'view.palette': { run: () => (overlay.value = overlay.value === 'palette' ? undefined : 'palette') },
     'help.fields': { run: useFieldReference().open },
     'help.keys': { run: () => (overlay.value = 'shortcuts') },

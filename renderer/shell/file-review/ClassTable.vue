@@ -64,6 +64,9 @@ const save = () =>
         <span role="status">{{ statuses.join(', ') }}</span>
       </div>
     </template>
+    <p v-if="file.learners === 1" class="second">
+      These are results for a teacher. To move your own progress, use a file from Save progress.
+    </p>
     <div class="class-table selectable" tabindex="0" role="group" aria-label="Results">
       <ul v-if="obstacles.length > 0" aria-label="Checks that fail">
         <li v-for="[check, stuck] in obstacles" :key="check">

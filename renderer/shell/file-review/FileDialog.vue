@@ -10,6 +10,7 @@ import ClassTable from './ClassTable.vue'
 import LabImport from './LabImport.vue'
 import LessonOffer from './LessonOffer.vue'
 import ManifestReview from './ManifestReview.vue'
+import ProgressRestore from './ProgressRestore.vue'
 import UnreadFile from './UnreadFile.vue'
 
 const props = defineProps<{ file: OpenedFile }>()
@@ -54,6 +55,7 @@ function returnFocus(event: Event): void {
         <LabImport v-else-if="file.type === 'lab'" :file="file" />
         <LessonOffer v-else-if="file.type === 'lesson' || file.type === 'course'" :file="file" />
         <ClassTable v-else-if="file.type === 'results'" :file="file" />
+        <ProgressRestore v-else-if="file.type === 'progress'" :file="file" />
         <UnreadFile v-else :file="file" />
       </DialogContent>
     </DialogPortal>

@@ -10,6 +10,8 @@ testFirstHalfHour({
   isReadOnly: true,
   async open(page) {
     site = await serveSite(seededFiles(siteFolder))
+    // A browser that does not promise this gets a notice, which progress.slow.test.ts checks.
+    await page.addInitScript('navigator.storage.persist = async () => true')
     const bridge = await openWithBridge(page, site.url)
     await page.getByRole('button', { name: 'Explore freely' }).click()
     await page.getByRole('button', { name: 'Lab standard' }).waitFor()

@@ -21,7 +21,7 @@ const entries = {
   stability: v.pipe(count, v.minValue(0.001)),
   difficulty: v.pipe(count, v.minValue(1), v.maxValue(10)),
 }
-const schema = v.looseObject({
+export const cardProgressSchema = v.looseObject({
   version: v.literal(version),
   /** By id. The entry of a card that this release lacks is kept. */
   cards: v.record(v.string(), v.looseObject(entries)),
@@ -30,7 +30,7 @@ const schema = v.looseObject({
 })
 
 export type CardRecord = v.InferOutput<v.ObjectSchema<typeof entries, undefined>>
-export type CardProgress = v.InferOutput<typeof schema>
+export type CardProgress = v.InferOutput<typeof cardProgressSchema>
 
 export function emptyCardProgress(): CardProgress {
   return { version, cards: {}, commands: {} }
@@ -46,12 +46,12 @@ export class CardProgressFile {
 
   read(): CardProgress {
     if (!existsSync(this.#path)) return emptyCardProgress()
-    return readProgress(this.#path, schema, version)
+    return readProgress(this.#path, cardProgressSchema, version)
   }
 
   recordCard(id: string, update: (previous: CardRecord | undefined) => CardRecord): CardRecord {
     let record!: CardRecord
-    this.#change(({ cards }) => {
+    this.change(({ cards }) => {
       record = update(cards[id])
       cards[id] = { ...cards[id], ...record }
     })
@@ -62,12 +62,24 @@ export class CardProgressFile {
     if (commands.length === 0) return
     const seen = this.read().commands
     if (commands.every((command) => command in seen)) return
-    this.#change((progress) => {
+    this.change((progress) => {
       for (const command of commands) progress.commands[command] ??= now
     })
   }
 
-  #change(change: (progress: CardProgress) => void): void {
+  /** An unreadable file is set aside, because no saved file has its content. */
+  reset(): void {
+    updateSharedFile(this.#path, ({ setAside }) => {
+      try {
+        this.read()
+      } catch {
+        setAside()
+      }
+      return `${JSON.stringify(emptyCardProgress(), null, 2)}\n`
+    })
+  }
+
+  change(change: (progress: CardProgress) => void): void {
     updateSharedFile(this.#path, () => {
       const progress = this.read()
       change(progress)

@@ -8,6 +8,8 @@ import { outagesSchema } from '../runner/restore.ts'
 
 const version = 1
 
+export const examIdPattern = /^\d{8}-\d{6}-[0-9a-f]{6}$/
+
 const amount = v.pipe(v.number(), v.finite(), v.minValue(0))
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const percent = v.pipe(amount, v.maxValue(100))

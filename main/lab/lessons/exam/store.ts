@@ -7,13 +7,11 @@ import { privateFolders } from '../../store/folders.ts'
 import { lockHolder, lockLab } from '../../store/lock.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { examsFolder } from '../attempts/saved-folders.ts'
-import { planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
+import { examIdPattern, planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
 import type { AttemptState, StoredResult, TaskState } from './files.ts'
 import type { ExamPlan } from './plan.ts'
 import { lessonsOfLostPoints } from './point-lessons.ts'
 import type { SeenExam } from './unseen.ts'
-
-const idPattern = /^\d{8}-\d{6}-[0-9a-f]{6}$/
 
 export const newTaskState = (): TaskState => ({
   opened: false,
@@ -48,11 +46,11 @@ export class ExamStore {
     const names = orWarn(() => this.#names())
     const ids = names.filter((name) => name.endsWith('.json')).map((name) => name.slice(0, -'.json'.length))
     const results = ids
-      .filter((id) => idPattern.test(id))
+      .filter((id) => examIdPattern.test(id))
       .flatMap((id) => orWarn(() => [summaryOf(this.result(id))]))
       .sort((a, b) => b.finishedAt - a.finishedAt)
     const unfinished = names
-      .filter((id) => idPattern.test(id) && !ids.includes(id))
+      .filter((id) => examIdPattern.test(id) && !ids.includes(id))
       .flatMap((id) => orWarn(() => (lockHolder(this.#folder, id) ? [] : [this.#unfinished(id)])))
     return { results, unfinished, warnings }
   }
@@ -119,6 +117,23 @@ export class ExamStore {
     writeExamFile(`${this.folderOf(id)}.json`, result)
   }
 
+  /** Stores a result from elsewhere. False if this exam has one. */
+  addResult(id: string, result: StoredResult): boolean {
+    if (existsSync(`${this.folderOf(id)}.json`)) return false
+    mkdirSync(this.#folder, privateFolders)
+    this.saveResult(id, result)
+    return true
+  }
+
+  /** Those that cannot be read stay. */
+  async removeResults(): Promise<void> {
+    for (const { id } of this.list().results) {
+      // Without its result, a leftover folder would be an unfinished exam.
+      await removePath(this.folderOf(id))
+      await removePath(`${this.folderOf(id)}.json`)
+    }
+  }
+
   async discard(id: string): Promise<void> {
     const release = this.lock(id)
     const removed = `${this.folderOf(id)}.removed`
@@ -134,13 +149,13 @@ export class ExamStore {
   /** Removes the labs of finished and discarded exams. What is busy is tried again next time. */
   async removeLeftovers(): Promise<void> {
     for (const name of this.#names()) {
-      const isFinished = idPattern.test(name) && existsSync(join(this.#folder, `${name}.json`))
+      const isFinished = examIdPattern.test(name) && existsSync(join(this.#folder, `${name}.json`))
       if (isFinished || name.endsWith('.removed')) await removePath(join(this.#folder, name)).catch(() => {})
     }
   }
 
   folderOf(id: string): string {
-    if (typeof id !== 'string' || !idPattern.test(id)) throw new LabUsageError('this is not the ID of an exam')
+    if (typeof id !== 'string' || !examIdPattern.test(id)) throw new LabUsageError('this is not the ID of an exam')
     return join(this.#folder, id)
   }
 

@@ -48,7 +48,7 @@ const date = v.pipe(
   v.string(),
   v.check((text) => dayOfDate(text) !== undefined, 'must be a date such as 2027-03-31'),
 )
-const schema = v.looseObject({
+export const progressSchema = v.looseObject({
   version: v.picklist([1, version]),
   /** When the version 1 file was last written: none of its attempts is later. */
   migratedAt: v.optional(count),
@@ -59,13 +59,15 @@ const schema = v.looseObject({
       curriculum,
       chosenAt: count,
       dates: v.looseObject({ cka: v.optional(date), ckad: v.optional(date) }),
+      /** When a date was chosen, if a restore took it from an earlier goal. */
+      datedAt: v.optional(v.record(curriculum, count)),
     }),
   ),
   courses: v.optional(v.array(v.looseObject({ folder: v.string(), title: v.string() })), () => []),
   lessons: v.record(v.string(), entry),
 })
 
-export type Progress = v.InferOutput<typeof schema>
+export type Progress = v.InferOutput<typeof progressSchema>
 export type LessonProgress = v.InferOutput<typeof entry>
 export type AttemptRecord = v.InferOutput<v.ObjectSchema<typeof attempt.entries, undefined>>
 
@@ -84,7 +86,7 @@ export class ProgressFile {
   /** A version 1 file is migrated in memory, and on disk by the next change. */
   read(): Progress {
     if (!existsSync(this.#path)) return emptyProgress()
-    const progress = readProgress(this.#path, schema, version)
+    const progress = readProgress(this.#path, progressSchema, version)
     if (progress.version === version) return progress
     return { ...progress, version, migratedAt: Math.round(statSync(this.#path).mtimeMs) }
   }
@@ -94,7 +96,7 @@ export class ProgressFile {
     const { id, ownId, title, kind, topics, steps, optionalSteps, presentation } = lesson
     // Watching one is no attempt at a lesson.
     if (presentation === 'demonstration') return
-    this.#change((progress) => {
+    this.change((progress) => {
       if (path !== questionsPath) progress.path = path ?? progress.path
       const { lessons } = progress
       const { passedSteps, completed, score } = attempt
@@ -119,16 +121,17 @@ export class ProgressFile {
       if (!v.is(date, goal.date)) throw new LabUsageError('the date must be a day such as 2027-03-31')
       if (dayOfDate(goal.date)! < dayOf(now)) throw new LabUsageError('the date has passed')
     }
-    this.#change((progress) => {
+    this.change((progress) => {
       const dates = { ...progress.goal?.dates }
       if (goal.date !== undefined) dates[goal.curriculum] = goal.date ?? undefined
       progress.goal = { ...progress.goal, curriculum: goal.curriculum, chosenAt: now, dates }
+      delete progress.goal.datedAt
     })
   }
 
   /** With `movedFrom`, the course takes that one's place and progress. */
   addCourse(folder: string, title: string, movedFrom: string = folder): void {
-    this.#change((progress) => {
+    this.change((progress) => {
       const { courses, lessons } = progress
       const isReplaced = (course: { folder: string }): boolean => [folder, movedFrom].includes(course.folder)
       const index = courses.findIndex(isReplaced)
@@ -147,13 +150,26 @@ export class ProgressFile {
   }
 
   removeCourse(folder: string): void {
-    this.#change((progress) => {
+    this.change((progress) => {
       progress.courses = progress.courses.filter((course) => course.folder !== folder)
       if (progress.path === folder) delete progress.path
     })
   }
 
-  #change(change: (progress: Progress) => void): void {
+  /** Keeps the courses. An unreadable file is set aside, because no saved file has its content. */
+  reset(): void {
+    updateSharedFile(this.#path, ({ setAside }) => {
+      const progress = emptyProgress()
+      try {
+        progress.courses = this.read().courses
+      } catch {
+        setAside()
+      }
+      return `${JSON.stringify(progress, null, 2)}\n`
+    })
+  }
+
+  change(change: (progress: Progress) => void): void {
     updateSharedFile(this.#path, () => {
       const progress = this.read()
       change(progress)

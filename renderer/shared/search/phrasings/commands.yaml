@@ -5,6 +5,12 @@ file.open: open my yaml file, load a manifest, import a file, upload yaml, apply
 file.openFolder: load a directory, open a helm chart, import a kustomization, open my project, use my repo,
   apply a whole folder, load a folder of manifests, import my chart, add a local directory, open a lesson folder,
   upload a directory, deploy from a folder
+file.saveProgress: back up my progress, export my progress, download my progress, progress backup, keep my progress safe,
+  move my progress to another computer, transfer my progress, progress to a file, back up my cards, back up exam results,
+  take my progress with me, sync my progress
+file.restoreProgress: import my progress, load my progress, upload my progress, open a progress file, merge my progress,
+  recover my progress, I lost my progress, my progress is gone, progress from another computer, progress from the site,
+  import my cards, import exam results
 file.openResults: see my students' results, grade the class, who got stuck, class report, marks of my pupils,
   student progress table, collect homework, teacher dashboard, results as csv, review submissions, how did my class do,
   gradebook

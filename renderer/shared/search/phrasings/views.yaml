@@ -232,7 +232,8 @@ lessons/plan: prepare for the cka, study plan, get certified, ckad preparation, 
   pass the certification, am I ready for the exam
 lessons/progress: my progress, how am I doing, what have I completed, my scores, my weak topics, skills rating,
   export my results, how far have I got, learning statistics, competency levels, what have I learned, finished lessons,
-  report card, how good am I, where am I weak, how much have I done, track my learning, my quiz results
+  report card, how good am I, where am I weak, how much have I done, track my learning, my quiz results,
+  reset progress, delete my progress, clear my scores
 lessons/drill: give me a broken cluster, random fault to fix, troubleshooting practice, debugging challenge,
   surprise me with a problem, practise fixing things, puzzle to solve, break it and let me fix it, on call training,
   mystery outage, fix it game, challenge me, practise an incident, practise troubleshooting, practise debugging,
