@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Page } from 'playwright-core'
+import type { FrameLocator, Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { dropFiles } from '../desktop/drop-files.ts'
 import { chromiumPath } from '../support/browser.ts'
@@ -10,7 +10,7 @@ import { button, drop, sees, useVisitor } from './support/visitor.ts'
 
 const fixture = join(import.meta.dirname, '../../../main/lab/lessons/backup/testing/format-1.orrery-progress')
 const contentOf = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'))
-const warning = (page: Page) => page.locator('#notices [data-topic=eviction]')
+const warning = (view: Page | FrameLocator) => view.locator('#notices [data-topic=eviction]')
 
 describe.runIf(chromiumPath)('saved progress', { timeout: 600_000 }, () => {
   const visit = useVisitor()
@@ -80,5 +80,20 @@ describe.runIf(chromiumPath)('saved progress', { timeout: 600_000 }, () => {
 
   test('needs no warning in a browser that promises to keep it', async () => {
     expect(await warning(await restoreOnSite(fixture, true)).count()).toBe(0)
+  })
+
+  test('gets the warning in a frame, whatever the browser promises', async () => {
+    const { page, site } = await visit({ 'post.html': '<iframe src="./" width="1200" height="700"></iframe>' })
+    await page.addInitScript('navigator.storage.persist = async () => true')
+    await page.goto(`${site.url}post.html`)
+    const frame = page.frameLocator('iframe')
+    await frame.getByRole('button', { name: /^Start/ }).click()
+    await button(frame, 'Command palette').click()
+    await frame.getByRole('combobox', { name: 'Search' }).fill('Restore progress')
+    const command = frame.getByRole('option', { name: 'Restore progress' }).first()
+    const [picker] = await Promise.all([page.waitForEvent('filechooser'), command.click()])
+    await picker.setFiles(fixture)
+    await button(frame, 'Restore').click()
+    await expect.poll(() => warning(frame).count(), { timeout: 60_000 }).toBe(1)
   })
 })
