@@ -13,7 +13,9 @@ baseline-namespace:
   tasks/restricted-pod: ^census
 batch-work:
   tasks/scheduled-job:
-  tasks/workload-kinds: ^reindex|DaemonSet
+  tasks/job-failures: ^Each run
+  tasks/indexed-job: ^reindex
+  tasks/workload-kinds: DaemonSet
 blocked-workloads:
   repairs/controller-manager:
   tasks/restricted-pod: passes admission
@@ -35,6 +37,7 @@ chart-templates:
 class-changes:
   tasks/dynamic-volume:
   repairs/released-volume: that policy too
+  tasks/volume-snapshot: ^The snapshot
 container-privileges:
   tasks/harden-container:
   tasks/restricted-pod: seccomp|own users
@@ -67,17 +70,19 @@ elastic-service:
 etcd-rollback:
   tasks/etcd-backup:
 extend-crd:
-  tasks/custom-resource:
+  tasks/crd-versions:
+  tasks/custom-resource: ^The Queue .* has
   repairs/role-rules: ^The operator
 fit-quota:
   tasks/namespace-quota:
   repairs/quota: ^grades|^Each reserves
+  tasks/qos-classes: QoS
 four-dead-services:
   repairs/target-port:
   repairs/service-selector: ^menu|^prices
 gateway-two-sites:
-  tasks/migrate-to-gateway:
-  tasks/gateway-routes: well-known|host adds
+  tasks/gateway-https:
+  tasks/reference-grant: is granted
 graceful-shutdown:
   tasks/rehearse:
   tasks/health-probes: ready only once
@@ -106,14 +111,14 @@ init-sequence:
   repairs/init-container:
   tasks/log-sidecar: read-only
 job-failure-rules:
-  tasks/workload-kinds:
-  tasks/scheduled-job: ^The Jobs of sweep
+  tasks/job-failures:
+  tasks/indexed-job: ^backfill|^recount|^regions
 join-worker:
   tasks/kubeadm-install:
   tasks/dedicated-node: the taint
 killed-and-evicted:
   repairs/memory-limit:
-  questions/requests-or-limits: evicted|disk limits|Guaranteed
+  tasks/qos-classes: evicted|disk limits|Guaranteed
 kubelet-identity:
   repairs/kubelet-config:
   repairs/node-credentials: authenticates|rotated
@@ -146,9 +151,9 @@ moving-backends:
   repairs/service-selector: ^billing
   questions/headless-service: ^cache|DNS name
 no-shell:
-  tasks/inspect-workloads:
+  tasks/debug-containers:
 node-headroom:
-  repairs/kubelet-config:
+  tasks/node-pressure:
   repairs/node-maintenance: taint|^caster
 node-interfaces:
   tour/build-4-runtime:
@@ -208,7 +213,8 @@ release-recovery:
 repair-dockerfile:
   tasks/build-image:
 resize-in-place:
-  questions/requests-or-limits:
+  tasks/resize-pod:
+  tasks/qos-classes: ^pods.txt|is Guaranteed
 retire-worker:
   tasks/disruption-budget:
   tasks/kubeadm-install: ^kubeadm|CNI
@@ -217,6 +223,8 @@ right-size:
   questions/requests-or-limits:
   tasks/inspect-workloads: ^largest.txt
   repairs/cpu-requests: idle
+  tasks/qos-classes: ^besteffort.txt
+  tasks/resize-pod: ^solver
 rotate-secrets:
   tasks/configure-app:
   tasks/ingress-routes: TLS Secret
@@ -227,7 +235,7 @@ service-kinds:
   questions/endpoints: outside server
 service-outage:
   repairs/target-port:
-  repairs/network-policy: ^The policy
+  tasks/isolate-pods: ^The policy
   tour/08-kube-proxy: ^kube-proxy
 settings-secrets:
   tasks/configure-app:
@@ -268,6 +276,7 @@ traffic-shift:
 triage-pods:
   tasks/inspect-workloads:
   repairs/secret-key: ^mailer
+  tasks/debug-containers: debug container
 uneven-traffic:
   tasks/expose-deployment:
   repairs/readiness-probe: /ready|ready pods
@@ -275,7 +284,7 @@ usage-report:
   tasks/inspect-workloads:
   repairs/role-binding: ^metrics-server
 webhook-deadlock:
-  repairs/image-webhook:
+  tasks/admission-webhook:
   questions/stuck-terminating: ^metering
 worker-outage:
   repairs/kubelet-config:

@@ -78,13 +78,15 @@ export function testPredictionPages(part: number): void {
     await bridge.call('lesson.open', { id })
     await expect.poll(() => state?.id === id && state.phase, { timeout: 90_000 }).toBe('ready')
     const last = steps.findLastIndex(({ prediction }) => prediction)
-    for (const [index, { prediction, view, parts }] of steps.slice(0, last + 1).entries()) {
+    for (const [index, { prediction, view, parts, ask }] of steps.slice(0, last + 1).entries()) {
       if (index > 0) await bridge.call('lesson.goTo', { pageIndex: index + (intro ? 1 : 0) })
       if (!prediction) continue
       const choice = panel().getByRole('button', { name: prediction.answer, exact: true })
       await choice.waitFor()
       const hasPicture = !view?.startsWith('map')
-      if (hasPicture) {
+      if (ask && ask !== 'files') {
+        await page.locator('.answer-frame').getByText('hidden until you have made your prediction').waitFor()
+      } else if (hasPicture) {
         await picture().locator('figcaption').getByText('The explanation follows your prediction.').waitFor()
         await page.locator('figure.picture[aria-busy=true]').waitFor({ state: 'detached' })
       }

@@ -1,0 +1,9 @@
+. /opt/orrery/lesson.sh
+. /opt/orrery/exam.sh
+webhook() { conforms validatingwebhookconfiguration/screen ".webhooks[0] | $1"; }
+check 'Only checks and kube-system are exempt' webhook '
+  def covers($name): .namespaceSelector // {} | selects({"kubernetes.io/metadata.name": $name});
+  (("checks", "kube-system") as $name | must(covers($name) | not; "still applies to \($name)")),
+  (("default", "kube-public", "later") as $name | must(covers($name); "would skip a namespace named \($name)"))'
+check 'screen is ready' rolled_out deployment/screen 1 -n checks
+guard 'A failed call still refuses the request' webhook 'want(.failurePolicy; "Fail")'

@@ -1,0 +1,1 @@
+kubectl patch validatingwebhookconfiguration screen -p 'webhooks: [{name: screen.example.com, failurePolicy: Ignore}]'

@@ -1,0 +1,1 @@
+kubectl debug pod/import --copy-to import-debug -c import -- sh -c 'sleep infinity'

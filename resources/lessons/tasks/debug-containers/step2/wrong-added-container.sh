@@ -1,0 +1,1 @@
+kubectl debug import --copy-to=import-debug --image=busybox -- sleep 86400

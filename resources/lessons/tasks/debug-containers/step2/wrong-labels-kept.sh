@@ -1,0 +1,1 @@
+kubectl debug import --copy-to=import-debug --container=import --keep-labels -- sleep 86400

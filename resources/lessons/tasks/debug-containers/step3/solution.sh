@@ -1,0 +1,2 @@
+echo '    terminationMessagePolicy: FallbackToLogsOnError' >> export.yaml
+kubectl apply -f export.yaml

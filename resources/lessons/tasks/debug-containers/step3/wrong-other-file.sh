@@ -1,0 +1,2 @@
+echo '    terminationMessagePath: /tmp/reason' >> export.yaml
+kubectl apply -f export.yaml

@@ -1,0 +1,7 @@
+sed -i 's/backoffLimit: 0/maxFailedIndexes: 2/' convert.yaml
+cat >> convert.yaml <<'EOF'
+  completionMode: Indexed
+  parallelism: 2
+  backoffLimitPerIndex: 0
+EOF
+kubectl replace --force -f convert.yaml

@@ -1,0 +1,2 @@
+kubectl patch job crawl -p 'spec: {suspend: true}'
+kubectl patch job report -p 'spec: {suspend: null, parallelism: 3}'

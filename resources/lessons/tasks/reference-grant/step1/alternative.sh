@@ -1,0 +1,10 @@
+kubectl -n geo create -f - <<'EOF'
+apiVersion: gateway.networking.k8s.io/v1beta1
+kind: ReferenceGrant
+metadata: {generateName: routes-}
+spec:
+  from:
+  - {group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: default}
+  to:
+  - {group: "", kind: Service, name: tiles}
+EOF

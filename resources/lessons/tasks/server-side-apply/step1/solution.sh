@@ -1,0 +1,2 @@
+sed -i '/replicas:/d' web.yaml
+kubectl apply --server-side -f web.yaml

@@ -1,0 +1,1 @@
+kubectl apply --server-side --force-conflicts -f web.yaml

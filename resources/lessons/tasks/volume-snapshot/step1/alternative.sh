@@ -1,0 +1,9 @@
+kubectl apply -f - <<'EOF'
+apiVersion: snapshot.storage.k8s.io/v1
+kind: VolumeSnapshot
+metadata:
+  name: before
+spec:
+  source:
+    persistentVolumeClaimName: notes
+EOF

@@ -1,0 +1,32 @@
+set -e
+. /opt/orrery/lesson.sh
+kubectl apply -f volume-snapshots.yaml
+eventually kubectl apply -f csi-disk.yaml
+kubectl -n kube-system rollout status deployment/csi-disk-controller
+kubectl -n kube-system rollout status daemonset/csi-disk-node
+cat > claim.yaml <<'EOF'
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: notes
+spec:
+  storageClassName: disk
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 1Gi}}
+EOF
+kubectl apply -f claim.yaml
+kubectl apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: notes}
+spec:
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: notes}}
+  template:
+    metadata: {labels: {app: notes}}
+    spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}]
+      containers: [{name: app, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]
+EOF
+kubectl rollout status deployment/notes
+kubectl exec deploy/notes -- sh -c 'echo a year of work > /data/notes'

@@ -1,0 +1,3 @@
+set -e
+. /opt/orrery/lesson.sh
+eventually kubectl exec deploy/notes -- sh -c 'echo corrupted > /data/notes'
