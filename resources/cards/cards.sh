@@ -85,6 +85,23 @@ gateway() {
     spec: {gatewayClassName: orrery, listeners: [{name: http, protocol: HTTP, port: 80}]}}" | create
 }
 
+# bare_kind GROUP/VERSION KIND: installs a namespaced kind that accepts any fields, without a controller.
+bare_kind() {
+  local plural=${2,,}s
+  create <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: $plural.${1%/*}, annotations: {api-approved.kubernetes.io: unapproved}}
+spec:
+  group: ${1%/*}
+  scope: Namespaced
+  names: {kind: $2, plural: $plural}
+  versions:
+  - {name: ${1#*/}, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+END
+  await kubectl get "$plural"
+}
+
 # gpu_template NAME: a ResourceClaimTemplate for one GPU. No driver runs, so its claims stay pending.
 gpu_template() {
   echo "{apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, metadata: {name: $1},
