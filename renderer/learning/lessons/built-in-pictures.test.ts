@@ -29,7 +29,10 @@ test('each built-in page inspects a kind that has a picture, or asks a question 
   const faults = pages.filter(({ inspect = '', ask }) => {
     const object = objectOf(inspect)
     if (ask === 'files') return object.kind !== 'Pod'
-    return ask ? !answers.find(({ id }) => id === ask)?.appliesTo(object) : !pictureOf(object)
+    if (!ask) return !pictureOf(object)
+    // A page may ask about a pod before it has a node, or after.
+    const states = object.kind === 'Pod' ? [object, { ...object, spec: { nodeName: 'node01' } }] : [object]
+    return !states.some((each) => answers.find(({ id }) => id === ask)?.appliesTo(each))
   })
   expect(faults.map(({ file }) => file)).toEqual([])
 })
