@@ -28,9 +28,9 @@ guest_only() {
 check 'The operator runs' rolled_out deployment/tigera-operator 1 -n tigera-operator
 # subject: calico-ip-pool
 check 'The IP pool covers the pod subnet, and uses {{param.tunnel.text}}' has_pool
-# subject: calico-install
+# subjects: calico-install, calico-ip-pool
 check 'Calico is available, and the nodes are Ready' is_available
-# subject: calico-install
+# subjects: calico-install, calico-ip-pool
 check 'Only clerk reaches records' admits records clerk guest
 {{#hard}}
 # subject: policy-ingress
