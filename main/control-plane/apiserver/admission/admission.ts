@@ -1,5 +1,4 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
-import { cloneJson } from '../../../api/machinery/json-value.ts'
 import { objectJson } from '../../../api/machinery/object-json.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { listText, quote } from '../../../api/machinery/go-text.ts'
@@ -8,6 +7,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { forbidden } from '../../../api/machinery/status-error.ts'
 import type { StatusError } from '../../../api/machinery/status-error.ts'
 import type { RequestContext } from '../pipeline/request-context.ts'
+import { privateCopy } from '../registry/private-copy.ts'
 import { AdmissionMetrics } from './admission-metrics.ts'
 import { positionOf } from './order.ts'
 import type { AdmissionPluginName } from './order.ts'
@@ -193,13 +193,7 @@ function changeDetector(object: KubeObject): () => AdmissionStep['change'] {
 }
 
 /** A deep copy that shares the managed fields, which no plugin changes in place. */
-function snapshot(object: KubeObject): KubeObject {
-  const managedFields = object.metadata?.managedFields
-  if (!managedFields) return cloneJson(object)
-  const copy = cloneJson({ ...object, metadata: { ...object.metadata, managedFields: [] as typeof managedFields } })
-  copy.metadata.managedFields = managedFields
-  return copy
-}
+const snapshot = (object: KubeObject): KubeObject => privateCopy(object, object)
 
 /** The Forbidden error for a request that a plugin rejects. */
 export function admissionForbidden(

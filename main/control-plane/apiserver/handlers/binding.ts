@@ -62,7 +62,7 @@ export function bindPod({ resources, process, admission }: Parts): (request: Api
         reviewed: 'done',
         strategy: {},
         transform: (current) => {
-          const pod = privateCopy(current as Pod)
+          const pod = privateCopy(current as Pod, current)
           const refuse = (message: string): Error => conflict(resource, name, message)
           if (binding.metadata.uid && binding.metadata.uid !== pod.metadata.uid)
             throw refuse(

@@ -94,10 +94,10 @@ export function readPatch(
     const changed = patched(before, read.patch, type, resource)
     if (!isObject(changed)) throw badRequest(`the object provided is unrecognized`)
     // A status write changes nothing else, so unpatched parts can stay shared with the stored object.
-    const shared = endpoint.subresource === 'status' && schemaOf(kind.schema) ? before : undefined
-    const after = shared ? privateStatus(changed, shared) : privateCopy(changed)
+    const isStatus = endpoint.subresource === 'status' && schemaOf(kind.schema) !== undefined
+    const after = isStatus ? privateStatus(changed, before) : privateCopy(changed, kind.custom ? undefined : current)
     const object = withIdentity(
-      typed(after, before, read, type, kind, options, shared, () => patchedText(before, read.patch, type, resource)),
+      typed(after, before, read, type, kind, options, () => patchedText(before, read.patch, type, resource)),
       current!,
     )
     withNameChecked(object, options.name, kind.namespaced ? options.namespace : '')
@@ -122,7 +122,6 @@ function typed(
   type: PatchType,
   kind: Kind,
   options: PatchOptions,
-  canonical: JsonObject | undefined,
   shown: () => string,
 ): KubeObject {
   const definition = schemaOf(kind.schema)
@@ -134,7 +133,7 @@ function typed(
     const { object, unknownFields } = kind.custom
       ? decodedCustom(after, kind)
       : definition
-        ? decodedPatched(after, before, definition, canonical, kind.release ?? defaultRelease)
+        ? decodedPatched(after, before, definition, kind.release ?? defaultRelease)
         : { object: after, unknownFields: [] }
     if (options.fieldValidation !== 'Ignore' && (problems.length > 0 || unknownFields.length > 0)) {
       const all = [...problems, ...unknownFields.map((path) => `unknown field ${JSON.stringify(path)}`)]
@@ -157,10 +156,9 @@ function decodedPatched(
   after: JsonObject,
   before: JsonObject,
   definition: Definition,
-  canonical: JsonObject | undefined,
   release: Release,
 ): TypedResult<JsonObject> {
-  const decoded = decodeTyped(after, definition, canonical, release)
+  const decoded = decodeTyped(after, definition, before, release)
   if (decoded.unknownFields.length === 0) return decoded
   const stored = decodeTyped(before, definition, undefined, release).unknownFields
   return { ...decoded, unknownFields: decoded.unknownFields.filter((path) => !stored.includes(path)) }

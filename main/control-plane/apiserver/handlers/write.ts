@@ -77,14 +77,12 @@ export async function updateObject(
   const form = formOf(request)
   const query = writeQueryOf(info.query, 'UpdateOptions', context.userAgent)
   const { kind } = resource
-  const stored =
-    endpoint.subresource === 'status' && schemaOf(kind.schema)
-      ? storedOf(resource).store.cached(info.namespace, info.name)
-      : undefined
+  const stored = schemaOf(kind.schema) && storedOf(resource).store.cached(info.namespace, info.name)
   const object = decodeObject(exchange.request, kind, {
     validation: query.fieldValidation,
     warnings: context.warnings,
     stored,
+    isStatus: endpoint.subresource === 'status',
   })
   withNameChecked(object, info.name, kind.namespaced ? info.namespace : '')
   let first = true

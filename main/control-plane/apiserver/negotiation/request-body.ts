@@ -28,8 +28,10 @@ export interface DecodeOptions {
   /** How unknown fields are handled. */
   readonly validation: 'Ignore' | 'Warn' | 'Strict'
   readonly warnings: Warnings
-  /** The stored object, for status writes. Parts of the body that are identical to it stay shared. */
+  /** The object that the body updates. If the body has its managedFields, they stay shared. */
   readonly stored?: KubeObject | undefined
+  /** In a status write, so does every other part that is identical to the stored object's. */
+  readonly isStatus?: boolean
 }
 
 const textDecoder = new TextDecoder()
@@ -56,8 +58,12 @@ export function decodeObject(request: HttpRequest, expected: BodyKind, options: 
   const bytes = bodyBytes(request)
   if (!bytes) {
     const { body } = request
-    const stored = options.stored as unknown as JsonObject | undefined
-    return checkedObject(stored && isObject(body) ? privateStatus(body, stored) : privateCopy(body), expected, options)
+    const { stored, isStatus } = options
+    const copy =
+      stored && isStatus && isObject(body)
+        ? privateStatus(body, stored as unknown as JsonObject)
+        : privateCopy(body, stored)
+    return checkedObject(copy, expected, options)
   }
   const type = contentTypeOf(request)
   if (expected.custom && type === mediaTypes.protobuf) throw unsupportedMediaType([mediaTypes.json, mediaTypes.yaml])

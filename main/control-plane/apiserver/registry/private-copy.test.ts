@@ -12,6 +12,15 @@ test('shares frozen field sets and nothing else', () => {
   expect(parts(copy).filter((part) => parts(object).includes(part))).toEqual(parts(fieldsV1))
 })
 
+test("shares managedFields only if they are the stored object's", () => {
+  const stored = { metadata: { managedFields: [{ manager: 'a' }], labels: {} }, spec: {} }
+  const copy = privateCopy({ ...stored }, stored)
+  expect(copy).toEqual(stored)
+  expect(parts(copy).filter((part) => parts(stored).includes(part))).toEqual(parts(stored.metadata.managedFields))
+  const other = structuredClone(stored)
+  expect(parts(privateCopy(other, stored)).filter((part) => parts(other).includes(part))).toEqual([])
+})
+
 test.each([null, 'text', {}, { metadata: 1 }, { metadata: { managedFields: 1 } }])('copies %j', (value) => {
   expect(privateCopy(value)).toEqual(value)
 })

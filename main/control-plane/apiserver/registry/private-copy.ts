@@ -1,15 +1,22 @@
 import { cloneBeside, cloneJson, isObject } from '../../../api/machinery/json-value.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
 
-/** A deep copy of an API object that shares its frozen managed field sets, whose decoded form and JSON are cached. */
-export function privateCopy<T>(object: T): T {
+/**
+ * A deep copy of an API object that shares its frozen managed field sets, whose decoded form and JSON are cached. If its
+ * managedFields are those of `stored`, it shares them whole, so that they are not decoded and compared again.
+ */
+export function privateCopy<T>(object: T, stored?: KubeObject): T {
   if (!isObject(object) || !isObject(object.metadata)) return cloneJson(object)
   const { managedFields } = object.metadata
   if (!Array.isArray(managedFields)) return cloneJson(object)
   const copy = cloneJson({ ...object, metadata: { ...object.metadata, managedFields: [] as unknown[] } })
-  copy.metadata.managedFields = managedFields.map((entry: unknown) =>
-    isObject(entry) && Object.isFrozen(entry.fieldsV1)
-      ? cloneBeside(entry, { fieldsV1: entry.fieldsV1 })
-      : cloneJson(entry),
-  )
+  copy.metadata.managedFields =
+    managedFields === stored?.metadata?.managedFields ? managedFields : managedFields.map(copyEntry)
   return copy
+}
+
+function copyEntry(entry: unknown): unknown {
+  return isObject(entry) && Object.isFrozen(entry.fieldsV1)
+    ? cloneBeside(entry, { fieldsV1: entry.fieldsV1 })
+    : cloneJson(entry)
 }
