@@ -24,6 +24,16 @@ export class Clock {
     return new Promise((resolve) => this.after(delayMs, resolve))
   }
 
+  /** Settles as `work` does, or with `fallback` after `limitMs`. Unlike a race with `sleep`, it leaves no timer behind. */
+  within<T>(limitMs: number, work: Promise<T>, fallback: T): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const timer = this.after(limitMs, () => resolve(fallback))
+      const cancel = (): void => timer.cancel()
+      work.then(resolve, reject)
+      work.then(cancel, cancel)
+    })
+  }
+
   /** Calls `fn` once after `delayMs`, under the current span. */
   after(delayMs: number, fn: () => void): Timer {
     return this.#owned(delayMs, fn, this.#kernel.trace.current)

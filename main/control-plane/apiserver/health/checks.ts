@@ -64,13 +64,14 @@ export function healthChecks({
   isStopping,
 }: CheckParts): readonly HealthCheck[] {
   const etcdProblem = (): Promise<string | undefined> =>
-    Promise.race([
+    process.clock.within(
+      etcdTimeoutMs,
       etcd.range({ key: '/registry/health' }).then(
         () => undefined,
         (error: unknown) => `error getting data from etcd: ${error instanceof Error ? error.message : String(error)}`,
       ),
-      process.clock.sleep(etcdTimeoutMs).then(() => 'error getting data from etcd: context deadline exceeded'),
-    ])
+      'error getting data from etcd: context deadline exceeded',
+    )
   const hooks = startHooks.filter(
     ([, group, plural]) => plural === undefined || resources.ofGroup(group!, plural) !== undefined,
   )

@@ -6,10 +6,7 @@ const statusTimeoutMs = 1_000
 
 /** As upstream, each scrape asks etcd, and leaves the metric out if it does not answer. */
 export async function storageSizeMetric(page: MetricsPage, { process, settings }: Parts): Promise<void> {
-  const status = await Promise.race([
-    settings.etcd.status().catch(() => undefined),
-    process.clock.sleep(statusTimeoutMs).then(() => undefined),
-  ])
+  const status = await process.clock.within(statusTimeoutMs, settings.etcd.status(), undefined).catch(() => undefined)
   if (!status) return
   page.family('apiserver_storage_size_bytes', 'gauge', 'STABLE', "Size of etcd's database file")
   page.sample('apiserver_storage_size_bytes', { storage_cluster_id: 'etcd-0' }, status.dbSizeBytes)
