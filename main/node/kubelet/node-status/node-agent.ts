@@ -78,6 +78,8 @@ export class NodeAgent {
   #networkProblem: string | undefined =
     'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
   #reportedAt = -Infinity
+  /** The last Node and inputs that needed no report. */
+  #upToDate: { readonly node: Node; readonly inputs: NodeStatusInputs } | undefined
   #recordedConditions = new Map<string, string>()
   #checking = false
   #again = false
@@ -334,15 +336,20 @@ export class NodeAgent {
     const old = cachedNode() ?? (await client.get(nodeKind, identity.nodeName))
     this.#recordSchedulableEvent(old)
     const now = process.clock.now()
-    const next = nodeStatus(identity, this.#statusInputs(), old.status, now)
+    const inputs = this.#statusInputs()
     const due = now - this.#reportedAt >= statusReportMs
+    if (!due && this.#upToDate?.node === old && jsonEqual(this.#upToDate.inputs, inputs)) return
+    const next = nodeStatus(identity, inputs, old.status, now)
     const patch: Record<string, unknown> = {}
     for (const field of Object.keys(next) as (keyof typeof next)[]) {
       if (field !== 'conditions' && !jsonEqual(old.status?.[field], next[field])) patch[field] = next[field]
     }
     if (old.status?.volumesInUse && !next.volumesInUse) patch['volumesInUse'] = null
     const changed = Object.keys(patch).length > 0 || !sameConditions(old, next.conditions ?? [])
-    if (!changed && !due) return
+    if (!changed && !due) {
+      this.#upToDate = { node: old, inputs }
+      return
+    }
     patch['conditions'] = (next.conditions ?? []).filter((condition) => condition.type in conditionEvents)
     this.#node = await client.patch(
       nodeKind,

@@ -3,7 +3,7 @@ import { decodeText } from '../../../kernel/text-file.ts'
 import { FileError, withPath } from '../../file-error.ts'
 import { RpcError, type RpcService } from '../../../api/contracts/csi.ts'
 import { DirectoryInode, DynamicDirectory, FileInode, LinkInode, SocketInode, type Inode } from './inode.ts'
-import { heldBytes } from './held-bytes.ts'
+import { measuredBytes } from './held-bytes.ts'
 import type { Medium } from './medium.ts'
 import {
   baseName,
@@ -209,7 +209,7 @@ export class FileSystem {
 
   /** The size of the writable layer. */
   get writtenBytes(): number {
-    return heldBytes(this.#layer.root)
+    return measuredBytes(this.#layer.root)
   }
 
   /** The image with the container's changes. Undefined if there are none. */

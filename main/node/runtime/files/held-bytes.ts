@@ -1,4 +1,4 @@
-import { DynamicDirectory, type Inode } from './inode.ts'
+import { DirectoryInode, DynamicDirectory, FileInode, type Inode } from './inode.ts'
 
 /** The size of a tree's own files. Image files and generated files do not count. */
 export function heldBytes(inode: Inode): number {
@@ -11,4 +11,15 @@ export function heldBytes(inode: Inode): number {
     if (child) sum += heldBytes(child)
   }
   return sum
+}
+
+const measured = new WeakMap<DirectoryInode, { readonly changes: number; readonly bytes: number }>()
+
+/** `heldBytes` for a tree that is polled, as by the eviction manager. It is walked again only after a file has changed. */
+export function measuredBytes(root: DirectoryInode): number {
+  if (root.shared) return 0
+  const changes = DirectoryInode.changes + FileInode.writes
+  let last = measured.get(root)
+  if (last?.changes !== changes) measured.set(root, (last = { changes, bytes: heldBytes(root) }))
+  return last.bytes
 }

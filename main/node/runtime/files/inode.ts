@@ -62,6 +62,8 @@ abstract class Node {
  * from /dev/zero, truncate) are counted instead of stored.
  */
 export class FileInode extends Node {
+  /** Counts the writes to any file. It only invalidates caches. */
+  static writes = 0
   readonly kind = 'file'
   /** The simulated program that this file executes. */
   readonly program: string | undefined
@@ -203,6 +205,7 @@ export class FileInode extends Node {
 
   #written(): void {
     this.#revision++
+    FileInode.writes++
     this.tracker?.changed()
     this.onWrite?.()
   }
