@@ -68,7 +68,7 @@ test('Problems and the answer name the same obstacles, and each remedy makes the
 
     await lab.kubectl('delete pod waiting')
     for (const { node, rejection } of nodeRows(decision!, 12)) {
-      const remedied = obstaclesIn(rejection!.remedy)
+      const remedied = obstaclesIn(rejection!.detail)
       const term = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
       const affinity = {
         nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [term] } },
@@ -76,7 +76,7 @@ test('Problems and the answer name the same obstacles, and each remedy makes the
       const left = all.filter((each) => !remedied.includes(each))
       await lab.create(podWith(`for-${node}`, left, cpu, { affinity }))
       await lab.wait(1_000)
-      expect(lab.get<Pod>('Pod', `for-${node}`).spec?.nodeName, rejection!.remedy).toBe(node)
+      expect(lab.get<Pod>('Pod', `for-${node}`).spec?.nodeName, rejection!.detail).toBe(node)
     }
     await lab.kubectl('delete pods --all')
   }
