@@ -58,15 +58,18 @@ export function unknownType(run: KubectlRun, typed: string): Diagnosis {
       : []
   const [first, second] = args
   const twoWords = first?.text === typed && second && cluster.resourceNamed(typed + second.text)
-  const split = twoWords
-    ? [
-        syntax(
-          `${code(typed + second.text)} is one word`,
-          argv.toSpliced(second.index, 1).with(first.index, typed + second.text),
-        ),
-      ]
-    : []
   const kinds = first?.text === typed && !run.isDestructive ? kindsWith(cluster, namespace, typed) : []
+  // `api service` also spells a type, but a Service of that name makes a swap likelier.
+  const isSwapped = second !== undefined && kinds.some(({ kind }) => kind === cluster.resourceNamed(second.text)?.kind)
+  const split =
+    twoWords && !isSwapped
+      ? [
+          syntax(
+            `${code(typed + second.text)} is one word`,
+            argv.toSpliced(second.index, 1).with(first.index, typed + second.text),
+          ),
+        ]
+      : []
   const untyped = first
     ? kinds.map((each) =>
         state(
