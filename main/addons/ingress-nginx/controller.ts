@@ -97,7 +97,7 @@ export class IngressController {
     )
     optional.start()
     informers.start()
-    const secretsListed = Promise.race([optional.whenSynced(), host.clock.sleep(secretsWaitMs)])
+    const secretsListed = host.clock.within(secretsWaitMs, optional.whenSynced(), undefined)
     void Promise.all([informers.whenSynced(), secretsListed]).then(() => {
       this.#sync()
       this.ready = true

@@ -144,13 +144,8 @@ class LeaseElection implements LeaderElection {
 
   /** One renewal attempt, abandoned at `deadline`. */
   #renewedBefore(deadline: number): Promise<boolean> {
-    return new Promise((resolve) => {
-      const timer = this.#host.clock.after(deadline - this.#host.clock.now(), () => resolve(false))
-      void this.#tryAcquireOrRenew().then((renewed) => {
-        timer.cancel()
-        resolve(renewed)
-      })
-    })
+    const { clock } = this.#host
+    return clock.within(deadline - clock.now(), this.#tryAcquireOrRenew(), false)
   }
 
   #lose(): void {

@@ -66,9 +66,11 @@ export class EndpointReconciler {
     if (this.#stopped) return
     this.#stopped = true
     const removal = this.#leases.remove(this.#address).then(() => this.reconcile())
-    await Promise.race([removal, this.#process.clock.sleep(shutdownTimeoutMs)]).catch((error: unknown) =>
-      this.#process.journal.error('Error removing master endpoints', { err: statusOf(error).message }),
-    )
+    await this.#process.clock
+      .within(shutdownTimeoutMs, removal, undefined)
+      .catch((error: unknown) =>
+        this.#process.journal.error('Error removing master endpoints', { err: statusOf(error).message }),
+      )
   }
 
   async #round(): Promise<void> {

@@ -103,7 +103,7 @@ export function createLifecycle(
       isDraining = true
       process.journal.info('[graceful-termination] shutdown event', { name: 'NotAcceptingNewRequest' })
       for (const { stored } of resources.all()) for (const session of [...(stored?.sessions ?? [])]) session.lost()
-      await Promise.race([log.whenQuiet(), process.clock.sleep(drainMsMax)])
+      await process.clock.within(drainMsMax, log.whenQuiet(), undefined)
       process.journal.info('[graceful-termination] shutdown event', { name: 'InFlightRequestsDrained' })
       process.journal.info('[graceful-termination] apiserver is exiting')
     },

@@ -185,15 +185,7 @@ export class NodeAgent {
     this.#runtimeCheck ??= this.#checkRuntime().finally(() => {
       this.#runtimeCheck = undefined
     })
-    const runtimeCheck = this.#runtimeCheck
-    return new Promise((resolve) => {
-      const timer = clock.after(runtimeCheckTimeoutMs, resolve)
-      const finish = (): void => {
-        timer.cancel()
-        resolve()
-      }
-      runtimeCheck.then(finish, finish)
-    })
+    return clock.within(runtimeCheckTimeoutMs, this.#runtimeCheck, undefined)
   }
 
   async #checkRuntime(): Promise<void> {
