@@ -32,7 +32,7 @@ import {
 } from '../../../api/machinery/status-error.ts'
 import { applyStrategicMergePatch, StrategicMergeError } from '../../../api/machinery/strategic-merge-patch.ts'
 import type { HttpRequest } from '../../../kernel/http.ts'
-import { bodyBytes, contentTypeOf, identified, privateStatus } from '../negotiation/request-body.ts'
+import { bodyBytes, contentTypeOf, identified } from '../negotiation/request-body.ts'
 import type { DecodeOptions } from '../negotiation/request-body.ts'
 import { blankOf, mergeTypeFor, resetFieldsFor } from '../registry/field-management.ts'
 import type { Warnings } from '../pipeline/request-context.ts'
@@ -41,7 +41,7 @@ import type { UpdatePlan } from '../registry/store.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { apiVersionOf } from '../../../api/kinds/kind.ts'
 import { withNameChecked } from './names.ts'
-import { privateCopy } from '../registry/private-copy.ts'
+import { privateCopy, privateStatus } from '../registry/private-copy.ts'
 import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
 
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply'
@@ -95,7 +95,7 @@ export function readPatch(
     if (!isObject(changed)) throw badRequest(`the object provided is unrecognized`)
     // A status write changes nothing else, so unpatched parts can stay shared with the stored object.
     const isStatus = endpoint.subresource === 'status' && schemaOf(kind.schema) !== undefined
-    const after = isStatus ? privateStatus(changed, before) : privateCopy(changed, kind.custom ? undefined : current)
+    const after = isStatus ? privateStatus(changed, current!) : privateCopy(changed, kind.custom ? undefined : current)
     const object = withIdentity(
       typed(after, before, read, type, kind, options, () => patchedText(before, read.patch, type, resource)),
       current!,

@@ -8,7 +8,7 @@ import { schemaOf } from '../../../api/machinery/schema.ts'
 import { forbidden, isNotFound, unsupportedMediaType } from '../../../api/machinery/status-error.ts'
 import { negotiateOutput } from '../negotiation/output.ts'
 import type { OutputForm } from '../negotiation/output.ts'
-import { decodeAnyVersion, decodeObject } from '../negotiation/request-body.ts'
+import { bodyBytes, decodeAnyVersion, decodeObject } from '../negotiation/request-body.ts'
 import { validateDeleteOptions } from '../registry/delete-options.ts'
 import type { DeleteOptions } from '../registry/delete-options.ts'
 import type { ServedResource } from '../registry/resources.ts'
@@ -77,7 +77,9 @@ export async function updateObject(
   const form = formOf(request)
   const query = writeQueryOf(info.query, 'UpdateOptions', context.userAgent)
   const { kind } = resource
-  const stored = schemaOf(kind.schema) && storedOf(resource).store.cached(info.namespace, info.name)
+  // Only a body that was passed by reference can share parts with the stored object.
+  const canShare = schemaOf(kind.schema) !== undefined && bodyBytes(exchange.request) === undefined
+  const stored = canShare ? storedOf(resource).store.cached(info.namespace, info.name) : undefined
   const object = decodeObject(exchange.request, kind, {
     validation: query.fieldValidation,
     warnings: context.warnings,

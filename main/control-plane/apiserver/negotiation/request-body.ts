@@ -6,7 +6,7 @@ import { decodeProtobuf, isProtobuf } from '../../../api/machinery/codec/protobu
 import { bodyError, decodeBody, noObjectText, strictText } from '../../../api/machinery/codec/strict.ts'
 import { decodeTyped } from '../../../api/machinery/codec/typed.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
-import { cloneBeside, isObject } from '../../../api/machinery/json-value.ts'
+import { isObject } from '../../../api/machinery/json-value.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { definitionNameOf } from '../../../api/machinery/openapi/kind.ts'
@@ -16,7 +16,7 @@ import { badRequest, requestEntityTooLarge, unsupportedMediaType } from '../../.
 import type { HttpRequest } from '../../../kernel/http.ts'
 import type { Warnings } from '../pipeline/request-context.ts'
 import { mediaTypes } from './output.ts'
-import { privateCopy } from '../registry/private-copy.ts'
+import { privateCopy, privateStatus } from '../registry/private-copy.ts'
 import { defaultRelease } from '../../../api/machinery/releases.ts'
 
 /** The request body size limit (upstream's MaxRequestBodyBytes). */
@@ -59,10 +59,7 @@ export function decodeObject(request: HttpRequest, expected: BodyKind, options: 
   if (!bytes) {
     const { body } = request
     const { stored, isStatus } = options
-    const copy =
-      stored && isStatus && isObject(body)
-        ? privateStatus(body, stored as unknown as JsonObject)
-        : privateCopy(body, stored)
+    const copy = stored && isStatus && isObject(body) ? privateStatus(body, stored) : privateCopy(body, stored)
     return checkedObject(copy, expected, options)
   }
   const type = contentTypeOf(request)
@@ -100,20 +97,6 @@ function checkedCustom(value: JsonObject, expected: BodyKind, options: DecodeOpt
     for (const problem of problems) options.warnings.add(problem)
   }
   return decoded.object as unknown as KubeObject
-}
-
-/**
- * Copies an object for a status write. Only the metadata and the parts that differ from the stored object are cloned,
- * because the rest is reset to the stored values anyway.
- */
-export function privateStatus(value: JsonObject, stored: JsonObject): JsonObject {
-  const copy = cloneBeside(value, stored)
-  const { metadata } = value
-  if (isObject(metadata))
-    copy['metadata'] = cloneBeside(metadata, {
-      managedFields: isObject(stored['metadata']) ? stored['metadata']['managedFields'] : undefined,
-    })
-  return copy
 }
 
 /** Decodes an object that may use any group and version (DeleteOptions). Throws BadRequest for another kind. */

@@ -1,4 +1,5 @@
 import { cloneBeside, cloneJson, isObject } from '../../../api/machinery/json-value.ts'
+import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 
 /**
@@ -13,6 +14,12 @@ export function privateCopy<T>(object: T, stored?: KubeObject): T {
   copy.metadata.managedFields =
     managedFields === stored?.metadata?.managedFields ? managedFields : managedFields.map(copyEntry)
   return copy
+}
+
+/** A copy for a status write. It also shares the top-level fields of `stored`, which the write resets anyway. */
+export function privateStatus(object: JsonObject, stored: KubeObject): JsonObject {
+  const copied = privateCopy({ metadata: object['metadata'] }, stored)
+  return cloneBeside({ ...object, ...copied }, { ...stored, ...copied })
 }
 
 function copyEntry(entry: unknown): unknown {
