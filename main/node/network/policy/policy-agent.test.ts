@@ -67,7 +67,8 @@ async function reaches(
         : from === 'outside'
           ? b.outside.stack
           : b.pods.get(from)!.stack
-  const address = to === 'outside' ? b.outside.stack.address : (b.pods.get(to)?.address ?? to)
+  const machine = to === 'outside' ? b.outside : to === 'node' ? b.workers[0] : undefined
+  const address = machine?.stack.address ?? b.pods.get(to)?.address ?? to
   try {
     ;(await b.kernel.settle(source.dial({ address, port }, protocol))).close()
     return true
@@ -115,6 +116,11 @@ const recipes: Record<string, { policies: NetworkPolicy[]; allowed: string[]; dr
     policies: [policy('p', { podSelector: {} })],
     allowed: ['web>friend', 'web>outside'],
     dropped: ['api>web', 'stranger>api', 'web>db'],
+  },
+  'deny everything: the own node can connect to a pod, but not the pod to it': {
+    policies: [policy('p', { podSelector: {}, ingress: [], egress: [] })],
+    allowed: ['node>web', 'web>web'],
+    dropped: ['web>node', 'web>outside', 'other-node>web', 'api>db'],
   },
   'deny all traffic from other namespaces': {
     policies: [policy('p', { podSelector: {}, ingress: [{ from: [{ podSelector: {} }] }] })],
