@@ -25,7 +25,7 @@ kubectl -n {{param.ns}} rollout status deployment/quotes
 kubectl -n portal wait --for=condition=Ready pods --all
 {{#hard}}
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
-  sed 's|{{param.proxy.good}}|{{param.proxy.bad}}|' | kubectl replace -f -
+  sed 's|{{param.proxy.good}}|{{param.proxy.bad}}|; /resourceVersion:/d' | kubectl replace -f -
 kubectl -n kube-system delete pods -l k8s-app=kube-proxy
 {{/hard}}
 kubectl -n {{param.ns}} create -f - <<'EOF'

@@ -12,7 +12,8 @@ spec:
 
 {{#hard}}
 # {{param.proxy.cause}}.
+# Without the resourceVersion, a status update in between causes no conflict.
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
-  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|' | kubectl replace -f -
+  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|; /resourceVersion:/d' | kubectl replace -f -
 kubectl -n kube-system rollout restart daemonset/kube-proxy
 {{/hard}}

@@ -7,5 +7,5 @@ spec:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: portal}}
       podSelector: {matchLabels: {role: client}}'
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
-  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|' | kubectl replace -f -
+  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|; /resourceVersion:/d' | kubectl replace -f -
 kubectl -n kube-system rollout restart daemonset/kube-proxy

@@ -11,5 +11,5 @@ spec:
     ports: [{port: 8080}]'
 
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
-  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|' | kubectl replace -f -
+  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|; /resourceVersion:/d' | kubectl replace -f -
 kubectl -n kube-system rollout restart daemonset/kube-proxy

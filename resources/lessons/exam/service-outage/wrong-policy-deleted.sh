@@ -8,6 +8,6 @@ spec:
       podSelector: {matchLabels: {role: client}}
     ports: [{port: 8080}]'
 kubectl -n kube-system get {{param.proxy.object}} -o yaml |
-  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|' | kubectl replace -f -
+  sed 's|{{param.proxy.bad}}|{{param.proxy.good}}|; /resourceVersion:/d' | kubectl replace -f -
 kubectl -n kube-system rollout restart daemonset/kube-proxy
 kubectl -n {{param.ns}} delete networkpolicy quotes

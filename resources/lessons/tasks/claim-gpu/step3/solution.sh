@@ -10,4 +10,5 @@ spec:
       exactly:
         deviceClassName: gpu.example.com
 EOF
-kubectl get deployment train -o yaml | sed 's/resourceClaimTemplateName: one-gpu/resourceClaimName: shared-gpu/' | kubectl replace -f -
+kubectl get deployment train -o yaml |
+  sed 's/resourceClaimTemplateName: one-gpu/resourceClaimName: shared-gpu/; /resourceVersion:/d' | kubectl replace -f -

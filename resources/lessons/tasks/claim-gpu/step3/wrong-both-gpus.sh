@@ -11,4 +11,5 @@ spec:
         deviceClassName: gpu.example.com
         count: 2
 EOF
-kubectl get deployment train -o yaml | sed 's/resourceClaimTemplateName: one-gpu/resourceClaimName: shared-gpu/' | kubectl replace -f -
+kubectl get deployment train -o yaml |
+  sed 's/resourceClaimTemplateName: one-gpu/resourceClaimName: shared-gpu/; /resourceVersion:/d' | kubectl replace -f -
