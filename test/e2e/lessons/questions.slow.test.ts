@@ -51,6 +51,8 @@ beforeAll(async () => {
   page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
   page.on('pageerror', (error) => errors.push(error.message))
   await page.goto(lab.facts.window!)
+  // The window mounts after the page has loaded, and takes no keys before that.
+  await page.getByRole('button', { name: 'Command palette' }).waitFor()
 })
 afterAll(async () => {
   await browser?.close()
