@@ -9,7 +9,7 @@ import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import { findSubject } from '../../../main/lab/lessons/format/subjects.ts'
 import { ProgressFile } from '../../../main/lab/lessons/progress/progress-file.ts'
 import { terminalOf } from '../desktop/window-controls.ts'
-import { axeViolations } from '../support/accessibility.ts'
+import { expectAccessible } from '../support/accessibility.ts'
 import { hasDesktop, launchApp } from '../support/desktop-app.ts'
 import { settled } from '../support/settled.ts'
 
@@ -33,7 +33,7 @@ test.runIf(hasDesktop)('a lost point opens the step that teaches it', { timeout:
   const panel = page.getByRole('complementary', { name: 'Lesson' })
   async function look(name: string) {
     await settled(page)
-    expect(await axeViolations(page, name === 'review' ? 'main' : 'aside.lesson')).toEqual([])
+    await expectAccessible(page, name === 'review' ? 'main' : 'aside.lesson')
     if (process.env.ORRERY_SCREENSHOTS) app.screenshot(join(process.env.ORRERY_SCREENSHOTS, `${name}.png`))
   }
   async function openFromReview(subject: string, label: string) {
