@@ -107,6 +107,8 @@ onMounted(async () => {
   await nextTick()
   // The user may have gone on to work elsewhere while the file was read.
   const now = document.activeElement
+  // A step opens its file unasked, perhaps while the learner types a command.
+  if (isLessonFile && now?.closest('.xterm')) return
   if (now === focused || now?.matches('body, main')) editor.value?.edit()
 })
 </script>
