@@ -4,8 +4,10 @@ import { join } from 'node:path'
 import type { FrameLocator, Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { dropFiles } from '../desktop/drop-files.ts'
+import { expectAccessible } from '../support/accessibility.ts'
 import { chromiumPath } from '../support/browser.ts'
 import { hasDesktop, launchApp } from '../support/desktop-app.ts'
+import { settled } from '../support/settled.ts'
 import { button, drop, sees, useVisitor } from './support/visitor.ts'
 
 const fixture = join(import.meta.dirname, '../../../main/lab/lessons/backup/testing/format-1.orrery-progress')
@@ -37,11 +39,19 @@ describe.runIf(chromiumPath)('saved progress', { timeout: 600_000 }, () => {
     onTestFinished(async () => void (await app.stop()))
     const showProgress = () => app.page.evaluate(() => (location.hash = '#/lessons/progress'))
     const rating = app.page.getByText(/^1\/\d+ lessons/).first()
+    async function look(name: string, selector: string) {
+      await settled(app.page)
+      await expectAccessible(app.page, selector)
+      if (process.env.ORRERY_SCREENSHOTS) app.screenshot(join(process.env.ORRERY_SCREENSHOTS, `${name}.png`))
+    }
     await button(app.page, 'Explore freely').click()
     await showProgress()
     await dropFiles(app.page, [fixture])
+    await button(app.page, 'Restore').waitFor()
+    await look('restore', '.file-dialog')
     await button(app.page, 'Restore').click()
     await rating.waitFor()
+    await look('progress', 'main')
     await button(app.page, 'Reset progress…').click()
     await button(app.page, 'Save progress first…').waitFor()
     await app.press('shift+Tab', 'Return')
