@@ -58,7 +58,7 @@ test.skipIf(lacks('chromium')).each(['Chrome', 'Firefox'] as const)(
     await page.keyboard.type('kubectl run web --image=nginx:1.27\n')
     await shows('.checks', /STEP PASSED/)
     await press(/^CONTINUE$/)
-    await shows('.lesson', /COPY APPEAR AT \/tmp/)
+    await shows('.lesson', /STEP 2 OF 3.*cp COPIES A FILE/s)
 
     await lab.call('quiz.start', { only: 'guide', seed: 1 })
     await page.evaluate(() => (location.hash = '#/lessons/quiz'))
