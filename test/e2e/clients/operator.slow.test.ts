@@ -36,6 +36,14 @@ class GardenOperator extends Operator {
     })
   }
 
+  /** The framework reopens a watch even after `stop`. Resolves at that attempt, and holds it for good. */
+  halt(): Promise<void> {
+    return new Promise((resolve) => {
+      this.kubeConfig.applyToRequest = () => new Promise(() => resolve())
+      this.stop()
+    })
+  }
+
   private async plant(event: ResourceEvent, { metadata, spec, status }: Garden): Promise<void> {
     if (status?.observedGeneration === metadata!.generation) return
     const beds = await this.core.listNamespacedConfigMap({ namespace, labelSelector: `garden=${event.meta.name}` })
@@ -114,11 +122,11 @@ describe('an operator built on a public framework', { timeout: 120_000 }, () => 
   afterAll(async () => {
     // The framework treats its own cancellation of a watch as a failure, and exits the process.
     const exit = vi.spyOn(process, 'exit').mockImplementation(() => undefined as never)
-    operator.stop()
+    const halted = operator.halt()
     if (before === undefined) delete process.env['KUBECONFIG']
     else process.env['KUBECONFIG'] = before
     await lab.stop()
-    await new Promise((resolve) => setTimeout(resolve, 500))
+    await halted
     exit.mockRestore()
   })
 
