@@ -97,7 +97,7 @@ const declared = {
   'terminal.maximise': { title: 'Maximise or restore the terminal', keys: ['mod+shift+Enter'] },
   'terminal.leave': { title: 'Leave or enter the terminal', keys: ['mod+shift+j'], macKeys: ['mod+j'] },
   'terminal.focus': keyOnly('Focus the terminal', '`'),
-  'terminal.explain': { title: 'Open the story of the last command', keys: ['mod+.'] },
+  'terminal.explain': { title: 'Look closer at the last command', keys: ['mod+.'] },
   'terminal.correct': { title: "Type a hint's correction", keys: ['mod+shift+y'] },
 
   'view.palette': { ...keyOnly('Command palette', 'mod+k', 'mod+shift+k'), macKeys: ['mod+k'] },
@@ -146,7 +146,7 @@ const declared = {
 
   'story.next': { ...keyOnly('Next chapter', 'ArrowRight'), repeats: true },
   'story.previous': { ...keyOnly('Previous chapter', 'ArrowLeft'), repeats: true },
-  'story.deeper': keyOnly('Into the chapter’s picture, then its stages', 'ArrowDown'),
+  'story.deeper': keyOnly('Look closer: the chapter’s picture, then its stages', 'ArrowDown'),
   'story.out': keyOnly('Back out, to the map', 'ArrowUp'),
 
   'inspector.close': keyOnly('Close the inspector, or move out', 'Escape'),

@@ -10,7 +10,7 @@ const sampleMs = 10_000
 async function openMs({ page }: DesktopLab): Promise<number> {
   await page.evaluate(() => (location.hash = '#/map'))
   await page.waitForTimeout(1_000)
-  return page.getByRole('button', { name: 'Open the story' }).evaluate(async (button: HTMLElement) => {
+  return page.getByRole('button', { name: 'Look closer at the story' }).evaluate(async (button: HTMLElement) => {
     const start = performance.now()
     button.click()
     while (!document.querySelector('svg.storyboard')) await new Promise((resolve) => setTimeout(resolve))

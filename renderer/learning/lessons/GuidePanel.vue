@@ -11,7 +11,7 @@ import { useSettings } from '../../shared/stores/settings.ts'
 import LessonText from '../lesson-text/LessonText.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
-import LookInside from './LookInside.vue'
+import LookCloser from './LookCloser.vue'
 import MoreBelow from './MoreBelow.vue'
 import PageFile from './PageFile.vue'
 import { usePlayedStories } from './play-stories.ts'
@@ -84,7 +84,7 @@ async function explore(): Promise<void> {
       </div>
       <MoreBelow />
     </div>
-    <LookInside />
+    <LookCloser />
     <footer>
       <button class="button leave" title="Leave the guide for your own lab" @click="explore">Explore freely</button>
       <button

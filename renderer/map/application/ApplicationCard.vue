@@ -129,8 +129,8 @@ function choose(): void {
       v-if="card.reference"
       class="closer"
       tabindex="-1"
-      :aria-label="`Look inside ${card.name}`"
-      title="Look inside (or choose the card again)"
+      :aria-label="`Look closer at ${card.name}`"
+      title="Look closer (or choose the card again)"
       @click="goCloser"
     >
       <Maximize2 :size="12" />

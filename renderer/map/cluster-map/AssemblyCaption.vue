@@ -40,7 +40,7 @@ const progress = computed(() =>
     <p v-else role="status">
       <b>{{ progress[0] }}</b> <span class="second">{{ progress[1] }}</span>
     </p>
-    <button v-if="fault" class="button" @click="fault.open()">Details</button>
+    <button v-if="fault" class="button" @click="fault.open()">Look closer</button>
   </div>
 </template>
 

@@ -21,7 +21,7 @@ const component = computed(() => player.step?.component && componentDeclarations
       :title="component && `Show this in the picture of ${component.title} (↓)`"
       @click="player.deeper()"
     >
-      Look inside
+      Look closer
     </button>
     <button
       v-if="next && countdowns.isInReach(next)"

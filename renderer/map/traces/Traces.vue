@@ -46,7 +46,14 @@ function toggle(group: TraceGroup): void {
 <template>
   <Dashboard title="Traces" sentence="Every request, reconcile and runtime call that a command caused.">
     <template #tools>
-      <button v-if="command" class="button primary" @click="player.open(command.id)">Open the story</button>
+      <button
+        v-if="command"
+        class="button primary"
+        title="Look closer at this command’s story"
+        @click="player.open(command.id)"
+      >
+        Look closer
+      </button>
       <label class="check"><input v-model="userOnly" type="checkbox" /> Only my commands</label>
     </template>
     <EmptyState v-if="!traces" title="Reading the traces" busy />

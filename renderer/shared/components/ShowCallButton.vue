@@ -7,7 +7,12 @@ defineProps<{ callKey: string }>()
 </script>
 
 <template>
-  <button v-if="isAvailable('observe.callStory')" class="button" @click="usePlayer().openCall(callKey)">
-    Show the call
+  <button
+    v-if="isAvailable('observe.callStory')"
+    class="button"
+    aria-label="Look closer at the call"
+    @click="usePlayer().openCall(callKey)"
+  >
+    Look closer
   </button>
 </template>

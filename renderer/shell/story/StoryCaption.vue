@@ -39,8 +39,9 @@ const isOutcome = computed(() => !player.step && player.stage === undefined)
 const hasSkip = computed(() => isOutcome.value && next.value !== undefined && countdowns.isInReach(next.value))
 const playText = computed(() => {
   if (player.playing) return 'Pause'
-  return hasBegun.value || player.playsByItself ? 'Play' : 'Open'
+  return hasBegun.value || player.playsByItself ? 'Play' : 'Look closer'
 })
+const playLabel = computed(() => `${playText.value} ${playText.value === 'Look closer' ? 'at ' : ''}the story`)
 const charactersPerLine = 92
 /** Of the longest text, so that the map and the controls stay in place from one chapter to the next. */
 const lines = computed(() =>
@@ -114,11 +115,11 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
       </button>
       <button
         :class="hasBegun ? 'icon-button' : 'button play'"
-        :aria-label="`${playText} the story`"
-        :title="`${playText} the story`"
+        :aria-label="playLabel"
+        :title="playLabel"
         @click="player.toggle()"
       >
-        <component :is="player.playing ? Pause : Play" v-if="playText !== 'Open'" :size="12" />{{
+        <component :is="player.playing ? Pause : Play" v-if="playText !== 'Look closer'" :size="12" />{{
           hasBegun ? '' : playText
         }}
       </button>
@@ -140,7 +141,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
       :title="picture ? `Show this in the picture of ${componentDeclarations[picture].title} (↓)` : undefined"
       @click="player.deeper()"
     >
-      Look inside
+      Look closer
     </button>
     <button
       v-else-if="subject.isOpen && !subject.isOnMap && player.stage === undefined"

@@ -135,8 +135,8 @@ test.each([
   await expectAccessible(page)
 })
 
-test('with reduced motion, Look inside goes one stage further for each key press', async () => {
-  await named('button', 'Look inside').press('Enter')
+test('with reduced motion, Look closer goes one stage further for each key press', async () => {
+  await named('button', 'Look closer').press('Enter')
   await caption(/1 of 3.*from its queue/s)
   expect(await named('group', 'Node worker-1').innerText()).not.toContain('Insufficient cpu')
   await page.keyboard.press('ArrowRight')

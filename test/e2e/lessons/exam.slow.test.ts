@@ -62,7 +62,7 @@ test('an exam shows only the task and a terminal', async () => {
   expect(await focused()).toBe('Task 1, 25%')
   expect(await page.getByRole('dialog').count()).toBe(0)
   expect(await page.locator('body').innerHTML()).not.toMatch(
-    /SECRET|Problems|(Open|Play) the story|Story of|nodes ready|this computer/,
+    /SECRET|Problems|(Look closer at|Play) the story|Story of|nodes ready|this computer/,
   )
   expect(await page.getByRole('timer').innerText()).toMatch(/^(30|2\d):\d\d left$/)
   await expectAccessible()

@@ -121,7 +121,7 @@ const invitations: Record<number, readonly string[]> = {
   7: ['kube-proxy'],
 }
 
-async function lookInside(number: number): Promise<void> {
+async function lookCloser(number: number): Promise<void> {
   for (const name of invitations[number] ?? []) {
     await press(name)
     await page.locator('.dashboard').waitFor()
@@ -132,7 +132,7 @@ async function lookInside(number: number): Promise<void> {
 }
 
 test('each page lights its part, leads to its dashboard and back, fits the panel and can be skipped, and deleted pods come back on the map', async () => {
-  await lookInside(2)
+  await lookCloser(2)
   for (let number = 3; number <= 11; number++) {
     await next(number)
     await page
@@ -145,7 +145,7 @@ test('each page lights its part, leads to its dashboard and back, fits the panel
         .locator('.body')
         .evaluate((body) => body.scrollHeight - body.clientHeight),
     ).toBe(0)
-    await lookInside(number)
+    await lookCloser(number)
     if (number === 3) await page.locator('.map').getByText('disktype=ssd').waitFor()
     if (number === 4) await expectSelfHealing()
   }

@@ -59,7 +59,7 @@ async function firstApplication(lab: LabProcess, page: Page): Promise<void> {
   await openStory(page, 'kubectl apply')
   await goToChapter(page, /scheduler/)
   await picture(page, 'story')
-  await click('Look inside')
+  await click('Look closer')
   await page.waitForTimeout(settleMs)
   await picture(page, 'scheduler')
   await click('Close the story')

@@ -22,7 +22,7 @@ async function stories(lab: LabProcess, page: Page): Promise<void> {
     await typeCommand(page, 'clear; kubectl set image deployment web nginx=nginx:1.27', 'updated')
     await skip(70_000)
     await storyLine(page).filter({ hasText: 'nginx:1.27' }).locator('.outcome.done').waitFor()
-    await click('Open the story')
+    await click('Look closer at the story')
     await chapters.first().waitFor()
     for (const chapter of await chapters.all()) {
       await chapter.click()
@@ -33,7 +33,7 @@ async function stories(lab: LabProcess, page: Page): Promise<void> {
     await go('map/faults/worker-2')
     await click('Power off')
     await page.getByRole('button', { name: 'Story of Power off worker-2' }).waitFor()
-    await click('Open the story')
+    await click('Look closer at the story')
     await goToOutcome(page)
     for (const event of [/^Skip to (?!the eviction)/, /^Skip to the eviction/]) {
       await button(page, event).waitFor()

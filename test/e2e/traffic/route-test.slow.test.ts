@@ -43,6 +43,6 @@ test('test a route from an Ingress, see why a path misses it, and send traffic',
   await button('Start').click()
   await page.getByText('web answered shop.test/api/x with status 404').waitFor()
   await button('Trace of the first request').first().click()
-  await button('Show the call').click()
+  await button('Look closer at the call').click()
   await page.getByRole('heading', { name: '404 Not Found from web' }).waitFor()
 })

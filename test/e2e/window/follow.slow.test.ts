@@ -150,7 +150,7 @@ test(
     await goToChapter(page, /^1/)
     await openSteps(page)
     await page.keyboard.press('ArrowRight')
-    await button(storyPanel(page), 'Look inside').click()
+    await button(storyPanel(page), 'Look closer').click()
     for (let steps = 0; steps < 100 && !(await page.evaluate(() => location.hash)).includes('step=outcome'); steps++) {
       await visit()
       await page.keyboard.press('ArrowRight')

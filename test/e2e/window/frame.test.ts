@@ -42,7 +42,7 @@ test('a command and a pause move nothing, and the picture has most of the window
   await terminal().getByText('root@').waitFor()
   const before = await boxes()
   await typeCommand(page, 'kubectl create deployment web --image=nginx', 'created')
-  await storyLine(page).getByRole('button', { name: 'Open the story' }).waitFor()
+  await storyLine(page).getByRole('button', { name: 'Look closer at the story' }).waitFor()
   await button(page, 'Pause').click()
   await page.getByText('Paused', { exact: true }).waitFor()
   expect(await boxes()).toEqual(before)

@@ -21,7 +21,7 @@ test('a failed call opens at its deciding hop, which leads to its field, and a p
   const page = await browser.newPage({ viewport: { width: 1366, height: 716 }, reducedMotion: 'reduce' })
   await page.goto(lab.facts.window!)
   await expectOffered(page, 'kubectl exec')
-  await storyLine(page).getByRole('button', { name: 'Open the story' }).click()
+  await storyLine(page).getByRole('button', { name: 'Look closer at the story' }).click()
   const picture = page.getByRole('group', { name: 'The call’s picture' })
   await picture.locator('[aria-current]', { hasText: 'targetPort 8080' }).waitFor()
   await picture.getByText('GET web/<b>').waitFor()
@@ -42,12 +42,12 @@ test('a failed call opens at its deciding hop, which leads to its field, and a p
   await page.locator('.cm-activeLine', { hasText: 'targetPort: 8080' }).waitFor()
 
   await page.evaluate(() => (location.hash = '#/problems'))
-  await page.getByRole('button', { name: 'Show the call' }).first().click()
+  await page.getByRole('button', { name: 'Look closer at the call' }).first().click()
   await picture.getByText('Nothing on port 8080').waitFor()
   expect(await storyPanel(page).getByRole('heading').first().innerText()).toBe('Connection to web refused')
 
   await page.evaluate(() => (location.hash = '#/map/application'))
   await page.getByRole('button', { name: /^box calls web/ }).press('Enter')
-  await page.getByRole('button', { name: 'Show the call' }).click()
+  await page.getByRole('button', { name: 'Look closer at the call' }).click()
   await picture.getByText('Nothing on port 8080').waitFor()
 })

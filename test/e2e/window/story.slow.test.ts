@@ -89,7 +89,7 @@ test('one line gives the outcome, and opens the whole story on its own picture, 
   await type('kubectl create deploy web --image=nginx --replicas=2')
   await line(/kubectl create deploy web.*2 of 2/)
   expect(await storyPanel(page).count()).toBe(0)
-  await button('Open the story').click()
+  await button('Look closer at the story').click()
   await chosenNumber(1).waitFor()
   expect(await storyPanel(page).innerText()).toMatch(
     /2 of 2.*You.*Deployment controller.*ReplicaSet controller.*scheduler/s,
@@ -115,7 +115,7 @@ test('the switch keeps the chapter, and the way back from a component leads to t
     await showPicture(page, picture)
     await part.waitFor()
     await expect.poll(() => illegibleTexts(page), soon).toEqual([])
-    await button('Look inside').click()
+    await button('Look closer').click()
     await page.getByRole('heading', { level: 1, name: 'Scheduler' }).waitFor()
     await page.getByRole('listbox', { name: 'Story' }).and(page.locator(':focus')).waitFor()
     await button('Back to the story').click()
@@ -132,7 +132,7 @@ test('✕, Esc and a new command each close the story', async () => {
   ]) {
     await go('map')
     await expectOffered(page, 'kubectl create deploy web')
-    await button('Open the story').click()
+    await button('Look closer at the story').click()
     await caption(chapters.request)
     await leave()
     await expectClosed()
@@ -272,7 +272,7 @@ test('a blocked drain tells the budget, and the other pods are under Also, also 
   await expectAccessible(page)
   await page.reload()
   await aside.locator('[aria-current=step]').waitFor()
-  await button('Look inside').click()
+  await button('Look closer').click()
   await line('Also: ')
   await button('Back to the story').click()
   await openSteps(page)

@@ -14,7 +14,7 @@ export const expectOffered = (page: Page, text: string): Promise<void> =>
 /** Opens the offered story, at its first chapter. */
 export async function openStory(page: Page, text: string): Promise<void> {
   await expectOffered(page, text)
-  await storyLine(page).getByRole('button', { name: 'Open the story' }).click()
+  await storyLine(page).getByRole('button', { name: 'Look closer at the story' }).click()
   await goToChapter(page, /^1/)
 }
 
@@ -52,7 +52,7 @@ export async function walkStory(page: Page, at: () => Promise<void>): Promise<vo
   await storyPanel(page)
     .or(page.getByRole('button', { name: 'Back to the story' }))
     .waitFor()
-  const inside = storyPanel(page).getByRole('button', { name: 'Look inside', disabled: false })
+  const inside = storyPanel(page).getByRole('button', { name: 'Look closer', disabled: false })
   const stepOf = (url: URL): string | undefined => /step=([^&]*)/.exec(url.hash)?.[1]
   for (let step; (step = stepOf(new URL(await page.evaluate(() => location.href)))) !== 'outcome';) {
     if (await inside.isVisible()) await storyPanel(page).press('ArrowDown')

@@ -169,7 +169,8 @@ terminal.maximise: bigger terminal, full screen terminal, enlarge the console, m
 terminal.leave: focus the terminal, get out of the terminal, move the cursor to the terminal, escape the terminal,
   keyboard is trapped, jump to the prompt, switch focus, leave the console, back to typing, unfocus the terminal,
   keyboard focus, tab out of the terminal
-terminal.explain: what just happened, explain my last command, what did that command do, walk me through what happened,
+terminal.explain: open the story of the last command, look inside the last command, details of the last command,
+  what just happened, explain my last command, what did that command do, walk me through what happened,
   behind the scenes, show the story, replay my command step by step, what happened under the hood,
   what did kubectl apply do, storyboard, tell the story, how did my pod get created, play by play, explain that,
   what happens when I run a command, steps of my deploy, replay what just happened, replay the last command,

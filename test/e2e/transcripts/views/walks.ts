@@ -4,7 +4,7 @@ import { click, dismiss, go, has, page, textsOf } from './window.ts'
 
 const caption = '[data-part=following]'
 
-/** A dashboard's Look inside. Read the whole picture first. */
+/** A dashboard's Look closer. Read the whole picture first. */
 export async function readStages(reader: ViewReader, title: string): Promise<void> {
   // The stages would play on in real time.
   const count = await page.evaluate(async () => {

@@ -15,7 +15,7 @@ const components = computed(() =>
   lesson.litParts.filter((part): part is ComponentName => Object.hasOwn(componentDeclarations, part)),
 )
 
-function lookInside(name: ComponentName): void {
+function lookCloser(name: ComponentName): void {
   // A story that is playing would open the dashboard at another component's chapter.
   subject.release()
   navigation.goCloser({ view: viewOfComponent(name), path: [] })
@@ -30,18 +30,18 @@ function goBack(): void {
 </script>
 
 <template>
-  <div v-if="components.length > 0 || subject.component" ref="row" class="inside" role="group" aria-label="Look inside">
+  <div v-if="components.length > 0 || subject.component" ref="row" class="inside" role="group" aria-label="Look closer">
     <button v-if="subject.component" class="button" @click="goBack">
       <ArrowLeft :size="13" aria-hidden="true" />Back to the map
     </button>
-    <span v-else aria-hidden="true">Look inside:</span>
+    <span v-else aria-hidden="true">Look closer:</span>
     <button
       v-for="name in components"
       :key="name"
       class="button"
       :title="componentDeclarations[name].purpose"
       :aria-pressed="name === subject.component"
-      @click="name === subject.component ? goBack() : lookInside(name)"
+      @click="name === subject.component ? goBack() : lookCloser(name)"
     >
       {{ componentDeclarations[name].title }}
     </button>
