@@ -17,23 +17,23 @@ export interface ComponentDeclaration {
 export const componentDeclarations: Readonly<Record<ComponentName, ComponentDeclaration>> = {
   'api-server': {
     title: 'API server',
-    purpose: 'The cluster’s front door: it checks every request, stores changes in etcd and announces them.',
+    purpose: 'Checks every request, stores each change in etcd, and tells the components that watch.',
     process: 'kube-apiserver',
   },
   etcd: {
     title: 'etcd',
-    purpose: 'The cluster’s database: it stores every object under a key, for the API server.',
+    purpose: 'Stores every object under a key. Only the API server talks to it.',
     process: 'etcd',
   },
   scheduler: {
     title: 'Scheduler',
-    purpose: 'Chooses a node for each new pod: it rules out those that do not fit, and scores the rest.',
+    purpose: 'Chooses a node for each new pod. It rules out the nodes that do not fit, and scores the rest.',
     process: 'kube-scheduler',
     electsLeader: true,
   },
   controllers: {
     title: 'Controllers',
-    purpose: 'Loops that compare what you asked for with what exists, and correct the difference.',
+    purpose: 'Compare what you asked for with what exists, and correct the difference.',
     process: 'kube-controller-manager',
     electsLeader: true,
   },
@@ -45,7 +45,7 @@ export const componentDeclarations: Readonly<Record<ComponentName, ComponentDecl
   },
   kubelet: {
     title: 'kubelet',
-    purpose: 'Each node’s agent: it starts the pods assigned there, keeps them running and reports on them.',
+    purpose: 'Starts the pods that are assigned to its node, keeps them running and reports on them.',
     process: 'kubelet',
   },
   'kube-proxy': {

@@ -46,7 +46,13 @@ export interface CommandSummary {
 }
 
 export type Subject =
-  { readonly type: 'command'; readonly id: string } | { readonly type: 'object'; readonly key: ObjectKey }
+  | {
+      readonly type: 'command'
+      readonly id: string
+      /** The records of the other commands of its typed line count too. */
+      readonly withLine?: true
+    }
+  | { readonly type: 'object'; readonly key: ObjectKey }
 
 /** One version of a component's action. */
 export interface HistoryRecord<K extends RecordKind = RecordKind> {
@@ -89,7 +95,8 @@ export interface RecordList {
 
 export interface WorkQuery {
   readonly component: ComponentName
-  readonly subject: Subject
+  /** Absent before the user's first command. */
+  readonly subject: Subject | undefined
   readonly at?: number | undefined
 }
 

@@ -16,6 +16,9 @@ export interface WorkItem {
   readonly note?: string | undefined
   /** The record that the picture shows for it. */
   readonly pick: RecordPick
+  readonly time: number
+  /** The work went on, so this is not the state in which it ended. */
+  readonly isIntermediate: boolean
 }
 
 /** Items of one sort. Its words name no cause, so a lesson need not hide them. */
@@ -30,11 +33,22 @@ export interface WorkGroup {
   readonly items: readonly WorkItem[]
 }
 
+/** The last thing that a component worked for. */
+export interface LastWork {
+  /** A command's id or an object's key, as in a route. */
+  readonly follow: string
+  readonly time: number
+}
+
 export interface ComponentWork {
   /** What matters most comes first. */
   readonly groups: readonly WorkGroup[]
-  /** Without groups: why that is to be expected, if the records tell. */
+  /** The items that the arrows step through: each thing once, as the work left it, and without bookkeeping. */
+  readonly steps: readonly WorkItem[]
+  /** Without groups: why that is to be expected, if the records tell. It follows "Your last command": `created no pod`. */
   readonly idleReason?: string | undefined
+  /** Only without groups. */
+  readonly last?: LastWork | undefined
   /** Records were dropped, or are older than this run of the lab, so counts may be low. */
   readonly partial: boolean
 }

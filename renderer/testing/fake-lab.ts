@@ -451,7 +451,7 @@ export function fakeLab(
       'observe.metrics': () => () => {},
       'observe.anatomy': () => () => {},
       'observe.commands': once([]),
-      'observe.work': once({ groups: [], partial: false }),
+      'observe.work': once({ groups: [], steps: [], partial: false }),
       'observe.records': once({ records: [], focus: [], total: 0, partial: false }),
       'observe.keys': once({ changed: [], changedCount: 0 }),
       'observe.story': once({

@@ -10,11 +10,12 @@ import type {
   WorkQuery,
 } from '../../../preload/contract/history.ts'
 import type { ComponentWork } from '../../../preload/contract/work.ts'
+import { isWorkKind } from './work/deeds.ts'
 import { workOf } from './work/work.ts'
 import { tellStory } from '../story/story.ts'
 import type { History } from '../observer/history/history.ts'
 import type { StoredRecord } from '../observer/history/record-store.ts'
-import { queryRecords } from '../observer/history/selection.ts'
+import { commandsOf, queryRecords } from '../observer/history/selection.ts'
 import { sendChanges } from '../observer/polling/send-changes.ts'
 import { queryKeys } from '../observer/feeds/etcd-keys.ts'
 import type { Recorders } from '../observer/recording/recorders.ts'
@@ -34,13 +35,13 @@ export interface MaskedHistory {
   readonly secrets: KnownSecrets
 }
 
-const argvOf = ({ history }: MaskedHistory, subject: Subject | undefined): readonly string[] | undefined =>
-  subject?.type === 'command' ? history.commands.get(subject.id)?.start?.argv : undefined
+const argvOf = ({ history }: MaskedHistory, subject: Subject): readonly string[] | undefined =>
+  subject.type === 'command' ? history.commands.get(subject.id)?.start?.argv : undefined
 
 /** A command that fails stores nothing, and its error may repeat what it was given. */
-export function maskFor(source: MaskedHistory, subject: Subject | undefined): TextMask {
-  const argv = argvOf(source, subject)
-  return source.secrets.mask(argv && [argv])
+export function maskFor({ history, secrets }: MaskedHistory, subject: Subject | undefined): TextMask {
+  const typed = (subject ? commandsOf(history, subject) : []).flatMap(({ start }) => (start ? [start.argv] : []))
+  return secrets.mask(typed.length > 0 ? typed : undefined)
 }
 
 /** The window only compares `line` with the terminal's rows. */
@@ -102,7 +103,7 @@ export function listenRecords(source: MaskedHistory, query: RecordQuery, emit: E
   const { poke, stop } = sendChanges(300, () => shownRecords(source, query), emit)
   // A request's watchers, and the loops that it wakes, follow its record.
   const isRelated = (record: StoredRecord): boolean =>
-    query.subject ? mayConcern(record, query.subject) : query.kinds.includes(record.kind)
+    query.subject ? mayConcern(history, record, query.subject) : query.kinds.includes(record.kind)
   return onRecords(history, query.at, isRelated, poke, stop)
 }
 
@@ -113,7 +114,11 @@ export function listenWork(source: MaskedHistory, query: WorkQuery, emit: Emit<C
     () => maskedData(workOf(history, query), maskFor(source, query.subject)),
     emit,
   )
-  return onRecords(history, query.at, (record) => mayConcern(record, query.subject), poke, stop)
+  // Any other command can become the component's last work.
+  const isRelated = (record: StoredRecord): boolean =>
+    (record.command !== undefined && isWorkKind(query.component, record.kind)) ||
+    (query.subject !== undefined && mayConcern(history, record, query.subject))
+  return onRecords(history, query.at, isRelated, poke, stop)
 }
 
 type KeySource = MaskedHistory & { readonly recorders: Recorders | undefined }
@@ -158,12 +163,22 @@ export function listenStory(
     stopPolling()
     history.commands.listeners.delete(poke)
   }
-  return onRecords(history, query.at, (record) => mayConcern(record, query.subject) || isAwaited(record), poke, stopAll)
+  return onRecords(
+    history,
+    query.at,
+    (record) => mayConcern(history, record, query.subject) || isAwaited(record),
+    poke,
+    stopAll,
+  )
 }
 
 /** Any object can be owned by the subject. */
-function mayConcern({ command, objects }: StoredRecord, subject: Subject): boolean {
-  return subject.type === 'command' ? command?.id === subject.id : objects.length > 0
+function mayConcern({ commands }: History, { command, objects }: StoredRecord, subject: Subject): boolean {
+  if (subject.type === 'object') return objects.length > 0
+  if (command?.id === subject.id) return true
+  return (
+    subject.withLine === true && command?.lineId !== undefined && command.lineId === commands.get(subject.id)?.lineId
+  )
 }
 
 function onRecords(

@@ -129,7 +129,7 @@ const mark = computed(() => {
   <PictureCard
     label="A request’s way through the API server"
     :mark="mark"
-    :time="record?.time"
+    :record="record"
     :wires="wires"
     :playback="playback"
   >

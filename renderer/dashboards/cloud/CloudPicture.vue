@@ -83,7 +83,7 @@ const tracksIn = (width: number): string =>
   <PictureCard
     label="Cluster objects and their cloud resources"
     :mark="focus && marks[focus.state]"
-    :time="record?.time"
+    :record="record"
     :playback="playback"
   >
     <template #caption>

@@ -1,22 +1,18 @@
 <script setup lang="ts">
 import { Play } from '@lucide/vue'
-import { computed, inject, shallowRef, watchEffect } from 'vue'
+import { computed } from 'vue'
 import type { TargetId } from '../../../preload/contract/debugger.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
-import { debugActions, debugActionsKey } from './debug-actions.ts'
+import { useMenuSection } from '../picture/menu-sections.ts'
+import { debugActions } from './debug-actions.ts'
 
 /** Offers the debugger in the dashboard's menu. Only a hold that is in force gets a button. */
 const props = defineProps<{ target: TargetId }>()
 const emit = defineEmits<{ hold: [] }>()
 const debug = useDebugger()
-const offered = inject(debugActionsKey, shallowRef([]))
 const canHold = computed(() => debug.state.available && isAvailable('debugger.hold'))
-watchEffect((onCleanup) => {
-  const own = canHold.value ? debugActions(props.target, () => emit('hold')) : []
-  offered.value = own
-  onCleanup(() => offered.value === own && (offered.value = []))
-})
+useMenuSection('Debugger', () => (canHold.value ? debugActions(props.target, () => emit('hold')) : []))
 </script>
 
 <template>

@@ -1,10 +1,6 @@
-import type { InjectionKey, ShallowRef } from 'vue'
 import type { TargetId } from '../../../preload/contract/debugger.ts'
 import type { MenuAction } from '../../shared/design/menu-action.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
-
-/** Where a picture puts the debugger's actions, for its dashboard's menu. */
-export const debugActionsKey: InjectionKey<ShallowRef<readonly MenuAction[]>> = Symbol('debug actions')
 
 const delays = { '10 seconds': 10_000, '1 minute': 60_000, '10 minutes': 600_000 }
 

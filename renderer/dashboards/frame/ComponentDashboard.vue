@@ -1,9 +1,7 @@
 <script setup lang="ts">
-import { SquareTerminal } from '@lucide/vue'
 import { computed, provide, type Component } from 'vue'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { isPast } from '../../shared/bridge/past.ts'
-import ActionMenu from '../../shared/design/ActionMenu.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import StandbyNotice from '../../shared/design/StandbyNotice.vue'
 import StateMark from '../../shared/design/StateMark.vue'
@@ -13,23 +11,21 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
-import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import ConfigurationTab from '../health/ConfigurationTab.vue'
 import { earlySuggestions } from '../health/early-suggestions.ts'
 import FailurePanel from '../health/FailurePanel.vue'
 import IdentityTab from '../health/IdentityTab.vue'
 import LogTab from '../health/LogTab.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
-import { otherSubjectKey } from '../picture/other-subject.ts'
 import InstanceSwitch from './InstanceSwitch.vue'
 import PictureView from './PictureView.vue'
 import type { Suggestion } from './suggestion.ts'
 import type { InstanceChoice } from './use-instance.ts'
-import { useWork } from './use-work.ts'
-import WorkList from './WorkList.vue'
+import { workSections } from './work-menu.ts'
 
 /** The frame of a component's dashboard. The default slot is its picture, and each tab has a slot named by its id. */
 const props = defineProps<{
@@ -48,9 +44,9 @@ const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
 const parts = usePictureParts()
-const player = usePlayer()
 const subject = useSubject()
 const terminals = useTerminals()
+const work = useWork()
 const overview: ViewTab = { id: 'overview', title: 'Overview' }
 const commonTabs: Readonly<Record<string, Component>> = {
   log: LogTab,
@@ -62,8 +58,6 @@ const declaration = computed(() => componentDeclarations[props.instance.componen
 const chosen = computed(() => props.instance.chosen)
 const allTabs = computed(() => [overview, ...props.tabs])
 const tab = computed(() => allTabs.value.find(({ id }) => id === (navigation.place.tab ?? props.routedTab)) ?? overview)
-/** One picture can show several steps, so the story's own words stand beside it. */
-const step = computed(() => (player.step?.component === props.instance.component ? player.step : undefined))
 const isHealthy = computed(() => chosen.value?.state === 'running')
 const early = computed(
   () =>
@@ -88,11 +82,11 @@ provide(
   lastKnownKey,
   computed(() => chosen.value?.state === 'down' || election.value.value?.lease === null),
 )
-const work = useWork(props.instance.component, () => tab.value === overview && chosen.value !== undefined)
-provide(
-  otherSubjectKey,
-  computed(() => work.otherSubject),
-)
+const sections = computed(() => [
+  { heading: 'Try it', actions: offered.value },
+  // The list could answer a lesson's open question.
+  ...(work.done && !subject.offered.isWithheld ? workSections(work.done, work.pick) : []),
+])
 </script>
 
 <template>
@@ -101,7 +95,7 @@ provide(
     :purpose="subject.offered.isWithheld ? undefined : declaration.purpose"
     :tabs="allTabs.map(({ title }) => title)"
     :tab="tab.title"
-    :has-work="work.done !== undefined"
+    :sections="sections"
     @choose="(title) => navigation.adjust({ tab: allTabs.find((each) => each.title === title)!.id })"
   >
     <template #state>
@@ -121,19 +115,7 @@ provide(
         >
       </span>
     </template>
-    <template #tools>
-      <slot name="tools" />
-      <ActionMenu
-        v-if="offered.length > 0"
-        class="button"
-        data-part="commands"
-        title="Commands that give this component work"
-        :groups="[offered]"
-      >
-        <SquareTerminal :size="14" aria-hidden="true" />Try it
-      </ActionMenu>
-    </template>
-    <template #work><WorkList v-if="work.done" :work="work" :done="work.done" :is-healthy="isHealthy" /></template>
+    <template #tools><slot name="tools" /></template>
     <FailurePanel
       v-if="chosen && !isHealthy"
       :component="instance.component"
@@ -163,12 +145,7 @@ provide(
       :process="chosen.processId"
       :leader="instance.leader!.processId"
     />
-    <template v-else-if="tab === overview">
-      <slot />
-      <p v-if="step" class="step selectable" role="status" aria-label="This step">
-        <b>{{ step.title }}.</b> {{ step.sentence }}
-      </p>
-    </template>
+    <slot v-else-if="tab === overview" />
     <slot v-else :name="tab.id" />
   </PictureView>
 </template>
@@ -180,19 +157,5 @@ provide(
   align-self: center;
   gap: 5px;
   white-space: nowrap;
-}
-.step {
-  flex: none;
-  /* Two lines, so that the picture keeps its size from step to step. */
-  min-height: calc(2lh + 2px);
-  padding: 1px var(--space-3);
-  box-shadow: inset 3px 0 var(--accent);
-  line-height: 1.3;
-  align-content: center;
-}
-@container main (max-height: 560px) {
-  .step:is(:has(.report-columns) + *) {
-    display: none;
-  }
 }
 </style>

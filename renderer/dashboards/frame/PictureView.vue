@@ -1,69 +1,41 @@
 <script setup lang="ts">
-import { ChevronDown } from '@lucide/vue'
-import { computed, provide, ref, shallowRef, useTemplateRef } from 'vue'
+import { Ellipsis } from '@lucide/vue'
+import { computed } from 'vue'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
-import type { MenuAction } from '../../shared/design/menu-action.ts'
-import { onResize } from '../../shared/design/on-resize.ts'
 import TabRow from '../../shared/design/TabRow.vue'
-import { debugActionsKey } from '../debugger/debug-actions.ts'
+import { provideMenuSections } from '../picture/menu-sections.ts'
+import type { MenuSection } from './menu-section.ts'
 
-/**
- * A view that opens on its picture, the first of `tabs`. The others wait in a menu, with the debugger. The
- * log and the hold get buttons too while the header has room.
- */
+/** A view that opens on its picture, the first of `tabs`. The other tabs and every tool wait in one menu. */
 const props = defineProps<{
   title: string
+  /** A sentence of which the title is the subject. */
   purpose?: string | undefined
   tabs: readonly string[]
   tab: string
-  hasWork?: boolean
+  /** They stand at the end of the menu. */
+  sections?: readonly MenuSection[]
 }>()
 const emit = defineEmits<{ choose: [tab: string] }>()
-const debugActions = shallowRef<readonly MenuAction[]>([])
-provide(debugActionsKey, debugActions)
+const ofPicture = provideMenuSections()
 const isPicture = computed(() => props.tab === props.tabs[0])
 const showsPurpose = computed(() => isPicture.value && props.purpose !== undefined)
-const others = computed(() => props.tabs.slice(1).map((title) => ({ title, run: () => emit('choose', title) })))
-const hold = computed(() => debugActions.value.find(({ title }) => title === 'Hold'))
-
-/** The px that Log or Hold takes. */
-const shortcutWidth = 65
-/** Beside More. A fuller header draws the eye from the picture. */
-const controlsMax = 3
-const top = useTemplateRef('top')
-const heading = useTemplateRef('heading')
-const states = useTemplateRef('states')
-const own = useTemplateRef('own')
-const controls = ref(0)
-const fitting = ref(0)
-/** For how many of the two. Log comes first. The list of work keeps a place for its menu, so that a command moves nothing. */
-const room = computed(() => Math.min(fitting.value, controlsMax - controls.value - Number(props.hasWork)))
-const showsLog = computed(() => room.value > 0 && props.tabs.includes('Log'))
-const showsHold = computed(() => room.value > Number(showsLog.value))
-onResize(
-  () => [top.value, states.value, own.value],
-  () => {
-    // The padding and More.
-    const fixedWidth = 120
-    // The purpose may take two lines.
-    const purposeWidth = (props.purpose?.length ?? 0) * 3.8
-    const parts = [heading.value, states.value, own.value]
-    const used = parts.reduce((sum, part) => sum + (part?.offsetWidth ?? 0), fixedWidth + purposeWidth)
-    controls.value = [states.value, own.value].flatMap((part) => [
-      ...(part?.querySelectorAll('button, select') ?? []),
-    ]).length
-    fitting.value = Math.floor(((top.value?.clientWidth ?? 0) - used) / shortcutWidth)
-  },
+const menu = computed(() =>
+  [
+    { heading: 'Tabs', actions: props.tabs.slice(1).map((title) => ({ title, run: () => emit('choose', title) })) },
+    ...[...ofPicture.keys()].sort().map((heading) => ({ heading, actions: ofPicture.get(heading)! })),
+    ...(props.sections ?? []),
+  ].filter(({ actions }) => actions.length > 0),
 )
 </script>
 
 <template>
   <div class="dashboard">
-    <div ref="top" class="top">
+    <div class="top">
       <header :class="{ 'has-purpose': showsPurpose }">
-        <h1 ref="heading" :title="purpose">{{ title }}</h1>
+        <h1 :title="purpose">{{ title }}</h1>
         <p v-if="showsPurpose" class="purpose selectable">{{ purpose }}</p>
-        <div ref="states" class="states"><slot name="state" /></div>
+        <div class="states"><slot name="state" /></div>
       </header>
       <div class="bar">
         <TabRow
@@ -74,32 +46,21 @@ onResize(
           @update:model-value="emit('choose', $event)"
         />
         <div class="tools">
-          <div ref="own" class="tools"><slot name="tools" /></div>
-          <template v-if="isPicture">
-            <button
-              v-if="hold && showsHold"
-              class="button"
-              data-part="hold"
-              title="Stop this loop, and step through its work"
-              @click="hold.run()"
-            >
-              Hold
-            </button>
-            <button v-if="showsLog" class="button" @click="emit('choose', 'Log')">Log</button>
-          </template>
+          <slot name="tools" />
           <ActionMenu
-            v-if="isPicture && others.length + debugActions.length > 0"
-            class="button"
-            :data-part="hold && !showsHold ? 'hold' : undefined"
-            :groups="[others, debugActions]"
-            :title="tabs.slice(1).join(', ')"
+            v-if="isPicture && menu.length > 0"
+            class="icon-button"
+            data-part="hold commands"
+            aria-label="More"
+            :title="`More: ${tabs.slice(1).join(', ')}`"
+            :groups="menu.map(({ actions }) => actions)"
+            :headings="menu.map(({ heading }) => heading)"
           >
-            More<ChevronDown :size="14" aria-hidden="true" />
+            <Ellipsis :size="18" aria-hidden="true" />
           </ActionMenu>
         </div>
       </div>
     </div>
-    <slot name="work" />
     <div class="content" :role="isPicture ? 'group' : 'tabpanel'" :aria-label="tab" tabindex="0"><slot /></div>
   </div>
 </template>
@@ -109,6 +70,10 @@ onResize(
   display: flex;
   flex-direction: column;
   height: 100%;
+}
+/* The title line, the sentence and the picture are one surface. */
+.dashboard:has(> .content > .picture:only-child) {
+  background: var(--depth-1);
 }
 .top {
   display: flex;
@@ -135,6 +100,9 @@ header {
   flex: 1;
   min-width: 150px;
   line-height: 1.15;
+}
+.purpose::first-letter {
+  text-transform: lowercase;
 }
 .states {
   display: flex;
@@ -178,7 +146,7 @@ h1 {
 }
 .content > :deep(.picture:only-child:not(.last-known)) {
   margin: calc(-1 * var(--above)) calc(-1 * var(--space-3)) calc(-1 * var(--below));
-  border-width: 1px 0;
+  border: 0;
   border-radius: 0;
 }
 @container main (max-height: 560px) {
@@ -214,6 +182,9 @@ h1 {
     flex-basis: 100%;
     order: 1;
     padding: 0 var(--space-3) 2px var(--space-4);
+  }
+  .purpose::first-letter {
+    text-transform: none;
   }
 }
 @container main (max-width: 860px) {

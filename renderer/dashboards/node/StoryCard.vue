@@ -3,6 +3,7 @@ import { computed, inject, provide, ref } from 'vue'
 import type { TargetId } from '../../../preload/contract/debugger.ts'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
+import type { DrawnRecord } from '../picture/drawn-record.ts'
 import { lastKnownKey } from '../picture/last-known.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import type { Playback } from '../picture/use-playback.ts'
@@ -13,6 +14,8 @@ import type { Story } from './story.ts'
 const props = defineProps<{
   label: string
   story: Story
+  record?: DrawnRecord | undefined
+  isLoading?: boolean
   playback: Playback
   wires?: readonly Wire[]
   /** The story is current although the component is down, because another part recorded it. */
@@ -28,7 +31,14 @@ provide(
 </script>
 
 <template>
-  <PictureCard :label="label" :mark="story.mark" :time="story.time" :wires="wires" :playback="playback">
+  <PictureCard
+    :label="label"
+    :mark="story.mark"
+    :record="record"
+    :is-loading="isLoading"
+    :wires="wires"
+    :playback="playback"
+  >
     <template #caption>
       <b>{{ story.headline }}</b> {{ story.reason }}
     </template>

@@ -1,55 +1,69 @@
 <script setup lang="ts">
-import { History } from '@lucide/vue'
-import { inject, ref, useTemplateRef } from 'vue'
+import { computed, inject, ref, useTemplateRef } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 import StateMark from '../../shared/design/StateMark.vue'
-import { clockText } from '../../../main/text/time.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
+import { useWork } from '../../shared/stores/work.ts'
+import type { DrawnRecord } from './drawn-record.ts'
+import IdleNote from './IdleNote.vue'
 import { lastKnownKey } from './last-known.ts'
-import { otherSubjectKey } from './other-subject.ts'
 import './picture.css'
+import SentenceLead from './SentenceLead.vue'
+import StoryControls from './StoryControls.vue'
 import type { Playback } from './use-playback.ts'
 import { useSize } from './use-size.ts'
 import WholePictureButton from './WholePictureButton.vue'
 import type { Wire } from './wire.ts'
 import WireLayer from './WireLayer.vue'
 import { withheldCaption } from './withheld.ts'
+import WorkControls from './WorkControls.vue'
 
-/** A picture under a caption that says what happened and why. The default slot gets the room that it has, in px. */
-defineProps<{
+/** A picture under one sentence that says what it shows. The default slot gets the room that it has, in px. */
+const props = defineProps<{
   label: string
-  /** How the action in the caption ended. */
+  /** How the work ended, or how things stand. Only trouble is marked. */
   mark?: HealthMark | undefined
-  /** When it happened. */
-  time?: number | undefined
+  /** The work that is drawn. Without it, the picture is of the present. */
+  record?: DrawnRecord | undefined
+  /** It is not yet known what to draw. */
+  isLoading?: boolean
   wires?: readonly Wire[]
   playback?: Playback
 }>()
 const isLastKnown = inject(lastKnownKey, ref(false))
-const otherSubject = inject(otherSubjectKey, ref())
 const diagnosis = useDiagnosisVisibility()
 const parts = usePictureParts()
+const subject = useSubject()
+const work = useWork()
 const size = useSize(useTemplateRef('room'))
+/** Only a component's dashboard has states. */
+const state = computed(() => {
+  if (!subject.component || props.isLoading) return undefined
+  if (props.record) return work.isEarlier ? 'earlier' : 'work'
+  return isPast.value ? 'earlier' : 'now'
+})
+const stage = computed(() => props.playback?.step)
+const isGrey = computed(() => isLastKnown.value && !props.record)
 </script>
 
 <template>
-  <figure class="picture" :class="{ 'last-known': isLastKnown }" :aria-label="label">
+  <figure class="picture" :class="{ 'last-known': isGrey }" :data-state="state" :aria-label="label">
     <figcaption data-part="caption">
-      <span v-if="isLastKnown" class="badge"><History :size="12" /> Last known</span>
-      <span v-else-if="otherSubject && (time || mark === 'running')" class="badge"
-        ><History :size="12" /> {{ otherSubject }}</span
-      >
-      <StateMark v-else-if="mark && playback?.step === undefined && !diagnosis.awaitsPrediction" :mark="mark" />
-      <p class="selectable" :aria-live="playback?.step === undefined ? 'off' : 'polite'">
+      <p class="selectable" :aria-live="stage === undefined && !subject.isOpen ? 'off' : 'polite'">
         <span v-if="diagnosis.awaitsPrediction" class="second">{{ withheldCaption }}</span>
-        <template v-else-if="playback?.step !== undefined">
-          <span class="third">{{ playback.step + 1 }} of {{ playback.steps.length }}</span>
-          {{ playback.steps[playback.step] }}
+        <template v-else-if="stage !== undefined">{{ playback?.steps[stage] }}</template>
+        <template v-else>
+          <SentenceLead v-if="state" :record="record" :is-last-known="isLastKnown" />
+          <StateMark v-if="mark === 'failed'" :mark="mark" :size="10" />
+          <span class="sentence"><slot name="caption" /></span>
+          <IdleNote v-if="state && !record && parts.shown === undefined" />
         </template>
-        <slot v-else name="caption" />
       </p>
-      <time v-if="time" class="fact third">{{ clockText(time) }}</time>
+      <StoryControls v-if="stage !== undefined || subject.isOpen" />
+      <WorkControls v-else-if="state" :record="record" />
       <WholePictureButton />
       <slot name="tools" />
       <button
@@ -59,13 +73,13 @@ const size = useSize(useTemplateRef('room'))
         title="Go through the stages of this picture (↓)"
         @click="playback.play()"
       >
-        Look inside
+        Look closer
       </button>
       <slot name="debugger" />
     </figcaption>
-    <div ref="room" class="room">
+    <div ref="room" class="room" :class="{ standing: state && !record && !isGrey }">
       <!-- A playback goes through every stage. -->
-      <div class="drawing" :data-shown="playback?.step === undefined ? parts.shown : undefined">
+      <div class="drawing" :data-shown="stage === undefined ? parts.shown : undefined">
         <slot :width="size.width" :height="size.height" />
         <WireLayer v-if="wires" :wires="wires" />
       </div>
@@ -90,8 +104,7 @@ figcaption {
   align-items: center;
   gap: var(--space-2);
   min-height: 34px;
-  padding: 3px 6px 3px var(--space-3);
-  border-bottom: 1px solid var(--hairline);
+  padding: 3px var(--space-3) 3px var(--space-4);
 }
 figcaption p {
   flex: 1;
@@ -103,16 +116,37 @@ figcaption :deep(.button) {
   min-height: 24px;
   padding: 0 var(--space-2);
 }
-.badge {
+figcaption p > .mark {
+  display: inline-block;
+  margin-right: 6px;
+}
+figcaption :deep(.controls) {
   display: flex;
   flex: none;
   align-items: center;
-  gap: 4px;
-  padding: 1px 7px;
-  border-radius: 10px;
-  background: var(--text-second);
-  color: var(--depth-0);
-  font-weight: 600;
+  gap: var(--space-2);
+  white-space: nowrap;
+}
+figcaption :deep(.icon-button) {
+  width: 24px;
+  height: 24px;
+}
+figcaption .sentence :deep(code) {
+  font-family: var(--face-facts);
+  font-size: inherit;
+}
+/* Gold is for work, so what merely stands is blue. */
+.standing {
+  --accent: var(--traffic-user);
+  --accent-text: var(--traffic-user);
+  --accent-quiet: color-mix(in srgb, var(--traffic-user) 28%, var(--depth-1));
+  --depth-chosen: color-mix(in srgb, var(--traffic-user) 9%, var(--depth-2));
+}
+/* An earlier moment must not be taken for the present. */
+[data-state='earlier'] > .room {
+  outline: 1.5px dashed var(--text-third);
+  outline-offset: -3px;
+  border-radius: var(--radius-large);
 }
 .last-known {
   border: 1px dashed var(--text-third);
@@ -162,13 +196,8 @@ figcaption :deep(.button) {
     zoom: 1.55;
   }
 }
-@container main (max-width: 960px) {
-  time {
-    display: none;
-  }
-}
 /* The buttons would leave the caption no width, so it goes under them. */
-@container main (max-width: 520px) {
+@container main (max-width: 600px) {
   figcaption {
     flex-wrap: wrap;
     gap: 2px 4px;

@@ -4,7 +4,7 @@ import { watchEffect } from 'vue'
 export const partsSelector = (names: string): string =>
   `:is(${names
     .split(' ')
-    .map((name) => `[data-part='${CSS.escape(name)}']`)
+    .map((name) => `[data-part~='${CSS.escape(name)}']`)
     .join()})`
 
 /** Keeps a style rule in the document, so that it also reaches a part that is drawn later. */

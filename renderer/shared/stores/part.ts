@@ -8,7 +8,7 @@ import { useLatest } from '../bridge/stream.ts'
 import { useCluster } from './cluster.ts'
 import { usePlayer } from './player.ts'
 import { useSubject } from './subject.ts'
-import { usePickedWork } from './work.ts'
+import { useWork } from './work.ts'
 
 /** A record of any of these kinds. Its `kind` tells the type of its facts. */
 export type RecordOf<K extends RecordKind> = { [Each in K]: HistoryRecord<Each> }[K]
@@ -19,9 +19,12 @@ export interface Records<K extends RecordKind> extends Omit<RecordList, 'records
   readonly isLoading: boolean
 }
 
-/** A component's part in the window's subject, at the viewed time. Reactive, so do not destructure it. */
+/**
+ * A component's part in the window's subject, at the viewed time. It has no records while the component is idle, and
+ * the picture then draws the present. Reactive, so do not destructure it.
+ */
 export interface Part<K extends RecordKind> extends Records<K> {
-  /** Without a subject, the records are the component's latest. */
+  /** False while the component is idle. */
   readonly hasSubject: boolean
   /** The record that the user clicked in the list of its work. It is the `focus` too. */
   readonly picked: RecordOf<K> | undefined
@@ -66,20 +69,22 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
   const cluster = useCluster()
   const player = usePlayer()
   const subject = useSubject()
-  const pick = usePickedWork()
+  const work = useWork()
   const isOwnStep = computed(() => player.step?.component === component)
   const list = useRecords(() => {
+    if (work.isIdle || !subject.current) return undefined
     const focus = player.step?.focus
     return {
       kinds,
       limit,
       subject: subject.current,
       step: focus && (isOwnStep.value ? focus : { ...focus, time: undefined }),
-      pick: pick.record,
+      pick: work.picked?.pick,
     }
   })
+  const hasSubject = computed(() => !work.isIdle && subject.current !== undefined)
   const picked = computed(() =>
-    list.focus.find(({ kind, key }) => kind === pick.record?.kind && key === pick.record.key),
+    list.focus.find(({ kind, key }) => kind === work.picked?.pick.kind && key === work.picked.pick.key),
   )
   const node = computed(() => {
     const { kind, namespace, name } = subject.object ?? {}
@@ -93,8 +98,8 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
     focus: computed(() => list.focus),
     total: computed(() => list.total),
     partial: computed(() => list.partial),
-    isLoading: computed(() => list.isLoading),
-    hasSubject: computed(() => subject.current !== undefined),
+    isLoading: computed(() => hasSubject.value && (list.isLoading || work.isLoading)),
+    hasSubject,
     picked,
     machine: computed(() => {
       if (picked.value) return machineOf(picked.value.process)
@@ -102,7 +107,7 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
       const last = list.focus.at(-1)
       return ofStep || node.value || (last && subject.current ? machineOf(last.process) : undefined)
     }),
-    position: computed(() => JSON.stringify([subject.current, player.step?.key, pick.record])),
+    position: computed(() => JSON.stringify([subject.current, player.step?.key, work.picked?.pick])),
     absence(reason?: string): string | undefined {
       if (!subject.isChosen || !subject.current || list.isLoading || list.total > 0) return undefined
       const actor = actors[component] ?? componentDeclarations[component].title

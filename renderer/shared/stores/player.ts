@@ -240,7 +240,7 @@ export const usePlayer = defineStore('player', () => {
     close: byHand(() => (stage.value === undefined ? subject.release() : endStages())),
     playStages(): void {
       stage.value = stages.value.length > 0 ? 0 : undefined
-      playing.value = stage.value !== undefined
+      playing.value = stage.value !== undefined && playsByItself.value
     },
     endStages,
   }

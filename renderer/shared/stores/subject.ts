@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch, toRef } from 'vue'
 import { objectKey } from '../../../main/api/machinery/component-record.ts'
 import { componentDeclarations, viewOfComponent, type ComponentName } from '../../../preload/contract/components.ts'
-import type { CommandSummary } from '../../../preload/contract/history.ts'
+import type { CommandSummary, Subject } from '../../../preload/contract/history.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { useCommands } from './commands.ts'
 import { latestStory } from '../../../main/explain/story/share/latest-story.ts'
@@ -26,7 +26,7 @@ const keyOf = ({ kind, namespace, name }: FollowedObject): ObjectKey => objectKe
 
 /**
  * What the window tells the story of. The caption offers the newest story, or the one that the user chose. A dashboard
- * shows a chosen story, and otherwise the last one in which its component worked.
+ * is about a chosen story, and otherwise about the line that the user typed last.
  */
 export const useSubject = defineStore('subject', () => {
   const commands = useCommands()
@@ -79,20 +79,28 @@ export const useSubject = defineStore('subject', () => {
     const typed = commands.begun.find(({ argv }) => argv)
     const isSameLine = typed?.lineId !== undefined && typed.lineId === act?.lineId
     const isRead = typed && (!act || (!lesson.state && typed.startedAt > act.startedAt && !isSameLine))
-    const last = isRead ? typed : act
-    return last && (!lesson.presentation.tellsOnMap || isOfPage(last)) ? last : undefined
+    return isRead ? typed : act
   })
   const shownId = computed(() => {
-    const own = component.value
-    if (isChosen.value || !own || offeredId.value === undefined) return offeredId.value
-    const last = lastCommand.value
-    const story = latestOf(({ components }) => components.includes(own))
-    return (last?.components.includes(own) && last.startedAt > (story?.startedAt ?? 0) ? last : story)?.id
+    if (isChosen.value || !component.value) return offeredId.value
+    return isOffered('observe.story') ? lastCommand.value?.id : undefined
   })
   const shown = useStory(
     shownId,
     () => shownId.value !== offeredId.value,
     () => ({ deltas: false }),
+  )
+  const line = computed((): readonly CommandSummary[] => {
+    const { command } = shown
+    if (!command) return []
+    const isWhole = command.lineId !== undefined && component.value !== undefined && !isOpen.value
+    return isWhole ? commands.begun.filter(({ lineId }) => lineId === command.lineId).reverse() : [command]
+  })
+  const hasSeveralCommands = computed(() => line.value.length > 1)
+  const current = computed((): Subject | undefined =>
+    shown.subject?.type === 'command' && hasSeveralCommands.value
+      ? { ...shown.subject, withLine: true }
+      : shown.subject,
   )
 
   function choose(follow: string): void {
@@ -167,7 +175,9 @@ export const useSubject = defineStore('subject', () => {
     /** What the caption is about. */
     offered,
     /** What the picture is about. */
-    current: computed(() => shown.subject),
+    current,
+    /** The commands of that subject, oldest first. A dashboard takes a typed line as a whole. */
+    line,
     command: computed(() => shown.command),
     object: computed(() => shown.object),
     text: computed(() => (shownId.value === offeredId.value ? offered.text : shown.text)),
@@ -175,8 +185,8 @@ export const useSubject = defineStore('subject', () => {
     showsSecrets: toRef(offered, 'showsSecrets'),
     way: toRef(offered, 'way'),
     isChosen,
-    /** The user's last command or fault, whether or not the open component had a part in it. */
-    lastCommand,
+    /** The subject is the user's last line or fault. */
+    isLast: computed(() => line.value.some(({ id }) => id === lastCommand.value?.id)),
     /** The picture stays empty until the learner runs a command. */
     awaitsCommand: computed(() => followsCommands.value && shownId.value === undefined),
     canRelease: computed(() => chosen.value !== undefined),

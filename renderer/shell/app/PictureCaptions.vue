@@ -13,7 +13,7 @@ const RemoteNotices = defineAsyncComponent(() => import('../remote/RemoteNotices
 const StoryCaption = defineAsyncComponent(() => import('../story/StoryCaption.vue'))
 const TimelineCaption = defineAsyncComponent(() => import('../timeline/TimelineCaption.vue'))
 
-/** What stands under the picture. A view that can show a story keeps a line for it, so that a command moves nothing. */
+/** What stands under the picture. The map keeps a line for the story, so that a command moves nothing. */
 const props = defineProps<{ isViewShown: boolean }>()
 const commands = useCommands()
 const diagnosis = useDiagnosisVisibility()
@@ -22,7 +22,7 @@ const player = usePlayer()
 const subject = useSubject()
 const timeline = useTimeline()
 const hasStoryLine = computed(
-  () => props.isViewShown && subject.hasView && !subject.isInPanel && isOffered('observe.story'),
+  () => props.isViewShown && subject.hasView && !subject.component && !subject.isInPanel && isOffered('observe.story'),
 )
 const hasStory = computed(() => subject.offered.subject || subject.isOpen || player.stage !== undefined)
 const hasLostStories = computed(() => lab.state?.restarted && commands.all.length === 0)

@@ -3,6 +3,7 @@ import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { nodeKey } from './causes.ts'
+import type { Command } from './command.ts'
 import type { History } from './history.ts'
 import { viewOf, type RecordStore, type StoredRecord } from './record-store.ts'
 import { isRemoval } from './write-facts.ts'
@@ -25,12 +26,20 @@ export const isSystemPod = (key: ObjectKey): boolean => isPod(key) && isSystemNa
 const isUsersPod = (key: ObjectKey): boolean => isPod(key) && !isSystemPod(key)
 const isOn = ({ process }: StoredRecord, machine: string): boolean => process.endsWith(`@${machine}`)
 
+/** Lists the commands that a subject stands for, oldest first. An object has none. */
+export function commandsOf({ commands }: History, subject: Subject): Command[] {
+  if (subject.type !== 'command') return []
+  const command = commands.get(subject.id)
+  if (!command) return []
+  return subject.withLine ? commands.lineOf(command) : [command]
+}
+
 /** A dashboard asks for one subject several times: for its story, and for each kind of record. */
 const lastSelections = new WeakMap<History, { readonly key: string; readonly selection: Selection }>()
 
 /** It stays the same object while other subjects get records, so what is derived from it can be kept with it. */
 export function select(history: History, subject: Subject, at = Infinity): Selection {
-  const isPartial = subject.type === 'command' && history.commands.get(subject.id)?.partial
+  const isPartial = commandsOf(history, subject).some(({ partial }) => partial)
   const key = JSON.stringify([history.store.version, subject, at, isPartial])
   const last = lastSelections.get(history)
   if (last?.key === key) return last.selection
@@ -47,13 +56,15 @@ const isSame = (a: Selection, b: Selection): boolean =>
   JSON.stringify(a.subject) === JSON.stringify(b.subject) &&
   a.records.every((record, index) => record === b.records[index])
 
-function computeSelection({ store, commands }: History, subject: Subject, at: number): Selection {
+function computeSelection(history: History, subject: Subject, at: number): Selection {
+  const { store } = history
   const until = (records: Iterable<StoredRecord>): StoredRecord[] =>
     [...records].filter(({ time }) => time <= at).sort(byOrder)
   if (subject.type === 'command') {
-    const command = commands.get(subject.id)
-    const records = until(command ? store.ofCommand(command) : [])
-    return { subject, records, lead: leadOf(records), partial: command?.partial ?? true }
+    const commands = commandsOf(history, subject)
+    const records = until(commands.flatMap((command) => [...store.ofCommand(command)]))
+    const partial = commands.length === 0 || commands.some((command) => command.partial)
+    return { subject, records, lead: leadOf(records), partial }
   }
   const found = store.ofObject(subject.key)
   const turns = [...found].filter((record) => turnsOf(record, subject.key).length > 0)

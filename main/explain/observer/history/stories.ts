@@ -1,3 +1,4 @@
+import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { CommandSummary } from '../../../../preload/contract/history.ts'
 import type { ExactMoment } from '../../../../preload/contract/moment.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
@@ -46,6 +47,17 @@ export class Stories {
   /** The oldest that matches. */
   find(matches: (command: Command) => boolean): Command | undefined {
     return [...this.#commands.values()].find(matches)
+  }
+
+  /** Lists the commands of the line on which this one was typed, oldest first. */
+  lineOf(command: Command): Command[] {
+    if (command.lineId === undefined) return [command]
+    return [...this.#commands.values()].filter(({ lineId }) => lineId === command.lineId)
+  }
+
+  /** Newest first. */
+  ofComponent(component: ComponentName): Command[] {
+    return [...this.#commands.values()].filter(({ components }) => components.has(component)).reverse()
   }
 
   /** Newest first. */

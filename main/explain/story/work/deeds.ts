@@ -21,6 +21,8 @@ export interface Deed {
   readonly id?: string
   /** A later deed with the same slot replaces it, in whichever group. */
   readonly slot?: string
+  /** Deeds about one thing are stages of the work on it, and the last is where it ended. By default it is the record. */
+  readonly about?: string
   readonly failed?: boolean
   readonly isRoutine?: boolean
 }
@@ -82,7 +84,7 @@ const etcd: Readers = {
   'etcd-write'({ key, changedKeys }) {
     const label = key.replace(/^\/registry\//, '')
     if (changedKeys === 0) return [{ title: words('Logged # write that changed no key'), label, isRoutine: true }]
-    return [{ title: words('Saved changes to # key'), label, id: key }]
+    return [{ title: words('Saved changes to # key'), label, id: key, about: key }]
   },
 }
 
@@ -206,7 +208,7 @@ const kubeProxy: Readers = {
     const nodes = `${isSampled ? 'at least ' : ''}# node`
     const title = words(`${ruleVerbs[type]} the rules for Service ${nameIn(service)} on ${nodes}`)
     const label = machineOf(record.process)
-    return [{ title, label, id: label, isRoutine: isSystem(service) }]
+    return [{ title, label, id: label, about: `${service} ${label}`, isRoutine: isSystem(service) }]
   },
   connection({ rule, destination, isQuery, dialed }, record) {
     if (!rule) return []
@@ -251,6 +253,11 @@ const readers: Readonly<Record<ComponentName, Readers>> = {
   dns,
 }
 
+/** Lists the kinds of record that can hold a component's work. */
+export const workKinds = (component: ComponentName): RecordKind[] => Object.keys(readers[component]) as RecordKind[]
+
+export const isWorkKind = (component: ComponentName, kind: RecordKind): boolean => kind in readers[component]
+
 /** Building a request's facts is slow, so the others read only those that can concern them. */
 function mayConcern(component: ComponentName, { request }: StoredRecord): boolean {
   if (!request || component === 'api-server') return true
@@ -261,7 +268,7 @@ function mayConcern(component: ComponentName, { request }: StoredRecord): boolea
 const endedRequests = new WeakMap<StoredRecord, readonly Deed[]>()
 
 /** A choice of this component that left no write. */
-export const decisionOf = (component: ComponentName, record: StoredRecord): ComponentDecision | undefined =>
+const decisionOf = (component: ComponentName, record: StoredRecord): ComponentDecision | undefined =>
   record.kind === 'component-decision' && componentOf(record.process) === component
     ? factsOf(record as StoredRecord<'component-decision'>)
     : undefined

@@ -1,0 +1,26 @@
+import type { ComponentName } from '../../../../preload/contract/components.ts'
+import type { LastWork } from '../../../../preload/contract/work.ts'
+import type { History } from '../../observer/history/history.ts'
+import type { StoredRecord } from '../../observer/history/record-store.ts'
+import { deedsOf, workKinds } from './deeds.ts'
+
+/** Finds the last command that a component worked for. If there is none, finds the last object that it worked on. */
+export function lastWorkOf(
+  { commands, store }: History,
+  component: ComponentName,
+  at = Infinity,
+): LastWork | undefined {
+  const isWork = (record: StoredRecord): boolean =>
+    record.time <= at && deedsOf(component, record).some(({ title }) => title !== undefined)
+  for (const command of commands.ofComponent(component)) {
+    const record = [...store.ofCommand(command)].findLast(isWork)
+    if (record) return { follow: command.id, time: record.time }
+  }
+  for (const kind of workKinds(component)) {
+    // The cluster's heartbeats are requests and writes, and would always be the last work.
+    if (kind === 'request' || kind === 'etcd-write') continue
+    const record = [...store.ofKind(kind)].findLast((each) => each.objects.length > 0 && isWork(each))
+    if (record) return { follow: record.objects[0]!, time: record.time }
+  }
+  return undefined
+}

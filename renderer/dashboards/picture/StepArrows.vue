@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import { ChevronLeft, ChevronRight } from '@lucide/vue'
+
+/** Two arrows around a position, such as `2 of 5`. `noun` is what they step through. */
+defineProps<{ position: string; noun: string; isAtStart?: boolean }>()
+defineEmits<{ previous: []; next: [] }>()
+</script>
+
+<template>
+  <span class="arrows">
+    <button
+      class="icon-button"
+      :aria-label="`Previous ${noun}`"
+      :title="`Previous ${noun}`"
+      :aria-disabled="isAtStart"
+      @click="$emit('previous')"
+    >
+      <ChevronLeft :size="16" />
+    </button>
+    <span class="second">{{ position }}</span>
+    <button class="icon-button" :aria-label="`Next ${noun}`" :title="`Next ${noun}`" @click="$emit('next')">
+      <ChevronRight :size="16" />
+    </button>
+  </span>
+</template>
+
+<style scoped>
+.arrows {
+  display: flex;
+  align-items: center;
+  font-variant-numeric: tabular-nums;
+}
+[aria-disabled='true'] {
+  color: var(--text-third);
+}
+</style>
