@@ -151,7 +151,8 @@ h1 {
 }
 @container main (max-height: 560px) {
   .top {
-    min-height: 32px;
+    min-height: 36px;
+    padding-top: 4px;
   }
   .bar .tabs :deep(button) {
     height: 26px;

@@ -4,28 +4,22 @@ import { computed } from 'vue'
 import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import { clockText } from '../../../main/text/time.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
-import StateMark from '../../shared/design/StateMark.vue'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import type { DrawnRecord } from './drawn-record.ts'
+import { lineTitle } from './line-title.ts'
 
 /** Begins a dashboard's sentence with its state: "Now", the user's last command, or the time of an earlier moment. */
 const props = defineProps<{ record: DrawnRecord | undefined; isLastKnown: boolean }>()
 const player = usePlayer()
 const subject = useSubject()
 const work = useWork()
-const titlesMax = 2
 const earlierTime = computed(() => {
   if (!props.record) return viewedAt.value
   return work.isEarlier ? props.record.time : undefined
 })
-/** A loop or a repeated command is named once. A failure is never among those left out. */
-const commands = computed(() => {
-  const distinct = [...new Map(subject.line.map((each) => [`${each.title} ${each.failed}`, each])).values()]
-  const kept = distinct.toSorted((a, b) => Number(b.failed) - Number(a.failed)).slice(0, titlesMax)
-  return { named: distinct.filter((each) => kept.includes(each)), hasMore: distinct.length > titlesMax }
-})
+const commands = computed(() => lineTitle(subject.line))
 const wholeLine = computed(() => subject.line.map(commandText).join('; '))
 </script>
 
@@ -36,13 +30,11 @@ const wholeLine = computed(() => subject.line.map(commandText).join('; '))
     <b v-else-if="!record">Now</b>
     <b v-if="player.step">{{ player.step.title }}.</b>
     <b v-else-if="record && subject.object">{{ subject.text }}</b>
-    <span v-else-if="record" class="commands" :title="wholeLine">
-      <template v-for="({ id, title, argv, failed }, index) in commands.named" :key="id">
-        {{ index > 0 ? '; ' : '' }}<StateMark v-if="failed" mark="failed" :size="10" /><span
-          :class="{ fact: argv, error: failed }"
-          >{{ title }}</span
-        ></template
-      >{{ commands.hasMore ? '; …' : '' }}
+    <span v-else-if="record" class="commands" :class="{ fact: subject.command?.argv }" :title="wholeLine">
+      <template v-for="({ words, failed }, index) in commands" :key="index"
+        >{{ index > 0 ? '; ' : '' }}<span :class="{ error: failed }">{{ words }}</span
+        ><span v-if="failed && commands.length > 1" class="error"> (failed)</span></template
+      >
     </span>
   </span>
 </template>
@@ -57,10 +49,6 @@ b,
 }
 .commands {
   color: var(--accent-text);
-}
-.commands :deep(.mark) {
-  display: inline-block;
-  margin-right: 4px;
 }
 .badge {
   display: inline-flex;
