@@ -50,7 +50,13 @@ const isGrey = computed(() => isLastKnown.value && !props.record)
 </script>
 
 <template>
-  <figure class="picture" :class="{ 'last-known': isGrey }" :data-state="state" :aria-label="label">
+  <figure
+    class="picture"
+    :class="{ 'last-known': isGrey }"
+    :data-state="state"
+    :data-record="record && `${record.kind} ${record.key}`"
+    :aria-label="label"
+  >
     <figcaption data-part="caption">
       <p class="selectable" :aria-live="stage === undefined && !subject.isOpen ? 'off' : 'polite'">
         <span v-if="diagnosis.awaitsPrediction" class="second">{{ withheldCaption }}</span>

@@ -28,7 +28,7 @@ const wholeLine = computed(() => subject.line.map(commandText).join('; '))
     <span v-if="earlierTime !== undefined" class="badge"><History :size="12" />At {{ clockText(earlierTime) }}</span>
     <span v-else-if="isLastKnown && !record" class="badge"><History :size="12" />Last known</span>
     <b v-else-if="!record">Now</b>
-    <b v-if="player.step">{{ player.step.title }}.</b>
+    {{ ' ' }}<b v-if="player.step">{{ player.step.title }}.</b>
     <b v-else-if="record && subject.object">{{ subject.text }}</b>
     <span v-else-if="record" class="commands" :class="{ fact: subject.command?.argv }" :title="wholeLine">
       <template v-for="({ words, failed }, index) in commands" :key="index"
@@ -36,12 +36,13 @@ const wholeLine = computed(() => subject.line.map(commandText).join('; '))
         ><span v-if="failed && commands.length > 1" class="error"> (failed)</span></template
       >
     </span>
+    {{ ' ' }}
   </span>
 </template>
 
 <style scoped>
 .lead > * {
-  margin-right: var(--space-2);
+  margin-right: var(--space-1);
 }
 b,
 .commands {

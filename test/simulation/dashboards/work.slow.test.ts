@@ -6,7 +6,7 @@ import type { WorkItem } from '../../../preload/contract/work.ts'
 import { standardSpec, withCloud } from '../../../main/cluster/spec/spec.ts'
 import { lastCommand, recordsOf } from '../support/history.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
-import { runOnMachine } from '../support/test-terminal.ts'
+import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
 
 let lab: SimulatedLab
 beforeAll(async () => {
@@ -30,6 +30,12 @@ const items = (component: ComponentName, title: RegExp) =>
   work(component).groups.find((group) => title.test(group.title))!.items
 const picked = <K extends RecordKind>(kind: K, { pick }: WorkItem) =>
   recordsOf(lab, kind, { subject: lastCommand(lab), pick }).focus.map(({ facts }) => facts)
+
+test('before the first command, the last work is the system’s own', () => {
+  const { groups, last } = workOf(lab.cluster.observer.history, { component: 'scheduler', subject: undefined })
+  expect(groups).toEqual([])
+  expect(last!.follow).toMatch(/^Pod\/kube-system\//)
+})
 
 test('a Deployment’s pods are listed by each component that worked on them, for all nodes', async () => {
   const before = lab.cluster.kernel.now()
@@ -59,7 +65,7 @@ test('a Service gives work to the cloud, kube-proxy and DNS', async () => {
   expect(titles('cloud')).toEqual(['Set up 1 cloud load balancer'])
   expect(titles('kube-proxy')).toEqual(['Added the rules for Service web on 3 nodes'])
   expect(items('dns', /^Learned the name of 1 Service$/)[0]!.label).toBe('web.default.svc')
-  expect(work('scheduler').idleReason).toBe('No pod was created, so none needed a node.')
+  expect(work('scheduler').idleReason).toBe('created no pod')
 })
 
 test('an item opens its record as it was then, although the pod has since been removed', async () => {
@@ -72,12 +78,8 @@ test('an item opens its record as it was then, although the pod has since been r
 })
 
 test.each([
-  ['kubectl get pods', 'Answered 1 read', 'The command only read, so no object changed.'],
-  [
-    'kubectl get pods --as=jane',
-    'Refused 1 request of yours',
-    'The API server refused the request, so no object changed.',
-  ],
+  ['kubectl get pods', 'Answered 1 read', 'only read data'],
+  ['kubectl get pods --as=jane', 'Refused 1 request of yours', 'was refused'],
 ])('only the API server works for %s', async (command, title, reason) => {
   await run(command)
   expect(titles('api-server')).toEqual([title])
@@ -102,6 +104,33 @@ test('a pod’s earlier start is not the work of a command that ends its program
   expect(titles('kubelet')).toEqual(['Passed your command into 1 pod', 'Restarted containers of 1 pod'])
 })
 
+test('a typed line is one subject, and its steps are the states in which the work ended', async () => {
+  const terminal = new TestTerminal(lab)
+  await terminal.type(
+    'kubectl create deployment shop --image=httpd --replicas=2; kubectl expose deployment shop --port=80\r',
+    30_000,
+  )
+  terminal.close()
+  const subject = { ...lastCommand(lab), withLine: true } as const
+  const ofLine = (component: ComponentName) => workOf(lab.cluster.observer.history, { component, subject })
+  expect(work('scheduler').groups).toEqual([])
+  expect(ofLine('scheduler').steps).toHaveLength(2)
+
+  const { steps, groups } = ofLine('kube-proxy')
+  const rules = steps.map(({ pick }) => recordsOf(lab, 'rule-change', { subject, pick }).focus[0]!.facts.endpoints)
+  expect(rules).toEqual([2, 2, 2])
+  expect(steps.map(({ isIntermediate }) => isIntermediate)).toEqual([false, false, false])
+  const added = groups.find(({ title }) => title.startsWith('Added'))!
+  expect(added.items.map(({ isIntermediate }) => isIntermediate)).toEqual([true, true, true])
+})
+
+test('an idle component names the last command that it worked for', async () => {
+  await run('kubectl scale deployment shop --replicas=3')
+  const { id } = lastCommand(lab)
+  await run('kubectl create configmap settings')
+  expect(work('scheduler')).toMatchObject({ groups: [], idleReason: 'created no pod', last: { follow: id } })
+})
+
 test('a failure names no cause', async () => {
   await run('kubectl run bad --image=nginx:nope')
   expect(work('kubelet').groups).toMatchObject([{ title: 'Tried to start 1 pod', failed: true }])
@@ -111,7 +140,7 @@ test('a failure names no cause', async () => {
 test('a scheduler that is not running gets no excuse', async () => {
   await run('mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/')
   await run('kubectl run waiting --image=nginx')
-  expect(work('scheduler')).toEqual({ groups: [], idleReason: undefined, partial: false })
+  expect(work('scheduler')).toMatchObject({ groups: [], steps: [], idleReason: undefined, partial: false })
 })
 
 test('an election is work, although it writes no object', async () => {

@@ -59,9 +59,9 @@ export async function openDashboardWindow(
       )
       await page.keyboard.press('Enter')
       await bridge.call('time.pause', null)
-      do await bridge.call('time.step', { durationMs: 5_000 })
+      do await bridge.call('time.step', { durationMs: 500 })
       while (!(await isAtPrompt()))
-      await bridge.call('time.step', { durationMs: settleMs })
+      if (settleMs > 0) await bridge.call('time.step', { durationMs: settleMs })
     },
     show: (route) => showView(page, route),
     stop: async () => void (await Promise.all([browser.close(), lab.stop()])),
