@@ -105,7 +105,7 @@ test('a pod’s earlier start is not the work of a command that ends its program
 })
 
 test('a typed line is one subject, and its steps are the states in which the work ended', async () => {
-  const terminal = new TestTerminal(lab)
+  const terminal = new TestTerminal(lab, { machine: 'controlplane' })
   await terminal.type(
     'kubectl create deployment shop --image=httpd --replicas=2; kubectl expose deployment shop --port=80\r',
     30_000,
