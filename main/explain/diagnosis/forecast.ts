@@ -105,9 +105,8 @@ export class CallForecast {
     const { address } = to
     const obstacle = { type: 'policy', direction, pod: near.key, policies: isolating.map(({ name }) => name) } as const
     const failure = { protocol, destination: { address, port }, dialed: { address, port: dialed }, obstacle }
-    const finding = explainPolicy({ failure, pod, who, snapshot: this.#snapshot }, server, undefined)
+    const finding = explainPolicy({ failure, pod, who, snapshot: this.#snapshot }, server, undefined, 'the internet')
     if (!finding || !('origin' in finding)) return undefined
-    const { origin, cause } = finding
-    return { reason: server ? cause : cause.replace(code(address), 'the internet'), culprit: referenceTo(origin) }
+    return { reason: finding.cause, culprit: referenceTo(finding.origin) }
   }
 }

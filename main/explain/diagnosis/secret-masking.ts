@@ -3,6 +3,7 @@ import type { Change } from '../../../preload/contract/finding.ts'
 import { maskCredentials } from '../../api/machinery/masking/credentials.ts'
 import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
 import { ValueIndex } from '../../api/machinery/masking/value-index.ts'
+import { memoize } from '../../api/machinery/memoize.ts'
 import { credentialsOf, maskedData, namingKinds, secretMask } from '../objects/secret-mask.ts'
 import type { Finding } from './diagnosis.ts'
 import { lineHasSecrets, offerable } from './offered-commands.ts'
@@ -14,6 +15,8 @@ const kept =
     ' ',
   )
 
+const maskedTextsMax = 10_000
+
 /** A pod keeps a value after its Secret has changed, so earlier values count too. */
 export function maskOf(snapshot: Snapshot): TextMask {
   if (snapshot.sources.hidesSecrets()) return maskCredentials
@@ -22,13 +25,8 @@ export function maskOf(snapshot: Snapshot): TextMask {
     .flatMap(({ object, before }) => (object.kind === 'Secret' && object.group === '' && before) || [])
   const named = (): object[] => namingKinds.flatMap((kind): readonly object[] => snapshot.list(kind))
   const plain = new ValueIndex([...new Set(snapshot.list('Pod').flatMap(credentialsOf))])
-  const masked = secretMask([...snapshot.list('Secret'), ...earlier], named, [plain])
   // A workload, its pods and its Service repeat most texts of their finding.
-  const results = new Map<string, string>()
-  return (text) => {
-    if (!results.has(text)) results.set(text, masked(text))
-    return results.get(text)!
-  }
+  return memoize(secretMask([...snapshot.list('Secret'), ...earlier], named, [plain]), maskedTextsMax)
 }
 
 function withOfferableUndo(change: Change, snapshot: Snapshot, masked: TextMask): Change {

@@ -47,6 +47,8 @@ export function explainPolicy(
   },
   server: Pod | undefined,
   service: Stored<'Service'> | undefined,
+  /** What a sentence calls a destination that is no pod. Its address is the default. */
+  destinationName = service?.metadata.name === 'kubernetes' ? 'the API server' : code(call.failure.destination.address),
 ): RuleResult {
   const { failure, pod, snapshot, who } = call
   const { protocol, destination, dialed, obstacle } = failure
@@ -66,11 +68,10 @@ export function explainPolicy(
   const origin = miss && snapshot.get('NetworkPolicy', miss.policy.name, miss.policy.namespace)
   if (!miss || !origin) return undefined
 
-  const named = service?.metadata.name === 'kubernetes' ? 'the API server' : code(address)
   const isMapped = dialed.port !== number && service?.spec?.ports?.some((each) => each.port === dialed.port)
   const portName = isMapped ? 'target port' : 'port'
   const onPort = `${[number, dialed.port].includes(53) ? 'the DNS port' : portName} ${code(`${number}/${protocol.toUpperCase()}`)}`
-  const callee = `${server ? nameOf(server, snapshot) : named} on ${onPort}`
+  const callee = `${server ? nameOf(server, snapshot) : destinationName} on ${onPort}`
   const policies = snapshot.list('NetworkPolicy', origin.metadata.namespace)
   const common = {
     origin,
