@@ -1,7 +1,7 @@
 /** Masks known secret values in text. It works on fragments, so it holds for a text that was already cut. */
 import { commonWords } from './common-words.ts'
 import { folded } from './readings.ts'
-import type { Run, ValueIndex } from './value-index.ts'
+import { fragmentLength, type Run, type ValueIndex } from './value-index.ts'
 
 export const mask = '••••••'
 
@@ -39,12 +39,31 @@ function isOrdinary(run: Run, text: string, index: ValueIndex, names: PublicName
   return words.length > 0 && words.every(isKnown)
 }
 
+/**
+ * Drops the pieces of words at both ends of a run. A script's `const answer =` shares `t answer ` with "not answer in",
+ * only by chance. What is left counts if it is still as long as a fragment.
+ */
+function withWholeWords(run: Run, text: string, index: ValueIndex): Run[] {
+  const isProse = /^[a-z]* [a-z ]*$/.test(run.text) && run.end - run.start === run.text.length
+  if (!isProse || !index.isOnlyInFile(run) || index.holdsValue(run)) return [run]
+  const words = run.text.split(' ')
+  const isPiece = (word: string, neighbour = ''): boolean => word.length < fragmentLength && /[a-z]/i.test(neighbour)
+  if (isPiece(words[0]!, text[run.start - 1])) words[0] = ''
+  if (isPiece(words.at(-1)!, text[run.end])) words.pop()
+  const whole = words.join(' ').trim()
+  const start = run.start + run.text.indexOf(whole)
+  return whole.length < fragmentLength ? [] : [{ start, end: start + whole.length, text: whole }]
+}
+
 /** `names` are those that the screen shows anyway. They are read only if a text has a part of a value. */
 export function textMask(indexes: readonly ValueIndex[], names: () => readonly string[], shown = mask): TextMask {
   let known: PublicNames | undefined
   return (text) => {
     const runs = indexes.flatMap((index) =>
-      index.runsIn(text).filter((run) => !isOrdinary(run, text, index, (known ??= publicNamesOf(names())))),
+      index
+        .runsIn(text)
+        .flatMap((run) => withWholeWords(run, text, index))
+        .filter((run) => !isOrdinary(run, text, index, (known ??= publicNamesOf(names())))),
     )
     let result = ''
     let copied = 0

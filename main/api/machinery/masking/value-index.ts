@@ -10,7 +10,7 @@ export interface Run {
 }
 
 /** So many characters of a value are found anywhere. A shorter value is found only whole. */
-const fragmentLength = 8
+export const fragmentLength = 8
 /** A shorter start of a value, before an ellipsis, is taken for chance. */
 const startLengthMin = 4
 /** A longer value is a file, which programs do not print encoded. */
@@ -67,6 +67,8 @@ export class ValueIndex {
   /** Folded. */
   readonly #parts: readonly string[]
   readonly #short: readonly string[]
+  /** The values that are no files, and the passwords in all values. Folded and joined. */
+  readonly #single: string
   /** All forms of the values, folded and joined. */
   readonly #forms: string
   /** Of each fragment of `#forms`. A set of strings would take many times the memory. */
@@ -78,6 +80,8 @@ export class ValueIndex {
     this.#parts = [...new Set(wanted.flatMap(partsOf).filter(isWanted).map(folded))]
     this.isEmpty = this.#parts.length === 0
     this.#short = this.#parts.filter(({ length }) => length < fragmentLength)
+    const single = wanted.flatMap((value) => (value.trim().includes('\n') ? passwordsIn(value) : value))
+    this.#single = folded(single.join('\0'))
     const whole = [...wanted, ...wanted.flatMap(encodingsOf)].map(folded)
     const forms = (this.#forms = [...new Set([...whole, ...this.#parts])].join('\0'))
     this.#hashes = Int32Array.from({ length: Math.max(0, forms.length - fragmentLength + 1) }, (_, at) =>
@@ -88,6 +92,11 @@ export class ValueIndex {
   /** Whether a run has a whole value, line or password in it. */
   holdsValue({ text }: Run): boolean {
     return this.#parts.some((part) => text.includes(part))
+  }
+
+  /** Whether only a file has the run, outside its passwords. */
+  isOnlyInFile({ text }: Run): boolean {
+    return !this.#single.includes(text)
   }
 
   /** They may overlap. */
