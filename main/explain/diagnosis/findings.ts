@@ -3,7 +3,7 @@ import type { FailingCall } from '../../../preload/contract/evidence.ts'
 import { perObject } from '../objects/memo.ts'
 import { keyOf, referenceTo, type ApiObject } from '../objects/object.ts'
 import { podNamed } from './calls/call.ts'
-import { repeatedCall } from './calls/repeated.ts'
+import { withTimesOf } from './calls/repeated.ts'
 import { createDiagnoser, type Diagnoser } from './diagnose.ts'
 import type { Diagnosis, Finding } from './diagnosis.ts'
 import { explainRefusal, type RefusalInPod } from './judges/refusal/explain.ts'
@@ -85,28 +85,21 @@ export function findingsOf(
     },
     findingForCall(attempt) {
       const listed = known().flatMap(({ call }) => call ?? [])
-      const isListed = listed.some(({ id }) => id === attempt.id)
-      const repeated = isListed ? undefined : repeatedCall(attempt, listed, snapshot)
-      // One attempt does not show when the fault began, and the history needs that.
-      const call = repeated
-        ? { ...repeated, id: attempt.id, caller: attempt.caller, failure: attempt.failure }
-        : attempt
+      const call = withTimesOf(listed, attempt, snapshot)
       const own = diagnose.ofCall(call)
       if (!own) return undefined
       const caller = call.caller.type === 'pod' ? podNamed(snapshot, call.caller.pod) : undefined
-      const member = { object: caller ?? own.origin, diagnosis: own, call }
-      const problems = problemsAround(member, caller)
-      const problem = problems.find(({ members }) => members.some((each) => each.call === (repeated ?? call)))
-      // Alone, an attempt has no history. An entry that states the same cause may know which end has changed.
-      const isAlone = !isListed && problem?.members.length === 1
-      const same = isAlone ? problems.find((each) => each !== problem && each.diagnosis.cause === own.cause) : undefined
-      const lead = (same ?? problem)?.diagnosis ?? own
-      // The entry may be about the call of another client, whose name and attempts would be wrong here.
-      const isOtherCall = lead.call !== undefined && lead.call.id !== call.id && lead.code === own.code
-      if (isOtherCall) return { ...own, suspects: lead.suspects, warning: lead.warning === true, next: lead.next }
-      return { ...lead, effect: own.effect }
+      const member = { object: caller ?? own.origin, diagnosis: own, call, isAttempt: true }
+      const entry = problemsAround(member, caller).find(({ members }) => members.some((each) => each.isAttempt))
+      return inWordsOf(own, entry?.diagnosis ?? own)
     },
   }
+}
+
+/** An entry that words the same failure of a call may name another client, and count that client's attempts. */
+function inWordsOf(own: Diagnosis, entry: Diagnosis): Diagnosis {
+  const { call, code, suspects, warning = false, next } = entry
+  return call && code === own.code ? { ...own, suspects, warning, next } : { ...entry, effect: own.effect }
 }
 
 /** An object's part in one entry of Problems. */

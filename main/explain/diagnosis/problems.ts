@@ -6,8 +6,10 @@ import { groupBy } from '../objects/group-by.ts'
 import { keyOf, referenceTo, type ApiObject } from '../objects/object.ts'
 import { podNamed } from './calls/call.ts'
 import { isAboutEvents, keepsFailing, refusalsOf } from './calls/calls.ts'
+import { repeats } from './calls/repeated.ts'
 import { createDiagnoser, type Diagnoser } from './diagnose.ts'
 import { condition, type Diagnosis } from './diagnosis.ts'
+import { present } from './present.ts'
 import { isKind, type KindName, type Snapshot } from './snapshot.ts'
 import { editStep } from './wording.ts'
 import { isApiServerCall } from './rules/backend.ts'
@@ -21,6 +23,8 @@ export interface Member {
   readonly diagnosis: Diagnosis
   /** The call of its own that fails. A diagnosis that it inherits from the server has none. */
   readonly call?: FailingCall
+  /** The call is one attempt that a view asks about. Problems does not list it. */
+  readonly isAttempt?: boolean
 }
 
 export interface Problem {
@@ -126,9 +130,9 @@ export function findExpected(snapshot: Snapshot, diagnose = createDiagnoser(snap
 
 /** Groups the members by their root cause. */
 export function problemsOf(members: readonly Member[], snapshot: Snapshot): Problem[] {
-  const groups = [...groupBy(withCommonEnds(members, snapshot), ({ diagnosis }) => [problemId(diagnosis)])]
-    .map(([id, list]) => ({ id, members: list, lead: leadOf(list) }))
-    .sort((a, b) => rankOf(a.lead) - rankOf(b.lead) || a.id.localeCompare(b.id))
+  const groups = groupsOf(withCommonEnds(members, snapshot), snapshot).sort(
+    (a, b) => rankOf(a.lead) - rankOf(b.lead) || a.id.localeCompare(b.id),
+  )
   // A lesser finding about a field that a greater one names is the same fault, seen from another end.
   const bySuspect = new Map<string, Member[]>()
   const kept = groups.filter(({ members: own, lead: { suspects = [], warning, checked, isSuspected } }) => {
@@ -148,6 +152,36 @@ export function problemsOf(members: readonly Member[], snapshot: Snapshot): Prob
     affected: [...new Set(all.map(({ object }) => object))].filter((object) => object !== lead.origin),
     members: all,
   }))
+}
+
+interface Group {
+  readonly id: string
+  readonly members: Member[]
+  readonly lead: Diagnosis
+}
+
+/** A member that has a twin joins the twin's group, and does not speak for it. */
+function groupsOf(members: readonly Member[], snapshot: Snapshot): Group[] {
+  const twins = new Map(members.flatMap((each) => (each.isAttempt ? [[each, twinOf(each, members, snapshot)]] : [])))
+  return [...groupBy(members, (each) => [problemId((twins.get(each) ?? each).diagnosis)])].map(([id, list]) => ({
+    id,
+    members: list,
+    lead: leadOf(list.filter((each) => !twins.get(each))),
+  }))
+}
+
+/** Finds the listed member that has an attempt's fault. Its ID may differ, because its history can move the culprit. */
+function twinOf({ call, diagnosis }: Member, members: readonly Member[], snapshot: Snapshot): Member | undefined {
+  const listed = members.filter(({ isAttempt }) => !isAttempt)
+  const repeated = listed.find((each) => call && each.call && repeats(call, each.call, snapshot))
+  if (repeated || listed.some((each) => problemId(each.diagnosis) === problemId(diagnosis))) return repeated
+  return listed.find((each) => hasSameEnds(diagnosis, each.diagnosis))
+}
+
+function hasSameEnds(own: Diagnosis, known: Diagnosis): boolean {
+  if (own.code !== known.code || own.denial !== known.denial || subjectKey(own) !== subjectKey(known)) return false
+  const ends = present(...(known.suspects ?? []), known.history?.unchanged).map(suspectKey)
+  return !!own.suspects?.length && own.suspects.every((each) => ends.includes(suspectKey(each)))
 }
 
 /** When the calls of several callers disagree with one field, that field is the culprit, not each caller. */
@@ -220,8 +254,12 @@ function suspectKey({ target, field = '' }: Suspect): string {
 /** The fields of one port count together. */
 const itemKey = (suspect: Suspect): string => suspectKey(suspect).replace(/(ports\[\d+\])\.\w+$/, '$1')
 
+/** A pod goes by its workload, which outlasts it. */
+const subjectKey = ({ origin }: Diagnosis): string =>
+  origin.kind === 'Pod' ? workloadKey(origin.metadata) : keyOf(referenceTo(origin))
+
 export function problemId(diagnosis: Diagnosis): string {
-  const { origin, reason, instance, waitsFor, suspects, history, denial, forbiddenUser } = diagnosis
+  const { reason, instance, waitsFor, suspects, history, denial, forbiddenUser } = diagnosis
   const culprit = (diagnosis.isSuspected ? undefined : suspects?.[0]) ?? history?.unchanged
   if (forbiddenUser !== undefined) return `forbidden ${forbiddenUser}`
   if (instance) return `${instance.component}@${instance.name}`
@@ -231,5 +269,5 @@ export function problemId(diagnosis: Diagnosis): string {
   const lacksRule = !culprit || (culprit.field !== undefined && culprit.value === undefined)
   if (denial && lacksRule && !diagnosis.history?.change) return denial
   if (culprit) return suspectKey(culprit)
-  return `${origin.kind === 'Pod' ? workloadKey(origin.metadata) : keyOf(referenceTo(origin))}/${reason}`
+  return `${subjectKey(diagnosis)}/${reason}`
 }

@@ -18,17 +18,19 @@ function clientKey(caller: Caller, snapshot: Snapshot): string {
   return `${namespace} ${labelText(Object.fromEntries(Object.entries(labels).sort()))}`
 }
 
-export function repeatedCall(
-  { caller, failure }: FailingCall,
-  listed: readonly FailingCall[],
-  snapshot: Snapshot,
-): FailingCall | undefined {
+export function repeats({ id, caller, failure }: FailingCall, listed: FailingCall, snapshot: Snapshot): boolean {
+  if (id === listed.id) return true
   const key = failureKey(failure)
-  const isSameClient = (other: Caller): boolean => {
-    if (caller.type === 'pod') return other.type === 'pod' && other.workload === caller.workload
-    // A proxy gives the same answer to every client, and a policy only to those with the same labels.
-    if (failure.type === 'http' && failure.proxied) return true
-    return caller.type === 'traffic' && clientKey(other, snapshot) === clientKey(caller, snapshot)
-  }
-  return key ? listed.find((other) => failureKey(other.failure) === key && isSameClient(other.caller)) : undefined
+  if (!key || key !== failureKey(listed.failure)) return false
+  if (caller.type === 'pod') return listed.caller.type === 'pod' && listed.caller.workload === caller.workload
+  // A proxy gives the same answer to every client, and a policy only to those with the same labels.
+  if (failure.type === 'http' && failure.proxied) return true
+  return caller.type === 'traffic' && clientKey(listed.caller, snapshot) === clientKey(caller, snapshot)
+}
+
+/** Gives an attempt the times of the call that it repeats. Some rules speak only about a call that has kept failing. */
+export function withTimesOf(listed: readonly FailingCall[], attempt: FailingCall, snapshot: Snapshot): FailingCall {
+  const { id, caller, failure } = attempt
+  if (listed.some((each) => each.id === id)) return attempt
+  return { ...(listed.find((each) => repeats(attempt, each, snapshot)) ?? attempt), id, caller, failure }
 }

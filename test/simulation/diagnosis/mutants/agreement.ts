@@ -42,10 +42,11 @@ async function faultsOf(cluster: Cluster): Promise<Map<string, Fault[]>> {
       const subject = subjectOf({ object, ...(call && { call }) })
       faults.set(subject, [...(faults.get(subject) ?? []), { cluster, snapshot, problems, object, call, entry }])
     }
-  // A broken object can also be the culprit of another entry, and a view may show that one.
+  // An object that has only warnings of its own shows the error of which it is the culprit.
   for (const { diagnosis: entry, culprit } of problems) {
     const own = culprit && faults.get(subjectOf({ object: culprit }))
-    if (own) own.push({ ...own[0], entry })
+    if (!entry.warning && own?.every((each) => each.entry.warning || each.isCulprit))
+      own.push({ ...own[0], entry, isCulprit: true })
   }
   return faults
 }

@@ -15,6 +15,8 @@ export interface Fault {
   readonly object: ApiObject
   readonly call: FailingCall | undefined
   readonly entry: Diagnosis
+  /** The object is the entry's culprit, and none of its members. */
+  readonly isCulprit?: boolean
 }
 
 /** A place where a user reads why something is broken. */
