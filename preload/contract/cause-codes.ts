@@ -37,6 +37,7 @@ type ObjectCause =
   | 'pods-refused'
   | 'replicas-missing'
   | 'rollout-paused'
+  | 'suspended'
   | 'scaled-to-zero'
   | 'no-nodes'
   | 'no-metrics'

@@ -161,6 +161,17 @@ export interface LoginFailure {
   readonly name?: string | undefined
 }
 
+/** A client could not read the URL that it was given, and so made no call. The URL may hold a password, and is not kept. */
+export interface UrlFailure {
+  readonly type: 'url'
+  readonly program: string
+  readonly isEmpty: boolean
+  /** Set if the URL starts with a scheme that the client does not know. */
+  readonly scheme?: string | undefined
+  /** The client's usual scheme. */
+  readonly expected: string
+}
+
 export interface ApiFailure {
   readonly type: 'api'
   readonly reason: 'Unauthorized' | 'Forbidden' | 'NotFound'
@@ -195,7 +206,14 @@ export interface EvictionFailure {
 }
 
 export type CallFailure =
-  ConnectionFailure | NameFailure | HttpFailure | LoginFailure | ApiFailure | WebhookFailure | EvictionFailure
+  | ConnectionFailure
+  | NameFailure
+  | HttpFailure
+  | LoginFailure
+  | UrlFailure
+  | ApiFailure
+  | WebhookFailure
+  | EvictionFailure
 
 /** The recent attempts at a call, some of which succeed. */
 export interface Share {

@@ -1,4 +1,4 @@
-import type { Connection, Endpoint } from './connection.ts'
+import type { Connection, DialError, Endpoint } from './connection.ts'
 import type { Flow } from './flow.ts'
 import type { Obstacle } from './obstacle.ts'
 import type { NetworkStack } from './stack.ts'
@@ -64,6 +64,15 @@ export interface ProxiedRequest {
   readonly reason: string | undefined
 }
 
+/** A URL that a client has been given. */
+export interface GivenUrl {
+  readonly program: string
+  readonly text: string
+  /** Those that the client knows, the usual one first. */
+  readonly schemes: readonly [string, ...string[]]
+  readonly isReadable: boolean
+}
+
 export interface SentRequest {
   readonly path: string
   readonly headers?: Readonly<Record<string, string | undefined>>
@@ -72,11 +81,13 @@ export interface SentRequest {
 /** Learns how calls end, from the code that decided it. It must only read. */
 export interface CallWatcher {
   /** A retransmitted SYN is reported only if it gets through. */
-  dialed(source: CallSource, to: Endpoint, flow: Flow, obstacle: Obstacle | undefined): void
+  dialed(source: CallSource, to: Endpoint, flow: Flow, obstacle: Obstacle | undefined, error?: DialError['code']): void
   /** Follows at once on the `dialed` that got through. */
   opened(connection: Pick<Connection, 'closed'>): void
   /** A port was opened or closed. */
   listenersChanged(stack: NetworkStack): void
+  /** Precedes the lookup. A client makes no call if it cannot read its URL. */
+  readUrl(source: CallSource, url: GivenUrl): void
   lookedUp(source: CallSource, name: string, outcome: NameOutcome): void
   /** No name server answered. */
   lookupLost(source: CallSource, name: string): void

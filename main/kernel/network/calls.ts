@@ -2,7 +2,8 @@ import type { Kernel } from '../kernel.ts'
 import { shortText } from '../short-text.ts'
 import { CallTrace, safeUrl } from './call-trace.ts'
 import type { CallOrigin, CallSource } from './call-watcher.ts'
-import { hostPort, type Endpoint } from './connection.ts'
+import { hostPort, type DialError, type Endpoint } from './connection.ts'
+import type { Flow } from './flow.ts'
 import { addressesOf, type Lookup } from './lookup.ts'
 import type { NetworkStack } from './stack.ts'
 import type { Party } from './hop.ts'
@@ -96,6 +97,16 @@ export class Calls {
   fromHost(stack: NetworkStack, to: Endpoint, hostTarget = hostPort(to)): CallSource & { readonly call: CallTrace } {
     const source = { stack, hostTarget }
     return { ...source, call: this.connecting(source, to) }
+  }
+
+  /** Traces a dial that has already failed. A component's client begins no call, since nearly all of its dials work. */
+  ofFailedDial(source: CallSource, to: Endpoint, flow: Flow, error: DialError['code']): CallTrace {
+    const call = new CallTrace(clientOf(source), flow.dialer ?? '', this.#kernel.now())
+    call.protocol = flow.protocol
+    call.dialed = to
+    call.routed(flow)
+    call.finish({ type: error })
+    return call
   }
 
   requested(call: CallTrace, { method, path, headers }: Request): void {

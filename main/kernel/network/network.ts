@@ -262,7 +262,7 @@ export class Network {
         observer?.routed?.(flow)
         if (waitedMs === 0 || !obstacle) {
           const caller = { stack: source, origin, call: observer?.call }
-          this.watcher?.dialed(caller, to, flow, obstacle)
+          this.watcher?.dialed(caller, to, flow, obstacle, 'failure' in route ? route.failure : undefined)
           this.onDialed?.(caller, to, flow, obstacle)
         }
         if (protocol === 'tcp') origin?.causes?.dialed(flow.destination.address, !obstacle, placeholder)

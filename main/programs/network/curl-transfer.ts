@@ -15,6 +15,7 @@ import type { TlsChoice } from './tls/peers.ts'
 import { parseWebAddress, redirectTarget, type WebAddress, type WebRequest } from './http-client.ts'
 import { deliver, deliverHead, isRelayable, printError } from './curl-output.ts'
 import { isResolveEntry, pinnedAddress, requestHeaders } from './curl-request.ts'
+import { reportWebUrl } from './report-url.ts'
 import { numericHost } from './numeric-host.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 
@@ -33,8 +34,9 @@ export async function transfer(
   const reportError = (code: number, text: string): Promise<number> => printError(context, options, code, text)
   const malformed = all.get('resolve')?.find((entry) => !isResolveEntry(entry))
   if (malformed !== undefined) return reportError(49, `Couldn't parse CURLOPT_RESOLVE entry '${malformed}'`)
-  let address = parseWebAddress(url)
-  if (!address || (/^[a-z]+:\/\//i.test(url) && !/^https?:/i.test(url))) {
+  let address = /^(?!https?:)[a-z]+:\/\//i.test(url) ? undefined : parseWebAddress(url)
+  reportWebUrl(context, 'curl', url, !!address)
+  if (!address) {
     const protocol = /^([a-z]+):\/\//i.exec(url)?.[1]
     return reportError(
       protocol ? 1 : 3,

@@ -9,6 +9,7 @@ import type { TlsChoice } from './tls/peers.ts'
 import { refusal } from '../lib/option-scan.ts'
 import { curlHint, curlOptions } from './curl-options.ts'
 import { version } from './curl-request.ts'
+import { reportWebUrl } from './report-url.ts'
 import { transfer } from './curl-transfer.ts'
 
 /** curl for HTTP and HTTPS, with the options commonly used in pods. */
@@ -21,6 +22,7 @@ export const curl: Program = async (context) => {
   }
   const urls = [...options.operands, ...(options.all.get('url') ?? [])]
   if (urls.length === 0) {
+    reportWebUrl(context, 'curl', '', false)
     await context.stderr.write(
       "curl: (2) no URL specified\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
     )

@@ -24,7 +24,7 @@ const subjectLabel = computed(() => {
 })
 const callKey = computed(() => {
   const { call, callKey: own } = props.finding
-  return call && call.failure.type !== 'api' && call.failure.type !== 'eviction' ? call.id : own
+  return call && !['api', 'eviction', 'url'].includes(call.failure.type) ? call.id : own
 })
 const showsEvidence = ref(false)
 </script>

@@ -20,6 +20,7 @@ import { unexplained } from './unexplained.ts'
 import { isApiServerCall } from '../rules/backend.ts'
 import { isToldByClient } from './proxy.ts'
 import { computerName, trafficName, withoutClient } from './traffic.ts'
+import { explainUrl } from './url.ts'
 import { wayText } from './way.ts'
 
 // These limits are stated in docs/objects.md.
@@ -122,6 +123,8 @@ function explain(call: JudgedCall): RuleResult {
       return explainHttp(typed(failure))
     case 'login':
       return explainLogin(typed(failure))
+    case 'url':
+      return explainUrl(typed(failure))
   }
 }
 
@@ -146,6 +149,8 @@ function effectOf(failure: CallFailure, snapshot: Snapshot): string {
       return `gets status ${failure.outcome} for ${code(failure.path)} from ${server ?? 'its server'}`
     case 'login':
       return `cannot ${failure.reason === 'not-http' ? 'talk' : 'log in'} to ${server ?? 'its server'}`
+    case 'url':
+      return `cannot make its call with ${code(failure.program)}`
     case 'api':
       return failure.request.verb
         ? `cannot ${failure.request.verb} ${code(failure.request.resource || failure.request.path)}`

@@ -3,7 +3,7 @@ import { explainSymptom } from '../symptoms.ts'
 import { logStep } from '../wording.ts'
 import type { PodCall } from './call.ts'
 
-/** An empty name or port in a call usually comes from a variable that is not set. */
+/** An empty or broken name, port or URL in a call usually comes from a variable that is not set. */
 export function explainEmptyValue({ pod, context }: PodCall, reason: string, cause: string): Diagnosis {
   return explainSymptom(
     { origin: pod, code: 'wrong-setting', reason, cause, evidence: [], next: logStep(pod, 'Read the error') },

@@ -153,6 +153,7 @@ export function pathOf({ caller, failure }: FailingCall, snapshot: Snapshot): St
   const client = callingPod(caller, snapshot)
   if (!client || failure.type === 'api' || failure.type === 'webhook' || failure.type === 'eviction') return []
   const pod = caller.type === 'pod' ? client : undefined
+  if (failure.type === 'url') return podSteps('caller', pod, snapshot)
   if (failure.type === 'name') {
     const { service } = lookUpName(failure.name, client.metadata.namespace ?? '', snapshot)
     return [...lookupSteps(pod, snapshot), ...stepsOf('service', [service], 'spec')]

@@ -12,7 +12,8 @@ import { diagnoseRoute } from './route.ts'
 import { diagnoseService } from './service.ts'
 import { diagnoseApiService, diagnoseAutoscaler, diagnoseBudget, diagnoseStatus } from './status.ts'
 import { diagnoseWebhooks } from './webhook.ts'
-import { diagnoseCronJob, diagnoseJob, diagnoseReplicated } from './workload.ts'
+import { diagnoseCronJob } from './cron-job.ts'
+import { diagnoseJob, diagnoseReplicated } from './workload.ts'
 
 const rules: { readonly [K in KindName]?: (object: Stored<K>, context: Context) => RuleResult } = {
   Pod: diagnosePod,

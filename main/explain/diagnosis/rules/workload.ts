@@ -166,9 +166,3 @@ function stalledJob(pods: readonly Stored<'Pod'>[], context: Context): RuleResul
   }
   return { ...explainSymptom(symptom, [pod], context), effect: 'The Job has not completed.' }
 }
-
-export function diagnoseCronJob(cronJob: ApiObject, context: Context): RuleResult {
-  const created = (job: ApiObject): number => Date.parse(job.metadata.creationTimestamp ?? '')
-  const [latest] = context.snapshot.ownedBy('Job', cronJob).toSorted((a, b) => created(b) - created(a))
-  return failedCreate(cronJob, context) ?? causedBy(context, [latest], 'The latest Job has not succeeded.')
-}

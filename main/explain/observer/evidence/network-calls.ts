@@ -6,15 +6,17 @@ import type {
   LoginFailure,
   NameFailure,
   PodName,
+  UrlFailure,
 } from '../../../../preload/contract/evidence.ts'
 import type {
   CallSource,
   CallWatcher,
+  GivenUrl,
   NameOutcome,
   ProxiedRequest,
   SentRequest,
 } from '../../../kernel/network/call-watcher.ts'
-import type { Connection, Endpoint } from '../../../kernel/network/connection.ts'
+import type { Connection, DialError, Endpoint } from '../../../kernel/network/connection.ts'
 import type { Flow } from '../../../kernel/network/flow.ts'
 import type { Obstacle } from '../../../kernel/network/obstacle.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
@@ -48,7 +50,13 @@ export class NetworkCalls implements CallWatcher {
     this.#endpoints = endpoints
   }
 
-  dialed(source: CallSource, to: Endpoint, flow: Flow, obstacle: Obstacle | undefined): void {
+  dialed(
+    source: CallSource,
+    to: Endpoint,
+    flow: Flow,
+    obstacle: Obstacle | undefined,
+    error?: DialError['code'],
+  ): void {
     // The kubelet dials inside the pod for a port forward, and the pod has no part in that.
     if (source.call?.isForwarded && to.address === '127.0.0.1') return this.#routes?.ignoreDial()
     const caller = this.#pods.ofSource(source) ?? this.#apiServerOf(source, to, flow)
@@ -70,8 +78,10 @@ export class NetworkCalls implements CallWatcher {
     }
     // One of a Service's endpoints may be an address that nothing has, while the others work.
     const backend = server?.workload ?? (stack || destination.address === to.address ? '' : destination.address)
+    const trace = source.call ?? (caller && error && source.stack.network.calls.ofFailedDial(source, to, flow, error))
+    const traced = trace === source.call ? source : { ...source, call: trace }
     const call =
-      caller && this.#enter(source, caller, `${protocol} ${to.address} ${to.port}`, backend, failure, server?.pod)
+      caller && this.#enter(traced, caller, `${protocol} ${to.address} ${to.port}`, backend, failure, server?.pod)
     this.#routes?.dialed({ source, caller, to, stack, server }, flow, failure, call)
   }
 
@@ -81,6 +91,16 @@ export class NetworkCalls implements CallWatcher {
 
   listenersChanged(stack: NetworkStack): void {
     this.#endpoints.listenersChanged(stack)
+  }
+
+  readUrl(source: CallSource, { program, text, schemes, isReadable }: GivenUrl): void {
+    // A user who types the URL reads the client's own error.
+    const caller = source.origin?.fromExecSession ? undefined : this.#pods.ofSource(source)
+    if (!caller) return
+    const [, given] = /^([\w+.-]{1,20}):\/\//.exec(text) ?? []
+    const scheme = given && !schemes.includes(given) ? copyText(given) : undefined
+    const failure: UrlFailure = { type: 'url', program, isEmpty: text === '', scheme, expected: schemes[0] }
+    this.#enter(source, caller, `url ${program}`, '', isReadable ? undefined : failure)
   }
 
   lookedUp(source: CallSource, given: string, outcome: NameOutcome): void {

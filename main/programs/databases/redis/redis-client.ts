@@ -1,6 +1,7 @@
 import { DialError } from '../../../kernel/network/connection.ts'
 import { dialBytes, type ByteStream } from '../../network/byte-stream.ts'
 import { lookUp } from '../../network/name-lookup.ts'
+import { reportUrl } from '../../network/report-url.ts'
 import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { linesOf } from '../../lib/text-input.ts'
@@ -15,6 +16,8 @@ export const redisCli: Program = async (context) => {
   const uri = options.values.get('u')
   if (uri?.startsWith('rediss:')) throw refusal(context, 'with TLS')
   const parts = /^(?:redis|valkey):\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d*))?$/.exec(uri ?? '')
+  if (uri !== undefined)
+    reportUrl(context, { program: 'redis-cli', text: uri, schemes: ['redis', 'valkey'], isReadable: !!parts })
   if (uri !== undefined && !parts) {
     await context.stderr.write('Invalid URI scheme\n')
     return 1

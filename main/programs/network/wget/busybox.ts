@@ -8,12 +8,14 @@ import { contentOf, isRelayable, requestOf } from './request.ts'
 import { urlOf, reportRefusal } from '../internet.ts'
 import { UntrustedServer } from '../tls/peers.ts'
 import { defaultPort, parseWebAddress, redirectTarget } from '../http-client.ts'
+import { reportWebUrl } from '../report-url.ts'
 import { fetchWithin } from '../timed-fetch.ts'
 import { refusal } from '../../lib/option-scan.ts'
 
 /** BusyBox wget. */
 export async function busyboxWget(context: ProcessContext, options: ParsedOptions): Promise<number> {
   if (options.operands.length === 0) {
+    reportWebUrl(context, 'wget', '', false)
     await context.stderr.write(
       'BusyBox v1.37.0 () multi-call binary.\n\nUsage: wget [-cqS] [--spider] [-O FILE] [-T SEC] [--header STR] [--post-data STR] URL...\n',
     )
@@ -43,6 +45,7 @@ async function retrieve(
     return 1
   }
   let address = parseWebAddress(url)
+  reportWebUrl(context, 'wget', url, !!address)
   if (!address) return fail(`not an http or ftp url: ${url}`)
   const timeoutMs = (Number(values.get('T')) || 900) * 1000
   const remoteName = address.path.split('?')[0]!.split('/').at(-1) || 'index.html'

@@ -10,6 +10,7 @@ import { openInput, readText } from '../../lib/text-input.ts'
 import { parseWebAddress, redirectTarget, type WebAddress, type WebFailure, type WebResponse } from '../http-client.ts'
 import { reportRefusal, urlOf } from '../internet.ts'
 import { isAddress } from '../name-lookup.ts'
+import { reportWebUrl } from '../report-url.ts'
 import { fetchWithin, type StepTimes } from '../timed-fetch.ts'
 import { UntrustedServer } from '../tls/peers.ts'
 import { contentOf, isRelayable, requestOf } from './request.ts'
@@ -54,7 +55,10 @@ export async function gnuWget(context: ProcessContext, given: ParsedOptions): Pr
   try {
     const listed = values.has('i') ? await readText(openInput(context, values.get('i')!)) : ''
     const urls = [...given.operands, ...(listed.match(/\S+/g) ?? [])]
-    if (urls.length === 0) return await usageError(context, 'missing URL\nUsage: wget [OPTION]... [URL]...\n')
+    if (urls.length === 0) {
+      reportWebUrl(context, 'wget', '', false)
+      return await usageError(context, 'missing URL\nUsage: wget [OPTION]... [URL]...\n')
+    }
     const output = values.get('O') ?? '-'
     if (output !== '-') {
       const exists = context.files.exists(context.path(output))
@@ -83,6 +87,7 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
   const { flags, values } = options
   if (/^ftps?:/i.test(url)) throw refusal(context, 'with ftp://')
   let address = /^(?!https?:)\w+:\/\//i.test(url) ? undefined : parseWebAddress(url)
+  reportWebUrl(context, 'wget', url, !!address)
   if (!address) {
     await log(`${url}: Unsupported scheme.\n`, true)
     return exit.generic

@@ -26,13 +26,6 @@ const callStory: View = {
     const query = { subject: { type: 'command', id }, deltas: false, board: true } as const
     return shownStory(cluster.observer, query, storySnapshots(cluster)).call?.finding
   },
-  silences: [
-    {
-      reason: "A component's own connection to the API server has no trace, and so no story.",
-      applies: ({ cluster, call, object }) =>
-        object.metadata.namespace === 'kube-system' && !cluster.network.calls.kept(call!.id),
-    },
-  ],
 }
 
 function callerOf({ call, snapshot }: Fault) {

@@ -1,0 +1,21 @@
+/** Explains a client that cannot read its URL, and so makes no call. */
+import type { UrlFailure } from '../../../../preload/contract/evidence.ts'
+import { code, type Diagnosis } from '../diagnosis.ts'
+import { editStep } from '../wording.ts'
+import { callerSetting, type PodCall } from './call.ts'
+import { explainEmptyValue } from './empty-value.ts'
+
+export function explainUrl(call: PodCall<UrlFailure>): Diagnosis {
+  const { failure, pod, snapshot, who } = call
+  const { program, isEmpty, scheme, expected } = failure
+  const given = `${who} runs ${code(program)}`
+  if (isEmpty) return explainEmptyValue(call, 'No URL', `${given} without a URL, so it makes no call.`)
+  // The URL may come from a Secret, so the sentence quotes no part of it.
+  const flaw = scheme ? `does not start with ${code(`${expected}://`)}` : 'is not valid'
+  const cause = `${given} with a URL that ${flaw}, so it makes no call.`
+  const found = explainEmptyValue(call, 'Wrong URL', cause)
+  const setting = found.checked && scheme && callerSetting(call, scheme)
+  if (!setting) return found
+  const next = editStep(setting, pod, snapshot, `Start the URL with ${expected}://`)
+  return { ...found, cause, checked: undefined, suspects: [setting], next }
+}
