@@ -16,7 +16,8 @@ const settlesMs = 35_000
 export function unexplained(call: JudgedCall, effect: () => string): RuleResult {
   const { failure, pod, snapshot, context, since, lastAt, workedAt } = call
   if (!pod || workedAt === undefined || lastAt - since < failingMs) return undefined
-  if (isSystemNamespace(pod.metadata.namespace ?? '') || failure.type === 'api') return undefined
+  if (isSystemNamespace(pod.metadata.namespace ?? '') || failure.type === 'api' || failure.type === 'url')
+    return undefined
   // A lost query is explained with its connection, and the lab has no internet.
   if (failure.type === 'name' && failure.status === 'TIMEOUT') return undefined
   // Its own explanation needs no cause, and holds back only while another call fails.

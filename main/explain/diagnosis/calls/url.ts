@@ -1,11 +1,22 @@
 /** Explains a client that cannot read its URL, and so makes no call. */
 import type { UrlFailure } from '../../../../preload/contract/evidence.ts'
+import { timeOr0 } from '../../../api/machinery/time.ts'
 import { code, type Diagnosis } from '../diagnosis.ts'
 import { editStep } from '../wording.ts'
 import { callerSetting, type PodCall } from './call.ts'
 import { explainEmptyValue } from './empty-value.ts'
 
-export function explainUrl(call: PodCall<UrlFailure>): Diagnosis {
+/** Status times have whole seconds. */
+const roundingMs = 1_000
+
+/** A container that is not ready, or has ended since, has a finding of its own, which quotes the client's error. */
+function looksHealthy({ pod, caller, since }: PodCall): boolean {
+  const status = pod.status?.containerStatuses?.find(({ name }) => caller.type === 'pod' && name === caller.container)
+  return !!status?.ready && timeOr0(status.lastState?.terminated?.finishedAt) + roundingMs < since
+}
+
+export function explainUrl(call: PodCall<UrlFailure>): Diagnosis | undefined {
+  if (!looksHealthy(call)) return undefined
   const { failure, pod, snapshot, who } = call
   const { program, isEmpty, scheme, expected } = failure
   const given = `${who} runs ${code(program)}`
