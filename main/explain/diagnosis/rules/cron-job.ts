@@ -1,5 +1,7 @@
 import { parseCronSchedule } from '../../../api/kinds/batch/cron-schedule.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
+import { fieldAt } from '../../objects/field-path.ts'
+import { referenceTo, sameReference } from '../../objects/object.ts'
 import { causedBy, code, evidence, kubectl, type Context, type RuleResult } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf } from '../suspects.ts'
@@ -20,8 +22,15 @@ export function diagnoseCronJob(cronJob: CronJob, context: Context): RuleResult 
   )
 }
 
-function hasMissedRun({ metadata, spec, status }: CronJob, snapshot: Snapshot): boolean {
-  const last = timeOr0(status?.lastScheduleTime ?? metadata.creationTimestamp)
+function hasMissedRun(cronJob: CronJob, snapshot: Snapshot): boolean {
+  const { metadata, spec, status } = cronJob
+  // A run that was due before the suspension was held back by something else.
+  const suspension = snapshot.sources
+    .writes()
+    .findLast(
+      ({ object, before }) => sameReference(object, referenceTo(cronJob)) && !fieldAt(before, ['spec', 'suspend']),
+    )
+  const last = Math.max(timeOr0(status?.lastScheduleTime ?? metadata.creationTimestamp), suspension?.time ?? 0)
   try {
     return (parseCronSchedule(spec.schedule, spec.timeZone).next(last) ?? Infinity) <= snapshot.now()
   } catch {
@@ -37,7 +46,7 @@ function suspended(cronJob: CronJob, snapshot: Snapshot): RuleResult {
     code: 'suspended',
     reason: 'Suspended',
     warning: true,
-    cause: `${titleOf(cronJob)} has missed a run, because it is suspended. It starts no Job while ${code('spec.suspend')} is ${code('true')}.`,
+    cause: `${titleOf(cronJob)} is suspended, so it has not started the run that is due. It starts no Job while ${code('spec.suspend')} is ${code('true')}.`,
     suspects: [fieldOf(cronJob, 'spec.suspend')],
     evidence: [
       ...evidence('spec.schedule', cronJob.spec.schedule),
