@@ -13,6 +13,7 @@ import { timeBeforeWork } from './before-work.ts'
 import { explainView, startingPlace, storyView, useExplained, useStoryPictures } from './explained.ts'
 import { useHighlight } from './highlight.ts'
 import { useInspected } from './inspected.ts'
+import { useReturnFromStory } from './return-from-story.ts'
 import { useShownParts } from './shown-parts.ts'
 
 /** Shows a page's picture, offers the way back to it, and in a summary compares it with the step's start. */
@@ -54,6 +55,19 @@ function show(): void {
   else if (view === explainView && commands.latest) player.open(commands.latest.id, commandStepKey, 'cluster')
   else navigation.open(startingPlace(view))
 }
+const isShown = computed(() => {
+  const { inspect, view = 'map' } = picture.value
+  if (inspect) return inspected.isShown.value
+  const own = startingPlace(view)
+  // The plain map needs no way back, and nor does a page whose picture is a story.
+  if (own.view === 'map' && own.path.length === 0) return false
+  return !isAway.value && (own.view !== 'map' || own.path[0] === navigation.place.path[0])
+})
+useReturnFromStory(
+  () => isShown.value,
+  () => props.state.pageIndex,
+  show,
+)
 
 const beforeLabel = computed(() => (props.state.kind === 'repair' ? 'Before the repair' : 'At the start'))
 const comparesTimes = computed(

@@ -65,5 +65,5 @@ export function useInspected(picture: () => PagePicture, key: () => string) {
     if ((picture().ask === 'files') !== (navigation.filled === 'files')) return true
     return !navigation.isSelected(target.value) || !navigation.filled || navigation.question !== question.value
   })
-  return { isAway, show }
+  return { isAway, isShown: computed(() => target.value !== undefined && !isAway.value), show }
 }

@@ -55,12 +55,13 @@ test("a task and its debrief do not change the user's saved layout", async () =>
   expect(width.value).toBe(400)
 })
 
-test('a debrief makes room for the inspector', async () => {
+test('a debrief keeps its width when the inspector opens', async () => {
   withLab()
   const { turn, width } = open('task')
   await turn(3, '## Solution')
+  expect(width.value).toBe(540)
   useNavigation().selectObject({ group: '', kind: 'Pod', namespace: 'default', name: 'web' })
-  expect(width.value).toBe(useSettings().lessonWidth)
+  expect(width.value).toBe(540)
 })
 
 test('the comparison stays open when the window switches between a branch and its original', () => {

@@ -4,6 +4,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { startingPlace } from './explained.ts'
+import { widestPx } from './fitting-width.ts'
 
 const handsOnKinds: readonly (string | undefined)[] = ['task', 'repair', 'incident', 'exam']
 /** In pixels: commands of about 70 characters fit on a line. */
@@ -36,9 +37,13 @@ export function useLessonLayout(state: () => LessonState, fittingWidth: () => nu
 
   const isDebrief = computed(() => state().pageIndex === state().pageCount - 1 && /^## /m.test(state().page.text))
   const resized = ref(false)
-  // A wide debrief and the inspector together would leave the map no room.
-  const isWide = computed(() => isDebrief.value && !resized.value && !navigation.selection)
-  const neededWidth = computed(() => (isWide.value ? debriefWidth : resized.value ? 0 : fittingWidth()))
+  const neededWidth = computed(() => {
+    if (resized.value) return 0
+    if (!isDebrief.value) return fittingWidth()
+    const { pictures, inspect } = state().page
+    // A debrief with pictures leaves them the room that a step does.
+    return pictures?.length || inspect ? widestPx : debriefWidth
+  })
   watch(isDebrief, () => (resized.value = false), { flush: 'sync' })
   const width = computed({
     get: () => Math.max(settings.lessonWidth, neededWidth.value),

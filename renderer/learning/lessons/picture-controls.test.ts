@@ -3,6 +3,8 @@ import type { LessonPage, LessonState } from '../../../preload/contract/lessons.
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
+import { usePlayer } from '../../shared/stores/player.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
 import { useTimeline } from '../../shell/timeline/store.ts'
 import { eventually, show, withLab } from '../../testing/mount.ts'
 import { timeBeforeWork } from './before-work.ts'
@@ -114,4 +116,47 @@ test("a page's parts limit its own picture, and no other", async () => {
   await eventually(() => expect(parts.explained).toBeUndefined())
   panel.unmount()
   expect(parts.showsWhole).toBe(false)
+})
+
+test.each([
+  ['the learner closes', () => useNavigation().go('map')],
+  ['the next command closes', () => useSubject().release()],
+])('the picture returns when %s a story that took its place', async (_, close) => {
+  const { add, shows } = open({ inspect: 'Pod/default/web' })
+  add('web')
+  await shows('web picture')
+  await passTime()
+  usePlayer().open('Pod/default/web')
+  await shows('web')
+  close()
+  await shows('web picture')
+})
+
+test('a dashboard returns after a story too, but not over a view that the learner chose', async () => {
+  const { navigation } = open({ view: 'scheduler' })
+  navigation.go('scheduler')
+  await passTime()
+  for (const [chosen, shown] of [
+    ['map', 'scheduler'],
+    ['storage', 'storage'],
+  ] as const) {
+    usePlayer().open('Pod/default/web')
+    await passTime()
+    navigation.go(chosen)
+    await passTime()
+    expect(navigation.place.view).toBe(shown)
+  }
+})
+
+test('a picture that the learner has closed stays closed after a story', async () => {
+  const { navigation, add, shown, shows } = open({ inspect: 'Pod/default/web' })
+  add('web')
+  await shows('web picture')
+  navigation.clear()
+  await passTime()
+  usePlayer().open('Pod/default/web')
+  await passTime()
+  navigation.go('map')
+  await passTime()
+  expect(shown()).toBe('')
 })

@@ -77,12 +77,15 @@ function stateOf(lesson: Lesson, step: Step, progress: PageState): LessonState {
 async function show(state: LessonState): Promise<void> {
   send(state)
   const panel = page.getByRole('complementary', { name: 'Lesson' })
-  await panel.locator('header', { hasText: state.title }).getByText(state.page.label).waitFor()
+  const label = state.phase === 'ready' ? state.page.label : 'Setting up the cluster…'
+  await panel.locator('header', { hasText: state.title }).getByText(label).waitFor()
   if (state.page.prediction?.choice) await panel.locator('.choices [aria-pressed=true]').waitFor()
   await page.evaluate(async () => {
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
   })
 }
+
+const panelWidth = (): Promise<number> => page.locator('aside.lesson').evaluate((panel) => panel.clientWidth)
 
 /** How many pixels of these parts of the panel are scrolled out of sight, or under the More strip. */
 function hiddenPx(selector: string): Promise<number> {
@@ -102,13 +105,19 @@ function hiddenPx(selector: string): Promise<number> {
 test.each(lessons)('$id: each task is in sight with its explanation and its first check', async (lesson) => {
   for (const step of lesson.steps) {
     const progress = { setup: { output: '' }, result: step.verify ? failedResult(step) : undefined }
-    await show(stateOf(lesson, step, progress))
     const name = `${lesson.id}, "${step.title}"`
+    // As in a real lesson, the step opens before its setup has ended and its checks have reported.
+    const unchecked = stateOf(lesson, step, {})
+    await show({ ...unchecked, phase: 'starting' })
+    const width = await panelWidth()
+    await show(stateOf(lesson, step, progress))
+    expect.soft(await panelWidth(), `${name}, its width`).toBe(width)
     expect.soft(await hiddenPx('.body .text, .choices, .checks li:first-child'), name).toBe(0)
     if (!step.prediction) continue
     // The introduction may scroll away once the learner has chosen.
     await show(stateOf(lesson, step, { ...progress, choice: step.prediction.answer }))
     expect.soft(await hiddenPx('.prediction .text, .checks li:first-child'), `${name}, its experiment`).toBe(0)
+    expect.soft(await panelWidth(), `${name}, its experiment's width`).toBe(width)
   }
 })
 
