@@ -15,6 +15,8 @@ export interface Hint {
   readonly text: string
   /** The finding that the text tells, if the hint is about something that is broken. */
   readonly finding?: ShownFinding | undefined
+  /** That finding's id in Problems. */
+  readonly findingId?: string | undefined
   /** For a `cluster` hint, the rule without the cluster's objects. Lessons that hide diagnoses show it instead. */
   readonly rule?: string | undefined
   /** A quoted command line without control characters, for the terminal in which the mistake was made. */

@@ -29,6 +29,8 @@ export interface CommandSummary {
   readonly exitCode?: number
   readonly endedAt?: number
   readonly failed: boolean
+  /** It failed, and its line had a plan for that, as in `a || b` or a condition. */
+  readonly isTested?: boolean
   /** It sent a request that writes, whether or not that succeeded. */
   readonly wrote: boolean
   /** What its first DELETE requests name, such as `pods/web`. */

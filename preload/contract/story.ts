@@ -102,8 +102,9 @@ export interface Outcome {
   readonly sentence: string
   /** Its sentence may name a cause, which a lesson may hide. */
   readonly isDiagnosis: boolean
-  /** Set if the sentence gives a finding of Problems: its object, if it has one, and what it advises. */
-  readonly problem?: { readonly object?: ObjectKey | undefined; readonly advice: string } | undefined
+  /** Set if the sentence gives a finding of Problems: its id there, its object if it has one, and its advice. */
+  readonly problem?:
+    { readonly id: string; readonly object?: ObjectKey | undefined; readonly advice: string } | undefined
   /** The later story that took over what this one waited for. */
   readonly continuedBy?: StoryLink
   /** The other commands that the story names, such as the edits that a resume rolls out. */

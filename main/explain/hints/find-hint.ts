@@ -153,10 +153,11 @@ async function unmaskedHint(
   const awaited = remedyIn(line.runs.filter(({ argv, exitCode }) => exitCode !== 0 && argv.includes('wait')))
   if (awaited) return awaited
   const hintOf = (run: CommandRun, typed: TypedCommand | undefined, advice: Advice): Omit<Hint, 'id'> => {
-    const { topic, place, rule, finding } = advice
+    const { topic, place, rule, finding, findingId } = advice
     const text = advice.text.endsWith('?') ? advice.text : `${advice.text}.`
     const correction = typed && correctionOf(line, typed, run, advice)
-    return { machine, commandId: run.commandId, topic, text, correction, place, rule: rule && `${rule}.`, finding }
+    const about = { machine, commandId: run.commandId, finding, findingId }
+    return { ...about, topic, text, correction, place, rule: rule && `${rule}.` }
   }
   /** It may have been meant, so any mistake on the line goes before it. */
   let effect: Omit<Hint, 'id'> | undefined

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { findingId } from '../../../main/explain/diagnosis/brief.ts'
 import { componentDeclarations, viewOfComponent } from '../../../preload/contract/components.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useNotice } from '../../shared/stores/notices.ts'
 import { progressText } from './assembly-progress.ts'
 
 /** One line about a hand-built cluster: what fails, or else what works and what is missing. */
@@ -27,6 +29,7 @@ const fault = computed(() => {
     }
   )
 })
+useNotice('view', () => components.problems.slice(0, 1).map(({ fault }) => ({ findingId: findingId(fault) })))
 const progress = computed(() =>
   progressText((name) => components.instancesOf(name).some(({ summary }) => summary === 'running')),
 )

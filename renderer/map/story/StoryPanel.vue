@@ -11,6 +11,7 @@ import { useCommands } from '../../shared/stores/commands.ts'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
 import { useHints } from '../../shared/stores/hints.ts'
 import { useNextEvent } from '../../shared/stores/next-event.ts'
+import { troubleOfHint, troubleOfStory, useNotice } from '../../shared/stores/notices.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import SidePanel from '../canvas/SidePanel.vue'
@@ -18,6 +19,7 @@ import ShareButton from '../share/ShareButton.vue'
 import CallWays from './CallWays.vue'
 import ChapterList from './ChapterList.vue'
 import ChapterSteps from './ChapterSteps.vue'
+import LineCommands from './LineCommands.vue'
 import StoryAlso from './StoryAlso.vue'
 import StoryFooter from './StoryFooter.vue'
 import StoryLinks from './StoryLinks.vue'
@@ -41,6 +43,11 @@ const story = computed(() =>
     : undefined,
 )
 const hint = computed(() => subject.command && hints.hintOf(subject.command.id))
+// A plain refusal only quotes the API server, and then it is the hint that explains it.
+useNotice('story', () =>
+  story.value?.outcome.isDiagnosis ? troubleOfStory(story.value.outcome, subject.command?.id) : [],
+)
+const isHintRepeat = useNotice('story-hint', () => troubleOfHint(hint.value))
 onScopeDispose(() => (subject.showsSecrets = false))
 
 function keydown(event: KeyboardEvent): void {
@@ -78,6 +85,7 @@ function keydown(event: KeyboardEvent): void {
         <component :is="player.playing ? Pause : Play" :size="14" />
       </button>
     </template>
+    <LineCommands v-if="subject.lineParts.length > 0 && !subject.offered.isWithheld" />
     <template v-if="story">
       <p class="visually-hidden" role="status" aria-label="Current chapter">
         {{ player.step?.sentence ?? outcomeText(story.outcome) }}
@@ -86,7 +94,7 @@ function keydown(event: KeyboardEvent): void {
         <p v-if="story.partial" class="partial">
           Part of this story was dropped, or is older than this run of the lab. Steps may be missing and counts low.
         </p>
-        <p v-if="hint && !story.call?.picture">
+        <p v-if="hint && !isHintRepeat && !story.call?.picture">
           <b>Hint:</b> <CauseText :text="hint.text" />
           <template v-if="hint.hasSecrets && !subject.showsSecrets">
             The corrected command holds a secret value. <SecretsButton v-model="subject.showsSecrets" />

@@ -114,12 +114,11 @@ test('a route to a chapter under Also opens it, and a hidden diagnosis is hidden
 })
 
 test('a dashboard finds its own chapter under Also', async () => {
-  const { panel, player } = await open(`scheduler?${follow}`)
+  const { player } = await open(`scheduler?${follow}`)
   expect(player.steps.map(({ key }) => key)).toEqual(['a-step', 'b-step', 'x-step', 'y-step'])
   expect(walk(player.next, 1)).toEqual(['x'])
   await flushPromises()
-  expect([useNavigation().place.view, panel.get('p').text()]).toEqual(['scheduler', 'Also: title x'])
-  expect(panel.find('[aria-selected=true]').exists()).toBe(false)
+  expect([useNavigation().place.view, player.isAside, player.step.title]).toEqual(['scheduler', true, 'title x'])
 })
 
 test('links to each other story once', async () => {

@@ -6,6 +6,7 @@ import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
 import { counted } from '../../../main/text/number.ts'
 import type { Problem } from '../../../main/explain/diagnosis/problems.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useNotice } from '../../shared/stores/notices.ts'
 import CauseText from './CauseText.vue'
 import { useChangeSearches } from './change-searches.ts'
 import { useExpectedDenials } from './expected-denials.ts'
@@ -17,6 +18,7 @@ import SuspectText from './SuspectText.vue'
 const props = defineProps<{ finding: Finding; problem?: Problem; initiallyOpen: boolean }>()
 const expected = useExpectedDenials()
 const navigation = useNavigation()
+useNotice('view', () => [{ findingId: findingId(props.finding) }])
 const open = ref(props.initiallyOpen)
 watch(
   () => navigation.place.path[0] === findingId(props.finding),

@@ -1,6 +1,8 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import { useLab } from './lab.ts'
+import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
+import { useNavigation } from './navigation.ts'
 import { useToasts } from './toasts.ts'
 import { call } from '../bridge/bridge.ts'
 
@@ -38,13 +40,19 @@ export const useFaults = defineStore('faults', () => {
     return [...off, ...partitions]
   })
 
+  /** Under the map, the caption tells the story of the fault. */
+  function confirmKill(processId: string): void {
+    const hasCaption = useNavigation().place.view === 'map' && useDiagnosisVisibility().visible
+    if (!hasCaption) toasts.note('Killed', processId)
+  }
+
   return {
     active,
     power,
     heal,
     partition: (a: string, others: readonly string[]) =>
       others.forEach((b) => send(call('faults.partition', { a, b }))),
-    kill: (processId: string) => send(call('faults.kill', { processId }).then(() => toasts.note('Killed', processId))),
+    kill: (processId: string) => send(call('faults.kill', { processId }).then(() => confirmKill(processId))),
     healAll: () => active.value.forEach((fault) => fault.heal()),
   }
 })

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
+import { failureIn, lineOf, openPartOf } from '../../../main/explain/story/share/typed-line.ts'
 import { viewOfComponent } from '../../../preload/contract/components.ts'
 import { commandStepKey, outcomeKey, type Chapter, type StoryStep } from '../../../preload/contract/story.ts'
 import { chapterAt, viewChapterAt } from '../bridge/past.ts'
@@ -229,7 +230,9 @@ export const usePlayer = defineStore('player', () => {
     },
     openLatest(): void {
       const { latest } = commands
-      if (latest) open(latest.id)
+      const isOffered = subject.lineParts.some(({ command }) => command.id === latest?.id)
+      const unfinished = isOffered ? openPartOf(subject.lineParts) : undefined
+      if (latest) open((unfinished ?? failureIn(lineOf(latest, commands.all)) ?? latest).id)
       else if (lab.state?.restarted)
         toasts.note(
           'Earlier stories are gone',

@@ -6,7 +6,9 @@ import type { CommandSummary, Subject } from '../../../preload/contract/history.
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { useCommands } from './commands.ts'
 import { latestStory } from '../../../main/explain/story/share/latest-story.ts'
+import { openPartOf } from '../../../main/explain/story/share/typed-line.ts'
 import { useLesson } from './lessons.ts'
+import { useLineParts } from './line.ts'
 import { useNavigation } from './navigation.ts'
 import { usePanel } from './panel.ts'
 import { storyPictureAt } from './story-pictures.ts'
@@ -58,7 +60,13 @@ export const useSubject = defineStore('subject', () => {
     return latestStory(commands.stories.filter(counts), commands.begun.filter(counts))
   }
   const newest = computed(() => latestOf((each) => !lesson.presentation.tellsOnMap || isOfPage(each)))
-  const offeredId = computed(() => (isOffered('observe.story') ? (chosen.value ?? newest.value?.id) : undefined))
+  const lineParts = useLineParts(
+    () => (chosen.value === undefined ? newest.value : commands.byId(chosen.value)),
+    () => navigation.place.view === 'map',
+  )
+  const offeredId = computed(() =>
+    isOffered('observe.story') ? (chosen.value ?? (openPartOf(lineParts.value) ?? newest.value)?.id) : undefined,
+  )
   const offered = useStory(
     offeredId,
     () => hasView.value,
@@ -174,6 +182,8 @@ export const useSubject = defineStore('subject', () => {
     isInPanel: computed(() => isOnMap.value && panel.shown === 'map'),
     /** What the caption is about. */
     offered,
+    /** The commands of the line that the offered one was typed in, if there are several. */
+    lineParts,
     /** What the picture is about. */
     current,
     /** The commands of that subject, oldest first. A dashboard takes a typed line as a whole. */

@@ -3,13 +3,16 @@ import { ChevronLeft, ChevronRight, Pause, Play, X } from '@lucide/vue'
 import { computed, useTemplateRef } from 'vue'
 import { captionText } from '../../../main/explain/story/share/caption.ts'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
+import type { Outcome } from '../../../preload/contract/story.ts'
 import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
 import { useNextEvent } from '../../shared/stores/next-event.ts'
+import { troubleOfStory, useNotice } from '../../shared/stores/notices.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import ChapterTrack from './ChapterTrack.vue'
+import { lineResults, placeInLine } from './line-words.ts'
 import SubjectMenu from './SubjectMenu.vue'
 import { useWholeSentences } from './whole-sentences.ts'
 import { sentencesOf } from '../../../main/text/sentences.ts'
@@ -20,22 +23,44 @@ const player = usePlayer()
 const subject = useSubject()
 const next = useNextEvent()
 const story = computed(() => subject.offered.story)
-const hasBegun = computed(() => subject.isOpen || player.stage !== undefined)
+const hasBegun = computed(() => subject.isOpen)
 const isEmpty = computed(() => story.value?.chapters.length === 0)
-const outcomeText = computed(() => (story.value ? captionText(story.value, next.value, countdowns.remainingText) : ''))
-/** A dashboard's picture has its own sentence. */
-const text = computed(() => {
-  if (player.stage !== undefined) return `Stage ${player.stage + 1} of ${player.stages.length}`
-  if (!player.step) return outcomeText.value
-  if (subject.isOnMap) return player.step.sentence
-  return `${player.isAside ? 'Also' : `${player.index + 1} of ${player.chapters.length}`}: ${player.step.title}`
+const isRepeat = useNotice('caption', () =>
+  player.step ? [] : troubleOfStory(story.value?.outcome, subject.offered.command?.id),
+)
+/** The command stands beside the heading, and another place may give the reason. */
+function shortened(outcome: Outcome): Outcome {
+  const name = subject.offered.command?.argv && subject.offered.command.title
+  const isNamed = name && ['refused', 'running'].includes(outcome.type) && outcome.title.startsWith(`${name} `)
+  return {
+    ...outcome,
+    title: isNamed ? `The command${outcome.title.slice(name.length)}` : outcome.title,
+    sentence: isRepeat.value ? '' : outcome.sentence,
+  }
+}
+const outcomeText = computed(() => {
+  if (!story.value) return ''
+  const { lineParts, offered, canRelease: isChosen } = subject
+  const results = isChosen || next.value || story.value.outcome.problem ? undefined : lineResults(lineParts)
+  const told = { ...story.value, outcome: shortened(story.value.outcome) }
+  return (
+    results ?? placeInLine(lineParts, offered.command?.id) + captionText(told, next.value, countdowns.remainingText)
+  )
 })
+const mark = computed(() => {
+  const state = story.value?.outcome.state
+  if (state !== 'done') return state && outcomeMarks[state]
+  if (next.value) return 'pending'
+  // A tick is for the whole line.
+  return subject.lineParts.every((part) => part.state === 'done') ? outcomeMarks.done : undefined
+})
+const text = computed(() => player.step?.sentence ?? outcomeText.value)
 const paragraph = useTemplateRef('paragraph')
 useWholeSentences(
   () => paragraph.value,
   () => text.value,
 )
-const isOutcome = computed(() => !player.step && player.stage === undefined)
+const isOutcome = computed(() => !player.step)
 const hasSkip = computed(() => isOutcome.value && next.value !== undefined && countdowns.isInReach(next.value))
 const playText = computed(() => {
   if (player.playing) return 'Pause'
@@ -72,11 +97,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
         <X :size="13" />
       </button>
     </template>
-    <StateMark
-      v-if="isOutcome && story && !isEmpty"
-      :mark="next && story.outcome.state === 'done' ? 'pending' : outcomeMarks[story.outcome.state]"
-      :size="11"
-    />
+    <StateMark v-if="isOutcome && mark && !isEmpty" :mark="mark" :size="11" />
     <p
       ref="paragraph"
       class="selectable"
@@ -90,7 +111,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
         index > 0 ? ` ${sentence}` : sentence
       }}</span>
     </p>
-    <ChapterTrack v-if="story && !isEmpty && (subject.isOpen || player.stage === undefined)" />
+    <ChapterTrack v-if="story && !isEmpty" />
     <!-- After the track, which grows, so that it stays under the pointer. -->
     <button
       v-if="next && hasSkip"
@@ -144,18 +165,10 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
       Look closer
     </button>
     <button
-      v-else-if="subject.isOpen && !subject.isOnMap && player.stage === undefined"
-      class="button"
-      title="Back to the story (↑)"
-      @click="player.back()"
-    >
-      Back to the story
-    </button>
-    <button
       v-if="hasBegun"
       class="icon-button close"
-      :aria-label="player.stage === undefined ? 'Close the story' : 'Back to the whole picture'"
-      :title="player.stage === undefined ? 'Close the story (Esc)' : 'Back to the whole picture (Esc)'"
+      aria-label="Close the story"
+      title="Close the story (Esc)"
       @click="player.close()"
     >
       <X :size="15" />

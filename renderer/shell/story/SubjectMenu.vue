@@ -7,6 +7,11 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui'
+import { computed } from 'vue'
+import type { LinePart } from '../../../main/explain/story/share/typed-line.ts'
+import type { CommandSummary } from '../../../preload/contract/history.ts'
+import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
+import StateMark from '../../shared/design/StateMark.vue'
 import { clockText } from '../../../main/text/time.ts'
 import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
@@ -14,17 +19,29 @@ import { useSubject } from '../../shared/stores/subject.ts'
 
 const commands = useCommands()
 const subject = useSubject()
+const texts = computed(() =>
+  subject.lineParts.length > 0 ? subject.lineParts.map(({ command }) => commandText(command)) : [subject.offered.text],
+)
+/** Each command of a line is cut by itself, so that more than the first can be seen. */
+const shown = computed(() =>
+  texts.value.length > 2 ? [texts.value[0], `${texts.value.length - 1} more`] : texts.value,
+)
+const stateOf = (command: CommandSummary): LinePart['state'] =>
+  subject.lineParts.find((part) => part.command.id === command.id)?.state
 </script>
 
 <template>
   <DropdownMenuRoot :modal="false">
     <DropdownMenuTrigger
       class="subject"
-      :aria-label="`Story of ${subject.offered.text}`"
-      :title="subject.offered.text"
+      :aria-label="`Story of ${texts.join('; ')}`"
+      :title="texts.join('\n')"
       :disabled="commands.everything.length === 0"
     >
-      <b class="fact clip">{{ subject.offered.text }}</b>
+      <template v-for="(text, index) in shown" :key="index">
+        <span v-if="index > 0" class="fact second" aria-hidden="true">;</span>
+        <b class="fact clip" :class="{ count: index > 0 && texts.length > 2 }">{{ text }}</b>
+      </template>
       <ChevronDown v-if="commands.everything.length > 0" :size="13" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
@@ -41,6 +58,7 @@ const subject = useSubject()
           :text-value="commandText(command)"
           @select="subject.followCommand(command.id)"
         >
+          <StateMark v-if="stateOf(command)" :mark="outcomeMarks[stateOf(command)!]" :size="10" />
           <span class="fact clip" :class="{ second: !command.notable }">{{ commandText(command) }}</span>
           <span class="third">{{ command.failed ? 'failed · ' : '' }}{{ clockText(command.startedAt) }}</span>
         </DropdownMenuItem>
@@ -64,7 +82,8 @@ const subject = useSubject()
 .subject:enabled:hover {
   background: var(--depth-hover);
 }
-.subject > :not(b) {
+.subject > :not(b),
+.count {
   flex: none;
 }
 b {
@@ -81,6 +100,7 @@ b {
 }
 .command-menu .third {
   flex: none;
+  margin-left: auto;
   padding-left: var(--space-4);
 }
 </style>

@@ -7,7 +7,7 @@ import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useHints } from '../../shared/stores/hints.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
+import { useNotice } from '../../shared/stores/notices.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { consequenceOf, consequenceText } from './consequence.ts'
 import HintLine from './HintLine.vue'
@@ -18,21 +18,19 @@ const hints = useHints()
 const evidence = useEvidence()
 const navigation = useNavigation()
 const images = useImages()
-const subject = useSubject()
 const terminals = useTerminals()
 const isGone = ref(false)
 
 const problem = computed(() =>
   isGone.value ? undefined : consequenceOf(props.command, countedProblems.value, evidence.writes),
 )
-/** One mistake gives one notice: Problems, the story's caption or the missing image's notice may have it already. */
-const isTold = computed(() => {
+const isRepeat = useNotice('consequence', () =>
+  problem.value ? [{ commandId: props.command.id, findingId: problem.value.id }] : [],
+)
+/** A missing image has a notice of its own, and this line must not take its place once that is dismissed. */
+const isMissingImage = computed(() => {
   const { image, remedy } = problem.value?.diagnosis ?? {}
-  if (image && remedy && images.missingFor(image)) return true
-  if (terminals.maximised) return false
-  if (navigation.place.view === 'problems') return true
-  const { command, story } = subject.offered
-  return subject.hasView && command?.id === props.command.id && Boolean(story?.outcome.problem)
+  return Boolean(image && remedy && images.missingFor(image))
 })
 // A finding can take a while, so the line stays for the first command after it has appeared.
 watch(
@@ -43,7 +41,7 @@ watch(
 
 <template>
   <HintLine
-    v-if="problem && !hints.current && !isTold"
+    v-if="problem && !hints.current && !isRepeat && !isMissingImage"
     :text="consequenceText(command, problem)"
     @dismiss="isGone = true"
   >

@@ -11,7 +11,7 @@ defineEmits<{ dismiss: [] }>()
   <div class="hint">
     <span class="mark" aria-hidden="true"><slot name="mark" /></span>
     <div class="body">
-      <CauseText class="selectable" :text="text" />
+      <CauseText v-if="text" class="selectable" :text="text" />
       <slot />
     </div>
     <button class="icon-button" aria-label="Dismiss the hint" title="Dismiss" @click="$emit('dismiss')">

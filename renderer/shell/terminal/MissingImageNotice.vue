@@ -11,6 +11,8 @@ import { looksMistyped, notInCatalogue } from '../../../main/explain/diagnosis/r
 import { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import { useNotice } from '../../shared/stores/notices.ts'
+import { countedProblems } from '../../objects/diagnosis/counted-problems.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 
 /** kubectl shows only ImagePullBackOff, which would make a limit of Orrery look like the user's error. */
@@ -40,10 +42,17 @@ const waiting = computed(() => {
   }
   return [...found].map(([missing, problem]) => ({ missing, problem }))
 })
+const isRepeat = useNotice('missing-image', () =>
+  countedProblems.value
+    .filter(
+      ({ diagnosis: { image } }) => image && waiting.value[0] && images.missingFor(image) === waiting.value[0].missing,
+    )
+    .map(({ id }) => ({ findingId: id })),
+)
 </script>
 
 <template>
-  <section v-if="waiting[0]" class="notice" aria-label="Missing image">
+  <section v-if="waiting[0] && !isRepeat" class="notice" aria-label="Missing image">
     <p role="status">
       <span class="fact selectable">{{ waiting[0].missing.image }}</span> {{ waiting[0].problem }}.
       <MoreItems

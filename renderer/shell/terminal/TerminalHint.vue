@@ -4,12 +4,14 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { commandKeyText } from '../../shared/design/keys.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useHints } from '../../shared/stores/hints.ts'
+import { troubleOfHint, useNotice } from '../../shared/stores/notices.ts'
 import HintLine from './HintLine.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 
 /** The status region is always there, so that a screen reader hears it change. */
 const hints = useHints()
 const commands = useCommands()
+const isRepeat = useNotice('hint', () => troubleOfHint(hints.current))
 const keys = commandKeyText('terminal.correct')
 const withheld = 'the corrected command, which holds a secret value'
 // It needs the diagnoses, which a new terminal should not wait for.
@@ -26,7 +28,13 @@ watch(
 
 <template>
   <div role="status" aria-label="Hint">
-    <HintLine v-if="hints.current" :key="hints.current.id" :text="hints.current.text" @dismiss="hints.dismiss()">
+    <!-- Only this line can type a correction, so that stays when another place explains the mistake. -->
+    <HintLine
+      v-if="hints.current && (!isRepeat || hints.current.correction)"
+      :key="hints.current.id"
+      :text="isRepeat ? '' : hints.current.text"
+      @dismiss="hints.dismiss()"
+    >
       <template #mark><Lightbulb :size="14" /></template>
       <button
         v-if="hints.current.correction"

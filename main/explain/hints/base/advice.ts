@@ -2,7 +2,7 @@ import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { Hint } from '../../../../preload/contract/hints.ts'
 
 /** What a rule knows about a mistake. `find-hint.ts` turns it into a hint. */
-export interface Advice extends Pick<Hint, 'topic' | 'place' | 'rule' | 'finding'> {
+export interface Advice extends Pick<Hint, 'topic' | 'place' | 'rule' | 'finding' | 'findingId'> {
   /** A sentence without its full stop. */
   readonly text: string
   /** The corrected command, which replaces the failed one in its pipeline. */

@@ -1,5 +1,5 @@
 import { markedParts } from '../../../text/marked-text.ts'
-import { shownFinding } from '../../diagnosis/brief.ts'
+import { findingId, shownFinding } from '../../diagnosis/brief.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
 import { code, plain, type Advice } from './advice.ts'
 
@@ -13,5 +13,5 @@ export function diagnosed(found: Finding | undefined, argv?: readonly string[]):
   const sentences = finding.cause.length > causeLengthMax ? finding.sentence : finding.cause
   const parts = markedParts(sentences.replace(/\.$/, ''))
   const text = parts.map((part) => (part.isCode ? code(part.text) : plain(part.text))).join('')
-  return { topic: 'cluster', text, argv, finding }
+  return { topic: 'cluster', text, argv, finding, findingId: findingId(found) }
 }

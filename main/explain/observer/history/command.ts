@@ -63,6 +63,8 @@ export class Command {
   exitCode: number | undefined
   /** It got Ctrl+C, after which kubectl exits with 1. */
   isInterrupted = false
+  /** Its line has a plan for its failure. Worked out when it first fails. */
+  isTested: boolean | undefined
   /** The first error that it printed. */
   error: string | undefined
   /** The last of its commands in a container that failed on a refusal. */
@@ -119,6 +121,7 @@ export class Command {
       exitCode,
       endedAt: exitCode === undefined ? undefined : this.endedAt,
       failed,
+      ...(failed && this.isTested && { isTested: true }),
       wrote: this.wrote,
       deleted: this.deleted,
       changed,

@@ -5,6 +5,7 @@ import type { Kernel } from '../../../kernel/kernel.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { Span } from '../../../kernel/trace.ts'
 import type { ProgramRun, UserCommand } from '../../../node/runtime/processes/user-commands.ts'
+import { isTestedIn } from '../../../programs/shell/syntax/tested-commands.ts'
 import { Command, discoveryPath, textMax, titleOf } from './command.ts'
 import { CallWays } from './call-ways.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
@@ -139,6 +140,7 @@ export class Stories {
     tool.onExit = (exitCode) => {
       if (command.running !== tool.span) return
       Object.assign(command, { running: undefined, exitCode, endedAt: this.#kernel.now() })
+      if (command.failed && line) command.isTested ??= isTestedIn(line.text, typed)
       this.changed()
     }
     this.#begins(tool.span, command)

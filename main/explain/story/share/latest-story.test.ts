@@ -25,3 +25,18 @@ test.each([
   const stories = commands.filter(({ failed, changed }) => failed || changed)
   expect(latestStory(stories, commands)).toBe(shown)
 })
+
+const inLine = (each: CommandSummary, fields = {}): CommandSummary => ({ ...each, lineId: 'line', ...fields })
+
+test.each([
+  ['a; b', [inLine(forbidden), inLine(write)], 'forbidden'],
+  ['a; a read', [inLine(forbidden), inLine(read)], 'forbidden'],
+  ['a || b', [inLine(forbidden, { isTested: true }), inLine(write)], 'write'],
+  ['a || b, where both fail', [inLine(forbidden, { isTested: true }), inLine(curl)], 'curl'],
+  ['two failures', [inLine(curl), inLine(forbidden)], 'curl'],
+  ['a; b, and a read on the next line', [inLine(forbidden), inLine(write), read], 'read'],
+])('a failure stands for its line, unless the line had a plan for it: %s', (_, inOrder, shown) => {
+  const commands = inOrder.toReversed()
+  const stories = commands.filter(({ failed, changed }) => failed || changed)
+  expect(latestStory(stories, commands)?.id).toBe(shown)
+})

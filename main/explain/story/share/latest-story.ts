@@ -1,17 +1,20 @@
 import type { CommandSummary } from '../../../../preload/contract/history.ts'
+import { failureIn, lineOf } from './typed-line.ts'
 
 /**
- * The story to show by default: the newest, or without one the newest command. A read does not replace a change, but it
- * does replace a failure of the same components, which would otherwise seem to last. Both lists are newest first.
+ * The story to show by default: the newest, or without one the newest command. A failure stands for its whole line. A
+ * later read does not replace a change, but it does replace a failure of the same components, which would otherwise seem
+ * to last. Both lists are newest first.
  */
 export function latestStory(
   stories: readonly CommandSummary[],
   commands: readonly CommandSummary[],
 ): CommandSummary | undefined {
-  const [story] = stories
-  if (!story) return commands[0]
+  if (!stories[0]) return commands[0]
+  const story = failureIn(lineOf(stories[0], commands)) ?? stories[0]
   if (story.origin !== 'command' || !story.failed || story.changed) return story
   const isRetry = ({ components }: CommandSummary): boolean =>
     story.components.length === 0 || components.some((name) => story.components.includes(name))
-  return commands.find(isRetry) ?? story
+  const retry = commands.find(isRetry) ?? story
+  return failureIn(lineOf(retry, commands)) ?? retry
 }

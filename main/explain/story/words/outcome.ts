@@ -1,5 +1,5 @@
 import type { Outcome, StoryLink } from '../../../../preload/contract/story.ts'
-import { fixOf } from '../../diagnosis/brief.ts'
+import { findingId, fixOf } from '../../diagnosis/brief.ts'
 import type { Command } from '../../observer/history/command.ts'
 import type { StoryEvent } from '../acts/event.ts'
 import { sentencesOf } from '../../../text/sentences.ts'
@@ -77,7 +77,13 @@ export function outcomeOf(
     title: told.title + suffix,
     sentence: reasons.map(({ text }) => text).join(' '),
     isDiagnosis: finding !== undefined || reasons.some(({ isDiagnosis }) => isDiagnosis),
-    ...(isJudged && { problem: { object: finding.object, advice: unmarked(fixOf(finding.diagnosis).purpose) } }),
+    ...(isJudged && {
+      problem: {
+        id: findingId(finding.diagnosis),
+        object: finding.object,
+        advice: unmarked(fixOf(finding.diagnosis).purpose),
+      },
+    }),
     ...(later && { continuedBy: linkOf(later) }),
     ...(related.length > 0 && { related }),
   }
