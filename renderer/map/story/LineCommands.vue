@@ -33,8 +33,11 @@ const subject = useSubject()
   flex-wrap: wrap;
   align-items: center;
   gap: var(--space-1);
-  max-height: 84px;
-  padding: 2px 14px;
+  /* Above the heading, so that a button stays under the pointer when the story changes. */
+  order: -1;
+  max-height: 92px;
+  padding: 6px 14px;
+  border-bottom: 1px solid var(--hairline);
   overflow: auto;
 }
 span {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Pause, Play } from '@lucide/vue'
 import { computed, onScopeDispose, watchEffect } from 'vue'
-import { countdownSentence, outcomeText } from '../../../main/explain/story/share/caption.ts'
+import { countdownSentence, outcomeText, titleBeside } from '../../../main/explain/story/share/caption.ts'
 import BranchBeforeButton from '../../experiments/branch/BranchBeforeButton.vue'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
@@ -74,7 +74,7 @@ function keydown(event: KeyboardEvent): void {
     @keydown="keydown"
   >
     <template v-if="story" #heading>
-      <h2 class="selectable">{{ story.outcome.title }}</h2>
+      <h2 class="selectable">{{ titleBeside(story.outcome, subject.command) }}</h2>
       <button
         v-if="player.playsByItself"
         class="icon-button"

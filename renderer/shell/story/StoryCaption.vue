@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight, Pause, Play, X } from '@lucide/vue'
 import { computed, useTemplateRef } from 'vue'
-import { captionText } from '../../../main/explain/story/share/caption.ts'
+import { captionText, titleBeside } from '../../../main/explain/story/share/caption.ts'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import type { Outcome } from '../../../preload/contract/story.ts'
 import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
@@ -28,16 +28,11 @@ const isEmpty = computed(() => story.value?.chapters.length === 0)
 const isRepeat = useNotice('caption', () =>
   player.step ? [] : troubleOfStory(story.value?.outcome, subject.offered.command?.id),
 )
-/** The command stands beside the heading, and another place may give the reason. */
-function shortened(outcome: Outcome): Outcome {
-  const name = subject.offered.command?.argv && subject.offered.command.title
-  const isNamed = name && ['refused', 'running'].includes(outcome.type) && outcome.title.startsWith(`${name} `)
-  return {
-    ...outcome,
-    title: isNamed ? `The command${outcome.title.slice(name.length)}` : outcome.title,
-    sentence: isRepeat.value ? '' : outcome.sentence,
-  }
-}
+const shortened = (outcome: Outcome): Outcome => ({
+  ...outcome,
+  title: titleBeside(outcome, subject.offered.command),
+  sentence: isRepeat.value ? '' : outcome.sentence,
+})
 const outcomeText = computed(() => {
   if (!story.value) return ''
   const { lineParts, offered, canRelease: isChosen } = subject

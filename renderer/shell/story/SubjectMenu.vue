@@ -8,10 +8,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import { computed } from 'vue'
-import type { LinePart } from '../../../main/explain/story/share/typed-line.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
-import { outcomeMarks } from '../../shared/design/outcome-marks.ts'
-import StateMark from '../../shared/design/StateMark.vue'
 import { clockText } from '../../../main/text/time.ts'
 import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
@@ -26,8 +23,10 @@ const texts = computed(() =>
 const shown = computed(() =>
   texts.value.length > 2 ? [texts.value[0], `${texts.value.length - 1} more`] : texts.value,
 )
-const stateOf = (command: CommandSummary): LinePart['state'] =>
-  subject.lineParts.find((part) => part.command.id === command.id)?.state
+function placeOf({ id }: CommandSummary): string {
+  const index = subject.lineParts.findIndex(({ command }) => command.id === id)
+  return index < 0 ? '' : `command ${index + 1} · `
+}
 </script>
 
 <template>
@@ -58,9 +57,10 @@ const stateOf = (command: CommandSummary): LinePart['state'] =>
           :text-value="commandText(command)"
           @select="subject.followCommand(command.id)"
         >
-          <StateMark v-if="stateOf(command)" :mark="outcomeMarks[stateOf(command)!]" :size="10" />
           <span class="fact clip" :class="{ second: !command.notable }">{{ commandText(command) }}</span>
-          <span class="third">{{ command.failed ? 'failed · ' : '' }}{{ clockText(command.startedAt) }}</span>
+          <span class="third"
+            >{{ placeOf(command) }}{{ command.failed ? 'failed · ' : '' }}{{ clockText(command.startedAt) }}</span
+          >
         </DropdownMenuItem>
       </DropdownMenuContent>
     </DropdownMenuPortal>
@@ -100,7 +100,6 @@ b {
 }
 .command-menu .third {
   flex: none;
-  margin-left: auto;
   padding-left: var(--space-4);
 }
 </style>

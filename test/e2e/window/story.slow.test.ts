@@ -173,6 +173,11 @@ test('wording: the first step is the command, which saves its manifest without r
 
 test('wording: opens a command that failed before it sent anything, with its hint', async () => {
   await type('clear; k scale deploy web --replica=3')
+  const hint = page.getByRole('status', { name: 'Hint' })
+  await hint.getByText('scale deploy web --replicas=3').waitFor()
+  await line(/scale deploy web.*The command failed\.\s*Look closer/)
+  // The caption and the panel explain the mistake only once the hint no longer does.
+  await button('Dismiss the hint').click()
   await line(/scale deploy web.*unknown flag: --replica/)
   await page.keyboard.press('Control+.')
   await storyPanel(page).getByRole('list', { name: 'Chapters' }).waitFor()

@@ -1,4 +1,5 @@
 /** The line under the map, and the timer that it and the picture announce. */
+import type { CommandSummary } from '../../../../preload/contract/history.ts'
 import type { Outcome, Story } from '../../../../preload/contract/story.ts'
 import type { Countdown } from '../../../../preload/contract/topics/countdown.ts'
 import { isSystemNamespace } from '../../objects/workloads.ts'
@@ -19,6 +20,12 @@ export const upcomingOf = ({ object, label, wait }: Countdown, remaining: string
 })
 
 export const outcomeText = ({ title, sentence }: Outcome): string => `${title}. ${sentence}`.trim()
+
+/** Words a heading that stands beside its command, so that it does not name the command again. */
+export function titleBeside({ type, title }: Outcome, command: CommandSummary | undefined): string {
+  const isNamed = command?.argv && (type === 'refused' || type === 'running') && title.startsWith(`${command.title} `)
+  return isNamed ? `The command${title.slice(command.title.length)}` : title
+}
 
 export const countdownSentence = ({ sentence, condition }: Countdown, remaining: string): string =>
   `In ${remaining}, ${sentence}${condition ? `, ${condition}` : ''}.`

@@ -8,12 +8,14 @@ import WholePictureButton from '../../../dashboards/picture/WholePictureButton.v
 import type { Wire } from '../../../dashboards/picture/wire.ts'
 import WireLayer from '../../../dashboards/picture/WireLayer.vue'
 import { withheldCaption } from '../../../dashboards/picture/withheld.ts'
+import { findingId } from '../../../../main/explain/diagnosis/brief.ts'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import { fieldAt, parsePath } from '../../../../main/explain/objects/field-path.ts'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
 import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
+import { useNotice } from '../../../shared/stores/notices.ts'
 import { usePictureParts } from '../../../shared/stores/picture-parts.ts'
 import { captionOf } from '../../diagnosis/caption.ts'
 import CauseText from '../../diagnosis/CauseText.vue'
@@ -43,6 +45,7 @@ const props = defineProps<{
 const navigation = useNavigation()
 const diagnosis = useDiagnosisVisibility()
 const caption = computed(() => captionOf(props.verdict, props.mark, props.finding))
+useNotice('inspector', () => (props.full && props.finding ? [{ findingId: findingId(props.finding) }] : []))
 const lessonParts = usePictureParts()
 const drawing = useTemplateRef('drawing')
 const size = useSize(useTemplateRef('figure'))
