@@ -22,7 +22,6 @@ const modes = [
       'dashboards/dns/DnsPicture.vue',
       'dashboards/frame/ComponentDashboard.vue',
       'dashboards/health/FailurePanel.vue',
-      'dashboards/scheduler/PodColumn.vue',
       'experiments/traffic/store.ts',
       'learning/lessons/LessonPanel.vue',
       'learning/lessons/PictureControls.vue',

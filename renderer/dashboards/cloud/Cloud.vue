@@ -9,6 +9,8 @@ import { gaugeChart, outcomeChart } from '../charts/series.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useInstance } from '../frame/use-instance.ts'
+import ElectionPicture from '../picture/ElectionPicture.vue'
+import { useElection } from '../picture/use-election.ts'
 import CloudPicture from './CloudPicture.vue'
 import InstanceTable from './InstanceTable.vue'
 import LoadBalancerTable from './LoadBalancerTable.vue'
@@ -18,6 +20,7 @@ import { tabs } from './view.ts'
 const lab = useLab()
 const part = usePart('cloud', ['cloud-call'])
 const instance = useInstance('cloud', { followed: () => part.machine })
+const election = useElection('cloud')
 const provider = computed(() => lab.named('cloud-provider')[0]?.id)
 const { value: view } = useTopic(() => provider.value, 'cloud')
 
@@ -39,7 +42,8 @@ const charts = [
     :suggestions="suggestions"
     :object-tabs="view ? ['balancers', 'instances', 'routes'] : []"
   >
-    <CloudPicture :cloud="view" :part="part" :manager="instance.chosen" :has-provider="!!provider" />
+    <ElectionPicture v-if="election" :election="election" />
+    <CloudPicture v-else :cloud="view" :part="part" :manager="instance.chosen" :has-provider="!!provider" />
     <template #absent
       ><CloudPicture :cloud="view" :part="part" :manager="undefined" :has-provider="!!provider"
     /></template>

@@ -27,6 +27,11 @@ const shown = computed((): Pair[] =>
   props.pairs.length > 0 ? shownPairs(props.pairs, props.columns, props.focus) : [{ key: '' }],
 )
 const call = computed(() => (props.focus?.kind === props.lane.kind && props.step > 0 ? props.focus : undefined))
+/** The error of the call that is drawn, or in the present, of one that is still being retried. */
+const error = computed(() => {
+  const action = props.focus ? call.value : props.pairs.find((pair) => pair.action?.state === 'failed')?.action
+  return action?.state === 'failed' && props.step > 1 ? action.result : undefined
+})
 const unpaired = computed(() => (props.hasCloud ? props.pairs.filter(isUnpaired).length : 0))
 const isFocus = (pair: Pair): boolean => props.focus !== undefined && pair.action === props.focus
 const isStuck = (pair: Pair): boolean =>
@@ -56,7 +61,7 @@ function gapText(pair: Pair, side: Side): string {
   const isRecorded = !isAvailable('observe.topic')
   const isKnown = props.hasCloud || props.manager === 'absent' || (isRecorded && (pair.action || !pair.key))
   if (side === 'resource' && !isKnown) return isRecorded ? 'not recorded' : 'unknown'
-  if (!pair.key) return `no ${props.lane[side]} yet`
+  if (!pair.key) return side === 'object' ? props.lane.noObject : `no ${props.lane.resource}`
   if (!pair.object && !pair.resource) return `${side === 'object' ? pair.key : props.lane.resource} deleted`
   return pair.action?.state === 'pending' && side !== source.value ? 'creating…' : `no ${props.lane[side]}`
 }
@@ -110,7 +115,7 @@ function choose(pair: Pair, side: Side): void {
     </template>
     <p
       class="tile controller"
-      :class="{ missing: manager !== 'running', lit: call && manager === 'running', broken: call?.state === 'failed' }"
+      :class="{ missing: manager !== 'running', lit: call && manager === 'running', broken: error }"
     >
       <b>{{ lane.controller }}</b>
       <span v-if="manager === 'down'" class="error">not running</span>
@@ -118,7 +123,8 @@ function choose(pair: Pair, side: Side): void {
         ><span class="fact">{{ call.operation }}</span>
         {{ step < 2 ? '…' : { pending: '…', done: '✓', failed: 'failed' }[call.state] }}</span
       >
-      <span v-else class="second">{{ unpaired ? `${countText(unpaired)} unpaired` : lane.job }}</span>
+      <span v-else class="second job">{{ unpaired ? `${countText(unpaired)} unpaired` : lane.job }}</span>
+      <span v-if="error" class="failure selectable" :title="error">{{ error }}</span>
     </p>
   </section>
 </template>
@@ -181,6 +187,18 @@ function choose(pair: Pair, side: Side): void {
   flex-direction: column;
   padding: 2px 4px;
   border-radius: 14px;
+}
+.failure {
+  display: -webkit-box;
+  overflow: hidden;
+  overflow-wrap: anywhere;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 3;
+}
+@container picture (max-height: 280px) {
+  .failure {
+    -webkit-line-clamp: 1;
+  }
 }
 .link {
   position: relative;

@@ -8,21 +8,23 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
 import { showLabs } from '../../shell/labs/labs.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
+import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
+import { tense } from '../picture/tense.ts'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
-import { callAbsence, callCause, callOutcome, callSteps, mainCall } from './call-text.ts'
+import { callCaption, callSteps, mainCall } from './call-text.ts'
 import { faultText } from './cloud-view.ts'
 import CloudLane from './CloudLane.vue'
-import ProviderFaults from './ProviderFaults.vue'
 import { lanes } from './lanes.ts'
 import { pairsOf, shareColumns } from './pairs.ts'
+import { standingSentence } from './standing-text.ts'
+import { useProviderFaults } from './use-provider-faults.ts'
 
 /** The cluster above, the cloud below, and the controllers that keep them in step. */
 const props = defineProps<{
@@ -34,8 +36,7 @@ const props = defineProps<{
 const controllerNames = { service: 'service-controller', node: 'cloud-node-controller', route: 'route-controller' }
 const cluster = useCluster()
 const services = useCore('services')
-
-const subject = useSubject()
+useProviderFaults(() => props.cloud?.trouble)
 
 const calls = useRecords(() => ({ kinds: ['cloud-call'], limit: 200 }))
 const record = computed(() => mainCall(props.part.focus))
@@ -62,10 +63,13 @@ const providerFault = computed(() => {
   if (!isAvailable('observe.topic')) return undefined
   return isCloudLab.value && !props.hasProvider ? 'unreachable' : props.cloud && faultText(props.cloud.trouble)
 })
-const absence = computed(() => {
-  if (state.value !== 'running') return 'The cloud controller manager is not running, so no missing half is created.'
-  if (props.part.isLoading) return 'Loading…'
-  return props.part.absence(callAbsence(subject.command)) ?? 'The history has no call of the cloud controller manager.'
+const isLoading = computed(() => props.part.isLoading || services.state.value === 'loading')
+const sentence = computed(() => {
+  if (!isCloudLab.value) return 'This lab has no cloud, so it needs no cloud controller manager.'
+  if (focus.value) return callCaption(focus.value)
+  if (state.value !== 'running')
+    return `It ${tense('is', 'was')} not running, so nothing in the cloud ${tense('follows', 'followed')} the cluster.`
+  return standingSentence(pairs.value, props.cloud !== undefined)
 })
 const proxyOutage = useOutage('kube-proxy')
 /** kube-proxy answers the load balancers' health checks. */
@@ -84,23 +88,10 @@ const tracksIn = (width: number): string =>
     label="Cluster objects and their cloud resources"
     :mark="focus && marks[focus.state]"
     :record="record"
+    :is-loading="isLoading && !record"
     :playback="playback"
   >
-    <template #caption>
-      <template v-if="!isCloudLab"
-        ><b>This lab has no cloud, and needs no cloud controller manager.</b> In a cloud lab, it pairs each object here
-        with a cloud resource.</template
-      >
-      <template v-else-if="focus"
-        >{{ callCause(focus) }} (<span class="fact">{{ focus.operation }}</span
-        >). {{ callOutcome(focus) }}</template
-      >
-      <template v-else>{{ absence }}</template>
-    </template>
-    <template v-if="!isCloudLab" #tools
-      ><button class="button primary" @click="showLabs('cloud')">Create a cloud lab</button></template
-    >
-    <template v-else-if="cloud" #tools><ProviderFaults :faults="cloud.trouble" /></template>
+    <template #caption><MarkedText v-if="record || !isLoading" :text="sentence" /></template>
     <template #default="{ width }">
       <div class="worlds" :style="{ '--lanes': tracksIn(width) }">
         <div class="world cluster" data-part="cluster">
@@ -118,7 +109,8 @@ const tracksIn = (width: number): string =>
             <span v-else-if="failsHealthChecks" class="error">Checks fail: no kube-proxy</span>
             <span v-else-if="!isAvailable('observe.topic') && isCloudLab" class="second">as its answers showed it</span>
             <span v-else-if="part.hasSubject && focus" class="second">{{ cloud?.region }}, now</span>
-            <span v-else class="second">{{ isCloudLab ? cloud?.region : 'none in this lab' }}</span>
+            <span v-else-if="isCloudLab" class="second">{{ cloud?.region }}</span>
+            <button v-else class="button primary create" @click="showLabs('cloud')">Create a cloud lab</button>
           </div>
         </div>
         <CloudLane
@@ -187,6 +179,11 @@ const tracksIn = (width: number): string =>
   display: flex;
   align-items: center;
   gap: 5px;
+}
+.create {
+  height: auto;
+  padding-inline: 4px;
+  white-space: normal;
 }
 .dependency-fault + .note {
   display: none;

@@ -1,6 +1,10 @@
-import type { CommandSummary, HistoryRecord } from '../../../preload/contract/history.ts'
+import { splitKey } from '../../../main/api/machinery/object.ts'
+import { code } from '../../../main/text/marked-text.ts'
+import type { HistoryRecord } from '../../../preload/contract/history.ts'
+import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
 import { cloudWords } from '../../../preload/contract/work-wording.ts'
+import { markedName } from '../picture/marked-name.ts'
 
 type CallRecord = HistoryRecord<'cloud-call'>
 
@@ -16,10 +20,33 @@ export function mainCall(records: readonly CallRecord[]): CallRecord | undefined
   )
 }
 
-/** The words before the operation's name. */
-export function callCause({ reason, kind, operation }: CloudAction): string {
+const owners = { service: 'Service', node: 'Node', route: 'pod range' } as const
+
+/** Marks the words with a digit, such as addresses, and the first that is `name`. */
+function withNames(text: string, name: string): string {
+  const words = text.split(' ')
+  const at = words.indexOf(name)
+  return words.map((word, index) => (index === at || /\d/.test(word) ? code(word) : word)).join(' ')
+}
+
+/** Words a call as the dashboard's sentence. The picture has the operation's name, and the error. */
+export function callCaption({ kind, key, operation, state, reason, result, resource }: CloudAction): string {
   const [, todo, object] = cloudWords(operation)
-  return `${reason}, so the ${kind} controller asked to ${todo} a ${object}`
+  const owner = `${owners[kind]} ${markedName(key)}`
+  const task = object === 'Node' ? `${todo} ${owner}` : `${todo} a ${object} for ${owner}`
+  if (state === 'pending') return `It asked to ${task}, and had no answer yet.`
+  if (state === 'failed') return `It failed to ${task}, and queued a retry.`
+  const name = kind === 'service' ? splitKey(key).name : key
+  const cause = withNames(reason, name)
+  if (operation === 'PutLoadBalancer' && resource) {
+    const address = code(resource.name)
+    return reason.endsWith('changed')
+      ? `${cause}, so it updated the load balancer ${address}.`
+      : `It set up a load balancer for ${owner}, with the external IP ${address}.`
+  }
+  if (operation === 'DeleteLoadBalancer') return `${cause}, so it removed the load balancer.`
+  if (operation === 'DescribeInstances') return `It looked up the machine of ${owner}. ${withNames(result, name)}.`
+  return `${cause}, so ${withNames(lowerFirst(result), name)}.`
 }
 
 export function callOutcome({ state, result, isRetry }: CloudAction): string {
@@ -33,9 +60,3 @@ export const callSteps = (call: CloudAction): string[] => [
   `The ${call.kind} controller called ${call.operation}.`,
   callOutcome(call),
 ]
-
-/** Why a subject has no call, as a clause. */
-export function callAbsence(command: CommandSummary | undefined): string {
-  if (command && !command.changed) return 'it changed no object'
-  return 'no call to the provider has followed. Only Nodes and Services of type LoadBalancer need one'
-}

@@ -7,6 +7,8 @@ export interface Lane {
   readonly part: string
   readonly objects: string
   readonly object: string
+  /** Says that there is no object of this kind. */
+  readonly noObject: string
   readonly resources: string
   readonly resource: string
   readonly controller: string
@@ -21,6 +23,7 @@ export const lanes: readonly Lane[] = [
     part: 'services',
     objects: 'LoadBalancer Services',
     object: 'Service',
+    noObject: 'no Service of type LoadBalancer',
     resources: 'Load balancers',
     resource: 'load balancer',
     controller: 'Service controller',
@@ -32,6 +35,7 @@ export const lanes: readonly Lane[] = [
     part: 'nodes',
     objects: 'Nodes',
     object: 'Node',
+    noObject: 'no Node',
     resources: 'Machines (instances)',
     resource: 'instance',
     controller: 'Node controller',
@@ -43,6 +47,7 @@ export const lanes: readonly Lane[] = [
     part: 'routes',
     objects: 'Pod ranges',
     object: 'pod range',
+    noObject: 'no pod range',
     resources: 'Routes',
     resource: 'route',
     controller: 'Route controller',

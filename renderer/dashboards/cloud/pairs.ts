@@ -54,8 +54,7 @@ export function pairsOf(
   for (const { description, address, healthyTargets, targets } of cloud?.loadBalancers ?? [])
     pair('service', description).resource = {
       name: address,
-      detail:
-        healthyTargets.length > 0 ? `${healthyTargets.length}/${targets.length} targets up` : 'health checks fail',
+      detail: healthyTargets.length > 0 ? `${healthyTargets.length}/${targets.length} nodes up` : 'health checks fail',
       failed: healthyTargets.length === 0,
     }
   for (const { name, id, zone, state } of cloud?.instances ?? [])

@@ -1,6 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import { usePart } from '../../shared/stores/part.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import ChartGrid from '../charts/ChartGrid.vue'
@@ -8,16 +11,25 @@ import { gaugeChart, outcomeChart } from '../charts/series.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useInstance } from '../frame/use-instance.ts'
+import ElectionPicture from '../picture/ElectionPicture.vue'
+import { useElection } from '../picture/use-election.ts'
 import { controllerTopic } from './controller-view.ts'
 import ControllersTab from './ControllersTab.vue'
 import LoopPicture from './LoopPicture.vue'
 import { reconcilesRead } from './use-reconcile.ts'
 import { view } from './view.ts'
 
+const debug = useDebugger()
 const lab = useLab()
+const navigation = useNavigation()
+const work = useWork()
 const subject = useSubject()
 const part = usePart('controllers', ['reconcile'], reconcilesRead)
 const instance = useInstance('controllers', { followed: () => (subject.isChosen ? part.machine : undefined) })
+const election = useElection('controllers')
+const isAboutOneLoop = computed(
+  () => !work.picked && (navigation.place.path.length > 0 || !!debug.targetIn('controllers')),
+)
 const running = computed(() =>
   (lab.process(instance.processId ?? '')?.topics ?? []).flatMap((topic) =>
     topic.startsWith(controllerTopic) ? topic.slice(controllerTopic.length) : [],
@@ -48,7 +60,8 @@ const suggestions: readonly Suggestion[] = [
     :suggestions="suggestions"
     :worked-on="subject.isChosen ? part.machine : undefined"
   >
-    <LoopPicture :part="part" :process-id="instance.processId!" :running="running" />
+    <ElectionPicture v-if="election && !isAboutOneLoop" :election="election" />
+    <LoopPicture v-else :part="part" :process-id="instance.processId!" :running="running" />
     <template #controllers
       ><ControllersTab :id="instance.processId!" :key="instance.processId" :running="running"
     /></template>

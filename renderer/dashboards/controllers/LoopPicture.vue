@@ -1,17 +1,21 @@
 <script setup lang="ts">
 import { RefreshCw } from '@lucide/vue'
 import { computed } from 'vue'
+import { keyOf } from '../../../main/api/machinery/object.ts'
+import { code } from '../../../main/text/marked-text.ts'
+import { counted } from '../../../main/text/number.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import type { Part } from '../../shared/stores/part.ts'
 import { objectOf } from '../../shared/stores/story.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import HoldControls from '../debugger/HoldControls.vue'
 import { wakeTexts } from '../debugger/step-text.ts'
 import StepPanel from '../debugger/StepPanel.vue'
 import { wokenHolds } from '../debugger/woken-holds.ts'
+import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
@@ -20,6 +24,7 @@ import type { Wire } from '../picture/wire.ts'
 import { goalOf } from './goals.ts'
 import LoopStages from './LoopStages.vue'
 import {
+  clientText,
   decisiveCounts,
   mainWrites,
   otherCauseText,
@@ -29,12 +34,15 @@ import {
   writeText,
 } from './reconcile-text.ts'
 import { useReconcile } from './use-reconcile.ts'
+import { useWorkloads } from './use-workloads.ts'
 import WokenLoops from './WokenLoops.vue'
+import { standingSentence, workloadControllers } from './workloads.ts'
+import WorkloadTable from './WorkloadTable.vue'
 
 const props = defineProps<{ part: Part<'reconcile'>; processId: string; running: readonly string[] }>()
 const debug = useDebugger()
 const navigation = useNavigation()
-const subject = useSubject()
+const work = useWork()
 const shown = useReconcile(props.part)
 const name = computed(() => shown.name)
 const reconcile = computed(() => shown.reconcile)
@@ -51,7 +59,7 @@ const { value: view } = useTopic(
 const item = computed(() => shown.step?.item ?? hold.value?.items[0])
 const wake = computed(() => item.value && wakeTexts(item.value)[0])
 const changedKind = computed(() => (hold.value ? item.value?.wokenBy[0]?.object?.kind : reconcile.value?.trigger?.kind))
-const woken = computed(() => (reconcile.value ? wokenLoops(reconcile.value, shown.pod) : []))
+const woken = computed(() => (reconcile.value ? wokenLoops(reconcile.value, shown.object) : []))
 const heldNext = computed(() => {
   const written = reconcile.value?.writes.flatMap(({ objects }) => objects) ?? []
   return wokenHolds(
@@ -64,29 +72,60 @@ const heldNext = computed(() => {
 const outage = useOutage('api-server')
 const playback = usePlayback(
   () => reconcile.value?.spanId,
-  () => (reconcile.value ? reconcileSteps(reconcile.value, shown.pod, wake.value) : []),
+  () => (reconcile.value ? reconcileSteps(reconcile.value, shown.object, wake.value) : []),
 )
-/** Follows the controller's name. */
-const caption = computed(() => {
-  const { part } = props
-  if (reconcile.value) return reconcileCaption(reconcile.value, shown.series, shown.pod)
-  if (isDisabled.value) return 'does not run in this controller manager.'
-  if (hold.value) return 'is held. It watches and queues changes, and reconciles one each time you press Step.'
-  if (!shown.isPinned || part.isLoading) return undefined
-  if (!part.hasSubject) return 'has changed nothing lately.'
-  const about = subject.command?.title ?? subject.text
-  const isComplete = !part.partial && part.total === part.records.length
-  return isComplete ? `has changed nothing for ${about}.` : `is not among the last reconciles on record for ${about}.`
+/** Without work to show or a chosen controller, the picture is of all workloads. */
+const isOverview = computed(() => !reconcile.value && !shown.isPinned)
+const ownKind = computed(() =>
+  Object.keys(workloadControllers).find((kind) => workloadControllers[kind] === name.value),
+)
+/** A step and a playback stay at the moment of the reconcile. Otherwise the picture shows where the work ended. */
+const showsEnd = computed(() => !shown.isStep && playback.step === undefined)
+const workloads = useWorkloads(() => {
+  if (isOverview.value) return props.part.isLoading ? [] : Object.keys(workloadControllers)
+  return ownKind.value ? [ownKind.value] : []
 })
-const absence = computed(() => {
-  if (props.part.isLoading) return 'Loading…'
-  return props.part.absence('no controller has written anything for it') ?? 'No reconcile is on record.'
+const standing = computed(() =>
+  workloads.all.filter(({ object, desired, pods }) => {
+    if (object.kind !== 'ReplicaSet' || !object.metadata.ownerReferences?.length) return true
+    // Its Deployment stands for it, and keeps it for a rollback when it is empty.
+    return !isOverview.value && desired + pods.length > 0
+  }),
+)
+const hasOwn = computed(() => standing.value.some(({ isSystem }) => !isSystem))
+const failureCount = computed(() => standing.value.filter(({ failure }) => failure).length)
+const workload = computed(() => {
+  const key = showsEnd.value && !work.isEarlier ? reconcile.value?.key : undefined
+  return key === undefined ? undefined : workloads.all.find(({ object }) => keyOf(object) === key)
+})
+/** Without slots, the comparison itself states the goal. */
+const hasSlots = computed(() => {
+  if (!reconcile.value) return standing.value.length > 0
+  return (workload.value ?? decisiveCounts(reconcile.value, mainWrites(reconcile.value, shown.object))) !== undefined
+})
+const isLoading = computed(() => !reconcile.value && !hold.value && (props.part.isLoading || workloads.isLoading))
+const sentence = computed(() => {
+  const actor = `The ${code(name.value)}`
+  if (reconcile.value)
+    return reconcileCaption(reconcile.value, {
+      series: shown.series,
+      object: shown.object,
+      isPicked: work.picked !== undefined,
+    })
+  if (isOverview.value) return standingSentence(standing.value)
+  if (isDisabled.value) return `${actor} does not run in this controller manager.`
+  if (hold.value) return `${actor} is held. It queues changes, and reconciles one each time you press Step.`
+  if (ownKind.value) return standingSentence(standing.value, ownKind.value)
+  if (!view.value) return `${actor} has no queue on record.`
+  return `${actor} has ${view.value.queue.depth > 0 ? counted(view.value.queue.depth, 'key') : 'nothing'} in its queue.`
 })
 
 function choose(event: Event): void {
-  navigation.adjust({ path: [(event.target as HTMLSelectElement).value] })
+  const { value } = event.target as HTMLSelectElement
+  navigation.adjust({ path: value ? [value] : [] })
 }
-const wires = computed(() => {
+const wires = computed((): Wire[] => {
+  if (isOverview.value) return []
   const [trigger, writeCount] = [changedKind.value, reconcile.value?.writes.length]
   const wire = (from: string, to: string, step: number, isUsed: unknown): Wire => ({
     from,
@@ -111,19 +150,15 @@ const wires = computed(() => {
   <PictureCard
     label="A controller’s loop"
     :mark="reconcile && (reconcile.error ? 'failed' : 'completed')"
-    :time="reconcile?.time"
+    :record="shown.record"
+    :is-loading="isLoading"
     :wires="wires"
     :playback="playback"
   >
-    <template #caption>
-      <template v-if="caption"
-        ><b>{{ name }}</b> {{ caption }}</template
-      >
-      <template v-else>{{ absence }}</template>
-    </template>
+    <template #caption><MarkedText v-if="!isLoading" :text="sentence" /></template>
     <template #default="{ width, height }">
-      <div class="layout" :class="{ stepping: hold }">
-        <div class="side cause" data-anchor="cause" data-part="cause">
+      <div v-if="!isLoading" class="layout" :class="{ stepping: hold, present: !reconcile && !hold }">
+        <div v-if="reconcile || hold" class="side cause" data-anchor="cause" data-part="cause">
           <h2 class="heading">Woken by</h2>
           <span v-if="wake" class="tile">{{ wake }}</span>
           <button
@@ -131,37 +166,64 @@ const wires = computed(() => {
             class="tile"
             @click="navigation.open({ view: 'api-server', path: [String(reconcile.trigger.spanId)], tab: 'overview' })"
           >
-            <b>{{ reconcile.trigger.client }}</b><br /><span class="second">{{ writeText(reconcile.trigger) }}</span>
+            <b>{{ clientText(reconcile.trigger) }}</b><br /><span class="second">{{
+              writeText(reconcile.trigger)
+            }}</span>
           </button>
           <span v-else class="tile missing">{{ reconcile ? otherCauseText(reconcile) : 'Nothing' }}</span>
         </div>
-        <section class="loop" :aria-label="name">
+        <section class="loop" :aria-label="isOverview ? 'Workloads' : name">
           <header>
             <RefreshCw :size="14" class="third" />
-            <select class="field" aria-label="Controller" :value="name" data-part="controller" @change="choose">
+            <select
+              class="field"
+              aria-label="Controller"
+              :value="isOverview ? '' : name"
+              data-part="controller"
+              @change="choose"
+            >
+              <option v-if="!reconcile" value="">Workload controllers</option>
               <option v-for="each in names" :key="each" :value="each">
                 {{ each }}{{ each !== name && debug.holdOf(each) ? ' (held)' : '' }}
               </option>
             </select>
-            <b v-if="isDisabled" class="error">Not running</b>
-            <span
-              v-else-if="goalOf(name) && (!reconcile || decisiveCounts(reconcile, mainWrites(reconcile, shown.pod)))"
-              class="second"
-              >Goal: {{ goalOf(name) }}</span
-            >
+            <span v-if="isOverview" class="second clip">Goal: Each workload has the pods that it wants.</span>
+            <b v-else-if="isDisabled" class="error">Not running</b>
+            <span v-else-if="goalOf(name) && hasSlots" class="second">Goal: {{ goalOf(name) }}</span>
           </header>
+          <WorkloadTable
+            v-if="isOverview"
+            data-part="compare"
+            :workloads="standing"
+            :rows="fitting(height - 126 - (hasOwn ? 18 * failureCount : 48), 34)"
+            :slots-max="fitting(width * 0.3 - 110, 27)"
+          >
+            <p v-if="!hasOwn" class="tile missing none">Create a Deployment, and its pods appear here.</p>
+          </WorkloadTable>
           <LoopStages
+            v-else
+            :controller="name"
+            :all-writes="showsEnd ? shown.series?.writes : undefined"
+            :workload="workload"
+            :ending="showsEnd ? shown.ending : undefined"
+            :workloads="standing"
             :view="view"
             :hold="hold"
             :reconcile="reconcile"
-            :pod="shown.pod"
+            :object="shown.object"
             :changed-kind="changedKind"
             :playback="playback"
             :rows="Math.min(6, fitting(height - (hold ? 140 : 165) - (width > 960 || hold ? 0 : 42), 27))"
             :slots-max="fitting((width > 960 ? width - 420 : width - 90) * 0.44 - 145, 27)"
           />
         </section>
-        <div class="side next" :class="{ later: !playback.reached(4) }" data-anchor="next" data-part="next">
+        <div
+          v-if="reconcile || hold"
+          class="side next"
+          :class="{ later: !playback.reached(4) }"
+          data-anchor="next"
+          data-part="next"
+        >
           <h2 class="heading">Wakes next</h2>
           <WokenLoops :woken="woken" :held="heldNext" :max="width > 960 ? 3 : 1" />
         </div>
@@ -189,6 +251,15 @@ const wires = computed(() => {
   display: grid;
   grid-template: 'cause loop next' 1fr 'api api api' auto / 140px minmax(0, 1fr) 130px;
   column-gap: var(--space-4);
+}
+.none {
+  display: grid;
+  flex: 3 0 44px;
+  place-items: center;
+  max-height: 84px;
+}
+.layout.present {
+  grid-template: 'loop' 1fr 'api' auto / minmax(0, 1fr);
 }
 .side {
   display: flex;

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ObservedReconcile } from '../../../preload/contract/dashboards.ts'
+import type { ObservedReconcile, WriteGroup } from '../../../preload/contract/dashboards.ts'
 import type { Hold } from '../../../preload/contract/debugger.ts'
-import type { ControllerView } from '../../../preload/contract/topics/controllers.ts'
-import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
+import type { Comparison, ControllerView } from '../../../preload/contract/topics/controllers.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { countText } from '../../../main/text/number.ts'
@@ -11,17 +10,30 @@ import { openTraceOf } from '../../shared/stores/open-trace.ts'
 import QueueTray from '../picture/QueueTray.vue'
 import ShortName from '../picture/ShortName.vue'
 import type { Playback } from '../picture/use-playback.ts'
+import { tense } from '../picture/tense.ts'
+import EndSlots from './EndSlots.vue'
 import { goalOf } from './goals.ts'
 import { actionText, decisiveCounts, mainWrites } from './reconcile-text.ts'
 import ReplicaSlots from './ReplicaSlots.vue'
+import type { Workload } from './workloads.ts'
+import WorkloadTable from './WorkloadTable.vue'
 import WrittenObject from './WrittenObject.vue'
 
 /** The inside of one controller: watch, queue, compare and write. */
 const props = defineProps<{
   view: ControllerView | undefined
   reconcile: ObservedReconcile | undefined
-  /** The pod that stands for the subject. */
-  pod: ObjectKey | undefined
+  controller: string
+  /** The object that the sentence is about. */
+  object: string | undefined
+  /** The writes of all the reconciles that the sentence counts. */
+  allWrites: WriteGroup | undefined
+  /** The reconciled workload as it stands, if the picture shows where the work has led. */
+  workload: Workload | undefined
+  /** The same for earlier work, from its last reconcile. */
+  ending: Comparison | undefined
+  /** The controller's workloads, for the present. */
+  workloads: readonly Workload[]
   /** The kind whose change woke it. */
   changedKind: string | undefined
   hold: Hold | undefined
@@ -34,14 +46,19 @@ const depth = computed(() => props.hold?.length ?? props.view?.queue.depth ?? 0)
 const taken = computed(() => Number(props.reconcile !== undefined && !props.hold))
 const waiting = computed(() => props.hold?.items.map(({ key }) => key) ?? props.view?.queued ?? [])
 const queued = computed(() => waiting.value.slice(0, props.rows - taken.value))
-const writes = computed(() => props.reconcile && mainWrites(props.reconcile, props.pod))
+const writes = computed(() => props.allWrites ?? (props.reconcile && mainWrites(props.reconcile, props.object)))
 const written = computed(() =>
-  (writes.value?.objects ?? []).toSorted((a, b) => Number(b === props.pod) - Number(a === props.pod)),
+  (writes.value?.objects ?? []).toSorted((a, b) => Number(b === props.object) - Number(a === props.object)),
 )
 const counts = computed(() => props.reconcile && decisiveCounts(props.reconcile, writes.value))
 const found = computed(() => {
   if (writes.value) return writes.value.reason
   return props.reconcile?.error ? 'Not corrected' : 'Nothing to correct'
+})
+const created = computed(() => (writes.value?.action === 'create' ? written.value.map(lastPart) : []))
+const moment = computed(() => {
+  if (props.workload || !props.reconcile) return tense('now', 'then')
+  return props.ending && counts.value ? 'after its work' : 'before it acted'
 })
 const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 </script>
@@ -65,7 +82,7 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
     </div>
     <div class="stage" data-part="queue">
       <h3 class="heading">
-        <i class="step">2</i>Queue <small v-if="depth">{{ depth }} now</small>
+        <i class="step">2</i>Queue <small v-if="depth || (view && taken)">{{ depth || 'empty' }} now</small>
       </h3>
       <QueueTray
         class="body"
@@ -97,13 +114,14 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
     <div class="stage" data-part="compare">
       <h3 class="heading">
         <i class="step">3</i>Compare
-        <small v-if="reconcile">{{ counts ? `${counts.unit}s, ` : '' }}before it acted</small>
+        <small>{{ counts && !workload ? `${counts.unit}s, ` : '' }}{{ moment }}</small>
       </h3>
       <div class="body tile compare" data-anchor="compare">
         <div :class="{ later: !playback.reached(2) }">
+          <EndSlots v-if="workload" :workload="workload" :created="created" :slots-max="slotsMax" />
           <ReplicaSlots
-            v-if="reconcile && counts"
-            :comparison="counts"
+            v-else-if="reconcile && counts"
+            :comparison="ending ?? counts"
             :namespace="reconcile.key.split('/')[0]!"
             :slots-max="slotsMax"
           />
@@ -111,13 +129,23 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
             <dt class="second">Desired</dt>
             <dd>{{ goalOf(reconcile.controller) }}</dd>
             <template v-if="found">
-              <dt class="second">Actual</dt>
+              <dt class="second">It found</dt>
               <dd>
                 <b>{{ found }}</b>
               </dd>
             </template>
           </dl>
-          <span v-else class="third">Nothing to compare yet</span>
+          <WorkloadTable
+            v-else-if="workloads.length > 0"
+            :workloads="workloads"
+            :rows="Math.max(1, rows)"
+            :slots-max="Math.floor(slotsMax / 2)"
+            is-brief
+          />
+          <dl v-else-if="goalOf(controller)">
+            <dt class="second">Desired</dt>
+            <dd>{{ goalOf(controller) }}</dd>
+          </dl>
         </div>
       </div>
     </div>
@@ -127,20 +155,20 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
         <p v-if="reconcile?.error" class="tile broken selectable failure" tabindex="0">{{ reconcile.error }}</p>
         <span v-else-if="!writes" class="tile missing">No write</span>
         <template v-else>
-          <b>{{ actionText(writes, true) }}</b>
+          <b>{{ actionText(writes) }}</b>
           <WrittenObject
-            v-for="object in written.slice(0, rows)"
-            :key="object"
-            :object="object"
+            v-for="each in written.slice(0, rows)"
+            :key="each"
+            :object="each"
             :group="writes.group"
             :deleted="writes.action === 'delete'"
-            :lit="object === pod"
+            :lit="writes.action !== 'delete' && (each === object || workload !== undefined)"
           />
           <MoreItems :count="writes.count - Math.min(rows, written.length)" label="Other objects that it wrote">
             <WrittenObject
-              v-for="object in written.slice(rows)"
-              :key="object"
-              :object="object"
+              v-for="each in written.slice(rows)"
+              :key="each"
+              :object="each"
               :group="writes.group"
               :deleted="writes.action === 'delete'"
             />

@@ -5,8 +5,9 @@ import { workloadColour, workloadOfPod } from '../../shared/design/workload-colo
 import { countText } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import MeterBar from '../picture/MeterBar.vue'
+import './slots.css'
 
-/** Desired replicas as slots, above the actual ones. Large counts become bars. */
+/** What one reconcile compared: desired replicas as slots, above the actual ones. Large counts become bars. */
 const props = defineProps<{ comparison: Comparison; namespace: string; slotsMax: number }>()
 const navigation = useNavigation()
 const total = computed(() => Math.max(props.comparison.desired, props.comparison.actual))
@@ -22,7 +23,7 @@ const open = (name: string): void =>
 </script>
 
 <template>
-  <div class="slots" :style="{ '--colour': colour }">
+  <div class="replica-slots" :style="{ '--colour': colour }">
     <span class="second">Desired</span><b class="fact">{{ countText(comparison.desired) }}</b>
     <MeterBar v-if="total > slotsMax" label="Desired" :used="comparison.desired" :total="total" />
     <span v-else class="row"><i v-for="n in comparison.desired" :key="n" class="slot" /></span>
@@ -45,59 +46,21 @@ const open = (name: string): void =>
       />
       <i v-for="n in Math.max(0, gap)" :key="-n" class="slot lacking">+</i>
     </span>
-    <b class="gap"
-      >{{ gap === 0 ? 'They match' : `${countText(Math.abs(gap))} too ${gap > 0 ? 'few' : 'many'}`
+    <b class="verdict"
+      >{{ gap === 0 ? 'They matched' : `It found ${countText(Math.abs(gap))} too ${gap > 0 ? 'few' : 'many'}`
       }}{{ comparison.replicaSets?.outdated ? `, ${comparison.replicaSets.outdated} in older ones` : '' }}</b
     >
   </div>
 </template>
 
 <style scoped>
-.slots {
-  --slot: clamp(24px, 15cqh, 56px);
-  display: grid;
-  grid-template-columns: auto auto minmax(0, 1fr);
-  align-items: center;
-  gap: clamp(3px, 2.5cqh, 10px) 10px;
-  font-size: var(--size-lead);
-}
-.fact {
-  font-size: calc(var(--slot) * 0.72);
-  line-height: 1;
-  text-align: right;
-}
-.row {
-  display: flex;
-  align-items: center;
-  gap: 3px;
-  height: var(--slot);
-}
-.slot {
-  display: grid;
-  flex: 0 1 var(--slot);
-  place-items: center;
-  min-width: 24px;
-  aspect-ratio: 1;
-  border: 2px solid var(--text-third);
-  border-radius: 50%;
-  font-style: normal;
-}
-.filled {
+.replica-slots > .row > .filled {
   border: 0;
   background: var(--colour);
 }
-.lacking {
+.replica-slots > .row > .lacking {
   border: 2px dashed var(--accent);
   color: var(--accent-text);
   font-weight: 700;
-}
-.gap {
-  grid-column: 3;
-  color: var(--accent-text);
-}
-@container picture (max-height: 200px) {
-  .gap {
-    display: none;
-  }
 }
 </style>

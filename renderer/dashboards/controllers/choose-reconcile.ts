@@ -1,6 +1,7 @@
 import type { ObservedReconcile } from '../../../preload/contract/dashboards.ts'
 import type { StepFocus } from '../../../preload/contract/story.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
+import type { WorkItem } from '../../../preload/contract/work.ts'
 import { mainWrites, type Series } from './reconcile-text.ts'
 
 type Reconciled = HistoryRecord<'reconcile'>
@@ -38,7 +39,22 @@ export function stepReconcile(records: readonly Reconciled[], { spanIds }: StepF
   return record && writes?.length ? { ...record, facts: { ...record.facts, writes } } : record
 }
 
-/** The series to which `shown` belongs. `records` are the last of its command's `total`. */
+/** Narrows a reconcile to the writes of one item of work, and finds the object that the item names. */
+export function pickedReconcile(record: Reconciled, { label }: WorkItem): { record: Reconciled; object?: string } {
+  for (const group of record.facts.writes) {
+    const name = group.action === 'status' ? label.replace(`${group.kind} `, '') : label
+    const isStatusItem = name !== label
+    const object = group.objects.find((key) => key.endsWith(`/${name}`))
+    if (object && isStatusItem === (group.action === 'status'))
+      return { record: { ...record, facts: { ...record.facts, writes: [group] } }, object }
+  }
+  return { record }
+}
+
+/**
+ * The series to which `shown` belongs. `records` are the last of its subject's `total`. A controller that counts no
+ * pods, such as the garbage collector, has a key for each of them.
+ */
 export function seriesOf(
   shown: Reconciled,
   records: readonly Reconciled[],
@@ -49,15 +65,19 @@ export function seriesOf(
   if (shown.commandId === undefined || main?.kind !== 'Pod' || !['create', 'delete'].includes(main.action))
     return undefined
   const all = records.some(({ key }) => key === shown.key) ? records : [shown, ...records]
-  const members = all.flatMap(({ key, commandId, facts }) => {
-    const group = facts.writes.find(({ action, kind }) => action === main.action && kind === main.kind)
-    return group && commandId === shown.commandId && isSameKey(facts, shown.facts) ? { key, count: group.count } : []
+  const groups = all.flatMap(({ facts }) => {
+    const isMember = shown.facts.comparison
+      ? isSameKey(facts, shown.facts)
+      : facts.controller === shown.facts.controller
+    return isMember ? facts.writes.filter(({ action, kind }) => action === main.action && kind === main.kind) : []
   })
-  const isPartial = total > records.length
+  const objects = groups.flatMap((group) => group.objects)
+  // A pod that is already terminating can be deleted again.
+  const repeats = main.action === 'delete' ? objects.length - new Set(objects).size : 0
+  const count = groups.reduce((sum, group) => sum + group.count, 0) - repeats
   return {
-    reconciles: members.length,
-    objects: members.reduce((sum, { count }) => sum + count, 0),
-    position: isPartial ? undefined : members.findIndex(({ key }) => key === shown.key) + 1,
-    isPartial,
+    reconciles: groups.length,
+    writes: { ...main, objects: [...new Set(objects)], count },
+    isPartial: total > records.length,
   }
 }

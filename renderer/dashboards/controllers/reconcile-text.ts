@@ -1,15 +1,15 @@
 import type { ObservedReconcile, ObservedWrite, WokenLoop, WriteGroup } from '../../../preload/contract/dashboards.ts'
 import type { Comparison } from '../../../preload/contract/topics/controllers.ts'
+import { code, unmarked } from '../../../main/text/marked-text.ts'
 import { counted, countText, kindCount } from '../../../main/text/number.ts'
+import { markedName } from '../picture/marked-name.ts'
 import { listText } from '../picture/words.ts'
 
-/** The reconciles of one command that made the same correction for the same key. */
+/** The reconciles of one subject that made the same correction. */
 export interface Series {
   readonly reconciles: number
-  /** The distinct objects that they wrote. */
-  readonly objects: number
-  /** The place of the one that is drawn, from 1, if that is known. */
-  readonly position: number | undefined
+  /** Their writes, as one group. */
+  readonly writes: WriteGroup
   /** Earlier reconciles may be missing. */
   readonly isPartial: boolean
 }
@@ -40,13 +40,27 @@ export function mainWrites({ writes }: ObservedReconcile, pod?: string): WriteGr
   )
 }
 
-/** What a group of writes did; `short` leaves out names. */
-export function actionText(group: WriteGroup, short = false): string {
-  const [first] = group.objects
-  if (group.count === 1 && first && !short) return writeText({ ...group, name: nameIn(first) })
-  if (group.count === 1 && group.replicas) return `scaled ${group.replicas.join(' → ')}`
-  return `${pastTense[group.action]} ${kindCount(group.count, group.kind)}`
+const objectsText = (count: number, kind: string): string =>
+  kind === 'Pod' ? counted(count, 'pod') : kindCount(count, kind)
+
+/** Says what a group of writes did, without names. */
+export function actionText({ action, kind, count, replicas }: WriteGroup): string {
+  return count === 1 && replicas ? `scaled ${replicas.join(' → ')}` : `${pastTense[action]} ${objectsText(count, kind)}`
 }
+
+/** Says what a group of writes did. It names an only object, or the one that the user chose. */
+function namedActionText(group: WriteGroup, chosen?: string): string {
+  const { action, kind, count, replicas, objects } = group
+  const object = count === 1 ? objects[0] : objects.find((each) => each === chosen)
+  if (!object) return actionText(group)
+  const named = `${pastTense[action]} ${kind === 'Pod' ? 'pod' : kind} ${markedName(nameIn(object))}`
+  if (count > 1) return `${named} and ${countText(count - 1)} more`
+  return replicas ? `${named} from ${replicas[0]} to ${replicas[1]}` : named
+}
+
+/** A command stands in the sentence's lead already. */
+export const clientText = ({ client }: ObservedWrite): string =>
+  /^(kubectl|helm|curl)\b/.test(client) ? 'You' : client
 
 /** The loops that its main writes woke, other than itself. */
 export function wokenLoops(reconcile: ObservedReconcile, pod?: string): WokenLoop[] {
@@ -74,43 +88,50 @@ export function decisiveCounts(
 }
 
 function findingText(reconcile: ObservedReconcile, group: WriteGroup | undefined): string {
-  const { key } = reconcile
+  const key = markedName(reconcile.key)
   const comparison = decisiveCounts(reconcile, group)
   if (!comparison) return group?.reason ? `found that ${group.reason}` : `checked ${key}`
   const joint = comparison.replicaSets?.hasCurrent ? ', and' : ' and'
   return `wanted ${counted(comparison.desired, comparison.unit)} for ${key}${joint} ${actualText(comparison)}`
 }
 
-/** One reconcile's count is a moment in a series of changes, so the total comes first. */
-function seriesText({ key, comparison }: ObservedReconcile, group: WriteGroup, series: Series): string {
-  const atLeast = series.isPartial ? 'at least ' : ''
-  const total = `${pastTense[group.action]} ${atLeast}${kindCount(series.objects, group.kind)} for ${key}`
-  const which = series.position === undefined ? 'one' : `number ${series.position}`
-  const gap = comparison ? comparison.desired - comparison.actual : 0
-  const size = `${countText(Math.abs(gap))} too ${gap > 0 ? 'few' : 'many'}`
-  const finding =
-    comparison && gap !== 0 ? `wanted ${counted(comparison.desired, comparison.unit)}, had ${size}, and ` : ''
-  return `${total}, in ${atLeast}${series.reconciles} reconciles. In ${which}, drawn here, it ${finding}${actionText(group)}`
+/** What the sentence is about, besides the reconcile. */
+export interface CaptionScope {
+  readonly series?: Series | undefined
+  /** The object whose writes it tells. */
+  readonly object?: string | undefined
+  /** The user chose that object, so it is named. */
+  readonly isPicked?: boolean
 }
 
-/** The rest of a sentence that starts with the controller's name. `pod` is the key of the pod that the window follows. */
-export function reconcileCaption(reconcile: ObservedReconcile, series?: Series, pod?: string): string {
-  const { comparison, error, isRunning } = reconcile
-  const group = mainWrites(reconcile, pod)
-  const correction = group?.action === 'status' ? undefined : group
-  if (error) {
-    const finding = findingText(reconcile, correction)
-    if (correction) return `${finding}. It ${actionText(correction)}, and then failed.`
-    const hasGap = comparison && comparison.desired !== comparison.actual
-    return `${finding}, but ${hasGap ? 'failed to correct it' : 'the reconcile failed'}.`
+/** Words a reconcile as the dashboard's sentence. The picture has its reason, its error and the loops that it woke. */
+export function reconcileCaption(
+  reconcile: ObservedReconcile,
+  { series, object, isPicked }: CaptionScope = {},
+): string {
+  const [actor, key] = [`The ${code(reconcile.controller)}`, markedName(reconcile.key)]
+  const group = mainWrites(reconcile, object)
+  const counts = decisiveCounts(reconcile, group)
+  const isCorrection = group !== undefined && group.action !== 'status'
+  const wanted = counts && `wanted ${counted(counts.desired, counts.unit)}`
+  if (reconcile.error) {
+    if (isCorrection) return `${actor} ${namedActionText(group)}, and then failed.`
+    const hasGap = counts && !counts.replicaSets && counts.desired !== counts.actual
+    if (!hasGap) return `${actor} failed to reconcile ${key}.`
+    return `${actor} ${wanted} for ${key} and found ${countText(counts.actual)}, but failed to correct that.`
   }
-  const finding = findingText(reconcile, group)
-  if (!group) return `${finding}. It changed nothing.`
-  if (isRunning) return `${finding}. It had begun to correct that, and ${actionText(group)} first.`
-  const woken = wokenLoops(reconcile, pod).map(({ name }) => name)
-  const effect = woken.length > 0 ? `, which woke ${listText(woken, 2)}` : ''
-  if (series && series.reconciles > 1) return `${seriesText(reconcile, group, series)}.`
-  return `${finding}. It ${actionText(group)}${effect}.`
+  if (!group) return `${actor} ${findingText(reconcile, group)}. It changed nothing.`
+  if (series && series.reconciles > 1) {
+    const total = `${series.isPartial ? 'at least ' : ''}${objectsText(series.writes.count, group.kind)}`
+    return `${actor} ${pastTense[group.action]} ${total}${reconcile.comparison ? ` for ${key}` : ''}.`
+  }
+  const action = namedActionText(group, isPicked ? object : undefined)
+  const end = reconcile.isRunning ? ', and had more to do.' : '.'
+  // A written object's name begins with its owner's.
+  const owner = action === actionText(group) ? ` for ${key}` : ''
+  if (!isCorrection || !counts || counts.replicaSets)
+    return `${actor} ${action}${reconcile.comparison ? owner : ''}${end}`
+  return `${actor} ${wanted}${owner} and found ${countText(counts.actual)}, so it ${action}${end}`
 }
 
 /** Why the key was queued, where no write is on record. */
@@ -124,9 +145,9 @@ export function reconcileSteps(reconcile: ObservedReconcile, pod?: string, woken
   const woken = wokenLoops(reconcile, pod).map(({ name }) => name)
   const start =
     trigger && !wokenBy
-      ? `${trigger.client} ${writeText(trigger)}, and the API server sent a watch event.`
+      ? `${clientText(trigger)} ${writeText(trigger)}, and the API server sent a watch event.`
       : `${wokenBy ?? otherCauseText(reconcile)}.`
-  const wrote = group ? `Through the API server, it ${actionText(group)}.` : 'It had nothing to write.'
+  const wrote = group ? `Through the API server, it ${namedActionText(group)}.` : 'It had nothing to write.'
   return [
     start,
     `Only the key ${key} was queued, not what changed.`,
@@ -135,5 +156,5 @@ export function reconcileSteps(reconcile: ObservedReconcile, pod?: string, woken
     woken.length > 0
       ? `That woke ${listText(woken)}, again by a watch event and not by a call.`
       : 'No other loop acted on that at once.',
-  ]
+  ].map(unmarked)
 }

@@ -125,7 +125,7 @@ function drop(event: DragEvent): void {
   grid-template-columns: var(--columns);
   align-items: center;
   gap: var(--space-3);
-  max-height: 64px;
+  max-height: 88px;
   padding-block: 0;
 }
 .meters {

@@ -1,37 +1,38 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { keyOf, splitKey } from '../../../main/api/machinery/object.ts'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
+import { splitKey } from '../../../main/api/machinery/object.ts'
+import { counted, countText } from '../../../main/text/number.ts'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
-import { isPast } from '../../shared/bridge/past.ts'
-import { countText } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { useCluster } from '../../shared/stores/cluster.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import PodChip from '../picture/PodChip.vue'
 import QueueTray from '../picture/QueueTray.vue'
+import { tense } from '../picture/tense.ts'
+import type { PlacedPod } from './use-decision.ts'
 import { draggedPodType, type Placement } from './use-placement.ts'
 
-/** The pods that wait for the scheduler, and those that it placed. Without `queues`, the API says which wait. */
+/** The pods that wait for the scheduler, and those that it placed for the subject. */
 const props = defineProps<{
+  /** The pods without a node, as `namespace/name`. */
+  pending: readonly string[]
+  /** A held scheduler's queues, which have the order of its next steps. */
   queues: QueuesView | undefined
-  placed: readonly string[]
-  placedTitle: string
-  /** The pod whose decision is drawn. */
+  placed: readonly PlacedPod[]
+  placedCount: number
+  /** The pod that is drawn. */
   chosen: string | undefined
+  isLit: boolean
   placement: Placement
   held: boolean
   rows: number
 }>()
 const listedMax = 300
-const cluster = useCluster()
 const subject = useSubject()
+const work = useWork()
 const waiting = computed(() => {
-  if (!props.queues) {
-    const pods = cluster.podsByNode.get('') ?? []
-    return { count: pods.length, pods: pods.slice(0, listedMax).map(keyOf) }
-  }
+  if (!props.queues) return { count: props.pending.length, pods: props.pending.slice(0, listedMax) }
   const { active, backoff, unschedulable, counts } = props.queues
   const pods = [...active, ...backoff, ...unschedulable].map(({ pod }) => pod)
   return { count: counts.active + counts.backoff + counts.unschedulable, pods }
@@ -51,11 +52,17 @@ const unlisted = computed(() => waiting.value.count - waiting.value.pods.length)
 const placedShown = computed(() => {
   const taken = Math.max(1, shown.value.length) + Number(waiting.value.count > shown.value.length)
   const room = Math.max(0, props.rows - taken)
-  const own = props.placed.filter((pod) => pod === props.chosen || !isSystemNamespace(pod))
-  return firstOf(own, props.placed.length > room ? Math.max(0, room - 1) : room)
+  const pods = props.placed.map(({ pod }) => pod)
+  const first = firstOf(pods, props.placedCount > room ? Math.max(0, room - 1) : room)
+  return props.placed.filter(({ pod }) => first.includes(pod))
 })
-const placedRest = computed(() => props.placed.filter((pod) => !placedShown.value.includes(pod)))
+const placedRest = computed(() => props.placed.filter((each) => !placedShown.value.includes(each)))
+const placedTitle = computed(() => `Placed ${counted(props.placedCount, 'pod')}`)
 
+function pick({ item }: PlacedPod): void {
+  props.placement.choose(undefined)
+  work.pick(item)
+}
 function choose(pod: string): void {
   const canPlace = props.placement.pods.includes(pod)
   props.placement.choose(canPlace ? pod : undefined)
@@ -67,7 +74,7 @@ function choose(pod: string): void {
 <template>
   <div class="pods" data-part="queue">
     <h2 class="heading">
-      <i class="step">1</i>Queue <small>pods without a node {{ isPast ? 'then' : 'now' }}</small>
+      <i v-if="isLit" class="step">1</i>Queue {{ tense('now', 'then') }} <small>pods without a node</small>
     </h2>
     <DependencyFault component="api-server" />
     <QueueTray label="Waiting pods" :count="waiting.count" :shown="shown.length" :held="held" empty="No pod is waiting">
@@ -76,7 +83,7 @@ function choose(pod: string): void {
         :key="pod"
         :pod="pod"
         mark="pending"
-        :lit="pod === chosen"
+        :lit="isLit && pod === chosen"
         :data-anchor="pod === chosen ? 'source' : undefined"
         :draggable="placement.pods.includes(pod)"
         @choose="choose(pod)"
@@ -89,21 +96,26 @@ function choose(pod: string): void {
     </QueueTray>
     <h2 v-if="placedShown.length > 0" class="heading placed">{{ placedTitle }}</h2>
     <PodChip
-      v-for="pod in placedShown"
-      :key="pod"
-      :pod="pod"
-      mark="completed"
-      :lit="pod === chosen"
-      :data-anchor="pod === chosen ? 'source' : undefined"
-      @choose="choose(pod)"
-    />
+      v-for="each in placedShown"
+      :key="each.item.pick.key"
+      :pod="each.pod"
+      :lit="each.pod === chosen"
+      :data-anchor="each.pod === chosen ? 'source' : undefined"
+      @choose="pick(each)"
+      ><span class="node second">→ {{ each.node }}</span></PodChip
+    >
     <MoreItems
       v-slot="{ close }"
-      :count="placedRest.length"
+      :count="placedCount - placedShown.length"
       label="Other placed pods"
       :text="placedShown.length > 0 ? undefined : placedTitle"
     >
-      <PodChip v-for="pod in placedRest" :key="pod" :pod="pod" mark="completed" @choose="(choose(pod), close())" />
+      <PodChip v-for="each in placedRest" :key="each.item.pick.key" :pod="each.pod" @choose="(pick(each), close())"
+        ><span class="node second">→ {{ each.node }}</span></PodChip
+      >
+      <span v-if="placedCount > placed.length" class="second"
+        >Objects lists the other {{ countText(placedCount - placed.length) }}.</span
+      >
     </MoreItems>
   </div>
 </template>
@@ -117,6 +129,13 @@ function choose(pod: string): void {
 }
 .placed {
   margin-top: 6px;
+}
+.node {
+  flex: none;
+  max-width: 50%;
+  margin-left: auto;
+  overflow: hidden;
+  text-overflow: ellipsis;
 }
 @container picture (max-width: 960px) {
   .pods .queue-tray {

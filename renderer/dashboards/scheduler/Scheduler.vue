@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePart } from '../../shared/stores/part.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
@@ -8,12 +9,15 @@ import ChartGrid from '../charts/ChartGrid.vue'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useInstance } from '../frame/use-instance.ts'
+import ElectionPicture from '../picture/ElectionPicture.vue'
+import { useElection } from '../picture/use-election.ts'
 import DecisionsTab from './DecisionsTab.vue'
 import { charts } from './metrics.ts'
 import SchedulerPicture from './SchedulerPicture.vue'
 import { useDecision } from './use-decision.ts'
 import { view } from './view.ts'
 
+const debug = useDebugger()
 const navigation = useNavigation()
 const subject = useSubject()
 const part = usePart('scheduler', ['decision'], 4)
@@ -24,6 +28,7 @@ const { value: logged } = useTopic(() => (needsLog.value ? instance.processId : 
 const { value: queues } = useTopic(() => instance.processId, 'queues')
 const decisions = computed(() => logged.value ?? [])
 const shown = useDecision(part, () => decisions.value)
+const election = useElection('scheduler')
 /** The log's copy has every filter's verdict. */
 const detailed = computed(() => {
   const { uid, time } = shown.decision ?? {}
@@ -42,7 +47,8 @@ const suggestions: readonly Suggestion[] = [
     :suggestions="suggestions"
     :worked-on="subject.isChosen ? part.machine : undefined"
   >
-    <SchedulerPicture :shown="shown" :queues="instance.chosen?.state === 'running' ? queues : undefined" />
+    <ElectionPicture v-if="election && !debug.holdOf('scheduler')" :election="election" target="scheduler" />
+    <SchedulerPicture v-else :shown="shown" :queues="instance.chosen?.state === 'running' ? queues : undefined" />
     <template #decisions><DecisionsTab :decisions="decisions" :chosen="detailed" :queues="queues" /></template>
     <template #metrics><ChartGrid :source="instance.processId" :charts="charts" /></template>
   </ComponentDashboard>

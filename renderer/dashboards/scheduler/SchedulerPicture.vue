@@ -1,30 +1,38 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import type { Pod } from '../../../main/api/generated/types.ts'
+import { keyOf } from '../../../main/api/machinery/object.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { unsetRequestNote } from '../../../main/api/machinery/decision-reason.ts'
 import { counted } from '../../../main/text/number.ts'
-import { memoryText } from '../../shared/format/resources.ts'
+import { requestsOf } from '../../objects/answers/nodes/fill.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
+import { markedName } from '../picture/marked-name.ts'
+import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
-import PodChip from '../picture/PodChip.vue'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import BindingReport from './BindingReport.vue'
-import { decisionCaption, decisionSteps } from './decision-text.ts'
-import IdleNodes from './IdleNodes.vue'
-import { millicoreText, nodeRows, scoreSegments, sharedSegment, type NodeRow, type ScoreSegment } from './node-rows.ts'
+import { decisionCaption, decisionNote, decisionSteps } from './decision-text.ts'
+import { nodeRows, scoreSegments, sharedSegment, type NodeRow, type ScoreSegment } from './node-rows.ts'
 import NodeVerdict from './NodeVerdict.vue'
 import OtherNode from './OtherNode.vue'
 import OtherVerdicts from './OtherVerdicts.vue'
 import PodColumn from './PodColumn.vue'
+import PodRequests from './PodRequests.vue'
 import { outcomeMark } from './scheduler-views.ts'
+import { fitsNowhere, standingSentence, waitingPods, waitReasons } from './standing.ts'
+import StandingNodes from './StandingNodes.vue'
 import type { ShownDecision } from './use-decision.ts'
 import { draggedPodType, usePlacement } from './use-placement.ts'
 
 const props = defineProps<{ shown: ShownDecision; queues: QueuesView | undefined }>()
+const cluster = useCluster()
 const debug = useDebugger()
 const placement = usePlacement(
   () => [...(props.queues?.backoff ?? []), ...(props.queues?.unschedulable ?? [])].map(({ pod }) => pod),
@@ -33,6 +41,26 @@ const placement = usePlacement(
 const manual = computed(() => placement.binding?.preview ?? placement.preview)
 const decision = computed(() => manual.value ?? props.shown.decision)
 const isPlacing = computed(() => manual.value !== undefined && !placement.binding)
+const isHeld = computed(() => debug.holdOf('scheduler') !== undefined)
+const waiting = computed(() => waitingPods((cluster.podsByNode.get('') ?? []) as Pod[]))
+/** The waiting pod whose reason the present shows. */
+const stuck = computed(() => (decision.value ? undefined : (waiting.value.find(fitsNowhere) ?? waiting.value[0])))
+const sentence = computed(() => {
+  if (manual.value) {
+    const pod = markedName(manual.value.pod)
+    return placement.binding
+      ? `You bound pod ${pod} to ${code(placement.binding.node)}. The API server does not check that it fits.`
+      : `Pod ${pod} waits for the held scheduler. Drag it onto a node, or press Step.`
+  }
+  if (decision.value) return decisionCaption(decision.value, props.shown.isChosen ? 0 : props.shown.placedCount)
+  return standingSentence(waiting.value)
+})
+const mark = computed(() => {
+  if (decision.value) return manual.value ? undefined : outcomeMark(decision.value.outcome)
+  return stuck.value && fitsNowhere(stuck.value) ? 'failed' : undefined
+})
+const isLoading = computed(() => !decision.value && (props.shown.isLoading || cluster.state === 'loading'))
+const note = computed(() => (decision.value && !manual.value ? decisionNote(decision.value) : undefined))
 const playback = usePlayback(
   () => decision.value?.id,
   () => (decision.value && !manual.value ? decisionSteps(decision.value) : []),
@@ -54,7 +82,8 @@ const preFiltered = computed(() => {
   return `Ruled out beforehand, ${counted(nodeCount - evaluated, 'node')}: ${reason} (${found.plugin}).`
 })
 const wires = computed((): Wire[] => {
-  const { scored = [], rejected = [], node: chosen } = decision.value ?? {}
+  if (!decision.value) return [{ from: 'source', to: 'pod' }]
+  const { scored = [], rejected = [], node: chosen } = decision.value
   const to = (node: string): Wire => ({ from: 'pod', to: `node ${node}`, plain: true })
   if (manual.value)
     return [
@@ -81,59 +110,57 @@ const wires = computed((): Wire[] => {
 <template>
   <PictureCard
     label="Scheduling decision"
-    :mark="manual ? (isPlacing ? 'pending' : 'completed') : decision && outcomeMark(decision.outcome)"
-    :time="isPlacing ? undefined : decision?.time"
+    :mark="mark"
+    :record="manual ? undefined : shown.record"
+    :is-loading="isLoading"
     :wires="wires"
     :playback="playback"
   >
-    <template #caption>
-      <template v-if="isPlacing"
-        >Pod <b class="fact">{{ manual!.pod.split('/')[1] }}</b> waits for the held scheduler. Drag it onto a node, or
-        press Step.</template
-      >
-      <template v-else-if="manual && placement.binding"
-        >You bound pod <b class="fact">{{ manual!.pod.split('/')[1] }}</b> to {{ placement.binding.node }}. The API
-        server does not check that it fits.</template
-      >
-      <template v-else-if="decision"
-        >Pod <b class="fact">{{ decision.pod.replace(/^default\//, '') }}</b> {{ decisionCaption(decision) }}</template
-      >
-      <template v-else>{{ shown.absence }}</template>
-    </template>
+    <template #caption><MarkedText v-if="!isLoading" :text="sentence" /></template>
     <template #default="{ width, height }">
-      <div class="layout">
+      <div v-if="!isLoading" class="layout" :class="{ present: !decision, waits: stuck }">
         <PodColumn
-          :queues="queues"
-          :placed="shown.placed"
-          :placed-title="shown.placedTitle"
-          :chosen="decision?.pod"
+          :pending="waiting.map(keyOf)"
+          :queues="isHeld ? queues : undefined"
+          :placed="manual ? [] : shown.placed"
+          :placed-count="manual ? 0 : shown.placedCount"
+          :chosen="decision?.pod ?? (stuck && keyOf(stuck))"
+          :is-lit="decision !== undefined"
           :placement="placement"
-          :held="!!debug.holdOf('scheduler')"
+          :held="isHeld"
           :rows="width > 960 ? fitting(height - 66, 28) : 1"
         />
-        <div
+        <PodRequests
           v-if="decision"
-          class="tile lit pod"
-          data-anchor="pod"
-          data-part="pod"
+          class="lit"
+          :pod="decision.pod"
+          :milli-cpu="decision.requests.milliCpu"
+          :memory="decision.requests.memory"
           :draggable="isPlacing"
           @dragstart="$event.dataTransfer!.setData(draggedPodType, decision.pod)"
+        />
+        <PodRequests
+          v-else-if="stuck"
+          :class="{ broken: fitsNowhere(stuck) }"
+          :pod="keyOf(stuck)"
+          :milli-cpu="requestsOf(stuck).cpu"
+          :memory="requestsOf(stuck).memory"
         >
-          <PodChip :pod="decision.pod" />
-          <span class="second">Requests</span>
-          <dl>
-            <dt>CPU</dt>
-            <dd class="fact">{{ decision.requests.milliCpu ? millicoreText(decision.requests.milliCpu) : 'none' }}</dd>
-            <dt>Memory</dt>
-            <dd class="fact">{{ decision.requests.memory ? memoryText(decision.requests.memory) : 'none' }}</dd>
-          </dl>
-        </div>
-        <div v-else class="tile missing pod">No pod</div>
-        <div class="nodes" data-part="nodes">
+          <span class="second">Why it has no node</span>
+          <p v-for="reason in waitReasons(stuck)" :key="reason" class="reason" data-part="reason">{{ reason }}</p>
+        </PodRequests>
+        <StandingNodes
+          v-if="!decision"
+          class="nodes"
+          :max="rowCount(height)"
+          :height="height"
+          :pod-columns="width > 960 ? Math.max(1, fitting(width - (stuck ? 990 : 762), 130)) : 1"
+        />
+        <div v-else class="nodes" data-part="nodes">
           <div class="headings">
             <h2 class="heading">Nodes</h2>
             <span class="heading clip" title="Allocatable resources, less the requests of the node’s pods"
-              >CPU, memory <small>requests</small></span
+              >CPU, memory <small>before</small></span
             >
             <span class="heading" data-part="filter"><i class="step">2</i>Filter</span>
             <span class="last"
@@ -141,43 +168,41 @@ const wires = computed((): Wire[] => {
               ><span class="heading"><i class="step">4</i>Bind</span></span
             >
           </div>
-          <template v-if="decision">
-            <NodeVerdict
-              v-for="row in rowsIn(height)"
-              :key="row.node"
-              :row="row"
-              :decision="decision"
-              :segments="segmentsIn(height)"
-              :placing="isPlacing"
-              :bound-to="manual && placement.binding?.node"
-              @bind="placement.bind($event, row.node)"
-              :playback="playback"
+          <NodeVerdict
+            v-for="row in rowsIn(height)"
+            :key="row.node"
+            :row="row"
+            :decision="decision"
+            :segments="segmentsIn(height)"
+            :placing="isPlacing"
+            :bound-to="manual && placement.binding?.node"
+            @bind="placement.bind($event, row.node)"
+            :playback="playback"
+          />
+          <p v-if="preFiltered" class="tile missing none">{{ preFiltered }}</p>
+          <p class="legend second">
+            <OtherNode
+              v-if="isPlacing && decision.nodeCount > rowsIn(height).length"
+              @bind="placement.bind(decision.pod, $event)"
             />
-            <p v-if="preFiltered" class="tile missing none">{{ preFiltered }}</p>
-            <p class="legend second">
-              <OtherNode
-                v-if="isPlacing && decision.nodeCount > rowsIn(height).length"
-                @bind="placement.bind(decision.pod, $event)"
-              />
-              <OtherVerdicts
-                v-else-if="decision.nodeCount > rowsIn(height).length"
-                class="rest"
-                :decision="decision"
-                :shown="rowsIn(height)"
-              />
-              <template v-if="segmentsIn(height).length > 0">
-                <span><i :style="{ background: sharedSegment.colour }" />{{ sharedSegment.label }}</span>
-                <span>Extra points for</span>
-              </template>
-              <span v-for="segment in segmentsIn(height)" :key="segment.plugin" :title="segment.plugin"
-                ><i :style="{ background: segment.colour }" />{{ segment.label }}</span
-              >
-            </p>
-            <p v-if="needsFitNote" class="legend third" data-part="detail">
-              The room left counts this pod, and {{ unsetRequestNote }}.
-            </p>
-          </template>
-          <IdleNodes v-else :max="rowCount(height)" />
+            <OtherVerdicts
+              v-else-if="decision.nodeCount > rowsIn(height).length"
+              class="rest"
+              :decision="decision"
+              :shown="rowsIn(height)"
+            />
+            <template v-if="segmentsIn(height).length > 0">
+              <span><i :style="{ background: sharedSegment.colour }" />{{ sharedSegment.label }}</span>
+              <span>Extra points for</span>
+            </template>
+            <span v-for="segment in segmentsIn(height)" :key="segment.plugin" :title="segment.plugin"
+              ><i :style="{ background: segment.colour }" />{{ segment.label }}</span
+            >
+          </p>
+          <p v-if="note" class="note selectable" data-part="reason">{{ note }}</p>
+          <p v-else-if="needsFitNote" class="legend third" data-part="detail">
+            The room left counts this pod, and {{ unsetRequestNote }}.
+          </p>
         </div>
       </div>
     </template>
@@ -194,27 +219,21 @@ const wires = computed((): Wire[] => {
 .layout {
   --columns: 126px 150px 50px minmax(0, 1fr);
   display: grid;
-  grid-template-columns: 186px 150px minmax(0, 1fr);
-  gap: 36px;
+  grid-template-columns: 224px 150px minmax(0, 1fr);
+  gap: 28px;
 }
-.layout .pod {
-  display: grid;
-  align-self: center;
-  gap: 4px;
-  padding: var(--space-2);
-  border-radius: 14px;
+.present {
+  grid-template-columns: 224px minmax(0, 1fr);
+}
+.present.waits {
+  grid-template-columns: 224px 200px minmax(0, 1fr);
+}
+.reason,
+.note {
+  overflow-wrap: anywhere;
 }
 .layout :deep([draggable='true']) {
   cursor: grab;
-}
-dl {
-  display: grid;
-  grid-template-columns: auto 1fr;
-  gap: 1px 4px;
-}
-dd {
-  font-weight: 600;
-  text-align: right;
 }
 .nodes {
   display: flex;
@@ -254,7 +273,8 @@ dd {
   place-items: center;
 }
 @container picture (max-width: 960px) {
-  .layout {
+  .layout,
+  .present.waits {
     --columns: 120px 112px 46px minmax(0, 1fr);
     grid-template-columns: 150px minmax(440px, 1fr);
     grid-template-rows: auto 1fr;
@@ -262,11 +282,6 @@ dd {
   }
   .nodes {
     grid-area: 1 / 2 / 3;
-  }
-  .layout .pod {
-    align-self: start;
-    padding-block: 4px;
-    gap: 1px;
   }
   .layout :deep(small) {
     display: none;

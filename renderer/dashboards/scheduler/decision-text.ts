@@ -1,39 +1,46 @@
-import { victimsText, choiceReason } from '../../../main/api/machinery/decision-reason.ts'
+import { choiceReason, victimsText } from '../../../main/api/machinery/decision-reason.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
 import { filterResults } from '../../../main/api/machinery/scheduler-message.ts'
-import { allChapters, type Story } from '../../../preload/contract/story.ts'
-import type { Subject } from '../../../preload/contract/history.ts'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
+import { markedName } from '../picture/marked-name.ts'
 import { listText } from '../picture/words.ts'
 import { reasonText } from './node-rows.ts'
 
-/** What happened to the pod, as the rest of a sentence that starts with its name. */
-export function decisionCaption(decision: Decision): string {
-  const { outcome, node, nominatedNode, rules, keptOff } = decision
-  const message = filterResults(decision.message)
-  const lead = rules ? `${rules}. It ` : ''
-  if (outcome === 'bound') return `${lead}was bound to ${node}: ${choiceReason(decision)}.`
-  if (outcome === 'binding') return `${lead}was being bound to ${node}: ${choiceReason(decision)}.`
-  if (outcome === 'waiting') return `was given ${node}, and waited in the Permit phase.`
-  if (node) return `was given ${node}, but could not be bound there: ${message}.`
-  if (outcome === 'error') return `was not scheduled, because the attempt failed: ${message}.`
-  const victims = victimsText(decision)
-  if (victims) return `fit nowhere. With priority ${decision.priority}, it preempted ${victims} on ${nominatedNode}.`
-  if (nominatedNode)
-    return `fit nowhere, so ${nominatedNode} was nominated: pods of lower priority had to leave it first.`
-  return `fit nowhere and stayed Pending. ${keptOff ? `It ${keptOff}` : message}.`
+/** Says why the chosen node won, in words that follow its name. The picture has the numbers. */
+function winText({ ranking, evaluated, nodeCount, preFilter }: Decision): string {
+  if (ranking) return ranking.tiedCount > 0 ? 'which won a tie by chance' : 'which had the highest score'
+  if (evaluated > 1 || nodeCount === 1) return 'the only node that fit'
+  return preFilter.some(({ nodes }) => nodes) ? 'the only node that it may run on' : 'its nominated node'
 }
 
-/** Why the scheduler had no part in a subject, where its story shows that. */
-export function idleReason(subject: Subject, story: Story): string | undefined {
-  if (story.pods.length === 0) return subject.type === 'command' ? 'it created no pod' : 'it places only pods'
-  const types = new Set(
-    allChapters(story).flatMap(({ steps }) =>
-      steps.flatMap(({ type, about }) => (about[0]?.startsWith('Pod/') ? type : [])),
-    ),
-  )
-  const onlyRemoves = (types.has('terminating') || types.has('deleted')) && !types.has('created')
-  return subject.type === 'command' && onlyRemoves ? 'removing a pod needs no choice of node' : undefined
+/** Words a decision as the dashboard's sentence. `placedCount` pods got a node for the same subject. */
+export function decisionCaption(decision: Decision, placedCount = 0): string {
+  const { outcome, nominatedNode } = decision
+  const [pod, node] = [markedName(decision.pod), code(decision.node)]
+  if (outcome === 'bound' && placedCount > 1)
+    return `It placed ${counted(placedCount, 'pod')}, and bound ${pod} to ${node}, ${winText(decision)}.`
+  if (outcome === 'bound') return `It bound pod ${pod} to ${node}, ${winText(decision)}.`
+  if (outcome === 'binding') return `It began to bind pod ${pod} to ${node}, ${winText(decision)}.`
+  if (outcome === 'waiting') return `It chose ${node} for pod ${pod}, which waited in the Permit phase.`
+  if (decision.node) return `It chose ${node} for pod ${pod}, but could not bind it there.`
+  if (outcome === 'error') return `Its attempt to place pod ${pod} failed.`
+  if (victimsText(decision))
+    return `No node fit pod ${pod}, so it preempted less important pods on ${code(nominatedNode)}.`
+  if (nominatedNode) return `No node fit pod ${pod}, which waited for room on ${code(nominatedNode)}.`
+  if (placedCount > 0)
+    return `It placed ${counted(placedCount, 'pod')}, but no node fit pod ${pod}, which stayed Pending.`
+  return `No node fit pod ${pod}, so the pod stayed Pending.`
+}
+
+/** Names the rule or the failure that decided, for the picture. An ordinary pod has none. */
+export function decisionNote(decision: Decision): string | undefined {
+  const { outcome, rules, keptOff, priority } = decision
+  if (outcome === 'bound' || outcome === 'binding' || outcome === 'waiting') return rules && `The pod ${rules}.`
+  const victims = victimsText(decision)
+  if (victims) return `With priority ${priority}, the pod preempted ${victims}.`
+  return keptOff ? `The pod ${keptOff}.` : asSentence(filterResults(decision.message))
 }
 
 export function decisionSteps(decision: Decision): string[] {

@@ -96,7 +96,7 @@ const taintMeanings: readonly (readonly [key: string, meaning: string])[] = [
 ]
 
 /** What the taints that barred a pod say about their node. Empty if Kubernetes set none of them. */
-function taintMeaning(taints: readonly string[] = []): string {
+export function taintMeaning(taints: readonly string[] = []): string {
   const keys = taints.map((taint) => taint.split(/[=:]/)[0])
   return taintMeanings.find(([key]) => keys.includes(key))?.[1] ?? ''
 }

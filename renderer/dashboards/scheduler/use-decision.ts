@@ -1,84 +1,106 @@
 import { computed, reactive, watch } from 'vue'
+import { keyOf } from '../../../main/api/machinery/object.ts'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
-import { counted } from '../../../main/text/number.ts'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
+import type { WorkItem } from '../../../preload/contract/work.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
-import { idleReason } from './decision-text.ts'
+import { useWork } from '../../shared/stores/work.ts'
+import type { DrawnRecord } from '../picture/drawn-record.ts'
 
-/** A story's step names no more objects than this. */
-const namedMax = 300
+export interface PlacedPod {
+  /** `namespace/name`. */
+  readonly pod: string
+  readonly node: string
+  readonly item: WorkItem
+}
 
 /** The decision that the dashboard shows. Reactive, so do not destructure it. */
 export interface ShownDecision {
+  /** Absent while the picture draws the present. */
   readonly decision: Decision | undefined
+  readonly record: DrawnRecord | undefined
+  readonly isLoading: boolean
   /** The user chose it, in the story or in the list of decisions. */
   readonly isChosen: boolean
-  /** The pods that were bound for the subject, the user's first. */
-  readonly placed: readonly string[]
-  /** Counts them. */
-  readonly placedTitle: string
-  /** The caption if there is no decision. */
-  readonly absence: string
+  /** The first pods that were given a node for the subject. The system's count only if the user has none. */
+  readonly placed: readonly PlacedPod[]
+  readonly placedCount: number
 }
 
-/** The decision in the route, else the story's step, else a held scheduler's last step, else its part in the subject. */
+/** The decision in the route, else the user's pick, the story's step, a held scheduler's step, or the subject's. */
 export function useDecision(part: Part<'decision'>, logged: () => readonly Decision[]): ShownDecision {
+  const cluster = useCluster()
   const debug = useDebugger()
   const navigation = useNavigation()
   const player = usePlayer()
-  const subject = useSubject()
+  const work = useWork()
   const routed = computed(() => logged().find(({ id }) => String(id) === navigation.place.path[0]))
   const isOwnStep = computed(() => player.step?.component === 'scheduler')
+  const isAskedFor = computed(() => isOwnStep.value || work.picked !== undefined)
   const lastStep = computed(() => debug.stepsOf('scheduler')[0])
   watch([() => part.position, () => lastStep.value?.id, () => part.hasSubject], (_, [, , hadSubject]) => {
     if (hadSubject && navigation.place.path.length > 0) navigation.replace({ ...navigation.place, path: [] })
   })
   const stepped = useRecords(() => (lastStep.value ? { kinds: ['decision'], limit: 1 } : undefined))
-  // A scheduler that starts later finds a command's pod by listing, so its decision belongs to no command.
+
+  const attempts = computed(() => work.steps.filter(({ pick }) => pick.kind === 'decision'))
+  /** A pod that got no node matters most, and then the pod that stands for the subject. */
+  const mainItem = computed(() => {
+    const ofLead = attempts.value.find(({ pick }) => pick.key === part.focus.at(-1)?.key)
+    return attempts.value.find(({ note }) => !note) ?? ofLead ?? attempts.value[0]
+  })
+  // Decisions are large, so the part has only the last few.
+  const inPart = computed(() => [...part.focus, ...part.records].find(({ key }) => key === mainItem.value?.pick.key))
+  const fetched = useRecords(() => {
+    const isMissing = !isAskedFor.value && !part.isLoading && !inPart.value
+    return isMissing && mainItem.value ? { kinds: ['decision'], pick: mainItem.value.pick, limit: 1 } : undefined
+  })
+  const main = computed(() => inPart.value ?? fetched.focus.find(({ key }) => key === mainItem.value?.pick.key))
+  // Something else, such as a new node, may have ended the pod's wait since.
   const later = useRecords(() => {
-    const key = subject.command && !part.isLoading && part.total === 0 ? player.story?.lead : undefined
-    return key && { kinds: ['decision'], subject: { type: 'object', key }, limit: 1 }
+    const { pod, node } = main.value?.facts ?? {}
+    if (!pod || node || work.isEarlier) return undefined
+    return { kinds: ['decision'], subject: { type: 'object', key: `Pod/${pod}` }, limit: 1 }
   })
   const record = computed(() => {
-    const ofStep = isOwnStep.value ? undefined : stepped.records.at(-1)
-    const since = subject.command?.startedAt ?? Infinity
-    return ofStep ?? part.focus.at(-1) ?? later.records.find(({ time }) => time >= since)
-  })
-  const absence = computed(() => {
-    if (part.isLoading) return 'Loading…'
-    const reason = player.story && subject.current && idleReason(subject.current, player.story)
-    return (
-      part.absence(reason) ?? 'The scheduler has no decision on record. Pods that already have a node do not need it.'
-    )
+    if (isAskedFor.value) return part.focus.at(-1)
+    const ending = later.records.find(({ facts }) => facts.node && facts.uid === main.value?.facts.uid)
+    return stepped.records.at(-1) ?? ending ?? main.value
   })
   const decision = computed(() => routed.value ?? record.value?.facts)
+
+  const groups = computed(() => work.done?.groups ?? [])
+  const isSystemWork = computed(() => groups.value.every(({ isRoutine }) => isRoutine))
+  /** An item's label leaves out the default namespace, and a system pod's. */
+  function podOf({ label }: WorkItem): string {
+    if (!isSystemWork.value) return label.includes('/') ? label : `default/${label}`
+    const pod = cluster.pods.find(({ metadata }) => metadata.name === label && isSystemNamespace(metadata.namespace!))
+    return pod ? keyOf(pod) : `kube-system/${label}`
+  }
   const placed = computed(() => {
-    const until = (isOwnStep.value ? decision.value?.time : undefined) ?? Infinity
-    const recent = [decision.value ?? [], part.records.map(({ facts }) => facts)].flat()
-    const pods = [
-      // Decisions are large, so only the last few are read. The story names the other pods.
-      ...(part.hasSubject ? player.steps : [])
-        .filter(({ type, component, time }) => type === 'bound' && component === 'scheduler' && time <= until)
-        .flatMap(({ about }) => about.flatMap((key) => /^Pod\/(.+)/.exec(key)?.[1] ?? [])),
-      ...recent.filter(({ outcome, time }) => outcome === 'bound' && time <= until).map(({ pod }) => pod),
-    ]
-    return [...new Set(pods)].sort((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)))
+    if (!record.value || routed.value) return []
+    const until = isOwnStep.value ? record.value.time : Infinity
+    return attempts.value.flatMap((item) =>
+      item.note && item.time <= until ? { pod: podOf(item), node: item.note.replace('→ ', ''), item } : [],
+    )
   })
-  const placedTitle = computed(() => {
-    const { length } = placed.value
-    const pods = counted(length, 'pod')
-    if (!part.hasSubject) return `Last ${pods} placed`
-    return length >= namedMax ? `Placed ${pods} or more` : `Placed ${pods}`
+  const placedCount = computed(() => {
+    const group = groups.value.find(({ isRoutine, items }) => isRoutine === isSystemWork.value && items[0]?.note)
+    return isOwnStep.value || placed.value.length === 0 ? placed.value.length : (group?.count ?? 0)
   })
   return reactive({
     decision,
-    isChosen: computed(() => routed.value !== undefined || isOwnStep.value),
+    record: computed((): DrawnRecord | undefined => {
+      if (!routed.value) return record.value
+      return { kind: 'decision', key: String(routed.value.id), time: routed.value.time }
+    }),
+    isLoading: computed(() => !decision.value && (part.isLoading || (!!mainItem.value && fetched.isLoading))),
+    isChosen: computed(() => routed.value !== undefined || isAskedFor.value),
     placed,
-    placedTitle,
-    absence,
+    placedCount,
   })
 }

@@ -15,16 +15,23 @@ test('the cloud picture follows a load balancer through an outage, its creation 
   await page.goto(`${lab.facts.window}#/cloud`)
   const caption = (hasText: RegExp) => page.locator('figcaption', { hasText }).waitFor()
   const services = page.getByRole('region', { name: 'Service controller' })
-  const fault = page.getByLabel('Inject a provider fault')
+  async function chooseInMenu(name: string): Promise<void> {
+    await page.locator('main').getByRole('button', { name: 'More', exact: true }).click()
+    await page.getByRole('menuitem', { name, exact: true }).click()
+  }
 
   await button(page, /to worker-1$/).waitFor()
-  await fault.selectOption('Outage')
+  await caption(/Now\s+No Service has the type LoadBalancer/)
+  await services.getByText('no Service of type LoadBalancer').waitFor()
+  await chooseInMenu('Outage')
   await page.getByText('every call fails').waitFor()
   await typeCommand(page, 'kubectl create service loadbalancer shop --tcp=80', 'created')
-  await caption(/Service shop .*PutLoadBalancer.*failed.*unavailable/s)
+  await caption(/failed to set up a cloud load balancer for Service shop/)
+  await services.getByText('PutLoadBalancer failed').waitFor()
+  await services.getByText(/unavailable/).waitFor()
   await services.getByText('no load balancer', { exact: true }).waitFor()
 
-  await fault.selectOption({ index: 0 })
+  await chooseInMenu('End the fault')
   await caption(/external IP 203\.0\.113\.1/)
   await button(services, 'shop IP 203.0.113.1').waitFor()
   await expectAccessible(page)
@@ -33,6 +40,7 @@ test('the cloud picture follows a load balancer through an outage, its creation 
 
   await typeCommand(page, 'kubectl delete service shop', 'deleted')
   await page.getByRole('tab', { name: 'Overview' }).click()
-  await caption(/shop was deleted.*DeleteLoadBalancer/s)
+  await caption(/shop was deleted, so it removed the load balancer/)
+  await services.getByText('DeleteLoadBalancer').waitFor()
   await expect.poll(() => services.getByRole('button').count(), { timeout: 30_000 }).toBe(0)
 }, 180_000)

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { workOf } from '../../../main/explain/story/work/work.ts'
 import { mainReconcile, seriesOf } from '../../../renderer/dashboards/controllers/choose-reconcile.ts'
 import { mainWrites, reconcileCaption } from '../../../renderer/dashboards/controllers/reconcile-text.ts'
-import { decisionCaption, idleReason } from '../../../renderer/dashboards/scheduler/decision-text.ts'
+import { decisionCaption, decisionNote } from '../../../renderer/dashboards/scheduler/decision-text.ts'
 import { naming } from '../../support/facts.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { codeOf } from '../stories/lab-story.ts'
@@ -30,7 +31,12 @@ function reconcileOf(subject) {
   const { records, focus, total } = recordsOf(lab, 'reconcile', { subject })
   const record = mainReconcile(records, focus)
   const series = seriesOf(record, records, total)
-  return { ...record.facts, write: mainWrites(record.facts), series, caption: reconcileCaption(record.facts, series) }
+  return {
+    ...record.facts,
+    write: mainWrites(record.facts),
+    series,
+    caption: reconcileCaption(record.facts, { series }),
+  }
 }
 /** For the test of wording. */
 const texts = {}
@@ -59,7 +65,7 @@ test('five deletions are told as five replacements', async () => {
   texts.replacements = caption
   expect(key).toMatch(/^default\/web-\w+$/)
   expect(write).toMatchObject({ action: 'create', kind: 'Pod' })
-  expect(series).toMatchObject({ objects: 5, position: 1, isPartial: false })
+  expect(series).toMatchObject({ writes: { count: 5 }, isPartial: false })
   expect(comparison).toMatchObject({ desired: 5, actual: 4 })
 })
 
@@ -70,7 +76,7 @@ test('scaling to zero is told from the first size, and places no pod', async () 
   const { comparison, write, caption } = reconcileOf(subject)
   texts.deletions = caption
   texts['scaling to zero'] = sentenceOf(subject, 'ReplicaSet scaled down')
-  texts['an idle scheduler'] = idleReason(subject, storyOf(lab, subject))
+  texts['an idle scheduler'] = workOf(lab.cluster.observer.history, { component: 'scheduler', subject }).idleReason
   expect(comparison).toMatchObject({ desired: 0, actual: 3 })
   expect(write).toMatchObject({ action: 'delete', kind: 'Pod', count: 3 })
   expect(recordsOf(lab, 'decision', { subject }).total).toBe(0)
@@ -101,6 +107,7 @@ test('a decision stays as it was, and equal retries add no record', async () => 
   await lab.cluster.kernel.runFor(1_000)
   await run('kubectl label node worker-2 a=b')
   texts.bound = decisionCaption(decisionOf(pod))
+  texts['its rule'] = decisionNote(decisionOf(pod))
   texts.pending = decisionCaption(decisionOf(pod, waiting))
   expect(decisionOf(pod)).toMatchObject({ outcome: 'bound', node: 'worker-2', feasible: 1 })
   expect(decisionOf(pod, waiting)).toMatchObject({ outcome: 'unschedulable', feasible: 0 })
@@ -110,17 +117,15 @@ test.each([
   ['scaling', /Deployment web wants 5 replicas, so it scales .* from 2 to 5/],
   ['creation', /ReplicaSet web-\w+ wants 5 pods and has 2, so it creates Pod \S+/],
   ['binding', /to worker-\d: it /],
-  ['replacements', /^created 5 Pods for default\/web-\w+, in \d reconciles\. In number 1, .* had 1 too few/],
+  ['replacements', /^The `replicaset-controller` created 5 pods for `web-\w+`\.$/],
   ['scaling to zero', /from 3 to 0/],
-  ['deletions', /wanted 0 pods .* and found 3\. It deleted 3 Pods/],
-  ['an idle scheduler', /^removing a pod needs no choice of node$/],
-  ['the first step', /had no ReplicaSet for its pod template\. It created ReplicaSet shop-/],
-  ['the second step', /wanted 2 replicas for default\/shop, and its current ReplicaSet was set to 2\./],
-  [
-    'bound',
-    /^is kept off worker-1 and worker-3 \(the label \S+ .*\)\. It was bound to worker-2: it was the only node that passed the filters\.$/,
-  ],
-  ['pending', /^fit nowhere and stayed Pending/],
+  ['deletions', /wanted 0 pods .* and found 3, so it deleted 3 pods/],
+  ['an idle scheduler', /^created no pod$/],
+  ['the first step', /`deployment-controller` created ReplicaSet `shop-/],
+  ['the second step', /wanted 2 replicas for `shop`, and its current ReplicaSet was set to 2\./],
+  ['bound', /^It bound pod `picky` to `worker-2`, the only node that fit\.$/],
+  ['its rule', /^The pod is kept off worker-1 and worker-3 \(the label \S+ .*\)\.$/],
+  ['pending', /^No node fit pod `picky`, so the pod stayed Pending/],
 ])('wording: %s', (name, words) => {
   expect(texts[name]).toMatch(words)
 })

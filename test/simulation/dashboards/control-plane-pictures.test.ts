@@ -2,10 +2,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { shownKeys } from '../../../main/explain/story/history-feed.ts'
 import { mainReconcile } from '../../../renderer/dashboards/controllers/choose-reconcile.ts'
 import { goalOf } from '../../../renderer/dashboards/controllers/goals.ts'
-import { reconcileCaption } from '../../../renderer/dashboards/controllers/reconcile-text.ts'
+import { reconcileCaption, wokenLoops } from '../../../renderer/dashboards/controllers/reconcile-text.ts'
 import { mainLines, valueLines } from '../../../renderer/dashboards/etcd/value-lines.ts'
 import { effectOf } from '../../../renderer/dashboards/etcd/write-text.ts'
-import { decisionCaption } from '../../../renderer/dashboards/scheduler/decision-text.ts'
+import { decisionCaption, decisionNote } from '../../../renderer/dashboards/scheduler/decision-text.ts'
 import { nodeRows } from '../../../renderer/dashboards/scheduler/node-rows.ts'
 import { withheldDecision } from '../../../renderer/shared/bridge/withheld/control-plane.ts'
 import { lastCommand, recordsOf } from '../support/history.ts'
@@ -72,9 +72,8 @@ test('each picture keeps a scaling, also after a quarter of an hour of heartbeat
     ['kubectl scale', 'deployment-controller'],
     ['deployment-controller', 'replicaset-controller'],
   ])
-  expect(reconcileCaption(shownReconcile())).toMatch(
-    /wanted 5 pods .* found 2\. It created 3 Pods, which woke kube-scheduler/,
-  )
+  expect(reconcileCaption(shownReconcile())).toMatch(/wanted 5 pods .* found 2, so it created 3 pods\.$/)
+  expect(wokenLoops(shownReconcile()).map(({ name }) => name)).toContain('kube-scheduler')
   const placed = recordsOf(lab, 'decision', { subject: lastCommand(lab) }).records
   expect(placed.map(({ facts }) => facts.outcome)).toEqual(['bound', 'bound', 'bound'])
 })
@@ -161,7 +160,8 @@ test('a decision has the requests that the scheduler saw, and stays while its po
   const [huge, fits] = ['huge', 'fits'].map((name) => decisions().find(({ pod }) => pod === `default/${name}`)!)
   const requested = [fits!, huge!].map(({ loads }) => loads.find(({ node }) => node === fits!.node)!.requested.milliCpu)
   expect(requested[1]! - requested[0]!).toBe(1_500)
-  expect(decisionCaption(huge!)).toMatch(/fit nowhere.*requests 64000m of CPU/)
+  expect(decisionCaption(huge!)).toMatch(/^No node fit pod `huge`/)
+  expect(decisionNote(huge!)).toMatch(/requests 64000m of CPU/)
   expect(nodeRows(huge!, 2).map(({ rejection }) => rejection!.reason)).toEqual([
     'Untolerated taint',
     'Insufficient cpu',
@@ -180,7 +180,8 @@ test('a decision names the label and the taint that its filters read', async () 
   const shown = () => recordsOf(lab, 'decision', { subject: lastCommand(lab) }).focus.at(-1)!.facts
   await kubectl('label node worker-1 worker-2 disk=ssd; kubectl taint node worker-1 team=ml:NoSchedule')
   await run('picky', 'ssd')
-  expect(decisionCaption(shown())).toMatch(/(?=.*disk=ssd)(?=.*team=ml:NoSchedule).*bound to worker-2/)
+  expect(decisionCaption(shown())).toMatch(/bound pod `picky` to `worker-2`/)
+  expect(decisionNote(shown())).toMatch(/(?=.*disk=ssd)(?=.*team=ml:NoSchedule)/)
   expect(nodeRows(shown(), 4).map(({ rejection }) => rejection?.title)).toEqual([
     'Reserved for the control plane',
     expect.stringContaining('team=ml:NoSchedule'),
@@ -188,7 +189,8 @@ test('a decision names the label and the taint that its filters read', async () 
     expect.stringContaining('disk=ssd'),
   ])
   await run('stuck', 'tape')
-  expect(decisionCaption(shown())).toMatch(/fit nowhere.*disk=tape/)
+  expect(decisionCaption(shown())).toMatch(/^No node fit/)
+  expect(decisionNote(shown())).toMatch(/disk=tape/)
   expect(JSON.stringify(withheldDecision(shown()))).not.toContain('disk=tape')
   await kubectl('delete pod stuck; kubectl taint node worker-1 team-')
 })

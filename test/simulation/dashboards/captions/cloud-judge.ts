@@ -1,4 +1,5 @@
-import { callCause, callOutcome, mainCall } from '../../../../renderer/dashboards/cloud/call-text.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
+import { callCaption, mainCall } from '../../../../renderer/dashboards/cloud/call-text.ts'
 import { recordsOf } from '../../support/history.ts'
 import type { Judge } from './reading.ts'
 
@@ -16,7 +17,7 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, check, 
     return check('The cloud controller manager has had no part.', !served, `${served?.key} got an address`)
   }
   const { facts, objects, time } = record
-  const caption = `${callCause(facts)} (${facts.operation}). ${callOutcome(facts)}`
+  const caption = unmarked(callCaption(facts))
   const versions = changes.filter(({ key }) => key === objects[0])
   const before = versions.filter((change) => change.time <= time).map(({ object }) => object)
   if (facts.operation === 'PutLoadBalancer')
@@ -26,10 +27,16 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, check, 
       'it was never of that type',
     )
   const isDeleted = before.some(({ metadata }) => metadata.deletionTimestamp)
-  if (claim(caption, /^Service \S+ was deleted/, facts.operation === 'DeleteLoadBalancer' && isDeleted))
+  if (
+    claim(
+      caption,
+      /^Service \S+ was deleted/,
+      facts.operation === 'DeleteLoadBalancer' && facts.state === 'done' && isDeleted,
+    )
+  )
     check(caption, isDeleted, 'it had not been deleted')
   const hasAddress = facts.operation === 'PutLoadBalancer' && facts.state === 'done'
-  const [address] = claim(caption, /external IP ([\d.]+\d)/, hasAddress) ?? []
+  const [address] = claim(caption, /(?:external IP|updated the load balancer) ([\d.]+\d)/, hasAddress) ?? []
   const addresses = versions.flatMap(({ object }) => object.status?.loadBalancer?.ingress?.[0]?.ip ?? [])
   if (address && addresses.length > 0) check(caption, addresses.includes(address), `its status had ${addresses}`)
 }

@@ -1,9 +1,11 @@
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import type { Comparison } from '../../../../preload/contract/topics/controllers.ts'
 import { mainReconcile, seriesOf, stepReconcile } from '../../../../renderer/dashboards/controllers/choose-reconcile.ts'
 import {
   decisiveCounts,
   mainWrites,
   reconcileCaption,
+  reconcileSteps,
 } from '../../../../renderer/dashboards/controllers/reconcile-text.ts'
 import { recordsOf, storyOf } from '../../support/history.ts'
 import type { ApiChange, Judge, Reading } from './reading.ts'
@@ -29,8 +31,8 @@ export const judge: Judge = (reading) => {
   const { facts, commandId } = record
   const pod = storyOf(lab, subject, at).lead
   const all = commandId && recordsOf(lab, 'reconcile', { subject: { type: 'command', id: commandId }, at, limit: 100 })
-  const series = all ? seriesOf(record, all.records, all.total, pod) : undefined
-  const caption = `${facts.controller} ${reconcileCaption(facts, series, pod)}`
+  const series = all && !step ? seriesOf(record, all.records, all.total, pod) : undefined
+  const caption = unmarked(reconcileCaption(facts, { series, object: pod }))
   if (step?.actor.endsWith(' controller') && step.type !== 'warning') {
     const actor = step.actor.toLowerCase().replaceAll(' ', '')
     check(caption, facts.controller.replaceAll('-', '') === actor, `the step is the ${step.actor}’s`)
@@ -39,17 +41,19 @@ export const judge: Judge = (reading) => {
   const during = changes.filter(({ time }) => time >= facts.time && time <= record.time + lagMs)
   const main = mainWrites(facts, pod)
   const group = facts.error && main?.action === 'status' ? undefined : main
-  const isSeries = !!group && !facts.error && !facts.isRunning && !!series && series.reconciles > 1
+  const isSeries = !!group && !facts.error && !!series && series.reconciles > 1
   const isOfPods = group?.kind === 'Pod' && (group.action === 'create' || group.action === 'delete')
-  const [verb = '', kind, name, from, to] =
+  const [verb = '', noun, name, from, to] =
     claim(
       caption,
-      /(?:[Ii]t|and) (created|deleted|scaled|updated)(?: the status of)? ([A-Z]\w+) ([\w.-]*\w)(?: from (\d+) to (\d+))?/,
-      group?.count === 1 && group.objects[0],
+      /(?:it|controller) (created|deleted|scaled|updated)(?: the status of)? (pod|[A-Z]\w+) ([\w.…-]*\w)(?: from (\d+) to (\d+))?/,
+      !isSeries && group?.count === 1 && group.objects[0],
     ) ?? []
   if (name && group?.replicas) check(caption, from !== undefined, 'it should give the sizes')
+  const kind = noun === 'pod' ? 'Pod' : noun
+  const fullName = new RegExp(`^${name?.replace('…', '\\w+')}$`)
   const isWrite = (change: ApiChange): boolean =>
-    change.kind === kind && change.object.metadata.name === name && verbs[verb]!(change)
+    change.kind === kind && fullName.test(change.object.metadata.name) && verbs[verb]!(change)
   const isRange = ({ previous, object }: ApiChange): boolean =>
     from === undefined || (previous?.spec.replicas === Number(from) && object.spec.replicas === Number(to))
   if (name) check(caption, during.filter(isWrite).some(isRange), 'there was no such write')
@@ -62,7 +66,7 @@ export const judge: Judge = (reading) => {
         .filter(({ object }) => object.metadata.ownerReferences?.[0]?.name === ownerName)
         .map(({ key }) => key),
     )
-  const [how, count] = claim(caption, /(?:[Ii]t|and) (created|deleted) (\d+) Pods/, isOfPods && group.count > 1) ?? []
+  const [how, count] = (!isSeries && claim(caption, /(created|deleted) (\d+) pods/, isOfPods && group.count > 1)) || []
   if (how && facts.comparison) {
     const written = podsOf(during, how)
     check(
@@ -72,21 +76,22 @@ export const judge: Judge = (reading) => {
     )
     check(caption, Number(count) <= written.size, `it ${how} ${written.size}`)
   }
-  const [howInAll, inAll] =
-    claim(caption, /^\S+ (created|deleted) (?:at least )?(\d+) Pods? for/, isSeries && isOfPods) ?? []
+  const [howInAll, inAll] = (isSeries && claim(caption, /(created|deleted) (?:at least )?(\d+) pods?/, isOfPods)) || []
   if (howInAll) {
     const since = lab.cluster.observer.history.commands.get(commandId!)!.startedAt
-    const { size } = podsOf(
-      changes.filter(({ time }) => time >= since),
-      howInAll,
-    )
+    const later = changes.filter(({ time }) => time >= since)
+    const ofAnyOwner = later.filter((change) => change.kind === 'Pod' && verbs[howInAll]!(change))
+    const { size } = facts.comparison ? podsOf(later, howInAll) : new Set(ofAnyOwner.map(({ key }) => key))
     check(caption, Number(inAll) <= size, `it ${howInAll} ${size}`)
   }
   const ownerKind = ownerKinds[facts.controller]
   if (!ownerKind) return
   const owner = `${ownerKind}/${facts.key}`
   const counts = decisiveCounts(facts, group)
-  judgeCounts(reading, caption, owner, facts.time, isSeries ? undefined : counts)
+  const isGapTold = !isSeries && !facts.error && isOfPods
+  judgeCounts(reading, caption, owner, facts.time, isGapTold ? counts : undefined)
+  // Look closer tells every comparison.
+  judgeCounts(reading, reconcileSteps(facts, pod)[2]!, owner, facts.time, decisiveCounts(facts, main))
   const isStepDue = isOfPods && counts
   if (step && claim(step.sentence, /wants \d+ pods? and has/, isStepDue))
     judgeCounts(reading, step.sentence, owner, facts.time, isStepDue ? counts : undefined)

@@ -1,26 +1,22 @@
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { filterResults } from '../../../../main/api/machinery/scheduler-message.ts'
-import { decisionCaption, idleReason } from '../../../../renderer/dashboards/scheduler/decision-text.ts'
-import { recordsOf, storyOf } from '../../support/history.ts'
+import {
+  decisionCaption,
+  decisionNote,
+  decisionSteps,
+} from '../../../../renderer/dashboards/scheduler/decision-text.ts'
+import { recordsOf } from '../../support/history.ts'
 import type { Judge } from './reading.ts'
 
-export const judge: Judge = ({ lab, subject, command, step, at, changes, objectAt, check, claim }) => {
+export const judge: Judge = ({ lab, subject, step, at, changes, objectAt, check, claim }) => {
   if (step && step.component !== 'scheduler') return
-  const { focus, total } = recordsOf(lab, 'decision', { subject, at, step: step?.focus, limit: 4 })
+  const { focus } = recordsOf(lab, 'decision', { subject, at, step: step?.focus, limit: 4 })
   const decision = focus.at(-1)?.facts
   if (step) check(step.sentence, decision !== undefined, 'the picture has no decision for this step')
-  if (total === 0 && command) {
-    const story = storyOf(lab, subject, at)
-    const reason = idleReason(subject, story)
-    const created = changes.filter(({ type, key }) => type === 'ADDED' && story.pods.includes(key))
-    if (reason)
-      check(
-        reason,
-        created.every(({ time }) => time < command.startedAt),
-        'it created a pod',
-      )
-  }
   if (!decision) return
-  const caption = `Pod ${decision.pod} ${decisionCaption(decision)}`
+  // The sentence, the note in the picture, and the last stage of Look closer, which gives the whole reason.
+  const note = decisionNote(decision)
+  const caption = [unmarked(decisionCaption(decision)), note, decisionSteps(decision).at(-1)].join(' ')
   const key = `Pod/${decision.pod}`
   const own = changes.filter(({ object }) => object.metadata.uid === decision.uid)
   check(caption, own[0]?.key === key && !objectAt(key, decision.time - 50)?.spec.nodeName, 'no such pod waited')
@@ -28,9 +24,9 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, objectA
   if (subject.type === 'object') check(caption, subject.key === key, `the subject is ${subject.key}`)
   if (step?.type === 'bound')
     check(caption, step.sentence.includes(` ${decision.node}: it `), `the step says: ${step.sentence}`)
-  if (step?.type === 'unschedulable') check(caption, /fit nowhere/.test(caption), step.sentence)
+  if (step?.type === 'unschedulable') check(caption, /No node fit/.test(caption), step.sentence)
 
-  const [node] = claim(caption, /was bound to (\S+):/, decision.outcome === 'bound') ?? []
+  const [node] = claim(caption, /bound pod \S+ to (\S+),/, decision.outcome === 'bound') ?? []
   const binding = own.find(({ object }) => object.spec.nodeName)
   if (node)
     check(
@@ -39,8 +35,8 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, objectA
       `it went to ${binding?.object.spec.nodeName} at ${binding?.time}`,
     )
   const isPending = decision.outcome === 'unschedulable' && !decision.node && !decision.nominatedNode
-  const [told] = claim(caption, /stayed Pending\. (.*)\.$/, isPending) ?? []
-  const reasons = told && (decision.keptOff ? filterResults(decision.message) : told)
+  const isTold = claim(caption, /stayed Pending\./, isPending)
+  const reasons = isTold && (decision.keptOff ? filterResults(decision.message) : note!.slice(0, -1))
   const isReported = ({ object }) => object.status.conditions?.some(({ message }) => message?.startsWith(reasons))
   if (reasons) check(caption, own.some(isReported), 'its status never said so')
 
