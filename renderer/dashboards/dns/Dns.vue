@@ -1,38 +1,35 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { computed } from 'vue'
+import type { ServiceSpec } from '../../../main/api/generated/types.ts'
+import type { DnsServer } from '../../../preload/contract/topics/node-network.ts'
+import { useCore } from '../../shared/api/collection.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePart, type RecordOf } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useInstance } from '../frame/use-instance.ts'
 import { nameIn } from '../node/story.ts'
+import { useListedRecord } from '../node/use-listed-record.ts'
+import { useWorkRequest } from '../node/use-work-request.ts'
 import DnsPicture from './DnsPicture.vue'
 import LookupsPanel from './LookupsPanel.vue'
 import RecordsPanel from './RecordsPanel.vue'
 import { tabs } from './view.ts'
 
 const navigation = useNavigation()
-const subject = useSubject()
 const player = usePlayer()
 const { value: view } = useLatest('observe.dns', () => null)
 const part = usePart('dns', ['lookup'])
-const chosen = shallowRef<RecordOf<'lookup'>>()
-watch(
-  () => part.position,
-  () => (chosen.value = undefined),
-)
+const request = useWorkRequest((steps) => steps.at(-1))
+const chosen = useListedRecord<RecordOf<'lookup'>>()
 const record = computed(() => {
   const step = player.step?.component === 'dns' ? player.step : undefined
-  const all = part.records.filter(
-    ({ facts }) => part.hasSubject || !isSystemNamespace(facts.client.pod?.split('/')[0] ?? ''),
-  )
-  const ofStep = step && [...part.focus, ...all].findLast(({ time }) => time === step.time)
-  return chosen.value ?? part.picked ?? ofStep ?? all.at(-1)
+  const ofStep = step && [...part.focus, ...part.records].findLast(({ time }) => time === step.time)
+  return chosen.value ?? part.picked ?? ofStep ?? (request.record ? undefined : part.records.at(-1))
 })
 const instance = useInstance('dns', {
   // A log must not change its pod while the user reads it.
@@ -45,13 +42,16 @@ const server = computed(
   () => view.value?.servers.find(({ pod }) => nameIn(pod) === instance.chosen?.name) ?? view.value?.servers[0],
 )
 
-/** CoreDNS learns or forgets a Service's name, which is a part without a lookup. */
-const absence = computed(() => {
-  const text = part.absence(subject.object ? 'no lookup concerns it' : 'it looked up no name')
-  const hasService = player.steps.some(({ about }) => about.some((key) => key.startsWith('Service/')))
-  return text && !part.partial && subject.command && hasService
-    ? `No name was looked up for ${subject.command.title}.`
-    : text
+const services = useCore('services')
+/** What CoreDNS knew in the past is not recorded, so the Services of that time stand for it. */
+const viewedServer = computed((): DnsServer | undefined => {
+  if (!server.value || !isPast.value) return server.value
+  const known = services.items.value.map(({ metadata: { namespace = '', name }, spec }) => {
+    const { externalName, clusterIP } = spec as ServiceSpec
+    return { namespace, name, data: externalName ?? clusterIP ?? '' }
+  })
+  const running = instance.all.some(({ state }) => state !== 'down')
+  return { ...server.value, running, synced: true, services: known, serviceCount: known.length }
 })
 
 const lookUp = (name: string): string =>
@@ -71,10 +71,10 @@ function show(lookup: RecordOf<'lookup'>): void {
 <template>
   <ComponentDashboard :instance="instance" :tabs="tabs" :suggestions="suggestions">
     <DnsPicture
-      v-if="view && !part.isLoading"
+      v-if="view && !part.isLoading && !request.isLoading"
       :record="record"
-      :server="record ? record.facts.server : server"
-      :absence="absence"
+      :server="record ? record.facts.server : viewedServer"
+      :request="record ? undefined : request.record"
     />
     <EmptyState v-else title="Loading" busy />
     <template #lookups><LookupsPanel @choose="show" /></template>

@@ -2,11 +2,13 @@
 import { computed } from 'vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
-import { attemptText, decisiveAttempt, namesake, replyText } from '../../../preload/contract/network-wording.ts'
+import { attemptText, decisiveAttempt, namesake } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsServer } from '../../../preload/contract/topics/node-network.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { isPast } from '../../shared/bridge/past.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ClientChip from '../node/ClientChip.vue'
 import { coreReference, type Story } from '../node/story.ts'
@@ -18,32 +20,41 @@ import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
-import { idleStory, lookupStory, standingRecords } from './dns-story.ts'
+import { fullName, lookupStory, nameChangeOf, nameChangeStory, standingRecords, standingStory } from './dns-story.ts'
 import QueryRow from './QueryRow.vue'
 import ServiceRecords from './ServiceRecords.vue'
 
 const props = defineProps<{
   record: HistoryRecord<'lookup'> | undefined
   server: DnsServer | undefined
-  absence: string | undefined
+  /** The request that created or deleted a Service, if that is the work to draw. */
+  request: HistoryRecord<'request'> | undefined
 }>()
 const lookup = computed(() => props.record?.facts)
+const change = computed(() => props.request && nameChangeOf(props.request))
+const changedName = computed(() => change.value && fullName(change.value, props.server))
+const work = useWork()
+/** Today's other names do not belong in the picture of an earlier change. */
+const known = computed(() => {
+  const { server } = props
+  if (!server || !change.value || !work.isEarlier) return server
+  const services = server.services.filter(
+    (each) => change.value?.isLearned && fullName(each, server) === changedName.value,
+  )
+  return { ...server, services, serviceCount: services.length }
+})
 const navigation = useNavigation()
 const proxyOutage = useOutage('kube-proxy', () => lookup.value?.client.machine)
 const subject = (): string => props.record?.key ?? ''
 const choice = useChoice(subject)
-const attempts = computed(() => lookup.value?.attempts ?? standingRecords(props.server))
+const attempts = computed(() => lookup.value?.attempts ?? standingRecords(known.value, change.value))
 const decisive = computed(() => lookup.value && decisiveAttempt(lookup.value))
 const chosen = computed(() => attempts.value.find(({ name }) => name === choice.value))
 const story = computed<Story>(() => {
-  if (!lookup.value) {
-    const reason = props.absence ?? (isPast.value ? 'No lookup by your pods is recorded before this time.' : undefined)
-    return reason ? { mark: 'unknown', headline: '', reason, steps: [] } : idleStory(props.server)
-  }
-  const whole = { ...lookupStory(lookup.value), time: props.record?.time }
-  if (!chosen.value) return whole
-  const headline = `${chosen.value.name}: ${replyText(chosen.value)}.`
-  return { ...whole, headline, reason: attemptText(chosen.value) }
+  if (change.value) return nameChangeStory(change.value)
+  if (!lookup.value) return standingStory(props.server, isPast.value)
+  const whole = lookupStory(lookup.value)
+  return chosen.value ? { ...whole, text: `${code(chosen.value.name)}: ${attemptText(chosen.value)}` } : whole
 })
 const playback = usePlayback(subject, () => story.value.steps)
 const current = computed(() => (playback.step === undefined ? chosen.value : attempts.value[playback.step - 1]))
@@ -85,8 +96,13 @@ const nameserver = computed(() => {
 })
 const serverPod = computed(() => (lookup.value ? focus.value?.server : props.server?.pod))
 const missed = computed(() => (lookup.value ? namesake(lookup.value) : undefined))
+/** Of the names that stand, work lights the one that it changed, and the present lights all. */
+const isLit = (name: string): boolean => name === (changedName.value ?? name)
 const wires = computed<Wire[]>(() => {
-  if (!lookup.value) return attempts.value.map(({ service, name }) => ({ from: service!, to: `reply ${name}` }))
+  if (!lookup.value)
+    return attempts.value.flatMap(({ service, name }): Wire | [] =>
+      service ? { from: service, to: `reply ${name}`, tone: isLit(name) ? 'accent' : 'quiet' } : [],
+    )
   const { service, name } = decisive.value ?? {}
   return service
     ? [{ from: service, to: `reply ${name}`, tone: 'accent', travelling: current.value === decisive.value }]
@@ -94,8 +110,9 @@ const wires = computed<Wire[]>(() => {
 })
 
 function choose(name: string): void {
+  const service = attemptOf(name)?.service
   if (lookup.value) choice.value = choice.value === name ? undefined : name
-  else navigation.selectObject(coreReference('Service', attemptOf(name)!.service!))
+  else if (service) navigation.selectObject(coreReference('Service', service))
 }
 
 const components = useComponents()
@@ -113,7 +130,7 @@ const isStarting = computed(
     :story="story"
     :playback="playback"
     :wires="wires"
-    :live="lookup !== undefined || server?.running"
+    :record="record ?? request"
   >
     <div class="dns">
       <div class="path" :style="{ '--plugins': plugins.length || 1, '--rows': shown(height).length || 1 }">
@@ -128,7 +145,7 @@ const isStarting = computed(
           /></span>
           <span v-else class="who second" data-part="explanation">A short name works within its namespace.</span>
           <span v-if="!lookup" class="heading clip"
-            >Names that it answers{{ isPast ? ' now' : '' }} <small>service.namespace.svc.{{ domain }}</small></span
+            >Names of Services <small>service.namespace.svc.{{ domain }}</small></span
           >
           <span v-else class="heading clip"
             >Names tried in turn
@@ -172,9 +189,9 @@ const isStarting = computed(
           v-for="(name, index) in shown(height)"
           :key="index"
           :style="{ gridRow: index + 3 }"
-          :position="candidates.indexOf(name) + 1"
+          :position="lookup && candidates.indexOf(name) + 1"
           :typed="lookup?.name ?? name.split('.')[0]!"
-          :standing="!lookup"
+          :standing="!lookup && !isLit(name)"
           :name="name"
           :attempt="attemptOf(name)"
           :plugins="plugins"
@@ -191,11 +208,12 @@ const isStarting = computed(
         />
       </div>
       <ServiceRecords
-        :server="server"
+        :server="known"
+        :is-then="lookup !== undefined"
         :home="lookup?.client.pod?.split('/')[0]"
-        :marked="missed ? `${missed.namespace}/${missed.name}` : decisive?.service"
+        :marked="missed ? `${missed.namespace}/${missed.name}` : (decisive ?? (change && attempts[0]))?.service"
         :missed="missed !== undefined"
-        :lit="decisive !== undefined && attemptOf(decisive.name) !== undefined"
+        :lit="change !== undefined || (decisive !== undefined && attemptOf(decisive.name) !== undefined)"
       />
     </div>
   </StoryCard>

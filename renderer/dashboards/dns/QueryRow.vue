@@ -5,7 +5,8 @@ import type { DnsAttempt } from '../../../preload/contract/topics/node-network.t
 
 /** One name of the search list, on its way through the name server's address and the plugins to where it ended. */
 const props = defineProps<{
-  position: number
+  /** Its place in the search list, if it was looked up. */
+  position: number | undefined
   typed: string
   name: string
   attempt: DnsAttempt | undefined

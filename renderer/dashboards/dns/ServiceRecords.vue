@@ -16,6 +16,8 @@ const props = defineProps<{
   marked: string | undefined
   missed: boolean
   lit: boolean
+  /** They are those of a lookup's time. */
+  isThen: boolean
 }>()
 const navigation = useNavigation()
 const rows = useRows(useTemplateRef('list'))
@@ -42,7 +44,7 @@ const hidden = computed(
 <template>
   <div class="records" role="group" aria-label="Services" data-part="services">
     <button class="heading" @click="navigation.adjust({ tab: 'records' })">
-      Services <small>{{ hidden > 0 ? `+${hidden} more` : '' }}</small>
+      Services{{ isThen ? ' then' : '' }} <small>{{ hidden > 0 ? `+${hidden} more` : '' }}</small>
     </button>
     <DependencyFault component="api-server" />
     <div ref="list" class="groups">

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { DnsAttempt, DnsLookup, DnsServer } from '../../../preload/contract/topics/node-network.ts'
 import { withheldLookup } from '../../shared/bridge/withheld/node.ts'
-import { lookupStory } from './dns-story.ts'
+import { lookupStory, standingRecords, standingStory } from './dns-story.ts'
 
 const server: DnsServer = {
   pod: 'kube-system/coredns',
@@ -23,7 +23,7 @@ const lookup = (attempt: Partial<DnsAttempt>): DnsLookup => ({
 })
 
 it.each<[string, Partial<DnsAttempt>]>([
-  ['Use db.shop', { ...reached, status: 'NXDOMAIN' }],
+  ['db.shop', { ...reached, status: 'NXDOMAIN' }],
   ['only its ready pods', { ...reached, status: 'NXDOMAIN', service: 'default/db' }],
   ['from the API server', { ...reached, status: 'SERVFAIL' }],
   [
@@ -33,6 +33,21 @@ it.each<[string, Partial<DnsAttempt>]>([
   ['no CoreDNS pod was ready', { obstacle: { type: 'no-endpoints' }, via: 'kube-system/kube-dns' }],
   ['not the cluster’s DNS', { status: 'NXDOMAIN', nameserver: '8.8.8.8' }],
 ])('says “%s”, unless diagnoses are hidden', (cause, attempt) => {
-  expect(lookupStory(lookup(attempt)).reason).toContain(cause)
+  expect(lookupStory(lookup(attempt)).cause).toContain(cause)
   expect(JSON.stringify(lookupStory(withheldLookup(lookup(attempt))))).not.toContain(cause)
+})
+
+it('says which names CoreDNS answers', () => {
+  expect(standingStory(server, false).text).toBe('CoreDNS answers the name `db.shop` with `10.96.0.7`.')
+  const services = [...server.services, { namespace: 'default', name: 'web', data: 'None' }]
+  expect(standingStory({ ...server, services, serviceCount: 2 }, true).text).toBe(
+    'CoreDNS knew the names of your 2 Services.',
+  )
+})
+
+it('draws a forgotten name without an address, before the names that remain', () => {
+  expect(standingRecords(server, { namespace: 'default', name: 'web', isLearned: false })).toMatchObject([
+    { name: 'web.default.svc.cluster.local', answers: [], status: 'NXDOMAIN' },
+    { name: 'db.shop.svc.cluster.local', answers: ['10.96.0.7'] },
+  ])
 })

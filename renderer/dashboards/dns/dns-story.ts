@@ -1,42 +1,94 @@
+import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
-import { attemptText, lookupOutcome, partyName, replyText } from '../../../preload/contract/network-wording.ts'
+import {
+  attemptText,
+  decisiveAttempt,
+  lookupOutcome,
+  namesake,
+  partyName,
+  replyText,
+  shownName,
+} from '../../../preload/contract/network-wording.ts'
 import type {
   DnsAttempt,
   DnsLookup,
   DnsServer,
   DnsServiceRecord,
 } from '../../../preload/contract/topics/node-network.ts'
-import { counted } from '../../../main/text/number.ts'
-import { isSystemService, type Story } from '../node/story.ts'
+import { code } from '../../../main/text/marked-text.ts'
+import { isSystemService, withCode, type Story } from '../node/story.ts'
 
 export const isSystemRecord = ({ namespace, name }: DnsServiceRecord): boolean =>
   isSystemService(`${namespace}/${name}`)
 
-/** Without a lookup, the records of the user's Services or else the system's, in the form of answered queries. */
-export function standingRecords(server: DnsServer | undefined): DnsAttempt[] {
-  const all = server?.services ?? []
-  const own = all.filter((each) => !isSystemRecord(each))
-  return (own.length > 0 ? own : all).map(({ namespace, name, data }) => ({
-    name: `${name}.${namespace}.svc.${server?.domain}`,
-    type: 'A',
-    nameserver: '',
-    answers: [data === 'None' ? 'pod IPs' : data],
-    plugins: ['kubernetes'],
-    service: `${namespace}/${name}`,
-  }))
+/** A Service whose name CoreDNS learned or forgot. */
+export interface NameChange {
+  readonly namespace: string
+  readonly name: string
+  readonly isLearned: boolean
 }
 
-export function idleStory(server: DnsServer | undefined): Story {
-  if (!server?.running)
-    return { mark: 'failed', headline: 'No CoreDNS is running,', reason: 'so pods cannot look up names.', steps: [] }
-  if (!server.synced)
-    return { mark: 'pending', headline: 'CoreDNS has not read the Services yet.', reason: '', steps: [] }
-  return {
-    mark: 'running',
-    headline: `Read ${counted(server.serviceCount, 'Service')} from the API server, to answer for their names.`,
-    reason: 'No lookup by your pods is recorded.',
-    steps: [],
+export function nameChangeOf({ facts: { key, effect } }: HistoryRecord<'request'>): NameChange {
+  const [namespace = '', name = ''] = key.split('/').slice(-2)
+  return { namespace, name, isLearned: effect === 'created' }
+}
+
+export const fullName = (
+  { name, namespace }: Pick<NameChange, 'name' | 'namespace'>,
+  server: DnsServer | undefined,
+): string => `${name}.${namespace}.svc.${server?.domain ?? 'cluster.local'}`
+
+/**
+ * Without a lookup, lists the records of the user's Services or else the system's, in the form of answered queries.
+ * A changed name comes first.
+ */
+export function standingRecords(server: DnsServer | undefined, change?: NameChange): DnsAttempt[] {
+  const query = { type: 'A', nameserver: '', plugins: ['kubernetes'] }
+  const recordOf = (service: DnsServiceRecord): DnsAttempt => ({
+    ...query,
+    name: fullName(service, server),
+    answers: [service.data === 'None' ? 'pod IPs' : service.data],
+    service: `${service.namespace}/${service.name}`,
+  })
+  const all = server?.services ?? []
+  const own = all.filter((each) => !isSystemRecord(each))
+  if (!change) return (own.length > 0 ? own : all).map(recordOf)
+  const name = fullName(change, server)
+  const known = all.find((each) => fullName(each, server) === name)
+  const changed = change.isLearned
+    ? recordOf(known ?? { ...change, data: 'its address' })
+    : { ...query, name, answers: [], status: 'NXDOMAIN' }
+  return [changed, ...own.filter((each) => each !== known).map(recordOf)]
+}
+
+export function nameChangeStory({ namespace, name, isLearned }: NameChange): Story {
+  const service = `Service ${code(shownName(`${namespace}/${name}`))}`
+  const text = isLearned
+    ? `CoreDNS learned the name of the new ${service} from the API server.`
+    : `CoreDNS forgot the name of ${service}, because the Service was deleted.`
+  return { mark: 'completed', text, steps: [] }
+}
+
+function namesText({ services, serviceCount }: DnsServer, isPast: boolean): string {
+  const own = services.filter((each) => !isSystemRecord(each))
+  const [knows, answers] = isPast ? ['knew', 'answered'] : ['knows', 'answers']
+  if (serviceCount > services.length) return `CoreDNS ${knows} the names of ${serviceCount} Services.`
+  if (own.length > 1) return `CoreDNS ${knows} the names of your ${own.length} Services.`
+  const [only] = own
+  if (!only) return `CoreDNS ${knows} only the names of the system’s Services.`
+  const name = code(only.namespace === 'default' ? only.name : `${only.name}.${only.namespace}`)
+  return `CoreDNS ${answers} the name ${name} with ${only.data === 'None' ? 'the IPs of its pods' : code(only.data)}.`
+}
+
+export function standingStory(server: DnsServer | undefined, isPast: boolean): Story {
+  if (!server?.running) {
+    const text = isPast ? 'No CoreDNS was running.' : 'No CoreDNS is running, so pods cannot look up names.'
+    return { mark: 'failed', text, steps: [] }
   }
+  if (!server.synced) return { mark: 'pending', text: 'CoreDNS has not read the Services yet.', steps: [] }
+  if (server.serviceCount === 0)
+    return { mark: 'pending', text: `CoreDNS ${isPast ? 'knew' : 'knows'} the name of no Service.`, steps: [] }
+  return { mark: 'running', text: namesText(server, isPast), steps: [] }
 }
 
 const marks = { answered: 'running', failed: 'failed', 'left the lab': 'unknown' } as const
@@ -45,14 +97,23 @@ const marks = { answered: 'running', failed: 'failed', 'left the lab': 'unknown'
 export function lookupStory(lookup: DnsLookup): Story {
   const { client, name, candidates, attempts } = lookup
   const { result, headline, reason } = lookupOutcome(lookup)
+  const attempt = decisiveAttempt(lookup)
+  const other = namesake(lookup)
+  const names = [
+    client.pod ? shownName(client.pod) : client.machine,
+    attempt?.answers[0],
+    attempt?.nameserver,
+    ...(attempt?.service?.split('/') ?? []),
+    ...(other ? [other.namespace, `${other.name}.${other.namespace}`] : []),
+  ]
   const search =
     candidates.length > 1
       ? `The search list in its /etc/resolv.conf made ${candidates.length} names to try.`
       : 'It used no search list for this name.'
   return {
     mark: marks[result],
-    headline,
-    reason,
+    text: withCode(headline, names),
+    cause: result === 'answered' ? undefined : withCode(reason, names),
     steps: [
       `${capitalized(partyName(client))} looked up “${name}”. ${search}`,
       ...attempts.map((each) => `${each.name}: ${replyText(each)}. ${attemptText(each)}`),

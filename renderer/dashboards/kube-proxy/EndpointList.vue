@@ -1,13 +1,19 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
+import type { Pod } from '../../../main/api/generated/types.ts'
+import { keyOf } from '../../../main/api/machinery/object.ts'
+import { isPodReady } from '../../../main/api/machinery/pod.ts'
 import { verdictAt } from '../../../preload/contract/network-wording.ts'
 import type { RuleEndpoint } from '../../../preload/contract/topics/node-network.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import ClientChip from '../node/ClientChip.vue'
 import { coreReference } from '../node/story.ts'
 import { firstWith } from '../node/use-choice.ts'
 import { useRows } from '../node/use-rows.ts'
+import PodChip from '../picture/PodChip.vue'
 import type { Playback } from '../picture/use-playback.ts'
 import PacketHeader from './PacketHeader.vue'
 import PolicyGate from './PolicyGate.vue'
@@ -17,6 +23,8 @@ import { endpointOf } from './proxy-story.ts'
 /** A rule's endpoints, or the destination of a connection that needed no rule. */
 const props = defineProps<{ scene: Scene; machine: string; playback: Playback; loss: string | undefined }>()
 const navigation = useNavigation()
+const cluster = useCluster()
+const work = useWork()
 const rows = useRows(useTemplateRef('list'))
 const connection = computed(() => props.scene.connection)
 /** The one that the connection took, or the followed pod. */
@@ -40,34 +48,65 @@ const shown = computed(() => {
   const free = rows.value - (connection.value ? 1.5 : 0) - (ingress.value ? 1 : 0) - (gone.value ? 1 : 0)
   return firstWith(known.value, Math.max(1, Math.floor(total.value > free ? free - 0.7 : free)), taken.value)
 })
-const isLit = (each: RuleEndpoint): boolean => props.scene.id !== '' && each === (taken.value ?? each)
+const isLit = (each: RuleEndpoint): boolean => each === (taken.value ?? each)
+const isRoomy = computed(() => rows.value >= 2 * total.value + (connection.value ? 3 : 1))
+
+const noPodText = computed(() => (props.scene.rule?.localOnly ? 'No pod on this node' : 'No ready pod'))
+
+const states = {
+  ready: { mark: 'running', text: 'ready' },
+  unready: { mark: 'pending', text: 'not ready' },
+  stopping: { mark: 'terminating', text: 'stopping' },
+  deleted: { mark: 'unknown', text: 'deleted' },
+} as const
+/** Reads a pod's state from the API. An earlier record does not have it. */
+function stateOf(key: string): (typeof states)[keyof typeof states] | undefined {
+  if ((props.scene.record && work.isEarlier) || cluster.podsState !== 'live') return undefined
+  const pod = cluster.pods.find((each) => keyOf(each) === key)
+  if (!pod) return states.deleted
+  if (pod.metadata.deletionTimestamp) return states.stopping
+  return isPodReady(pod as Pod) ? states.ready : states.unready
+}
+const isReached = (each: RuleEndpoint): boolean =>
+  isLit(each) && props.playback.reached(props.playback.steps.length - 1)
 defineExpose({ shown, isLit })
 </script>
 
 <template>
-  <div ref="list" class="endpoints" role="group" aria-label="Endpoints" data-part="endpoints">
+  <div
+    ref="list"
+    class="endpoints"
+    :class="{ roomy: isRoomy }"
+    role="group"
+    aria-label="Endpoints"
+    data-part="endpoints"
+  >
     <template v-for="each in shown" :key="each.text">
       <span
         class="tile dnat"
         :class="{ lit: isLit(each) && playback.reached(scene.rule ? 3 : 1) }"
         :data-anchor="`dnat ${each.text}`"
       >
-        <template v-if="scene.rule"
-          ><span class="second">Send to </span><span class="fact">{{ each.text }}</span></template
-        >
+        <span v-if="scene.rule" class="fact">{{ each.text }}</span>
         <template v-else>not rewritten</template>
       </span>
       <div class="end">
         <span class="owner" :data-anchor="`pod ${each.text}`">
-          <ClientChip
-            v-if="each.owner"
-            :client="each.owner"
-            :lit="each === taken && playback.reached(playback.steps.length - 1)"
-          />
+          <PodChip
+            v-if="each.owner?.pod"
+            :pod="each.owner.pod"
+            :mark="stateOf(each.owner.pod)?.mark"
+            :lit="isReached(each)"
+          >
+            <span class="second facts"
+              ><span class="state">{{ stateOf(each.owner.pod)?.text }}</span>
+              <span class="third where"
+                >on {{ each.owner.machine === machine ? 'this node' : each.owner.machine }}</span
+              ></span
+            >
+          </PodChip>
+          <ClientChip v-else-if="each.owner" :client="each.owner" />
           <span v-else class="tile missing">no pod has this IP</span>
-          <span v-if="each.owner?.pod" class="third where">{{
-            each.owner.machine === machine ? 'this node' : each.owner.machine
-          }}</span>
         </span>
         <template v-if="connection && each === taken">
           <PacketHeader
@@ -82,8 +121,9 @@ defineExpose({ shown, isLit })
       </div>
     </template>
     <span v-if="scene.rule && shown.length === 0" class="tile missing aside">{{
-      connection?.obstacle?.type === 'source-range' ? 'No endpoint was picked' : 'No usable endpoints'
+      connection?.obstacle?.type === 'source-range' ? 'No endpoint was picked' : noPodText
     }}</span>
+    <span v-else-if="shown.length === 0 && !connection" class="tile missing aside">No pod is reached</span>
     <template v-if="gone?.owner">
       <span class="tile missing dnat">removed</span>
       <span class="owner"><ClientChip :client="gone.owner" lit /></span>
@@ -130,16 +170,41 @@ defineExpose({ shown, isLit })
   gap: 6px;
   max-width: 100%;
 }
-.where {
+.facts {
+  display: flex;
   flex: none;
+  gap: 4px;
+}
+.state:empty,
+.endpoints:not(.roomy) .where {
+  display: none;
+}
+.roomy > .dnat {
+  margin-top: 6px;
+  padding-block: 8px;
+  text-align: center;
+}
+.roomy > .end > .owner {
+  width: 100%;
+  min-height: 46px;
+}
+.roomy > .end .pod-chip {
+  display: grid;
+  flex: 1;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 0 6px;
+  min-height: 46px;
+  padding-block: 4px;
+}
+.roomy > .end .pod-chip > :is(.short-name, .facts) {
+  grid-column: 2;
 }
 .aside {
   grid-column: 2;
   justify-self: start;
 }
 @container picture (max-width: 1000px) {
-  .where,
-  .dnat .second {
+  .where {
     display: none;
   }
 }

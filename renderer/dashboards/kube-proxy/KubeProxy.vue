@@ -3,10 +3,8 @@ import { computed } from 'vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
-import { coreReference } from '../node/story.ts'
 import ConnectionsPanel from './ConnectionsPanel.vue'
 import type { ProxyRecord } from './proxy-story.ts'
 import ProxyPicture from './ProxyPicture.vue'
@@ -15,7 +13,6 @@ import { useProxyScene } from './use-proxy-scene.ts'
 import { tabs } from './view.ts'
 
 const navigation = useNavigation()
-const subject = useSubject()
 const proxy = useProxyScene()
 const components = useComponents()
 /** Without DNS, the kubelet fills in the address from the Service's variable. */
@@ -32,18 +29,18 @@ const suggestions = computed((): Suggestion[] => [
   { label: 'Take its pods away', command: 'kubectl scale deploy shop --replicas=0' },
 ])
 
-/** Follows the rule's Service, and stays on this node. */
 function showRule(key: string): void {
-  const on = proxy.instance.chosen?.name
   proxy.port = key
   proxy.chosen = undefined
-  subject.followObject(coreReference('Service', key.replace(/ .*/, '')))
-  navigation.adjust({ tab: undefined, on })
+  navigation.adjust({ tab: undefined })
 }
 
+/** Stays on this node. */
 function showConnection(record: ProxyRecord): void {
+  const on = proxy.instance.chosen?.name
+  proxy.port = undefined
   proxy.chosen = record
-  navigation.adjust({ tab: undefined })
+  navigation.adjust({ tab: undefined, on })
 }
 </script>
 

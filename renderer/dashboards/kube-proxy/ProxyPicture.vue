@@ -1,69 +1,50 @@
 <script setup lang="ts">
-import { ArrowDown, ArrowRight, Ban, Dices, Repeat, X } from '@lucide/vue'
-import { computed, useTemplateRef } from 'vue'
+import { ArrowRight, Ban } from '@lucide/vue'
+import { computed, provide, ref, useTemplateRef } from 'vue'
 import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
 import { choiceText, obstacleTexts, shownName, verdictAt } from '../../../preload/contract/network-wording.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
 import { useCore } from '../../shared/api/collection.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
-import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { useTopic } from '../../shared/stores/topic.ts'
 import ClientChip from '../node/ClientChip.vue'
-import ComponentTile from '../node/ComponentTile.vue'
 import { coreReference } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
-import { useOutage } from '../picture/use-outage.ts'
+import { lastKnownKey } from '../picture/last-known.ts'
 import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import type { Wire } from '../picture/wire.ts'
 import EndpointList from './EndpointList.vue'
 import PacketHeader from './PacketHeader.vue'
 import PolicyGate from './PolicyGate.vue'
 import type { Scene } from './proxy-scene.ts'
-import { addressOf, keyOfRule } from './proxy-story.ts'
 import RuleList from './RuleList.vue'
 
 const props = defineProps<{ view: NodeRulesView; isViewPartial: boolean; scene: Scene; proxy: ComponentInstance }>()
 defineEmits<{ choose: [key: string] }>()
-const lab = useLab()
 const navigation = useNavigation()
 const services = useCore('services')
 const endpointList = useTemplateRef('endpointList')
-const { time: stoppedAt } = useTopic(() => (props.proxy.state === 'down' ? props.proxy.processId : undefined), 'rules')
-const apiOutage = useOutage('api-server')
+// The rules are read from the node's kernel, so they are current even while kube-proxy is down.
+provide(lastKnownKey, ref(false))
 const playback: Playback = usePlayback(
-  () => props.scene.id,
+  () => `${props.scene.record?.key} ${props.scene.record?.time} ${props.scene.rule?.name}`,
   () => props.scene.story.steps,
 )
 const rule = computed(() => props.scene.rule)
 const connection = computed(() => props.scene.connection)
 const mode = computed(() => props.scene.mode || props.view.mode)
-const hasRecord = computed(() => props.scene.id !== '')
-const isStale = computed(() => props.proxy.state !== 'running' || apiOutage.value !== undefined)
-const writing = computed(() => {
-  if (lab.machines.find(({ name }) => name === props.proxy.machine)?.poweredOn === false)
-    return 'The node is off, and forwards nothing.'
-  if (!isStale.value) return 'writes the rules; packets never pass through it'
-  return props.view.total > 0 ? 'No updates, but the old rules below still forward.' : 'No rules were written.'
-})
-/** The key of the drawn rule, if a later change has replaced it. */
-const outdated = computed(() => {
-  const drawn = props.scene.change && rule.value
-  const now = drawn && props.view.rules.find((each) => keyOfRule(each) === keyOfRule(drawn))
-  return drawn && now && now.endpointCount !== drawn.endpointCount ? keyOfRule(drawn) : undefined
-})
 const pick = computed(() => {
   if (!rule.value) return undefined
-  const { endpointCount, choice, localOnly } = rule.value
+  const { endpointCount, localOnly } = rule.value
   const isDropped = connection.value ? connection.value.obstacle?.type !== 'no-endpoints' : localOnly
   if (endpointCount === 0) return { icon: Ban, text: isDropped ? 'ignore (DROP)' : 'refuse (REJECT)', isRefused: true }
   if (endpointCount === 1) return { icon: ArrowRight, text: 'only one' }
-  return { icon: choice === 'random' ? Dices : Repeat, text: choiceText(rule.value) }
+  return { text: choiceText(rule.value) }
 })
 const missing = computed(() => {
   const { change } = props.scene
-  if (change?.type === 'removed') return `Removed: ${shownName(change.service)}`
+  if (change?.type === 'removed') return `No rule for ${shownName(change.service)} any more`
   const dialed = connection.value?.dialed
   if (rule.value || !dialed) return undefined
   const service = services.items.value.find(({ spec }) => dialed.startsWith(`${(spec as ServiceSpec).clusterIP}:`))
@@ -86,21 +67,15 @@ const wires = computed<Wire[]>(() => {
     }
   }
   const isConnection = connection.value !== undefined
-  const last = isConnection ? playback.steps.length - 1 : 4
+  const last = isConnection ? playback.steps.length - 1 : 3
   return [
-    {
-      from: 'api',
-      to: 'proxy',
-      tone: isStale.value ? 'failed' : 'quiet',
-      travelling: !isConnection && playback.step === 0,
-    },
-    leg('client', 'rule', 1, isConnection, connection.value?.obstacle?.type === 'no-rule'),
-    leg('rule', 'pick', 2, hasRecord.value, pick.value?.isRefused),
+    leg('client', 'rule', 1, isConnection || rule.value !== undefined, connection.value?.obstacle?.type === 'no-rule'),
+    leg('rule', 'pick', 2, true, pick.value?.isRefused),
     ...(endpointList.value?.shown ?? []).flatMap((each) => {
       const isLit = endpointList.value?.isLit(each) ?? false
       return [
         rule.value ? leg('pick', `dnat ${each.text}`, 3, isLit) : leg('rule', `dnat ${each.text}`, 1, isLit),
-        leg(`dnat ${each.text}`, `pod ${each.text}`, last, isConnection && isLit, loss.value !== undefined),
+        leg(`dnat ${each.text}`, `pod ${each.text}`, last, isLit, loss.value !== undefined),
       ]
     }),
   ]
@@ -120,34 +95,13 @@ function openService(): void {
     :playback="playback"
     :wires="wires"
     :target="targetId('kube-proxy', proxy.machine)"
-    :live="connection && (scene.story.time ?? 0) > (stoppedAt ?? 0)"
+    :record="scene.record"
   >
     <div class="proxy">
-      <span class="api" data-anchor="api" data-part="proxy"
-        ><ComponentTile component="api-server" name="API server"
-      /></span>
-      <div class="writer" data-part="proxy">
-        <button
-          class="tile"
-          :class="{ broken: proxy.state !== 'running', lit: scene.change }"
-          data-anchor="proxy"
-          @click="navigation.selectProcess(proxy.processId)"
-        >
-          <b>kube-proxy</b> {{ proxy.state === 'running' ? 'watches Services' : proxy.summary }}
-          <component :is="isStale ? X : ArrowDown" :size="14" :class="isStale ? 'error' : 'third'" />
-        </button>
-        <span :class="isStale ? 'error' : 'third'" data-part="explanation">{{ writing }}</span>
-        <button v-if="outdated" class="second since" @click="$emit('choose', outdated)">
-          These rules changed later
-        </button>
-      </div>
       <div class="kernel second">
-        <span
-          >Rules in the kernel of {{ proxy.machine }}
-          <span class="third"
-            >({{ mode
-            }}<span v-if="mode === 'iptables'" class="wide">: KUBE-SERVICES → KUBE-SVC → KUBE-SEP</span>)</span
-          ></span
+        <span data-part="proxy"
+          >Rules in the node’s kernel ({{ mode }}).
+          <span class="wide" data-part="explanation">Packets never pass through kube-proxy.</span></span
         >
       </div>
       <span class="heading at-client">Client</span>
@@ -158,7 +112,7 @@ function openService(): void {
       <span class="heading at-rewrite"
         >Rewrite<span class="wide"> the address ({{ mode === 'ipvs' ? 'IPVS' : 'DNAT' }})</span></span
       >
-      <span class="heading at-pods">{{ rule || !connection ? 'Pods (endpoints)' : 'Destination' }}</span>
+      <span class="heading at-pods">{{ rule || !connection ? 'Pods' : 'Destination' }}</span>
 
       <div class="client end" data-part="client">
         <template v-if="connection">
@@ -166,15 +120,13 @@ function openService(): void {
           <PacketHeader label="Packet before" :from="connection.client.address" :to="connection.dialed" />
           <PolicyGate v-if="egress" :verdict="egress" />
         </template>
-        <span v-else-if="rule" class="tile missing" data-anchor="client"
-          >Any client here that dials <span class="fact">{{ addressOf(rule) }}</span></span
-        >
+        <span v-else class="tile missing anyone" data-anchor="client">Any client here</span>
       </div>
       <RuleList
         class="match"
         :view="view"
         :chosen="rule"
-        :lit="hasRecord && playback.reached(1)"
+        :lit="playback.reached(1)"
         :missing="missing"
         :is-fault="connection?.obstacle?.type === 'no-rule'"
         @choose="$emit('choose', $event)"
@@ -182,13 +134,14 @@ function openService(): void {
       <button
         v-if="pick"
         class="pick"
-        :class="{ reached: hasRecord && playback.reached(2), refused: pick.isRefused }"
+        :class="{ reached: playback.reached(2), refused: pick.isRefused }"
         data-anchor="pick"
         data-part="pick"
         title="Open Service"
         @click="openService"
       >
-        <component :is="pick.icon" :size="20" />
+        <component :is="pick.icon" v-if="pick.icon" :size="20" />
+        <b v-else>1 in {{ rule!.endpointCount }}</b>
         <span class="second">{{ pick.text }}</span>
       </button>
       <EndpointList
@@ -206,39 +159,16 @@ function openService(): void {
 <style scoped>
 .proxy {
   display: grid;
-  grid-template-columns: 172px minmax(0, 1.2fr) 72px minmax(0, max-content) minmax(0, 1fr);
-  grid-template-rows: auto auto minmax(0, 1fr) 22px;
+  grid-template-columns: 184px minmax(0, 1.2fr) 110px minmax(0, max-content) minmax(0, 1fr);
+  grid-template-rows: auto minmax(0, 1fr) 26px;
   align-self: center;
   column-gap: 3.4cqw;
   height: clamp(150px, 100cqh - 2 * var(--space-2), 420px);
 }
-.api {
-  grid-area: 1 / 1;
-  place-self: start;
-  display: flex;
-}
-.writer {
-  display: flex;
-  grid-area: 1 / 2 / 2 / -1;
-  align-items: center;
-  align-self: start;
-  gap: var(--space-2);
-  margin-bottom: 12px;
-}
-.writer button {
-  position: relative;
-  flex: none;
-  min-height: 24px;
-}
-.writer svg {
-  position: absolute;
-  top: 100%;
-  left: 28px;
-}
 .kernel {
   z-index: -2;
   display: flex;
-  grid-area: 2 / 2 / -1 / 5;
+  grid-area: 1 / 2 / -1 / 5;
   align-items: end;
   justify-content: end;
   margin: 0 -10px;
@@ -248,8 +178,8 @@ function openService(): void {
   background: var(--depth-0);
 }
 .heading {
-  grid-row: 2;
-  padding: 5px 0 3px;
+  grid-row: 1;
+  padding: 8px 0 3px;
 }
 .at-client {
   grid-column: 1;
@@ -282,22 +212,24 @@ function openService(): void {
   flex: 1;
 }
 .client {
-  grid-area: 3 / 1;
+  grid-area: 2 / 1;
   align-self: center;
 }
 .match {
-  grid-area: 3 / 2;
+  grid-area: 2 / 2;
 }
 .pick {
   position: relative;
   display: grid;
-  grid-area: 3 / 3;
+  grid-area: 2 / 3;
   place-items: center;
   place-self: center;
-  width: 40px;
-  height: 40px;
+  min-width: 52px;
+  height: 52px;
+  padding: 0 4px;
   border: 2px solid;
-  border-radius: 50%;
+  border-radius: 26px;
+  white-space: nowrap;
   background: var(--depth-2);
   color: var(--text-third);
 }
@@ -307,19 +239,22 @@ function openService(): void {
 .pick.refused {
   color: var(--danger);
 }
+.pick b {
+  color: var(--text);
+  font-weight: 400;
+}
 .pick span {
   position: absolute;
-  top: 40px;
+  top: 52px;
   white-space: nowrap;
 }
 .targets {
-  grid-area: 3 / 4 / 4 / -1;
+  grid-area: 2 / 4 / 3 / -1;
 }
-.since {
-  margin-left: auto;
-  min-height: 24px;
-  text-decoration: underline dotted;
-  white-space: nowrap;
+.anyone.tile {
+  align-self: stretch;
+  padding-block: 12px;
+  text-align: center;
 }
 .owner {
   display: flex;
@@ -334,12 +269,12 @@ function openService(): void {
 }
 @container picture (max-width: 960px) {
   .proxy {
-    grid-template-columns: 128px minmax(0, 1fr) 40px minmax(0, max-content) minmax(0, 1.15fr);
+    grid-template-columns: 128px minmax(0, 1fr) 52px minmax(0, max-content) minmax(0, 1.15fr);
   }
 }
 @container picture (max-height: 230px) {
   .proxy {
-    grid-template-rows: auto auto minmax(0, 1fr) 5px;
+    grid-template-rows: auto minmax(0, 1fr) 5px;
   }
   .kernel span {
     display: none;

@@ -49,7 +49,14 @@ function choose(rule: ServiceRule): void {
 </script>
 
 <template>
-  <div ref="list" class="rules" role="group" aria-label="Rules" data-part="rules">
+  <div
+    ref="list"
+    class="rules"
+    :class="{ roomy: rows > 1.5 * shown.length + 3 }"
+    role="group"
+    aria-label="Rules"
+    data-part="rules"
+  >
     <button
       v-for="rule in shown"
       :key="keyOfRule(rule)"
@@ -63,6 +70,7 @@ function choose(rule: ServiceRule): void {
       <ShortName v-bind="nameOf(rule)" />
       <span class="fact second address">{{ addressOf(rule) }}</span>
     </button>
+    <span v-if="missing" class="tile" :class="isFault ? 'broken' : 'missing'" data-anchor="rule">{{ missing }}</span>
     <MoreItems class="more" :count="restCount" :text="restText" label="Other rules">
       <template v-for="rule in ordered" :key="keyOfRule(rule)">
         <button v-if="!shown.includes(rule)" class="fact" @click="choose(rule)">
@@ -73,7 +81,6 @@ function choose(rule: ServiceRule): void {
         >Only the first {{ view.rules.length }} are listed.</span
       >
     </MoreItems>
-    <span v-if="missing" class="tile" :class="isFault ? 'broken' : 'missing'" data-anchor="rule">{{ missing }}</span>
   </div>
 </template>
 
@@ -91,6 +98,14 @@ function choose(rule: ServiceRule): void {
   justify-content: space-between;
   gap: var(--space-2);
   min-height: 24px;
+}
+.roomy .tile {
+  min-height: 36px;
+}
+/* It takes no room, so that a single rule is level with the client and the pick. */
+.roomy > :deep(.more) {
+  height: 0;
+  margin-bottom: -3px;
 }
 .more {
   padding-left: 9px;

@@ -5,13 +5,21 @@ import type {
   ServiceConnection,
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { isSystemService, type Story } from '../node/story.ts'
-import { changeStory, connectionStory, keyOfRule, standingStory, type ProxyRecord } from './proxy-story.ts'
+import {
+  changeStory,
+  connectionStory,
+  keyOfRule,
+  overtakenStory,
+  standingStory,
+  type ProxyRecord,
+  type Standing,
+} from './proxy-story.ts'
 
 /** What the picture draws: a rule, with a connection through it or a change to it. */
 export interface Scene {
-  readonly id: string
+  /** Without one, the rule is drawn as it stands. */
+  readonly record?: ProxyRecord
   readonly story: Story
   readonly mode: string
   readonly rule: ServiceRule | undefined
@@ -19,11 +27,6 @@ export interface Scene {
   readonly change?: RuleChange
   /** The followed pod, as `namespace/name`. */
   readonly pod?: string | undefined
-}
-
-export function isSystemRecord({ facts }: ProxyRecord): boolean {
-  if ('service' in facts) return isSystemService(facts.service)
-  return !facts.client.pod || isSystemNamespace(facts.client.pod) || isSystemService(facts.rule?.name ?? '')
 }
 
 /** The record of a step of kube-proxy's own, or else the last one that is more than a DNS query. */
@@ -38,23 +41,29 @@ export interface SceneOptions {
   /** The key of the rule to draw, if the record has several or there is no record. */
   readonly port?: string | undefined
   readonly pod?: string | undefined
+  /** The node's rules now. They replace a change's rule that is no longer in force. */
+  readonly inForce?: readonly ServiceRule[] | undefined
 }
 
-export function recordScene({ key, time, facts }: ProxyRecord, { port, pod }: SceneOptions): Scene {
-  const id = `${key} ${time}`
-  if ('client' in facts) {
-    const story = { ...connectionStory(facts), time }
-    return { id, story, mode: facts.mode ?? '', rule: facts.rule, connection: facts }
-  }
+const endpointsText = ({ endpointCount, endpoints }: ServiceRule): string =>
+  [endpointCount, ...endpoints.map(({ text }) => text)].join()
+
+export function recordScene(record: ProxyRecord, { port, pod, inForce }: SceneOptions): Scene {
+  const { facts } = record
+  if ('client' in facts)
+    return { record, story: connectionStory(facts), mode: facts.mode ?? '', rule: facts.rule, connection: facts }
+  const { mode } = facts
   const rule = facts.rules.find((each) => keyOfRule(each) === port) ?? facts.rules[0]
-  return { id, story: { ...changeStory(facts, rule, pod), time }, mode: facts.mode, rule, change: facts, pod }
+  const now = rule && inForce?.find((each) => keyOfRule(each) === keyOfRule(rule))
+  if (now && endpointsText(now) !== endpointsText(rule))
+    return { record, story: overtakenStory(facts, now), mode, rule: now }
+  return { record, story: changeStory(facts, rule, pod), mode, rule, change: facts, pod }
 }
 
-/** `absence` says why the subject has no record here. */
 export function standingScene(
   { mode, rules, total }: NodeRulesView,
   port: string | undefined,
-  absence?: string,
+  standing: Standing,
 ): Scene {
   const rule =
     rules.find((each) => keyOfRule(each) === port) ??
@@ -62,8 +71,6 @@ export function standingScene(
     rules.findLast(({ name }) => !isSystemService(name)) ??
     rules.find(({ endpointCount }) => endpointCount > 1) ??
     rules[0]
-  const story: Story = absence
-    ? { mark: 'unknown', headline: '', reason: absence, steps: [] }
-    : standingStory(rule, mode, total, total === rules.length && rules.every(({ name }) => isSystemService(name)))
-  return { id: '', story, mode, rule }
+  const areSystems = !standing.isPast && total === rules.length && rules.every(({ name }) => isSystemService(name))
+  return { story: standingStory(rule, mode, { ...standing, areSystems }), mode, rule }
 }

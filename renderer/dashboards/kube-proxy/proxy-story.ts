@@ -14,8 +14,9 @@ import type {
   ServiceConnection,
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
-import type { Story } from '../node/story.ts'
+import { withCode, type Story } from '../node/story.ts'
 
 export type ProxyRecord = HistoryRecord<'rule-change'> | HistoryRecord<'connection'>
 
@@ -48,23 +49,21 @@ export function connectionStory(connection: ServiceConnection): Story {
     )
   } else if (destination) steps.push('No Service rule matched, so the address stayed the same.')
 
+  const pods = [client.pod, destination?.owner?.pod].map((pod) => pod && shownName(pod))
+  const marked = (text: string): string =>
+    withCode(text, [...pods, client.machine, rule && shownName(rule.name), dialed, destination?.text])
   const reason = failureText(connection)
   if (reason) {
-    const headline = `${who} could not ${isQuery ? 'send a DNS query' : 'connect'} to ${target}.`
-    return { mark: 'failed', headline, reason, steps: [...steps, reason] }
+    const text = marked(`${who} could not ${isQuery ? 'send a DNS query' : 'connect'} to ${target}.`)
+    return { mark: 'failed', text, cause: marked(reason), steps: [...steps, reason] }
   }
   const owner = destinationName(connection)
   steps.push(
     [...policies.map(policyText), `The packet reached ${owner}. It never passed through kube-proxy itself.`].join(' '),
   )
-  return {
-    mark: 'running',
-    headline: `${who} ${isQuery ? 'sent a DNS query' : 'connected'} to ${target}.`,
-    reason: rule
-      ? `${picker} picked ${pickText(rule)}, and rewrote the destination to ${owner}.`
-      : `No Service rule matched, so it went straight to ${owner}.`,
-    steps,
-  }
+  const way = rule ? `the rules chose ${owner}` : 'no rule changed the address'
+  const text = marked(`${who} ${isQuery ? 'sent a DNS query' : 'connected'} to ${target}, and ${way}.`)
+  return { mark: 'running', text, steps }
 }
 
 /** Completes "connections". */
@@ -89,46 +88,77 @@ function ruleSteps(rule: ServiceRule, mode: string): string[] {
   ]
 }
 
+const serviceText = (key: string): string => `Service ${code(shownName(key))}`
+const markOf = (rule: ServiceRule): Story['mark'] => (rule.endpointCount > 0 ? 'running' : 'pending')
+
+/** Counts a rule's endpoints as pods, unless one of them is no pod's address. */
+const targetsText = ({ endpoints }: ServiceRule, count: number): string =>
+  counted(count, endpoints.every(({ owner }) => owner?.pod) ? 'pod' : 'address')
+
 /** `rule` is one of the change's rules, and `pod` the followed pod. */
 export function changeStory(change: RuleChange, rule: ServiceRule | undefined, pod?: string): Story {
   const { type, endpointsBefore, endpoints, mode } = change
-  const service = `Service ${shownName(change.service)}`
-  if (!rule) {
-    const reason = 'because it was deleted or had no cluster IP any more.'
-    return { mark: 'completed', headline: `Removed the rules of ${service},`, reason, steps: [] }
-  }
-  const story = (headline: string, cause: string): Story => ({
-    mark: rule.endpointCount > 0 ? 'running' : 'pending',
-    headline,
-    reason: `because ${cause}. With these rules, connections ${fateOf(rule)}.`,
+  const service = serviceText(change.service)
+  if (!rule) return { mark: 'completed', text: `kube-proxy removed the rules of ${service}.`, steps: [] }
+  const story = (deed: string): Story => ({
+    mark: markOf(rule),
+    text: `kube-proxy ${deed}.`,
     steps: ruleSteps(rule, mode),
   })
-  if (pod && endpointOf(change.added, pod))
-    return story(`Added pod ${shownName(pod)} to the rules of ${service},`, 'an EndpointSlice listed it as usable')
+  if (pod && endpointOf(change.added, pod)) return story(`added pod ${code(shownName(pod))} to the rules of ${service}`)
   if (pod && endpointOf(change.removed, pod))
-    return story(`Removed pod ${shownName(pod)} from the rules of ${service},`, 'it was no longer a usable endpoint')
-  if (type === 'added') return story(`Wrote the rules of ${service},`, 'the API server reported it')
-  return story(
-    `Rewrote the rules of ${service},`,
-    endpointsBefore === endpoints
-      ? 'its settings or endpoints changed'
-      : `its usable endpoints went from ${endpointsBefore} to ${endpoints}`,
-  )
+    return story(`removed pod ${code(shownName(pod))} from the rules of ${service}`)
+  if (rule.endpointCount === 0) {
+    const [fate, lack] = rule.localOnly ? ['drop', 'pod on this node'] : ['refuse', 'ready pod']
+    return story(`wrote a rule to ${fate} connections to ${service}, which had no ${lack}`)
+  }
+  const isFirst = type === 'added' || endpointsBefore === 0
+  if (isFirst || endpointsBefore === endpoints) {
+    const verb = isFirst ? 'wrote' : 'rewrote the'
+    return story(`${verb} rules to send connections for ${service} to ${targetsText(rule, rule.endpointCount)}`)
+  }
+  return story(`changed the rules of ${service} from ${targetsText(rule, endpointsBefore)} to ${endpoints}`)
 }
 
-/** The rules as they stand, where there is no record to show. */
-export function standingStory(rule: ServiceRule | undefined, mode: string, total: number, areSystems = false): Story {
-  if (!rule)
-    return {
-      mark: 'unknown',
-      headline: 'This node has no Service rules,',
-      reason: 'so no cluster IP works from here.',
-      steps: [],
-    }
-  return {
-    mark: rule.endpointCount > 0 ? 'running' : 'pending',
-    headline: `Wrote rules for ${counted(total, 'Service port')}${areSystems ? ', all the system’s own' : ''}.`,
-    reason: `Connections to Service ${shownName(rule.name)} ${fateOf(rule)}.`,
-    steps: ruleSteps(rule, mode),
+/** Tells a change whose rule has changed again since. `rule` is the one in force. */
+export function overtakenStory({ type, service, mode }: RuleChange, rule: ServiceRule): Story {
+  const deed = `kube-proxy ${type === 'added' ? 'wrote' : 'changed'} the rules of ${serviceText(service)}`
+  const targets = rule.endpointCount > 0 ? targetsText(rule, rule.endpointCount) : 'no pod'
+  return { mark: markOf(rule), text: `${deed}, which now leads to ${targets}.`, steps: ruleSteps(rule, mode) }
+}
+
+export interface Standing {
+  /** `stale`: kube-proxy does not update the rules. `off`: the node is powered off. */
+  readonly upkeep?: 'stale' | 'off' | undefined
+  /** All of the node's rules are for the system's Services. */
+  readonly areSystems?: boolean
+  readonly isPast?: boolean
+}
+
+/** Tells the rules as they stand. */
+export function standingStory(rule: ServiceRule | undefined, mode: string, standing: Standing = {}): Story {
+  const { upkeep, areSystems, isPast } = standing
+  const [is, has, leads] = isPast ? ['was', 'had', 'led'] : ['is', 'has', 'leads']
+  if (upkeep === 'off') return { mark: 'failed', text: `This node ${is} off, so no rule ${is} in force.`, steps: [] }
+  if (!rule) {
+    const text = isPast
+      ? 'The history has no Service rules of this node.'
+      : 'This node has no Service rules, so no cluster IP works from here.'
+    return { mark: 'unknown', text, steps: [] }
   }
+  const service = serviceText(rule.name)
+  const steps = ruleSteps(rule, mode)
+  const targets = rule.endpointCount > 0 ? targetsText(rule, rule.endpointCount) : 'no pod'
+  if (upkeep === 'stale')
+    return {
+      mark: 'failed',
+      text: `Nothing ${isPast ? 'updated' : 'updates'} the rules. By the old ones, ${service} ${leads} to ${targets}.`,
+      steps,
+    }
+  if (rule.endpointCount > 0) {
+    const lead = areSystems ? `Only the system ${has} Services. ` : ''
+    return { mark: 'running', text: `${lead}${service} ${leads} to ${targets}.`, steps }
+  }
+  const [fate, lack] = rule.localOnly ? ['dropped', 'pod on this node'] : ['refused', 'ready pod']
+  return { mark: 'pending', text: `${service} ${has} no ${lack}, so a connection to it ${is} ${fate}.`, steps }
 }

@@ -1,14 +1,22 @@
-import { computed, reactive, ref, shallowRef, watch } from 'vue'
+import { computed, reactive } from 'vue'
+import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { usePart, useRecords } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
+import { useChoice } from '../node/use-choice.ts'
+import { useIsWork } from '../node/use-is-work.ts'
+import { useListedRecord } from '../node/use-listed-record.ts'
 import { useNodeInstance } from '../node/use-node-instance.ts'
-import { isSystemRecord, recordScene, recordToShow, standingScene, type Scene } from './proxy-scene.ts'
-import type { ProxyRecord } from './proxy-story.ts'
+import { useOutage } from '../picture/use-outage.ts'
+import { recordScene, recordToShow, standingScene, type Scene } from './proxy-scene.ts'
+import { keyOfRule, type ProxyRecord, type Standing } from './proxy-story.ts'
 
 const kinds = ['rule-change', 'connection'] as const
 
@@ -23,14 +31,18 @@ export interface ProxyScene {
   readonly scene: Scene | undefined
   /** The key of the rule that the user chose. */
   port: string | undefined
-  /** A record that the user chose. It holds until the subject, the step or the node changes. */
+  /** A connection that the user chose in the list. */
   chosen: ProxyRecord | undefined
 }
 
 export function useProxyScene(): ProxyScene {
   const player = usePlayer()
   const subject = useSubject()
-  const part = usePart('kube-proxy', kinds, 1)
+  const lab = useLab()
+  const work = useWork()
+  const isWork = useIsWork()
+  const apiOutage = useOutage('api-server')
+  const part = usePart('kube-proxy', kinds, 20)
   const ownStep = computed(() => (player.step?.component === 'kube-proxy' ? player.step : undefined))
   // Every node changes its rules. The story has chosen the node that the other pictures show.
   const toldOn = computed(
@@ -38,14 +50,17 @@ export function useProxyScene(): ProxyScene {
   )
   const { instance, machine } = useNodeInstance('kube-proxy', {
     get machine() {
-      return part.picked ? part.machine : (toldOn.value?.split('@')[1] ?? part.machine)
+      if (part.picked) return part.machine
+      const last = part.records.findLast(isWork)
+      const process = last?.kind === 'connection' && !subject.isOpen ? last.process : (toldOn.value ?? last?.process)
+      return process ? machineOf(process) : part.machine
     },
     get position() {
       return part.position
     },
   })
   const here = useRecords(() =>
-    machine.value
+    machine.value && part.hasSubject
       ? { kinds, subject: subject.current, machine: machine.value, step: ownStep.value?.focus, limit: 60 }
       : undefined,
   )
@@ -67,32 +82,40 @@ export function useProxyScene(): ProxyScene {
       : { mode: past.records.at(-1)?.facts.mode ?? 'iptables', total: rules.length, rules }
   })
 
-  const port = ref<string>()
-  const chosen = shallowRef<ProxyRecord>()
-  watch([() => part.position, machine, isLive], () => (chosen.value = undefined))
-  const absence = computed(() => {
-    if (!part.hasSubject) return undefined
-    const about = subject.command?.title ?? subject.text
-    if (part.total > 0) return `On ${machine.value}, no change of rules and no connection is recorded for ${about}.`
-    if (subject.object) return part.absence('no change of rules and no connection concerns it')
-    return part.absence('it changed no Service’s rules, and made no connection')
+  const port = useChoice(() => part.position)
+  const chosen = useListedRecord<ProxyRecord>()
+  const isHere = ({ process }: ProxyRecord): boolean => machineOf(process) === machine.value
+  const record = computed(() => {
+    const asked = [chosen.value, part.picked].find((each) => each && isHere(each))
+    const all = [...here.focus, ...here.records].filter(isHere).filter(isWork)
+    return asked ?? recordToShow(all, ownStep.value?.focus)
+  })
+  const upkeep = computed((): Standing['upkeep'] => {
+    if (lab.machines.find(({ name }) => name === machine.value)?.poweredOn === false) return 'off'
+    return instance.chosen?.state !== 'running' || apiOutage.value ? 'stale' : undefined
   })
   const scene = computed((): Scene | undefined => {
-    if (here.isLoading || part.isLoading || !view.value) return undefined
-    const all = [...here.focus, ...here.records].filter((each) => part.hasSubject || !isSystemRecord(each))
-    const record = chosen.value ?? part.picked ?? recordToShow(all, ownStep.value?.focus)
-    if (!record) return standingScene(view.value, port.value, absence.value)
+    if ((part.hasSubject && here.isLoading) || part.isLoading || !view.value) return undefined
     const { kind, namespace, name } = subject.object ?? {}
     const pod = kind === 'Pod' ? `${namespace}/${name}` : undefined
-    const drawn = recordScene(record, { port: port.value, pod })
-    // One connection has several steps. Where the caption would not tell the current one, it takes that step's words.
+    const inForce = work.isEarlier ? undefined : view.value.rules
+    const drawn = record.value && recordScene(record.value, { port: port.value, pod, inForce })
+    const isOtherRule = port.value !== undefined && port.value !== (drawn?.rule && keyOfRule(drawn.rule))
+    if (!drawn || isOtherRule)
+      return standingScene(view.value, port.value, { upkeep: upkeep.value, isPast: isPast.value })
+    // One connection has several steps. Where the sentence would not tell the current one, it takes that step's words.
     const step = !chosen.value && !drawn.connection?.withheld && ownStep.value
     const isUntold = step && !step.failed && drawn.connection?.obstacle
-    return isUntold ? { ...drawn, story: { ...drawn.story, reason: step.sentence } } : drawn
+    return isUntold ? { ...drawn, story: { ...drawn.story, mark: 'running', text: step.sentence } } : drawn
   })
+  /** Today's other rules do not belong in the picture of an earlier moment. */
+  function viewFor({ record, change, mode }: Scene, whole: NodeRulesView): NodeRulesView {
+    const rules = change?.rules ?? []
+    return record && work.isEarlier && isLive.value ? { mode: mode || whole.mode, total: rules.length, rules } : whole
+  }
   // The last scene stays while the next loads, so that Hold and Step keep the focus.
   const shown = computed<{ view: NodeRulesView; scene: Scene } | undefined>((before) =>
-    scene.value && view.value ? { view: view.value, scene: scene.value } : before,
+    scene.value && view.value ? { view: viewFor(scene.value, view.value), scene: scene.value } : before,
   )
   return reactive({
     instance,

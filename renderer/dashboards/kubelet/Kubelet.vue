@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, reactive, watchEffect } from 'vue'
-import { keyOf } from '../../../main/api/machinery/object.ts'
 import type { ViewName } from '../../../preload/contract/views.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -10,27 +9,27 @@ import type { Chart } from '../charts/series.ts'
 import { usePart } from '../../shared/stores/part.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
-import { useNodeInstance } from '../node/use-node-instance.ts'
+import { useNodeInstance, useWorkNode } from '../node/use-node-instance.ts'
+import { useWorkRequest } from '../node/use-work-request.ts'
 import KubeletPanel from './KubeletPanel.vue'
 import KubeletPicture from './KubeletPicture.vue'
+import { relayOf } from './lane-story.ts'
 import Nodes from './Nodes.vue'
 import PodLifecycle from './PodLifecycle.vue'
 import { cpuText } from '../../shared/format/resources.ts'
-import { useRelay } from './use-relay.ts'
 import { tabs } from './view.ts'
 
 const cluster = useCluster()
 const lab = useLab()
 const navigation = useNavigation()
 const part = usePart('kubelet', ['pod-lane'], 10)
-const relay = useRelay(part)
-const relayNode = computed(() => {
-  const pod = relay.value && cluster.pods.find((each) => keyOf(each) === relay.value?.pod)
-  return (pod?.spec as { nodeName?: string } | undefined)?.nodeName
-})
+// A lane tells more than a request that the kubelet only served.
+const request = useWorkRequest((steps) => steps.findLast(({ pick }) => pick.kind !== 'request') ?? steps.at(-1))
+const workNode = useWorkNode(part)
+const relayNode = computed(() => request.record && relayOf(request.record)?.machine)
 const { instance, machine } = useNodeInstance(
   'kubelet',
-  reactive({ machine: computed(() => part.machine ?? relayNode.value), position: computed(() => part.position) }),
+  reactive({ machine: computed(() => relayNode.value ?? workNode.machine), position: computed(() => part.position) }),
 )
 
 /** Routes such as `nodes/worker-1/runtime`, which lessons and bookmarks use. */
@@ -77,7 +76,7 @@ const charts: readonly Chart[] = [
     <KubeletPicture
       :key="machine"
       :part="part"
-      :relay="relay"
+      :request="request"
       :machine="machine"
       :down="instance.chosen?.state === 'down'"
     />

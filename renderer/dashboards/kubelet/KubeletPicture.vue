@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
+import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
 import type { PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
@@ -8,14 +10,28 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
+import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
-import { coreReference, type Story } from '../node/story.ts'
+import { useWork } from '../../shared/stores/work.ts'
+import CauseNote from '../node/CauseNote.vue'
+import { coreReference, plainStory, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
 import { useChoice } from '../node/use-choice.ts'
-import { usePlayback } from '../picture/use-playback.ts'
+import type { WorkRequest } from '../node/use-work-request.ts'
+import { tense } from '../picture/tense.ts'
+import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
-import { laneKey, laneStory, relayStory, stageText, stageTitles, type Relay } from './lane-story.ts'
+import {
+  laneKey,
+  laneStory,
+  nodeText,
+  relayStory,
+  stageText,
+  stageTitles,
+  standingLane,
+  stateText,
+} from './lane-story.ts'
 import NodeVitals from './NodeVitals.vue'
 import OtherLanes from './OtherLanes.vue'
 import PodLanes from './PodLanes.vue'
@@ -23,47 +39,54 @@ import { endpointsOf, shutdownOf, shutdownStory, type Endpoints } from './shutdo
 import ShutdownView from './ShutdownView.vue'
 import { useLanes } from './use-lanes.ts'
 
-const props = defineProps<{ part: Part<'pod-lane'>; relay: Relay | undefined; machine: string; down: boolean }>()
+const props = defineProps<{ part: Part<'pod-lane'>; request: WorkRequest; machine: string; down: boolean }>()
 const cluster = useCluster()
 const navigation = useNavigation()
 const subject = useSubject()
+const player = usePlayer()
+const work = useWork()
 const debug = useDebugger()
 const target = computed(() => targetId('kubelet', props.machine))
 const { value: heartbeat } = useTopic(() => `kubelet@${props.machine}`, 'heartbeat')
-const lanes = useLanes(
-  props.part,
-  () => props.machine,
-  () => props.relay,
-)
-
 /** A stage that the user pressed, in any lane. */
 const pressedUid = useChoice(() => props.part.position)
 const pressedStage = useChoice(() => props.part.position)
-const pressed = computed(() => {
-  const lane = lanes.all.find(({ uid }) => uid === pressedUid.value)
-  const stage = lane?.stages.find(({ name }) => name === pressedStage.value)
-  return lane && stage && { lane, stage }
-})
-const chosen = computed(() => pressed.value?.lane ?? lanes.shown?.lane)
+const lanes = useLanes(
+  props.part,
+  props.request,
+  () => props.machine,
+  () => pressedStage.value && pressedUid.value,
+)
+const pressed = computed(() =>
+  lanes.shown?.uid === pressedUid.value
+    ? lanes.shown?.stages.find(({ name }) => name === pressedStage.value)
+    : undefined,
+)
+const replayed = computed(() => lanes.shown ?? (lanes.record ? undefined : standingLane(lanes.all)))
+const chosen = computed(() => (playback.step === undefined ? lanes.shown : replayed.value))
 const shutdown = computed(() =>
-  chosen.value && !pressed.value && !lanes.shown?.relay ? shutdownOf(chosen.value) : undefined,
+  lanes.shown && lanes.record && !pressed.value && !lanes.relay ? shutdownOf(lanes.shown) : undefined,
 )
 const others = computed(() => lanes.all.filter((lane) => lane !== chosen.value))
+/** Work lights its pods, and the present all of the user's. */
+const isLit = (lane: PodLane): boolean =>
+  lane === chosen.value || (lanes.record ? lanes.worked.has(lane.uid) : !isSystemNamespace(lane.namespace))
 
-const stoppedPod = computed(() => shutdown.value && chosen.value && laneKey(chosen.value))
+const stoppedPod = computed(() => shutdown.value && lanes.shown && laneKey(lanes.shown))
 const writes = useRecords(() =>
   stoppedPod.value
     ? { kinds: ['request' as const], subject: { type: 'object', key: `Pod/${stoppedPod.value}` }, limit: 40 }
     : undefined,
 )
 const endpoints = computed((): Endpoints => {
-  if (!chosen.value || writes.isLoading) return { state: 'loading' }
-  return endpointsOf(chosen.value, writes.records, writes.partial)
+  if (!lanes.shown || writes.isLoading) return { state: 'loading' }
+  return endpointsOf(lanes.shown, writes.records, writes.partial)
 })
 
 const unseen = computed(() => {
   if (
     !isAvailable('observe.topic') ||
+    (lanes.record && work.isEarlier) ||
     (!props.down && heartbeat.value?.apiProblem === undefined && !debug.delayOf(target.value))
   )
     return []
@@ -73,54 +96,57 @@ const unseen = computed(() => {
     .map(keyOf)
     .filter((key) => !seen.has(key))
 })
+function standingStory(): Story {
+  const is = props.down ? 'was' : tense('is', 'was')
+  const whole = replayed.value && laneStory(replayed.value, props.machine)
+  if (whole && lanes.shown) return { ...whole, text: stateText(lanes.shown, is) }
+  const isUnknown = lanes.isIncomplete && lanes.all.length === 0
+  const text = isUnknown ? 'The history has no record of this node’s pods.' : nodeText(lanes.all, is)
+  return { mark: 'unknown', text, steps: whole?.steps ?? [] }
+}
+
 const story = computed((): Story => {
-  const { shown } = lanes
-  if (pressed.value) {
-    const { lane, stage } = pressed.value
-    const headline = `${stageTitles[stage.name][1]}, for ${lane.name}:`
-    const time = lane === shown?.lane ? shown.time : undefined
-    return {
-      ...laneStory(lane, props.machine),
-      headline,
-      reason: stageText(stage),
-      time,
-    }
+  const { shown: lane, record, relay } = lanes
+  if (lanes.isLoading) return plainStory('Loading…')
+  if (lane && pressed.value) {
+    const text = `${stageTitles[pressed.value.name][1]}, for ${code(lane.name)}: ${stageText(pressed.value)}`
+    return { ...laneStory(lane, props.machine), text, cause: undefined }
   }
-  if (!shown) {
-    const text = lanes.absence ?? `This kubelet has started no pods on ${props.machine}.`
-    return { mark: 'unknown', headline: '', reason: lanes.isLoading ? 'Loading…' : text, steps: [] }
-  }
-  const { lane, time, relay } = shown
-  if (relay) return relayStory(lane, relay)
-  if (shutdown.value) return { ...shutdownStory(lane, shutdown.value, endpoints.value), time }
-  return { ...laneStory(lane, props.machine, lanes.isCurrent), time }
+  // The lanes do not tell a step that is about the node itself.
+  const step = player.step?.component === 'kubelet' ? player.step : undefined
+  if (step && !step.focus.objects.some((key) => key.startsWith('Pod/'))) return plainStory(step.sentence)
+  if (relay) return relayStory(relay)
+  if (!lane || !record) return standingStory()
+  return shutdown.value ? shutdownStory(lane, shutdown.value, endpoints.value) : laneStory(lane, props.machine)
 })
-const playback = usePlayback(
-  () => `${chosen.value?.uid} ${shutdown.value?.seenAt}`,
+const playback: Playback = usePlayback(
+  () => `${replayed.value?.uid} ${shutdown.value?.seenAt}`,
   () => story.value.steps,
 )
 
 function choose(lane: PodLane, stage?: PodStageName): void {
   playback.stop()
-  pressedStage.value = lane === pressed.value?.lane && stage === pressedStage.value ? undefined : stage
+  pressedStage.value = lane.uid === pressedUid.value && stage === pressedStage.value ? undefined : stage
   pressedUid.value = lane.uid
   if (stage) return
   const reference = coreReference('Pod', laneKey(lane))
-  if (lane === lanes.shown?.lane) navigation.selectObject(reference)
+  if (lane === lanes.shown || !lanes.record) navigation.selectObject(reference)
   else subject.followObject(reference)
 }
 
 /** In px. The lanes stay beneath a shutdown where there is room for two of them. */
-const vitalsHeight = 64
+const footHeight = computed(() => (story.value.cause ? 112 : 64))
 const shutdownHeight = computed(() => (shutdown.value ? 86 + 28 * Math.max(1, shutdown.value.containers.length) : 0))
-const hasLanes = (height: number): boolean => !shutdown.value || height - vitalsHeight - shutdownHeight.value > 110
+const hasLanes = (height: number): boolean => !shutdown.value || height - footHeight.value - shutdownHeight.value > 110
 </script>
 
 <template>
   <StoryCard
     v-slot="{ width, height }"
     label="How the kubelet starts and stops its pods"
-    :story="story"
+    :story="{ ...story, cause: undefined }"
+    :record="lanes.record"
+    :is-loading="lanes.isLoading"
     :playback="playback"
     :target="target"
   >
@@ -132,7 +158,7 @@ const hasLanes = (height: number): boolean => !shutdown.value || height - vitals
         :shutdown="shutdown"
         :endpoints="endpoints"
         :playback="playback"
-        :rooms="fitting(height - vitalsHeight - 86, 28)"
+        :rooms="fitting(height - footHeight - 86, 28)"
       >
         <OtherLanes
           v-if="!hasLanes(height)"
@@ -147,17 +173,26 @@ const hasLanes = (height: number): boolean => !shutdown.value || height - vitals
         :lanes="shutdown ? others : lanes.all"
         :unseen="unseen"
         :chosen="chosen"
+        :is-lit="isLit"
+        :lists-system="!lanes.record"
         :step="playback.step"
         :heartbeat="heartbeat"
         :width="width"
-        :height="height - vitalsHeight - shutdownHeight"
+        :height="height - footHeight - shutdownHeight"
         @choose="choose"
       />
+      <CauseNote v-if="story.cause" :text="story.cause" />
       <p v-if="!isAvailable('observe.topic')" class="third past">
         {{ lanes.isIncomplete ? 'The history no longer has some of this node’s pods. ' : '' }}The node’s memory and
         heartbeat are shown only for the present.
       </p>
-      <NodeVitals v-else :machine="machine" :heartbeat="heartbeat" :down="down" />
+      <NodeVitals
+        v-else
+        :machine="machine"
+        :heartbeat="heartbeat"
+        :down="down"
+        :says-now="lanes.record !== undefined && work.isEarlier"
+      />
     </div>
   </StoryCard>
 </template>

@@ -10,8 +10,8 @@ import { useTopic } from '../../shared/stores/topic.ts'
 import ComponentTile from '../node/ComponentTile.vue'
 import { memoryText } from '../../shared/format/resources.ts'
 
-/** The node's memory with its eviction line, and the kubelet's heartbeat. */
-const props = defineProps<{ machine: string; heartbeat: HeartbeatView | undefined; down: boolean }>()
+/** The node's memory with its eviction line, and the kubelet's heartbeat. `saysNow` sets them apart from earlier lanes. */
+const props = defineProps<{ machine: string; heartbeat: HeartbeatView | undefined; down: boolean; saysNow: boolean }>()
 const navigation = useNavigation()
 const { value: eviction } = useTopic(() => `kubelet@${props.machine}`, 'eviction')
 const memory = computed(() => {
@@ -66,7 +66,7 @@ const selectLease = (): void =>
   <div class="vitals">
     <button v-if="memory" class="memory" data-part="memory" @click="navigation.selectObject(nodeReference(machine))">
       <span class="heading"
-        >Node memory <small>{{ memory.text }}</small></span
+        >Node memory{{ saysNow ? ' now' : '' }} <small>{{ memory.text }}</small></span
       >
       <b v-if="memory.pressure" class="error clip">{{ memory.pressure }}</b>
       <span v-else class="third clip">{{
@@ -85,7 +85,7 @@ const selectLease = (): void =>
         @click="selectLease"
       >
         <span class="heading clip"
-          >Heartbeat
+          >Heartbeat{{ saysNow ? ' now' : '' }}
           <small v-if="isSilent"
             ><b class="error">{{ down ? 'stopped' : 'failing' }}</b></small
           >

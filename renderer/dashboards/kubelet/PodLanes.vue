@@ -19,6 +19,9 @@ const props = defineProps<{
   lanes: readonly PodLane[]
   unseen: readonly string[]
   chosen: PodLane | undefined
+  isLit: (lane: PodLane) => boolean
+  /** The system's pods get lanes too, if all fit. */
+  listsSystem: boolean
   step: number | undefined
   heartbeat: HeartbeatView | undefined
   width: number
@@ -40,7 +43,8 @@ const shown = computed(() => {
   // The system's pods are folded beside the user's, unless one is the news.
   const isFolded = (lane: PodLane): boolean => isSystem(lane) && lane !== props.chosen && lane.outcome !== 'stuck'
   const hasOwn = !props.lanes.every(isSystem) || (props.chosen !== undefined && !isSystem(props.chosen))
-  const ordered = orderLanes(props.lanes).filter((lane) => !hasOwn || !isFolded(lane))
+  const listsAll = !hasOwn || (props.listsSystem && props.lanes.length <= rooms.value)
+  const ordered = orderLanes(props.lanes).filter((lane) => listsAll || !isFolded(lane))
   const weight = (lane: PodLane): number => (lane === props.chosen ? 2 : Number(lane.outcome === 'stuck'))
   const kept = new Set([...ordered].sort((a, b) => weight(b) - weight(a)).slice(0, rooms.value))
   return ordered.filter((lane) => kept.has(lane))
@@ -69,7 +73,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       </button>
     </div>
     <div class="corner">
-      <span class="heading clip">Pods on {{ machine }}</span>
+      <span class="heading clip">Pods on this node</span>
       <OtherLanes :lanes="hidden" :text="`+ ${rest}`" @choose="$emit('choose', $event)" />
     </div>
     <span
@@ -97,8 +101,8 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       :key="lane.uid"
       :style="{ gridRow: firstRow + index }"
       :lane="lane"
-      :lit="lane === chosen"
-      :muted="!chosen || isSystem(lane) || lane.outcome === 'removed'"
+      :lit="isLit(lane)"
+      :muted="isSystem(lane) || lane.outcome === 'removed'"
       :step="lane === chosen ? step : undefined"
       @choose="(stage) => $emit('choose', lane, stage)"
     />

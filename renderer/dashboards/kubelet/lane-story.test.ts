@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { PodLane } from '../../../preload/contract/topics/pod-lanes.ts'
 import { withheldLane } from '../../shared/bridge/withheld/node.ts'
-import { laneStory } from './lane-story.ts'
+import { laneStory, nodeText } from './lane-story.ts'
 import { shutdownStory } from './shutdown-story.ts'
 
 const lane = (name: string, more: Partial<PodLane>): PodLane => ({
@@ -18,10 +18,20 @@ const lane = (name: string, more: Partial<PodLane>): PodLane => ({
   ...more,
 })
 
-it('speaks in the present tense only of a lane that still holds', () => {
+it('speaks in the present tense only of the lanes as they stand', () => {
   const stuck = lane('web', { outcome: 'stuck', stages: [{ name: 'pull', state: 'failed', label: '', detail: 'no' }] })
-  expect(laneStory(stuck, 'worker-1', true).headline).toBe('Pod web is stuck at “Pull image”.')
-  expect(laneStory(stuck, 'worker-1').headline).toBe('Pod web was stuck at “Pull image”.')
+  expect(nodeText([stuck], 'is')).toBe('Pod `web` is stuck at “Pull image”.')
+  expect(laneStory(stuck, 'worker-1').text).toBe(
+    'The kubelet tried to start pod `web`, but it got stuck at “Pull image”.',
+  )
+})
+
+it('counts the user’s pods by their state, and the system’s only without them', () => {
+  const system = lane('kube-proxy', { namespace: 'kube-system' })
+  expect(nodeText([system], 'is')).toBe('This node has 1 system pod, and no pod of yours.')
+  expect(nodeText([system, lane('a', {}), lane('b', {}), lane('c', { outcome: 'completed' })], 'was')).toBe(
+    'This node had 3 of your pods: 2 ready and 1 completed.',
+  )
 })
 
 it('keeps a failure’s cause out of the caption and the replay while diagnoses are hidden', () => {
@@ -29,11 +39,11 @@ it('keeps a failure’s cause out of the caption and the replay while diagnoses 
     outcome: 'stuck',
     stages: [{ name: 'volumes', state: 'failed', label: 'FailedMount', detail: 'secret "tls" not found' }],
   })
-  expect(laneStory(stuck, 'worker-1').reason).toContain('"tls" not found')
+  expect(laneStory(stuck, 'worker-1').cause).toContain('"tls" not found')
   expect(JSON.stringify(laneStory(withheldLane(stuck), 'worker-1'))).not.toContain('tls')
   const removed = lane('etcd', { static: true, action: 'stop', outcome: 'removed' })
   const shutdown = { cause: 'manifest', seenAt: 0, containers: [], cleanedAt: 1 } as const
-  expect(shutdownStory(removed, shutdown, { state: 'none' }).reason).toContain('manifest')
+  expect(shutdownStory(removed, shutdown, { state: 'none' }).text).toContain('manifest')
   const withheld = withheldLane({ ...removed, shutdown })
-  expect(shutdownStory(withheld, withheld.shutdown!, { state: 'none' }).reason).not.toContain('manifest')
+  expect(JSON.stringify(shutdownStory(withheld, withheld.shutdown!, { state: 'none' }))).not.toContain('manifest')
 })

@@ -1,11 +1,13 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
-import { lowerFirst } from '../../../preload/contract/letter-case.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
+import { listText } from '../picture/words.ts'
 
 export const stageTitles: Readonly<Record<PodStageName, readonly [short: string, long: string]>> = {
   admission: ['Admit', 'Admission'],
@@ -43,7 +45,7 @@ export const laneKey = ({ namespace, name }: PodLane): string => `${namespace}/$
 const stopOf = ({ stages }: PodLane): PodStage | undefined =>
   stages.find(({ state }) => state === 'failed' || state === 'active')
 
-/** The lane to show without a subject. */
+/** The lane that the present's replay goes through. */
 export function standingLane(lanes: readonly PodLane[]): PodLane | undefined {
   return lanes.find(({ outcome }) => outcome === 'stuck') ?? orderLanes(lanes)[0]
 }
@@ -59,40 +61,73 @@ export function stageText({ state, detail }: PodStage): string {
   return sentence(briefError(detail))
 }
 
-function words(lane: PodLane, machine: string, is: string): [headline: string, reason: string] {
-  const { action, outcome, readyAfterMs, lastExit } = lane
+const placeOf = (lane: PodLane): string => {
   const stop = stopOf(lane)
-  const at = stop ? ` at “${stageTitles[stop.name][1]}”` : ''
-  const why = stop ? stageText(stop) : ''
-  const restarts = lane.restarts > 0 ? ` The kubelet had restarted it ${counted(lane.restarts, 'time')}.` : ''
-  const origin = lane.static ? `its manifest was on ${machine}’s disk` : `it was assigned to ${machine}`
-  const pod = podText(lane.namespace, lane.name)
-  const capital = `Pod ${pod.replace(/^(system )?pod /, '')}`
-  if (outcome === 'held')
-    return [
-      `${capital} ${is} waiting for the kubelet, which ${is} held.`,
-      'Nothing happens to it before its first sync.',
-    ]
-  if (outcome === 'completed')
-    return [`Ran ${pod} to completion,`, `because ${origin}. Its containers exited with code 0.`]
-  if (outcome === 'failed') return [`${capital} failed${at}.`, `${why} The kubelet does not retry it.`]
-  if (outcome === 'terminating' || outcome === 'removed') return [`${capital} had ended.`, why]
-  if (outcome === 'stuck') return [`${capital} ${is} stuck${at}.`, `${why}${restarts || ' The kubelet retries it.'}`]
-  if (stop && outcome === 'ready') return [`${capital} ${is} Ready, but with a problem${at}.`, why + restarts]
-  const state = outcome === 'ready' ? `It ${is} Ready.` : `It ${is} not Ready, and ${is}${at}: ${lowerFirst(why)}`
-  if (action === 'adopt') return [`Took over ${pod},`, `which was already running when this kubelet started. ${state}`]
-  if (action === 'update') return [`Synced ${pod},`, `because its spec changed. ${state}`]
-  if (action === 'restart' && lastExit) {
-    const exit = lastExit.code !== undefined ? ` with code ${lastExit.code} (${lastExit.reason})` : ''
-    return [`Restarted container ${lastExit.container} of ${pod},`, `because it had exited${exit}. ${state}`]
-  }
-  if (outcome === 'starting') return [`Began to start ${pod},`, `because ${origin}. It ${is}${at}: ${lowerFirst(why)}`]
-  return [`Started ${pod},`, `because ${origin}. It was Ready after ${durationText(readyAfterMs ?? 0)}.${restarts}`]
+  return stop ? ` at “${stageTitles[stop.name][1]}”` : ''
 }
 
-/** Step 0 is the pod's arrival, and step n its nth stage. `isCurrent`: the lane still holds, so it is not past. */
-export function laneStory(lane: PodLane, machine: string, isCurrent = false): Story {
-  const [headline, reason] = words(lane, machine, isCurrent ? 'is' : 'was')
+function workText(lane: PodLane): string {
+  const { action, outcome, readyAfterMs, lastExit, restarts } = lane
+  const at = placeOf(lane)
+  const pod = podText(lane.namespace, lane.name)
+  if (outcome === 'held') return stateText(lane, 'was')
+  if (outcome === 'completed') return `The kubelet ran ${pod} until its containers exited with code 0.`
+  if (outcome === 'failed') return `${capitalized(pod)} failed${at}, and the kubelet did not retry it.`
+  if (outcome === 'terminating' || outcome === 'removed') return `${capitalized(pod)} had ended.`
+  if (outcome === 'stuck' && restarts > 0)
+    return `${capitalized(pod)} was stuck${at}, and the kubelet had restarted it ${counted(restarts, 'time')}.`
+  if (outcome === 'stuck' && action === 'start') return `The kubelet tried to start ${pod}, but it got stuck${at}.`
+  if (outcome === 'stuck') return stateText(lane, 'was')
+  if (at && outcome === 'ready') return `${capitalized(pod)} was Ready, but had a problem${at}.`
+  if (action === 'adopt') return `The kubelet took over ${pod}, which was already running.`
+  if (action === 'update') return `The kubelet updated ${pod}, because its spec changed.`
+  if (action === 'restart' && lastExit) {
+    const exit = lastExit.code === undefined ? '' : ` with code ${lastExit.code}`
+    return `The kubelet restarted container ${code(lastExit.container)} of ${pod}, which had exited${exit}.`
+  }
+  if (outcome === 'starting') return `The kubelet began to start ${pod}, which was${at || ' not yet Ready'}.`
+  return `The kubelet started ${pod}, which was Ready after ${durationText(readyAfterMs ?? 0)}.`
+}
+
+const stateWords: Readonly<Record<PodLane['outcome'], string>> = {
+  held: 'waiting',
+  starting: 'starting',
+  stuck: 'not ready',
+  ready: 'ready',
+  completed: 'completed',
+  failed: 'failed',
+  terminating: 'stopping',
+  removed: 'deleted',
+}
+
+/** Says how one pod stands. */
+export function stateText(lane: PodLane, is: string): string {
+  const pod = capitalized(podText(lane.namespace, lane.name))
+  if (lane.outcome === 'held') return `${pod} ${is} waiting for the kubelet, which ${is} held.`
+  if (lane.outcome === 'stuck') return `${pod} ${is} stuck${placeOf(lane)}.`
+  if (lane.outcome === 'completed' || lane.outcome === 'failed')
+    return `${pod} on this node ${is === 'is' ? 'has' : 'had'} ${lane.outcome}.`
+  return `${pod} on this node ${is} ${stateWords[lane.outcome]}.`
+}
+
+/** Says how the pods of a node stand. */
+export function nodeText(lanes: readonly PodLane[], is: string): string {
+  const has = is === 'is' ? 'has' : 'had'
+  const own = lanes.filter(({ namespace }) => !isSystemNamespace(namespace))
+  if (lanes.length === 0) return `This kubelet ${has} no pods to run.`
+  if (own.length === 0) return `This node ${has} ${counted(lanes.length, 'system pod')}, and no pod of yours.`
+  if (own.length === 1) return stateText(own[0]!, is)
+  const counts = Object.entries(stateWords).flatMap(([outcome, word]) => {
+    const { length } = own.filter((lane) => lane.outcome === outcome)
+    return length > 0 ? `${length} ${word}` : []
+  })
+  return `This node ${has} ${own.length} of your pods: ${listText(counts)}.`
+}
+
+/** Step 0 is the pod's arrival, and step n its nth stage. */
+export function laneStory(lane: PodLane, machine: string): Story {
+  const stop = stopOf(lane)
+  const cause = stop && (stop.state === 'failed' || lane.outcome === 'stuck') ? stageText(stop) : undefined
   const reached = lane.stages.slice(0, lane.stages.findLastIndex(({ state }) => state !== 'waiting') + 1)
   const steps = [
     lane.static
@@ -101,7 +136,7 @@ export function laneStory(lane: PodLane, machine: string, isCurrent = false): St
     ...reached.map((stage) => `${stageTitles[stage.name][1]}: ${stageText(stage)}`),
     ...(lane.outcome === 'ready' ? ['The kubelet reported the pod as Ready, so Services could send it traffic.'] : []),
   ]
-  return { mark: outcomes[lane.outcome][0], headline, reason, steps }
+  return { mark: outcomes[lane.outcome][0], text: workText(lane), cause, steps }
 }
 
 /** A request that the API server passed on to a pod's kubelet. */
@@ -109,20 +144,25 @@ export interface Relay {
   /** `namespace/name`. */
   readonly pod: string
   readonly subresource: string
-  readonly time: number
+  /** The node of the kubelet that served it. */
+  readonly machine: string | undefined
 }
 
-export function relayOf({ time, facts: { title, code } }: HistoryRecord<'request'>): Relay | undefined {
+export function relayOf({ facts }: HistoryRecord<'request'>): Relay | undefined {
   const [, namespace, name, subresource] =
-    /\/namespaces\/([^/]+)\/pods\/([^/]+)\/(log|exec|attach|portforward)\b/.exec(title) ?? []
-  return subresource && code < 400 ? { pod: `${namespace}/${name}`, subresource, time } : undefined
+    /\/namespaces\/([^/]+)\/pods\/([^/]+)\/(log|exec|attach|portforward)\b/.exec(facts.title) ?? []
+  const machine = /on (\S+)$/.exec(facts.relay ?? '')?.[1]
+  return subresource && facts.code < 400 ? { pod: `${namespace}/${name}`, subresource, machine } : undefined
 }
 
-export function relayStory({ namespace, name }: PodLane, { subresource, time }: Relay): Story {
-  const how =
-    subresource === 'log'
-      ? 'It read the container’s log on the node.'
-      : 'It passed the stream on to the container runtime.'
-  const headline = `Served the ${subresource} request for ${podText(namespace, name)},`
-  return { mark: 'completed', headline, reason: `because the API server relayed it. ${how}`, time, steps: [] }
+export function relayStory({ pod: key, subresource }: Relay): Story {
+  const [namespace = '', name = ''] = key.split('/')
+  const pod = podText(namespace, name)
+  const deeds: Readonly<Record<string, string>> = {
+    log: `read the log of ${pod} on its node, and sent it to you`,
+    exec: `passed your command into ${pod}`,
+    attach: `connected your terminal to ${pod}`,
+    portforward: `forwarded your connection to a port of ${pod}`,
+  }
+  return { mark: 'completed', text: `The kubelet ${deeds[subresource]}.`, steps: [] }
 }

@@ -8,6 +8,7 @@ import {
   type PodLane,
   type PodShutdown,
 } from '../../../preload/contract/topics/pod-lanes.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 import { listText } from '../picture/words.ts'
@@ -80,8 +81,8 @@ function hookClause({ preStop }: ContainerStop): string | undefined {
 function endClause({ signal, exit, preStop, sidecar }: ContainerStop, shutdown: PodShutdown): string | undefined {
   if (exit?.killed) return `was killed with SIGKILL ${secondsText(exit.at - (signal?.at ?? exit.at))} later`
   if (exit) {
-    const code = exit.code === undefined ? '' : ` with code ${exit.code}`
-    return signal ? `exited${code} after ${secondsText(exit.at - signal.at)}` : `exited${code} before any signal`
+    const exited = exit.code === undefined ? 'exited' : `exited with code ${exit.code}`
+    return signal ? `${exited} after ${secondsText(exit.at - signal.at)}` : `${exited} before any signal`
   }
   if (signal) return `had ${secondsText(signal.killAt - signal.at)} left before SIGKILL`
   return sidecar && shutdown.grace && preStop?.outcome !== 'running' ? 'waited for the other containers' : undefined
@@ -169,23 +170,23 @@ export function shutdownStory(lane: PodLane, shutdown: PodShutdown, endpoints: E
   const pod = podText(lane.namespace, lane.name)
   const isWhole = lane.action === 'stop'
   const isOver = isWhole ? cleanedAt !== undefined : containers.every(({ exit }) => exit)
-  const names = listText(containers.map(({ name }) => name))
+  const names = listText(containers.map(({ name }) => code(name)))
   const what = isWhole ? pod : `${containers.length > 1 ? 'containers' : 'container'} ${names} of ${pod}`
-  let verb = isOver ? 'Stopped' : 'Began to stop'
-  if (!grace) verb = isOver ? 'Removed' : 'Had yet to stop'
+  let verb = isOver ? 'stopped' : 'began to stop'
+  if (!grace) verb = isOver ? 'removed' : 'had yet to stop'
   const cause = causeText(lane, shutdown)
   const [telling] = byInterest(containers)
   const message = shutdown.cause === 'kubelet' && lane.termination?.message.split(/(?<=\.) /)[0]
-  const details = [
-    cause ? `because ${cause}.` : hiddenReason,
+  const isUnstopped = telling?.error !== undefined
+  const trouble = [
+    !cause && hiddenReason,
     message && sentence(message),
-    telling && containerText(telling, shutdown),
-    !telling && isOver && 'None of its containers was running.',
+    isUnstopped && containerText(telling, shutdown),
   ]
   return {
     mark: markOf(lane, shutdown, isOver),
-    headline: `${verb} ${what}${cause ? ',' : '.'}`,
-    reason: details.filter(Boolean).join(' '),
+    text: `The kubelet ${verb} ${what}${cause ? `, because ${cause}` : ''}.`,
+    cause: trouble.filter(Boolean).join(' ') || undefined,
     steps: stepsOf(lane, shutdown, endpoints),
   }
 }

@@ -1,14 +1,28 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { code } from '../../../main/text/marked-text.ts'
 
-/** The words for a picture: what happened, why, and a sentence for each step of its replay. */
+/** The words for a picture. In `text` and `cause`, backticks mark names. */
 export interface Story {
   readonly mark: HealthMark
-  readonly headline: string
-  readonly reason: string
-  readonly time?: number | undefined
+  /** The one sentence that says what the picture shows. */
+  readonly text: string
+  /** Why the work failed. It stands in the picture, below the failure. */
+  readonly cause?: string | undefined
+  /** A sentence for each step of the replay. */
   readonly steps: readonly string[]
+}
+
+export const plainStory = (text: string): Story => ({ mark: 'unknown', text, steps: [] })
+
+/** Marks names as code in a sentence that stories share: those in quotes, and the given ones after their noun. */
+export function withCode(text: string, names: readonly (string | undefined)[]): string {
+  return text
+    .replace(/“(.*?)”/g, (_, name: string) => code(name))
+    .replace(/(?<=\b(?:[Pp]od|[Mm]achine|Service|NetworkPolicy|namespace|got|on|to|Use) )[\w./:-]*\w/g, (word) =>
+      names.includes(word) ? code(word) : word,
+    )
 }
 
 /** The name in `namespace/name` or `namespace/name:port`. */
@@ -18,10 +32,10 @@ export const nameIn = (key: string): string => key.split(/[/:]/)[1] ?? key
 export const isSystemService = (name: string): boolean =>
   isSystemNamespace(name) || name.replace(/:.*/, '') === 'default/kubernetes'
 
-/** `pod web`, with its namespace unless that is the default or the system's. */
+/** Names a pod as code after its noun, with its namespace unless that is the default or the system's. */
 export function podText(namespace: string, name: string): string {
-  if (isSystemNamespace(namespace)) return `system pod ${name}`
-  return namespace === 'default' ? `pod ${name}` : `pod ${namespace}/${name}`
+  if (isSystemNamespace(namespace)) return `system pod ${code(name)}`
+  return `pod ${code(namespace === 'default' ? name : `${namespace}/${name}`)}`
 }
 
 export function coreReference(kind: string, key: string): ObjectReference {

@@ -5,7 +5,7 @@ import { usePart } from '../../shared/stores/part.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useChoice } from '../node/use-choice.ts'
-import { useNodeInstance } from '../node/use-node-instance.ts'
+import { useNodeInstance, useWorkNode } from '../node/use-node-instance.ts'
 import ImagesPanel from './ImagesPanel.vue'
 import RuntimePanel from './RuntimePanel.vue'
 import RuntimePicture from './RuntimePicture.vue'
@@ -13,7 +13,7 @@ import { tabs } from './view.ts'
 
 const navigation = useNavigation()
 const part = usePart('runtime', ['cri-call'], 10)
-const { instance, machine } = useNodeInstance('runtime', part)
+const { instance, machine } = useNodeInstance('runtime', useWorkNode(part))
 const { value: view, state } = useTopic(() => instance.processId, 'cri')
 const imageId = useChoice(() => machine.value)
 const suggestions: readonly Suggestion[] = [

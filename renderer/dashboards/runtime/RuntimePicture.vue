@@ -1,35 +1,26 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CallRecord, CriRecord, CriView } from '../../../preload/contract/topics/node.ts'
+import type { CallRecord, CriView } from '../../../preload/contract/topics/node.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
-import { machineOf } from '../../../preload/contract/process-id.ts'
-import { useRecords, type Part } from '../../shared/stores/part.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
+import { isPast } from '../../shared/bridge/past.ts'
+import type { Part } from '../../shared/stores/part.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import ComponentTile from '../node/ComponentTile.vue'
-import { coreReference, type Story } from '../node/story.ts'
+import { plainStory, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
 import { useChoice } from '../node/use-choice.ts'
-import { useNodeRecords } from '../node/use-node-records.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import ImageStack from './ImageStack.vue'
 import OtherSandboxes from './OtherSandboxes.vue'
-import {
-  callLabel,
-  callsOf,
-  callText,
-  presentRecord,
-  runtimeStory,
-  sandboxesOf,
-  shortImage,
-  withUsage,
-} from './runtime-story.ts'
+import { callLabel, callsOf, callText, runtimeStory, sandboxText, shortImage } from './runtime-story.ts'
 import SandboxBox from './SandboxBox.vue'
-import { useStepTime } from '../picture/use-step-time.ts'
+import { useSandbox } from './use-sandbox.ts'
 
 /** `view` is the runtime's present state. There is none in the past. */
 const props = defineProps<{
@@ -40,30 +31,17 @@ const props = defineProps<{
   down: boolean
 }>()
 defineEmits<{ image: [id: string | undefined] }>()
-const subject = useSubject()
-const stepTime = useStepTime('runtime')
-const own = useNodeRecords(props.part, 'cri-call', 'The container runtime', () => props.machine)
-
-/** What is drawn when the subject has no record here: the followed pod, or else the node's newest. */
-const standingPod = computed(() => {
-  if (own.shown || !props.view) return undefined
-  return props.view.sandboxes.some(({ pod }) => pod === own.pod) ? own.pod : sandboxesOf(props.view)[0]?.pod
-})
-const latest = useRecords(() => {
-  if (own.shown || own.isLoading) return undefined
-  const about = standingPod.value && ({ type: 'object', key: `Pod/${standingPod.value}` } as const)
-  return { kinds: ['cri-call' as const], subject: about || undefined, machine: props.machine, limit: 1 }
-})
-const shown = computed((): { readonly facts: CriRecord; readonly time?: number } | undefined => {
-  if (own.shown) return own.shown
-  const recorded = latest.records.find(
-    ({ process, facts }) => machineOf(process) === props.machine && facts.pod === (standingPod.value ?? facts.pod),
-  )
-  const facts = props.view && presentRecord(props.view, standingPod.value)
-  return recorded ?? (facts && { facts })
-})
-const pod = computed(() => shown.value && withUsage(shown.value.facts, props.view))
-const absence = computed(() => (own.shown || (own.pod && own.pod === pod.value?.pod) ? undefined : own.absence()))
+const work = useWork()
+const drawn = useSandbox(
+  props.part,
+  () => props.machine,
+  () => props.view,
+)
+const pod = computed(() => drawn.pod)
+const isUnknown = computed(() => drawn.isLoading || (!drawn.record && props.isLoading))
+const isEarlierWork = computed(() => drawn.record !== undefined && work.isEarlier)
+/** What the kubelet can ask for. They stand where there is no call to draw. */
+const usualCalls = ['Set up a sandbox', 'Pull an image', 'Start a container', 'Stop a container']
 
 const calls = computed(() => (pod.value ? callsOf(pod.value) : []))
 const lastCall = computed(() => calls.value.at(-1))
@@ -71,18 +49,17 @@ const keyOf = ({ method, time, about }: CallRecord): string => `${method} ${time
 const callChoice = useChoice(() => `${pod.value?.pod} ${props.part.position}`)
 const chosenCall = computed(() => calls.value.find((call) => keyOf(call) === callChoice.value))
 const story = computed((): Story => {
-  const blank = { mark: 'unknown', headline: '', steps: [] } as const
-  if (own.isLoading || (!pod.value && (props.isLoading || latest.isLoading))) return { ...blank, reason: 'Loading…' }
+  if (isUnknown.value) return plainStory('Loading…')
+  if (!pod.value)
+    return plainStory(
+      props.view ? 'This node has no sandboxes, so no pod runs on it.' : 'No sandbox of this node is recorded.',
+    )
+  const whole = drawn.record ? runtimeStory(pod.value) : plainStory(sandboxText(pod.value, isPast.value || props.down))
   const call = chosenCall.value
-  if (absence.value && !call) return { ...blank, reason: absence.value }
-  if (!pod.value) {
-    const reason = props.view ? 'This node has no sandboxes.' : 'The history has no record of this runtime.'
-    return { ...blank, reason }
-  }
-  const whole = { ...runtimeStory(pod.value), time: shown.value?.time }
   if (!call) return whole
-  const headline = `${call.method} ${call.pending ? 'had begun' : `took ${durationText(call.durationMs)}`}.`
-  return { ...whole, headline, reason: callText(call, pod.value), time: call.time }
+  const took = call.pending ? 'had begun' : `took ${durationText(call.durationMs)}`
+  if (call.error) return { ...whole, text: `${code(call.method)} failed.`, cause: callText(call, pod.value) }
+  return { ...whole, text: `${code(call.method)} ${took}. ${callText(call, pod.value)}`, cause: undefined }
 })
 const playback = usePlayback(
   () => pod.value?.pod,
@@ -99,7 +76,7 @@ const wires = computed(() =>
   (pod.value?.containers.length ? images.value : []).map(({ id }): Wire => ({
     from: id,
     to: 'sandbox',
-    tone: absence.value ? 'quiet' : 'accent',
+    tone: 'accent',
     travelling: current.value?.method === 'CreateContainer',
   })),
 )
@@ -126,15 +103,17 @@ const hiddenCalls = (height: number): string[] =>
     v-slot="{ width, height }"
     label="What a pod is made of"
     :story="story"
+    :record="drawn.record"
+    :is-loading="isUnknown"
     :playback="playback"
     :wires="wires"
   >
-    <div class="runtime" :class="{ idle: absence }">
+    <div class="runtime">
       <div class="caller" data-part="calls">
         <div class="source">
           <span v-if="lastCall && lastCall.client !== 'kubelet'" class="tile">{{ lastCall.client }}</span>
           <ComponentTile v-else component="kubelet" name="kubelet" down-only :machine="machine" />
-          <span class="heading">asks <small>(CRI)</small></span>
+          <span class="heading">{{ calls.length > 0 ? 'asks' : 'can ask' }} <small>(CRI)</small></span>
           <MoreItems
             :count="hiddenCalls(height).length"
             label="Other calls"
@@ -165,7 +144,9 @@ const hiddenCalls = (height: number): string[] =>
           <span v-else-if="networkProblem" class="call failed error" :title="networkProblem"
             >No new IPs: CNI not ready</span
           >
-          <span v-else-if="calls.length === 0" class="third none">No recent calls</span>
+          <template v-else-if="calls.length === 0">
+            <span v-for="text in usualCalls" :key="text" class="call usual third">{{ text }}</span>
+          </template>
         </div>
       </div>
       <SandboxBox
@@ -198,20 +179,17 @@ const hiddenCalls = (height: number): string[] =>
           >
         </div>
         <button v-if="view" class="second all" @click="$emit('image', undefined)">
-          {{ counted(view.images.length, 'image') }} on this node
+          {{ counted(view.images.length, 'image') }} on this node{{ isEarlierWork ? ' now' : '' }}
         </button>
       </div>
       <OtherSandboxes
-        v-if="view && stripHeight(height) && stepTime === undefined"
+        v-if="view && stripHeight(height) && !isEarlierWork"
         class="strip"
         :view="view"
-        :chosen="absence ? undefined : pod?.pod"
+        :chosen="pod?.pod"
         :rooms="fitting(width - 220, 200)"
-        @choose="subject.followObject(coreReference('Pod', $event))"
+        @choose="drawn.chosen = $event"
       />
-      <span v-else-if="view && stripHeight(height)" class="strip third"
-        >Leave the story to see the node’s other sandboxes.</span
-      >
       <span v-else-if="!isAvailable('observe.topic')" class="strip third"
         >Other sandboxes, ports, later processes and memory usage are shown only for the present.</span
       >
@@ -227,12 +205,6 @@ const hiddenCalls = (height: number): string[] =>
   row-gap: 7px;
   height: 100%;
   max-height: 390px;
-}
-.idle {
-  --accent: var(--text-third);
-  --accent-quiet: var(--hairline);
-  --depth-chosen: var(--depth-1);
-  color: var(--text-second);
 }
 .caller,
 .images {
@@ -291,8 +263,9 @@ button.call:hover,
   border-bottom-style: dashed;
   --line: var(--danger);
 }
-.none {
-  padding-left: 7px;
+.usual {
+  border-bottom-style: dashed;
+  --line: var(--hairline-strong);
 }
 .images {
   padding: 5px 0 0 3.2cqw;

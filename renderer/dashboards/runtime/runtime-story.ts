@@ -4,6 +4,7 @@ import { criWords } from '../../../preload/contract/work-wording.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 
@@ -14,10 +15,13 @@ export function containerMark({ state, exitCode }: CriContainer): HealthMark {
   return state === 'running' ? 'running' : state === 'created' ? 'pending' : exitCode === 0 ? 'completed' : 'failed'
 }
 
-/** Each pod's newest sandbox: the user's first, and then the newest. */
+/** Each pod's newest sandbox: the user's first, then those that run, and then the newest. */
 export function sandboxesOf({ sandboxes }: CriView): CriSandbox[] {
   return [...new Map(sandboxes.map((each) => [each.pod, each])).values()].sort(
-    (a, b) => Number(isSystemNamespace(a.pod)) - Number(isSystemNamespace(b.pod)) || a.ageMs - b.ageMs,
+    (a, b) =>
+      Number(isSystemNamespace(a.pod)) - Number(isSystemNamespace(b.pod)) ||
+      Number(b.state === 'ready') - Number(a.state === 'ready') ||
+      a.ageMs - b.ageMs,
   )
 }
 
@@ -29,12 +33,13 @@ export function containersOf({ containers }: CriView, sandbox: CriSandbox | unde
   ]
 }
 
-/** A pod of which the history has no record, as the runtime has it now. */
+/** A pod as the runtime has it now, with the calls that are in progress. */
 export function presentRecord(view: CriView, pod: string | undefined): CriRecord | undefined {
   const sandbox = view.sandboxes.findLast((each) => each.pod === pod)
   const containers = containersOf(view, sandbox)
   const images = view.images.filter(({ id }) => containers.some(({ imageId }) => imageId === id))
-  return sandbox && { pod, calls: [], sandbox, containers, images }
+  const calls = view.calls.filter((call) => call.pod === pod && call.pending)
+  return sandbox && { pod, calls, sandbox, containers, images }
 }
 
 /** Adds the ports, processes and usage of what still runs, which change without a call. */
@@ -62,8 +67,6 @@ export function callLabel({ method, container, about }: CallRecord): string {
   const name = method.endsWith('Image') ? shortImage(about) : (container ?? 'pod')
   return `${capitalized(todo)} ${object.startsWith('the network') ? 'network' : object.replace(/# \w+/, name)}`
 }
-
-const callerText = ({ client }: CallRecord): string => (client === 'kubelet' ? 'the kubelet' : client)
 
 function stopText({ stop, container, pending, durationMs }: CallRecord): string {
   if (!stop) return `Container ${container} was not running.`
@@ -96,85 +99,89 @@ export function callText(call: CallRecord, { sandbox }: CriRecord): string {
   return texts[method] ?? `The runtime changed the limits of ${container ?? 'the sandbox'} in place.`
 }
 
-type Words = readonly [mark: HealthMark, headline: string, reason: string]
+type Words = readonly [mark: HealthMark, text: string, cause?: string]
 
-function exitWords({ name, exitCode, reason }: CriContainer, pod: string): Words {
-  return [
-    exitCode === 0 ? 'completed' : 'failed',
-    `Container ${name} of ${pod} exited with code ${exitCode}${reason ? ` (${reason})` : ''}.`,
-    'The runtime reported that to the kubelet, which decides on a restart.',
-  ]
+function podOf({ pod }: CriRecord): string {
+  const [namespace = '', name = ''] = pod?.split('/') ?? []
+  return podText(namespace, name)
+}
+
+const networkOf = ({ sandbox }: CriRecord): string =>
+  sandbox?.hostNetwork ? 'the node’s IP' : `IP ${code(sandbox?.ips[0])}`
+
+function stopWords({ stop, pending }: CallRecord, container: string): Words {
+  const signal = stop ? ` with ${stop.signal}` : ''
+  if (pending) return ['terminating', `The runtime began to stop ${container}${signal}.`]
+  if (stop?.killed && stop.signal !== 'SIGKILL')
+    return ['completed', `The runtime killed ${container}, which kept running after ${stop.signal}.`]
+  return ['completed', `The runtime stopped ${container}${signal}.`]
 }
 
 function words(record: CriRecord): Words {
   const { sandbox, containers, calls } = record
-  const [namespace = '', name = ''] = record.pod?.split('/') ?? []
-  const pod = podText(namespace, name)
-  const network = sandbox?.hostNetwork ? 'the node’s network' : `IP ${sandbox?.ips[0]}`
-  const contents = `a sandbox with ${network}, around ${counted(containers.length, 'container')}`
+  const pod = podOf(record)
+  const network = networkOf(record)
   const exited = containers.find((each) => each.name === record.exited)
-  if (exited) return exitWords(exited, pod)
+  if (exited) {
+    const text = `The runtime saw container ${code(exited.name)} of ${pod} exit with code ${exited.exitCode}.`
+    return [exited.exitCode === 0 ? 'completed' : 'failed', text]
+  }
   const last = calls.at(-1)
-  if (!last && sandbox?.state === 'ready') return ['running', `Runs ${pod}:`, `${contents}.`]
-  if (!last) return ['completed', `The sandbox of ${pod} is stopped.`, 'Its exited containers stay for their logs.']
+  if (!last) return ['unknown', sandboxText(record, true)]
 
-  const text = callText(last, record)
-  const asked = `because ${callerText(last)} asked`
-  const inPod = record.pod === undefined ? '' : ` for ${pod}`
-  if (last.error) return ['failed', `Could not ${lowerFirst(callLabel(last))}${inPod} (${last.method}).`, text]
+  const did = (mark: HealthMark, deed: string): Words => [mark, `The runtime ${deed}.`]
+  const container = `container ${code(last.container)} in ${pod}`
+  const image = `image ${code(shortImage(last.about))}`
+  const forPod = record.pod === undefined ? '' : ` for ${pod}`
+  if (last.error) {
+    const deed = last.method === 'PullImage' ? `pull ${image}` : lowerFirst(callLabel(last))
+    return ['failed', `The runtime could not ${deed}${forPod}.`, callText(last, record)]
+  }
   switch (last.method) {
     case 'RunPodSandbox':
-      return ['pending', `Created the sandbox of ${pod},`, `${asked}. It got ${network}, and had no container yet.`]
+      return did('pending', `created the sandbox of ${pod}, with ${network}`)
     case 'PullImage':
-      return [
-        'pending',
-        `${last.pending ? 'Began to pull' : 'Pulled'} image ${last.about}${inPod},`,
-        `${asked}.${last.pending ? '' : ` That took ${secondsText(last.durationMs)}.`}`,
-      ]
+      return did('pending', `${last.pending ? 'began to pull' : 'pulled'} ${image}${forPod}`)
     case 'RemoveImage':
-      return ['completed', `Removed image ${last.about},`, `${asked}.`]
+      return did('completed', `deleted ${image} from the node`)
     case 'CreateContainer':
-      return ['pending', `Created container ${last.container} in ${pod},`, `${asked}. It had no process yet.`]
+      return did('pending', `created ${container}, with no process yet`)
     case 'StartContainer': {
       const isRestart = containers.some((each) => each.name === last.container && each.attempt > 0)
       const built = calls.some(({ method, traceId }) => method === 'RunPodSandbox' && traceId === last.traceId)
-      if (built) return ['running', `Built ${pod},`, `${asked}: ${contents}.`]
-      const headline = `${isRestart ? 'Restarted' : 'Started'} container ${last.container} in ${pod},`
-      return ['running', headline, `${asked}. It joined the existing sandbox, and shared ${network}.`]
+      if (built && !isRestart)
+        return did('running', `built ${pod}: a sandbox with ${network} and ${counted(containers.length, 'container')}`)
+      return did('running', `${isRestart ? 'restarted' : 'started'} ${container}, which had ${network}`)
     }
     case 'Exec':
-      return [
-        'running',
-        `Ran a command in container ${last.container} of ${pod},`,
-        `because of an exec request. ${text}`,
-      ]
+      return did('running', `ran a command in container ${code(last.container)} of ${pod}`)
     case 'Attach':
-      return ['running', `Attached to container ${last.container} of ${pod}.`, text]
+      return did('running', `connected a terminal to ${container}`)
     case 'StopContainer':
-      return [
-        last.pending ? 'terminating' : 'completed',
-        `${last.pending ? 'Began to stop' : 'Stopped'} container ${last.container} of ${pod},`,
-        `${asked}. ${text}`,
-      ]
+      return stopWords(last, container)
     case 'RemoveContainer':
-      return ['completed', `Removed container ${last.container} of ${pod},`, `${asked}.`]
+      return did('completed', `deleted ${container}`)
     case 'StopPodSandbox':
-      return ['completed', `Stopped the sandbox of ${pod},`, `${asked}. Its exited containers stayed for their logs.`]
+      return did('completed', `stopped the sandbox of ${pod}, and kept its containers for their logs`)
     case 'RemovePodSandbox':
-      if (sandbox) return ['completed', `Removed an old sandbox of ${pod},`, `${asked}.`]
-      return [
-        'completed',
-        `Removed ${pod},`,
-        `${asked}. Its containers and sandbox were deleted, and its images stayed.`,
-      ]
+      return did('completed', sandbox ? `removed an old sandbox of ${pod}` : `removed ${pod}, and kept its images`)
     default:
-      return ['running', `Resized ${pod},`, `${asked}. Its processes kept running.`]
+      return did('running', `resized ${pod}, whose processes kept running`)
   }
+}
+
+/** Says how a pod's sandbox stands. */
+export function sandboxText(record: CriRecord, isPast: boolean): string {
+  const pod = podOf(record)
+  if (record.sandbox?.state !== 'ready') return `The sandbox of ${pod} ${isPast ? 'was' : 'is'} stopped.`
+  const { length } = record.containers.filter(({ state }) => state === 'running')
+  const running = length > 0 ? counted(length, 'running container') : 'no running container'
+  return `${capitalized(pod)} ${isPast ? 'had' : 'has'} a sandbox with ${running}.`
 }
 
 /** Each step is a call. */
 export function runtimeStory(record: CriRecord): Story {
-  const [mark, headline, reason] = words(record)
+  const [mark, text, cause] = words(record)
   const steps = callsOf(record).map((call) => `${call.method}: ${callText(call, record)}`)
-  return { mark, headline, reason, steps }
+  return { mark, text, cause, steps }
 }

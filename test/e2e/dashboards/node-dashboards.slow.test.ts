@@ -17,6 +17,7 @@ const named = (role: Parameters<Page['getByRole']>[0], name: string | RegExp) =>
   page.locator('main').getByRole(role, { name, exact: true })
 const shows = (part: string, hasText: string | RegExp) =>
   page.locator(`main [data-part=${part}]`).filter({ hasText }).waitFor()
+const showsCause = (hasText: string) => page.locator('main p.cause').filter({ hasText }).waitFor()
 const terminalShows = (hasText: string | RegExp) => page.locator('.xterm-rows:visible').filter({ hasText }).waitFor()
 
 /** Adds to the terminal's line, runs it and waits for its end. */
@@ -27,9 +28,9 @@ async function run(text: string): Promise<void> {
   await terminalShows(new RegExp(`ended-${commands}.*#`))
 }
 
-async function tryOffered(index: number): Promise<void> {
-  await named('button', 'Try it').click()
-  await page.getByRole('menuitem').nth(index).click()
+async function tryOffered(label: string): Promise<void> {
+  await named('button', 'More').click()
+  await page.getByRole('menuitem', { name: label }).click()
   await terminalShows('kubectl')
   await run('')
 }
@@ -53,11 +54,11 @@ afterAll(async () => {
 })
 
 test.each([
-  ['nodes', /Started system pod/],
-  ['kube-proxy', /System pod .* connected|Wrote rules/],
-  ['runtime', /Built system pod/],
-  ['dns', /Read \d Services/],
-])('%s shows the system’s work in an untouched lab, without scrolling', async (view, caption) => {
+  ['nodes', /Now.*system pods, and no pod of yours/],
+  ['kube-proxy', /Now.*kube-dns leads to 2 pods/],
+  ['runtime', /Now.*System pod .* has a sandbox/],
+  ['dns', /Now.*only the names of the system’s Services/],
+])('%s shows the present in an untouched lab, without scrolling', async (view, caption) => {
   await go(view)
   await shows('caption', caption)
   const overflow = () => page.locator('main .room').evaluate((room) => room.scrollHeight - room.clientHeight)
@@ -66,9 +67,9 @@ test.each([
 
 test('the kubelet follows the user’s pods to their node, and shows where one is stuck', async () => {
   await go('nodes')
-  await shows('lanes', 'controlplane')
-  await tryOffered(0)
-  await shows('caption', /Started pod site, because it was assigned to worker-/)
+  await shows('lanes', 'kube-apiserver')
+  await tryOffered('Start a pod')
+  await shows('caption', /started pod site, which was Ready after/)
   await named('group', 'Pod site')
     .getByRole('button', { name: /^Create sandbox/ })
     .press('Enter')
@@ -76,13 +77,14 @@ test('the kubelet follows the user’s pods to their node, and shows where one i
   await named('button', 'Look closer').press('Enter')
   await page.getByRole('button', { name: 'Next', exact: true }).press('Enter')
   await shows('caption', /2 of 9\s+Admission/)
-  await tryOffered(1)
-  await shows('caption', /crash is stuck at “Start containers”.*exited with code 1/)
+  await tryOffered('Start one that crashes')
+  await shows('caption', /crash.* stuck at “Start containers”/)
+  await showsCause('exited with code 1')
   await expectAccessible(page)
-  await tryOffered(2)
-  await shows('caption', /Stopped pod site, because it was deleted.*got SIGQUIT and exited with code 0/)
+  await tryOffered('Stop a pod')
+  await shows('caption', 'stopped pod site, because it was deleted')
   await named('group', 'Shutdown')
-    .filter({ hasText: /preStop hook.*Grace period\s*30 s.*SIGKILL.*Endpoints/ })
+    .filter({ hasText: /preStop hook.*Grace period\s*30 s.*SIGKILL.*SIGQUIT.*Endpoints/ })
     .waitFor()
   await expectAccessible(page)
 })
@@ -90,43 +92,44 @@ test('the kubelet follows the user’s pods to their node, and shows where one i
 test('the runtime builds a sandbox, adds a container and removes both', async () => {
   await go('runtime')
   await shows('calls', 'kubelet')
-  await tryOffered(0)
+  await tryOffered('Build a pod')
   await shows('container', /PID 1\s*redis-server/)
   await shows('calls', /RunPodSandbox.*PullImage.*CreateContainer.*StartContainer/)
-  await tryOffered(1)
-  await shows('caption', 'Started container tools in pod cache')
+  await tryOffered('Add a container to it')
+  await shows('caption', 'started container tools in pod cache')
   await shows('container', 'sleep 3600')
   await expectAccessible(page)
-  await tryOffered(2)
-  await shows('caption', 'Removed pod cache')
+  await tryOffered('Take it apart')
+  await shows('caption', 'removed pod cache')
 })
 
 test('kube-proxy draws a connection with its address before and after', async () => {
   await go('kube-proxy')
   await shows('rules', 'kube-dns')
-  await tryOffered(0)
-  await shows('caption', /rules of Service shop.*one of 3 endpoints/)
-  await tryOffered(1)
-  await shows('caption', /visitor connected to Service shop.*to pod shop-/)
+  await tryOffered('Create a Service')
+  await shows('caption', /Service shop.* to 3( pods)?\./)
+  await tryOffered('Connect to it')
+  await shows('caption', /visitor connected to Service shop.*chose pod shop-/)
   expect(await named('group', 'Packet before').innerText()).toMatch(/to\s+10\.(?!244)\S+:80/)
   expect(await named('group', 'Packet after').innerText()).toMatch(/to\s+10\.244\.\S+:80/)
   await named('button', 'Look closer').press('Enter')
   await shows('caption', /1 of 5\s+Pod visitor dialed/)
   await page.getByRole('button', { name: 'Back to the whole picture' }).press('Enter')
   await expectAccessible(page)
-  await tryOffered(2)
+  await tryOffered('Take its pods away')
   await shows('pick', 'REJECT')
 })
 
 test('DNS shows why a short name works only in its namespace', async () => {
   await go('dns')
   await shows('services', 'shop')
-  await tryOffered(0)
-  await shows('caption', '“kubernetes” and got 10.96.0.1.')
-  await tryOffered(1)
-  await shows('caption', /could not resolve “kube-dns”.*Use kube-dns\.kube-system/)
-  await tryOffered(2)
-  await shows('caption', /got 10\.96\.0\.10\..*Service kube-dns in namespace kube-system/)
+  await tryOffered('Look up “kubernetes”')
+  await shows('caption', 'kubernetes and got 10.96.0.1.')
+  await tryOffered('Then a name from another namespace')
+  await shows('caption', 'could not resolve kube-dns')
+  await showsCause('Use kube-dns.kube-system')
+  await tryOffered('Add its namespace')
+  await shows('caption', 'kube-dns.kube-system and got 10.96.0.10.')
   await named('button', /default\.svc.*NXDOMAIN/).press('Enter')
   await shows('caption', 'The kubernetes plugin had no such name')
   await expectAccessible(page)
@@ -135,36 +138,32 @@ test('DNS shows why a short name works only in its namespace', async () => {
 test('a dashboard lists its work on all nodes, opens each item, and says when it did nothing', async () => {
   await go('nodes')
   await run('kubectl create deployment pair --image=nginx --replicas=2')
-  await shows('work', /For kubectl create deployment pair.*Started 2 pods/)
-  const menu = page.locator('main [data-part=work]').getByRole('button')
+  await shows('work', /of 2/)
   const items = page.getByRole('menuitem', { name: /^pair-/ })
   for (const item of [items.first(), items.last()]) {
-    await menu.press('Enter')
+    await named('button', 'More').press('Enter')
     await expect.poll(() => items.count()).toBe(2)
     const [pod, , node] = (await item.innerText()).split(/\s+/)
     await item.press('Enter')
     await page.getByRole('menu').waitFor({ state: 'detached' })
-    await shows('caption', `Started pod ${pod}, because it was assigned to ${node}`)
+    await shows('caption', `started pod pair-…-${pod.slice(-5)}`)
+    expect(await named('combobox', 'Instance').inputValue()).toBe(node)
   }
   await expectAccessible(page)
 
+  await named('combobox', 'Instance').selectOption('controlplane')
+  await shows('caption', /Now.*no pod of yours/)
+  await named('button', /^Last work/).click()
+  await shows('caption', 'started pod pair-')
   await go('runtime')
-  await shows('work', 'Started 2 containers')
-  await go('controllers')
-  await shows('work', 'created 1 ReplicaSet')
-  await menu.click()
-  await page
-    .getByRole('menuitem', { name: /^pair-\w+$/ })
-    .first()
-    .click()
-  await shows('caption', /^\s*deployment-controller .*created ReplicaSet pair-/)
+  await shows('caption', 'built pod pair-')
 
   await run('kubectl get pods')
-  await shows('work', /For kubectl get pods it did nothing\. The command only read/)
-  await shows('caption', 'Earlier: kubectl create deployment')
-  await go('api-server')
-  await shows('work', /Answered 1 read:\s*list pods/)
-  await shows('caption', 'kubectl get asked to list pods')
+  await shows('caption', /Now.*has a sandbox with .*Your last command/)
+  await named('button', /^Last work/).click()
+  await shows('caption', /At \d.*kubectl create.*built pod pair-/)
+  await named('button', 'Back to now').click()
+  await shows('caption', /Now.*has a sandbox/)
   await run('kubectl delete deployment pair')
 })
 
@@ -193,7 +192,7 @@ test('tabs and the node page’s routes show resources, CRI calls and a Service�
   await go('nodes/worker-1/proxy')
   await openTab(page, 'Rules')
   await named('row', /default\/web/).click()
-  const endpoints = async () => (await named('group', 'Endpoints').innerText()).match(/Send to \S+:80\s+web-/g)
+  const endpoints = async () => (await named('group', 'Endpoints').innerText()).match(/\S+:80\s+web-/g)
   await expect.poll(endpoints).toHaveLength(2)
   await go('nodes/worker-1/runtime')
   await page.waitForURL(/#\/runtime\?on=worker-1$/)

@@ -1,7 +1,14 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { Subject } from '../../../preload/contract/history.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { laneStory } from '../../../renderer/dashboards/kubelet/lane-story.ts'
-import { endpointsOf, shutdownOf, shutdownStory } from '../../../renderer/dashboards/kubelet/shutdown-story.ts'
+import {
+  byInterest,
+  containerText,
+  endpointsOf,
+  shutdownOf,
+  shutdownStory,
+} from '../../../renderer/dashboards/kubelet/shutdown-story.ts'
 import { runtimeStory } from '../../../renderer/dashboards/runtime/runtime-story.ts'
 import { withheldLane } from '../../../renderer/shared/bridge/withheld/node.ts'
 import { naming } from '../../support/facts.ts'
@@ -40,13 +47,15 @@ function picture(name: string, query = {}, showsCauses = true) {
   const endpoints = endpointsOf(lane, records, partial)
   const shutdown = shutdownOf(lane)
   const story = shutdown ? shutdownStory(lane, shutdown, endpoints) : laneStory(lane, 'worker-1')
-  return { lane, shutdown, endpoints, story, caption: `${story.headline} ${story.reason}` }
+  const rows = byInterest(shutdown?.containers ?? []).map((stop) => containerText(stop, shutdown!))
+  const caption = [unmarked(story.text), story.cause, ...rows].filter(Boolean).join(' ')
+  return { lane, shutdown, endpoints, story, caption }
 }
 
 function runtimePicture(query: object) {
   const { facts } = recordsOf(lab, 'cri-call', query).focus.at(-1)!
-  const { headline, reason } = runtimeStory(facts)
-  return { ...facts, call: facts.calls.at(-1), caption: `${headline} ${reason}` }
+  const { text, steps } = runtimeStory(facts)
+  return { ...facts, call: facts.calls.at(-1), caption: `${unmarked(text)} ${steps.at(-1)}` }
 }
 
 const exited = { killed: false, code: 0 }
@@ -214,7 +223,7 @@ test('a held kubelet does not take the statuses from before a reboot for its own
 })
 
 test.each(deletions)('wording: %s was deleted', (name) => {
-  expect(captions[name]).toContain(`Stopped pod ${name}, because it was deleted.`)
+  expect(captions[name]).toContain(`The kubelet stopped pod ${name}, because it was deleted.`)
 })
 
 test.each([
@@ -224,23 +233,23 @@ test.each([
   ['hook', /ran its preStop hook for 4 s, got SIGTERM and exited with code 0/],
   ['broken', /failed its preStop hook, got SIGTERM and exited/],
   ['slow', /used up the grace period in its preStop hook, got SIGTERM and was killed with SIGKILL 2 s later/],
-  ['admitted', /^Began to start pod served.*“Create sandbox”/],
-  ['ready', /^Started pod served/],
-  ['shut down', /^Stopped pod served/],
-  ['started', /^Built pod served.*IP 10\.244\..*1 container/],
+  ['admitted', /^The kubelet began to start pod served.*“Create sandbox”/],
+  ['ready', /^The kubelet started pod served/],
+  ['shut down', /^The kubelet stopped pod served/],
+  ['started', /^The runtime built pod served.*IP 10\.244\..*1 container/],
   ['stopped', /sent main SIGTERM, and it exited with code 0/],
-  ['removed', /^Removed pod served/],
-  ['in its hook', /^Began to stop.*began its preStop hook\.$/],
+  ['removed', /^The runtime removed pod served/],
+  ['in its hook', /^The kubelet began to stop.*began its preStop hook\.$/],
   ['forced', /deleted by force.*killed with SIGKILL/],
   ['after force', /The Pod object was gone before that/],
   ['sick', /container main of pod sick, because its liveness probe failed/],
   ['the steps of a liveness kill', /^kubelet: Container shutdown$/m],
-  ['evicted', /^Stopped pod hog, because it was evicted\. .*ephemeral local storage/],
-  ['deleted after its end', /^Removed pod hog, because it was deleted\. None of its containers was running\.$/],
+  ['evicted', /^The kubelet stopped pod hog, because it was evicted\. .*ephemeral local storage/],
+  ['deleted after its end', /^The kubelet removed pod hog, because it was deleted\.$/],
   ['the step of a kill', /^Container killed$/],
-  ['stopped by crictl', /because crictl asked.*SIGKILL followed/],
-  ['started again', /^Restarted container main in pod calm/],
-  ['restarted', /^Restarted container main of pod calm, because it had exited with code 137/],
+  ['stopped by crictl', /^The runtime killed container main in pod calm.*SIGKILL followed/],
+  ['started again', /^The runtime restarted container main in pod calm/],
+  ['restarted', /^The kubelet restarted container main of pod calm, which had exited with code 137/],
   ['held', /waiting for the kubelet, which was held/],
 ])('wording: %s', (name, words) => {
   expect(captions[name]).toMatch(words)

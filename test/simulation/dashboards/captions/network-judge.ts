@@ -1,3 +1,4 @@
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { lookupStory } from '../../../../renderer/dashboards/dns/dns-story.ts'
 import { recordScene, recordToShow, type Scene } from '../../../../renderer/dashboards/kube-proxy/proxy-scene.ts'
 import { endpointOf } from '../../../../renderer/dashboards/kube-proxy/proxy-story.ts'
@@ -37,8 +38,13 @@ function dueIn({ rule, change, connection, pod, story }: Scene): Due {
   const isOfPod = rule && endpointOf([...change!.added, ...change!.removed], pod)
   return {
     service: change!.service.startsWith('default/'),
-    change: rule && !isOfPod && change!.type !== 'added' && change!.endpointsBefore !== change!.endpoints,
-    choice: rule && rule.endpointCount > 1,
+    change:
+      rule?.endpointCount &&
+      !isOfPod &&
+      change!.type !== 'added' &&
+      change!.endpointsBefore > 0 &&
+      change!.endpointsBefore !== change!.endpoints,
+    choice: rule?.endpointCount && !isOfPod,
     pod: isOfPod,
   }
 }
@@ -50,8 +56,11 @@ function judgeProxy(reading: Reading, caption: string, time: number, due: Due): 
   if (!service || service === 'kubernetes') return
   const sets = endpointSets(reading, service, time)
   const sizes = sets.map(({ length }) => length)
-  const range = claim(caption, /went from (\d+) to (\d+)/, due.change) ?? []
-  const counts = [...range, ...(claim(caption, /one of (\d+) endpoints/, due.choice) ?? [])]
+  const range = claim(caption, /from (\d+)(?: pods?| address(?:es)?)? to (\d+)/, due.change) ?? []
+  const counts = [
+    ...range,
+    ...(claim(caption, /(?:one of|to) (\d+)(?: endpoints| pods?| address|\.$)/, due.choice) ?? []),
+  ]
   for (const count of counts) check(caption, sizes.includes(Number(count)), `it had ${sizes.join(', ')} endpoints`)
   const [from] = range
   if (from !== undefined && command && /scale deployment/.test(command.line)) {
@@ -60,14 +69,14 @@ function judgeProxy(reading: Reading, caption: string, time: number, due: Due): 
     if (settled)
       check(caption, before.at(-1)?.length === Number(from), `it had ${before.at(-1)?.length} before the command`)
   }
-  const [pod] = claim(caption, /(?:Added|Removed|destination to) pod ([\w-]+)/, due.pod) ?? []
+  const [pod] = claim(caption, /(?:added|removed|destination to|chose) pod ([\w-]+)/, due.pod) ?? []
   if (pod)
     check(
       caption,
       sets.some((set) => set.includes(pod)),
       'that pod was never an endpoint',
     )
-  const [policy] = claim(caption, /NetworkPolicy “([\w-]+)”/, due.policy) ?? []
+  const [policy] = claim(caption, /NetworkPolicy “?([\w-]+)”? (?:restricted|allowed)/, due.policy) ?? []
   if (policy)
     check(caption, objectAt(`NetworkPolicy/default/${policy}`, time) !== undefined, 'there was no such policy')
   if (command?.line.includes('wget') && claim(caption, /^[^.]*connect/, due.connection))
@@ -91,9 +100,9 @@ export const judge: Judge = (reading) => {
   if (record) {
     const pod = subject.type === 'object' ? subject.key.replace('Pod/', '') : undefined
     const scene = recordScene(record, { pod })
-    const { headline, reason } = scene.story
+    const caption = unmarked(`${scene.story.text} ${scene.story.cause ?? ''}`).trim()
     const due = dueIn(scene)
-    judgeProxy(reading, `${headline} ${reason}`, record.time, due)
+    judgeProxy(reading, caption, record.time, due)
     if (step?.component === 'kube-proxy') {
       const { change } = scene
       const isOneService = change && step.about.filter((key) => key.startsWith('Service/')).length === 1
@@ -101,13 +110,14 @@ export const judge: Judge = (reading) => {
       judgeProxy(reading, step.sentence, step.time, { service: isOneService && due.service, change: hasRange })
     }
     if (command && !command.line.includes('wget') && !command.line.includes('nslookup'))
-      check(headline, record.kind !== 'connection', 'the command made no connection')
+      check(caption, record.kind !== 'connection', 'the command made no connection')
   }
 
   const lookup = recordsOf(lab, 'lookup', { subject, at }).records.at(-1)
   if (!lookup) return
-  const { headline, mark } = lookupStory(lookup.facts)
-  const [name] = claim(headline, /“(.*)”/, true) ?? []
+  const { text, mark } = lookupStory(lookup.facts)
+  const headline = unmarked(text)
+  const [name] = claim(text, /(?:looked up|resolve) `(.*?)`/, true) ?? []
   const [address] = claim(headline, / and got ([\d.]+)\.$/, mark === 'running') ?? []
   const clusterIp = objectAt(`Service/default/${name}`, lookup.time)?.spec.clusterIP
   if (command) check(headline, command.line.endsWith(` ${name}`), 'the command asked for another name')

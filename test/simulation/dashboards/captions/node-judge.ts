@@ -1,6 +1,8 @@
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { laneStory } from '../../../../renderer/dashboards/kubelet/lane-story.ts'
 import {
   byInterest,
+  containerText,
   endpointsOf,
   shutdownOf,
   shutdownStory,
@@ -36,14 +38,14 @@ function judgeKubelet(reading: Reading): void {
   const writes = recordsOf(lab, 'request', { subject: { type: 'object', key: record.objects[0] }, at })
   const endpoints = endpointsOf(lane, writes.records, writes.partial)
   const story = shutdown ? shutdownStory(lane, shutdown, endpoints) : laneStory(lane, node)
-  const caption = `${story.headline} ${story.reason}`
+  const [stop] = byInterest(shutdown?.containers ?? [])
+  const caption = [unmarked(story.text), story.cause, stop && containerText(stop, shutdown!)].filter(Boolean).join(' ')
   const last = before.at(-1)
   const isDeleted = before.some(({ type, object }) => type === 'DELETED' || object.metadata.deletionTimestamp)
   const isReported = own.at(-1)?.type !== 'DELETED' && lab.cluster.kernel.now() - time > 2_000
 
   check(caption, caption.includes(last?.object.metadata.name), 'no such pod existed')
   check(caption, last?.object.spec.nodeName === node, `the pod was on ${last?.object.spec.nodeName}`)
-  const [stop] = byInterest(shutdown?.containers ?? [])
   const exit = stop?.error === undefined ? stop?.exit : undefined
   const outcome = shutdown ? undefined : lane.outcome
   const isFirstStart = !['adopt', 'update', 'restart'].includes(lane.action)
@@ -52,9 +54,9 @@ function judgeKubelet(reading: Reading): void {
   if (claim(caption, /it was deleted/, shutdown?.cause === 'deleted'))
     check(caption, isDeleted, 'it had not been deleted')
   const deletedAt = before.find(({ type, object }) => type === 'DELETED' || object.metadata.deletionTimestamp)?.time
-  if (claim(caption, /^(Started|Began to start)/, isStart))
+  if (claim(caption, /^The kubelet (started|began to start)/, isStart))
     check(caption, time - (deletedAt ?? time) < 100, 'it had been deleted')
-  if (claim(caption, /was Ready/, outcome === 'ready') && isReported)
+  if (claim(caption, /was Ready/, outcome === 'ready' && (isFirstStart || hasProblem)) && isReported)
     check(
       caption,
       own.some(({ object }) => isReady(object)),
@@ -112,8 +114,7 @@ function judgeRuntime(reading: Reading): void {
   const { changes, check, claim } = reading
   const record = shown(reading, 'cri-call', 'runtime')
   if (!record?.facts.pod?.startsWith('default/')) return
-  const { headline, reason } = runtimeStory(record.facts)
-  const caption = `${headline} ${reason}`
+  const caption = unmarked(runtimeStory(record.facts).text)
   const node = nodeOf(record.process)
   const pods = changes.filter(({ key, object }) => key === record.objects[0] && object.spec.nodeName === node)
   const containers = pods.flatMap(({ object }) => object.spec.containers)
@@ -136,7 +137,7 @@ function judgeRuntime(reading: Reading): void {
   if (image)
     check(
       caption,
-      containers.some((each) => image.includes(each.image)),
+      containers.some((each) => image.includes(each.image.split('/').at(-1))),
       'it has no such image',
     )
   const hasIp = (method === 'RunPodSandbox' || method === 'StartContainer') && !sandbox?.hostNetwork && sandbox?.ips[0]
@@ -148,7 +149,7 @@ function judgeRuntime(reading: Reading): void {
       reported.some(({ object }) => object.status.podIP === ip),
       `its IP was ${reported[0].object.status.podIP}`,
     )
-  if (claim(caption, /^Removed pod/, method === 'RemovePodSandbox' && !sandbox))
+  if (claim(caption, /^The runtime removed pod/, method === 'RemovePodSandbox' && !sandbox))
     check(
       caption,
       pods.some(({ type, time }) => type === 'DELETED' && time <= record.time),

@@ -1,0 +1,27 @@
+<script setup lang="ts">
+import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
+import StoryText from './StoryText.vue'
+
+/** Why the drawn work failed. It waits for a learner's prediction, as the sentence does. */
+defineProps<{ text: string }>()
+const diagnosis = useDiagnosisVisibility()
+</script>
+
+<template>
+  <p v-if="!diagnosis.awaitsPrediction" class="cause selectable"><StoryText :text="text" /></p>
+</template>
+
+<style scoped>
+.cause {
+  padding: 4px var(--space-2);
+  border-left: 3px solid var(--danger);
+  border-radius: var(--radius);
+  background: var(--danger-quiet);
+  line-height: 1.3;
+  overflow-wrap: anywhere;
+}
+.cause :deep(code) {
+  font-family: var(--face-facts);
+  font-size: inherit;
+}
+</style>

@@ -1,0 +1,62 @@
+import type { Claim, Judge } from '../judge.ts'
+import { isReady, isSystem, named, podsOn, rowsOf, sentenceOf, wholeName } from '../node-reading.ts'
+
+function stateOf(pod): string {
+  if (!pod) return 'deleted'
+  if (pod.metadata.deletionTimestamp) return 'stopping'
+  if (pod.status.phase === 'Succeeded') return 'completed'
+  if (pod.status.phase === 'Failed') return 'failed'
+  return isReady(pod) ? 'ready' : 'not ready'
+}
+
+/** The API does not tell a pod that is starting from one that is stuck. */
+const plain = (word = ''): string => word.toLowerCase().replace(/^(starting|stuck|waiting|held)$/, 'not ready')
+
+export const judge: Judge = async ({ figure, state, instance, cluster }) => {
+  const pods = await podsOn(cluster, instance)
+  const claims: Claim[] = []
+  const claim = (about: string, drawn: unknown, actual: unknown) => claims.push({ about, drawn, actual })
+  const cells = {
+    name: wholeName,
+    status: '.outcome .clip',
+    restarts: '.outcome .second',
+    ip: '.stage:nth-of-type(3) .text',
+  }
+  const lanes = await rowsOf(figure.locator('.lane'), cells)
+  for (const { name, status, restarts, ip } of lanes) {
+    const pod = named(pods, name)
+    const statuses = [...(pod?.status.initContainerStatuses ?? []), ...(pod?.status.containerStatuses ?? [])]
+    claim(`the status of ${name}`, plain(status), stateOf(pod))
+    if (!pod) continue
+    claim(
+      `the restarts of ${name}`,
+      Number(restarts?.slice(1) ?? 0),
+      statuses.reduce((sum, each) => sum + each.restartCount, 0),
+    )
+    if (/^\d/.test(ip ?? '')) claim(`the IP of ${name}`, ip, pod.status.podIP)
+  }
+
+  const node = (await cluster.list('/api/v1/nodes')).find(({ metadata }) => metadata.name === instance)
+  const [, amount, unit] = /of ([\d.]+)(Mi|Gi)/.exec(await figure.locator('[data-part=memory]').innerText()) ?? []
+  const capacityGi = parseInt(node.status.capacity.memory) / 2 ** 20
+  claim('the node’s memory in Gi', Math.round(Number(amount) / (unit === 'Mi' ? 1024 : 1)), Math.round(capacityGi))
+  const heartbeat = await figure.locator('[data-part=heartbeat]').innerText()
+  claim('the heartbeat is sound', heartbeat.includes('every 10 s'), isReady(node))
+  if (state === 'work') return claims
+
+  const [rest] = await rowsOf(figure.locator('.corner .more-items'), { text: ':scope' })
+  claim('the number of pods', lanes.length + Number(/\d+/.exec(rest?.text ?? '') ?? 0), pods.length)
+  const sentence = await sentenceOf(figure)
+  const own = pods.filter((pod) => !isSystem(pod))
+  const [, name, word] = /^(?:System p|P)od (\S+) (?:on this node )?(?:is|has) (\w+)/.exec(sentence) ?? []
+  if (name) claim(sentence, plain(word), stateOf(named(pods, name)))
+  else if (sentence.includes('no pod of yours'))
+    claim(sentence, [Number(/\d+/.exec(sentence)), 0], [pods.length, own.length])
+  else {
+    const told = [...sentence.replace(/.*: /, '').matchAll(/(\d+) ((?:not )?\w+)/g)].flatMap(([, count, each]) =>
+      Array<string>(Number(count)).fill(plain(each)),
+    )
+    claim(sentence, [Number(/\d+/.exec(sentence)), told.sort()], [own.length, own.map(stateOf).sort()])
+  }
+  return claims
+}
