@@ -12,6 +12,9 @@ function stateOf(pod): string {
 /** The API does not tell a pod that is starting from one that is stuck. */
 const plain = (word = ''): string => word.toLowerCase().replace(/^(starting|stuck|waiting|held)$/, 'not ready')
 
+const perGi = { Ki: 2 ** 20, Mi: 2 ** 10, Gi: 1 }
+const wholeGi = (quantity: string): number => Math.round(parseFloat(quantity) / perGi[/[KMG]i/.exec(quantity)![0]])
+
 export const judge: Judge = async ({ figure, state, instance, cluster }) => {
   const pods = await podsOn(cluster, instance)
   const claims: Claim[] = []
@@ -37,9 +40,8 @@ export const judge: Judge = async ({ figure, state, instance, cluster }) => {
   }
 
   const node = (await cluster.list('/api/v1/nodes')).find(({ metadata }) => metadata.name === instance)
-  const [, amount, unit] = /of ([\d.]+)(Mi|Gi)/.exec(await figure.locator('[data-part=memory]').innerText()) ?? []
-  const capacityGi = parseInt(node.status.capacity.memory) / 2 ** 20
-  claim('the node’s memory in Gi', Math.round(Number(amount) / (unit === 'Mi' ? 1024 : 1)), Math.round(capacityGi))
+  const memory = await figure.locator('[data-part=memory]').innerText()
+  claim('the node’s memory in Gi', wholeGi(memory.split(' of ')[1]), wholeGi(node.status.capacity.memory))
   const heartbeat = await figure.locator('[data-part=heartbeat]').innerText()
   claim('the heartbeat is sound', heartbeat.includes('every 10 s'), isReady(node))
   if (state === 'work') return claims
