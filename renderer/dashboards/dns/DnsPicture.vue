@@ -145,7 +145,7 @@ const isStarting = computed(
           /></span>
           <span v-else class="who second" data-part="explanation">A short name works within its namespace.</span>
           <span v-if="!lookup" class="heading clip"
-            >Names of Services <small>service.namespace.svc.{{ domain }}</small></span
+            >Names of Services <small class="wide">service.namespace.svc.{{ domain }}</small></span
           >
           <span v-else class="heading clip"
             >Names tried in turn

@@ -75,7 +75,7 @@ const wires = computed<Wire[]>(() => {
       const isLit = endpointList.value?.isLit(each) ?? false
       return [
         rule.value ? leg('pick', `dnat ${each.text}`, 3, isLit) : leg('rule', `dnat ${each.text}`, 1, isLit),
-        leg(`dnat ${each.text}`, `pod ${each.text}`, last, isLit, loss.value !== undefined),
+        leg(`dnat ${each.text}`, `pod ${each.text}`, last, isLit, loss.value !== undefined || !each.owner),
       ]
     }),
   ]

@@ -56,7 +56,11 @@ test.each([
   [served, {}, 'Service `web` leads to 1 pod.'],
   [served, { isPast: true }, 'Service `web` led to 1 pod.'],
   [refusing, {}, 'Service `web` has no ready pod, so a connection to it is refused.'],
-  [rule, { upkeep: 'stale' }, 'Nothing updates the rules. By the old ones, Service `web` leads to 1 address.'],
+  [
+    { ...rule, endpointCount: 2 },
+    { upkeep: 'stale' },
+    'The rules get no updates, so Service `web` still leads to 2 addresses.',
+  ],
   [served, { upkeep: 'off' }, 'This node is off, so no rule is in force.'],
 ] as const)('tells the rule in force (%#)', (inForce, standing, text) => {
   expect(standingStory(inForce, 'iptables', standing).text).toBe(text)

@@ -93,7 +93,7 @@ const markOf = (rule: ServiceRule): Story['mark'] => (rule.endpointCount > 0 ? '
 
 /** Counts a rule's endpoints as pods, unless one of them is no pod's address. */
 const targetsText = ({ endpoints }: ServiceRule, count: number): string =>
-  counted(count, endpoints.every(({ owner }) => owner?.pod) ? 'pod' : 'address')
+  endpoints.every(({ owner }) => owner?.pod) ? counted(count, 'pod') : counted(count, 'address', 'addresses')
 
 /** `rule` is one of the change's rules, and `pod` the followed pod. */
 export function changeStory(change: RuleChange, rule: ServiceRule | undefined, pod?: string): Story {
@@ -152,7 +152,7 @@ export function standingStory(rule: ServiceRule | undefined, mode: string, stand
   if (upkeep === 'stale')
     return {
       mark: 'failed',
-      text: `Nothing ${isPast ? 'updated' : 'updates'} the rules. By the old ones, ${service} ${leads} to ${targets}.`,
+      text: `The rules ${isPast ? 'got' : 'get'} no updates, so ${service} still ${leads} to ${targets}.`,
       steps,
     }
   if (rule.endpointCount > 0) {

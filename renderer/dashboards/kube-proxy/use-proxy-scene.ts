@@ -1,9 +1,11 @@
 import { computed, reactive } from 'vue'
+import { targetId } from '../../../preload/contract/debugger.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { usePart, useRecords } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
@@ -38,6 +40,7 @@ export interface ProxyScene {
 export function useProxyScene(): ProxyScene {
   const player = usePlayer()
   const subject = useSubject()
+  const debug = useDebugger()
   const lab = useLab()
   const work = useWork()
   const isWork = useIsWork()
@@ -92,7 +95,8 @@ export function useProxyScene(): ProxyScene {
   })
   const upkeep = computed((): Standing['upkeep'] => {
     if (lab.machines.find(({ name }) => name === machine.value)?.poweredOn === false) return 'off'
-    return instance.chosen?.state !== 'running' || apiOutage.value ? 'stale' : undefined
+    const isHeld = debug.holdOf(targetId('kube-proxy', machine.value)) !== undefined
+    return instance.chosen?.state !== 'running' || isHeld || apiOutage.value ? 'stale' : undefined
   })
   const scene = computed((): Scene | undefined => {
     if ((part.hasSubject && here.isLoading) || part.isLoading || !view.value) return undefined

@@ -112,7 +112,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 <style scoped>
 .lanes {
   display: grid;
-  grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 100px;
+  grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 120px;
   grid-template-rows: 24px auto repeat(var(--rows), minmax(27px, 46px)) 2px;
   align-content: center;
   min-height: 0;

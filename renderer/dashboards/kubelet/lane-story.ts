@@ -75,7 +75,7 @@ function workText(lane: PodLane): string {
   if (outcome === 'failed') return `${capitalized(pod)} failed${at}, and the kubelet did not retry it.`
   if (outcome === 'terminating' || outcome === 'removed') return `${capitalized(pod)} had ended.`
   if (outcome === 'stuck' && restarts > 0)
-    return `${capitalized(pod)} was stuck${at}, and the kubelet had restarted it ${counted(restarts, 'time')}.`
+    return `The kubelet restarted ${pod} ${counted(restarts, 'time')}, but it was still stuck${at}.`
   if (outcome === 'stuck' && action === 'start') return `The kubelet tried to start ${pod}, but it got stuck${at}.`
   if (outcome === 'stuck') return stateText(lane, 'was')
   if (at && outcome === 'ready') return `${capitalized(pod)} was Ready, but had a problem${at}.`
@@ -117,6 +117,8 @@ export function nodeText(lanes: readonly PodLane[], is: string): string {
   if (lanes.length === 0) return `This kubelet ${has} no pods to run.`
   if (own.length === 0) return `This node ${has} ${counted(lanes.length, 'system pod')}, and no pod of yours.`
   if (own.length === 1) return stateText(own[0]!, is)
+  if (own.every(({ outcome }) => outcome === 'ready'))
+    return `This node ${has} ${own.length} of your pods, and they ${is === 'is' ? 'are' : 'were'} ready.`
   const counts = Object.entries(stateWords).flatMap(([outcome, word]) => {
     const { length } = own.filter((lane) => lane.outcome === outcome)
     return length > 0 ? `${length} ${word}` : []

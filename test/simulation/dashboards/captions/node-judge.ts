@@ -77,7 +77,7 @@ function judgeKubelet(reading: Reading): void {
       own.some(({ object }) => exitsOf(object).some(({ exitCode }) => exitCode === 137)),
       'no container ended with 137',
     )
-  const [restarts] = claim(caption, /restarted it (\d+) time/, outcome === 'stuck' && lane.restarts > 0) ?? []
+  const [restarts] = claim(caption, /restarted pod \S+ (\d+) time/, outcome === 'stuck' && lane.restarts > 0) ?? []
   if (restarts && isReported)
     check(
       caption,

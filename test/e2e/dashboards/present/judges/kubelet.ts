@@ -54,6 +54,8 @@ export const judge: Judge = async ({ figure, state, instance, cluster }) => {
   if (name) claim(sentence, plain(word), stateOf(named(pods, name)))
   else if (sentence.includes('no pod of yours'))
     claim(sentence, [Number(/\d+/.exec(sentence)), 0], [pods.length, own.length])
+  else if (sentence.endsWith('they are ready.'))
+    claim(sentence, Array(Number(/\d+/.exec(sentence))).fill('ready'), own.map(stateOf))
   else {
     const told = [...sentence.replace(/.*: /, '').matchAll(/(\d+) ((?:not )?\w+)/g)].flatMap(([, count, each]) =>
       Array<string>(Number(count)).fill(plain(each)),
