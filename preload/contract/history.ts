@@ -126,11 +126,14 @@ export interface ShownStory extends Story {
 }
 
 export interface KeyQuery {
-  /** Without one, every write counts. */
+  /** Without one, the answer has the keys that etcd holds, or for a past time the keys that changed last. */
   readonly subject?: Subject | undefined
   readonly at?: number | undefined
-  /** The key to open, as it was at that revision of the store. */
-  readonly opened?: { readonly key: string; readonly revision: number } | undefined
+  /**
+   * The key to open, by default the one that stands for the subject. Without a revision it is opened as the subject left
+   * it, and compared with what it was before the subject.
+   */
+  readonly opened?: { readonly key: string; readonly revision?: number | undefined } | undefined
 }
 
 /** A write to etcd. */
@@ -143,6 +146,8 @@ export interface KeyWrite {
 /** A key, by the write that stands for a subject's writes to it. */
 export interface ChangedKey extends KeyWrite {
   readonly writeCount: number
+  /** The last of those writes. */
+  readonly last: HistoryRecord<'etcd-write'>
   /** The cluster keeps it for itself, and the user did not ask for it. */
   readonly isSystem: boolean
 }
@@ -168,8 +173,20 @@ export interface OpenedKey {
   readonly form: 'plain' | 'masked' | 'encrypted' | 'deleted' | 'compacted'
 }
 
+/** The keys that etcd holds under one prefix, such as `/registry/pods/default/`. */
+export interface KeyFolder {
+  readonly prefix: string
+  readonly count: number
+  /** The ends of its first keys, the user's first. */
+  readonly names: readonly { readonly name: string; readonly isSystem: boolean }[]
+  /** It has no key of the user's. */
+  readonly isSystem: boolean
+}
+
 export interface KeyList {
-  /** The first ones, with the system's last. */
+  /** Only for the present, without a subject. The first folders, with the user's first. */
+  readonly held?: readonly KeyFolder[]
+  /** Those that matter most, in the order of their first writes. */
   readonly changed: readonly ChangedKey[]
   readonly changedCount: number
   readonly opened?: OpenedKey | undefined

@@ -1,7 +1,7 @@
 import type { Cause, Target } from '../../../preload/contract/debugger.ts'
 import type { ReconcileRecord } from '../../api/client/reconcile-record.ts'
 import type { Span, SpanEvent, Trace } from '../../kernel/trace.ts'
-import { clientName } from '../../explain/observer/recording/client-name.ts'
+import { clientName } from '../../api/machinery/client-name.ts'
 import { machineOf, processOf } from '../../../preload/contract/process-id.ts'
 import { isRequest } from '../../explain/observer/recording/request-stages.ts'
 import type { RequestFeed } from '../../explain/observer/recording/request-feed.ts'

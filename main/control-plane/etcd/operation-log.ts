@@ -16,7 +16,7 @@ export interface AppliedEntry {
   readonly store: KeyReader
 }
 
-export type KeyReader = Pick<MvccStore, 'versionsOf'>
+export type KeyReader = Pick<MvccStore, 'versionsOf' | 'range'>
 
 export const isLeaseKey = (key: string): boolean =>
   key.startsWith('/registry/leases/') || key.startsWith('/registry/masterleases/')

@@ -9,6 +9,14 @@ export interface RequestsView {
   readonly admission?: readonly AdmissionPluginView[]
 }
 
+export interface WatchingClient {
+  /** Such as `kube-scheduler` or `kubelet worker-1`. Clients with one name count as one. */
+  readonly name: string
+  /** The user's own client opened one of the watches. */
+  readonly isUsers: boolean
+  readonly watchesPods: boolean
+}
+
 export interface LoggedRequest {
   readonly id: number
   readonly spanId: number

@@ -1,4 +1,4 @@
-import type { RequestsView } from './api-server.ts'
+import type { RequestsView, WatchingClient } from './api-server.ts'
 import type { CloudView } from './cloud.ts'
 import type { ControllerView, ElectionView, WorkQueueMetrics } from './controllers.ts'
 import type { EtcdView } from './etcd.ts'
@@ -15,6 +15,8 @@ export type ControllerTopic = `controller/${string}`
 /** The value of each topic that a component exposes to the window: plain JSON of bounded size. */
 export interface Topics {
   requests: RequestsView
+  /** The first clients that have a watch open at the API server, by name. */
+  watchers: readonly WatchingClient[]
   /** The API server's failing health checks. */
   health: readonly string[]
   /** The types of the API server's authorizers, in order. */

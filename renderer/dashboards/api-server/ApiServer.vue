@@ -1,21 +1,23 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useInstance } from '../frame/use-instance.ts'
-import { useStoryRecords } from '../picture/use-story-records.ts'
 import MetricsTab from './MetricsTab.vue'
 import RequestPicture from './RequestPicture.vue'
 import RequestStages from './RequestStages.vue'
 import RequestsTab from './RequestsTab.vue'
-import { mainRequest } from './shown-requests.ts'
+import { useRequests } from './use-requests.ts'
 import { view } from './view.ts'
 
 const navigation = useNavigation()
-const story = useStoryRecords('api-server', 'request', mainRequest)
-const instance = useInstance('api-server', { followed: () => story.shown && machineOf(story.shown.process) })
+const work = useWork()
+const requests = useRequests()
+const server = (): string | undefined => requests.shown && machineOf(requests.shown.process)
+const instance = useInstance('api-server', { routed: () => work.picked && server(), followed: server })
 const opened = computed(() => Number(navigation.place.path[0]) || undefined)
 const suggestions: readonly Suggestion[] = [
   { label: 'Pass every gate', command: 'kubectl run hello --image=nginx' },
@@ -31,7 +33,7 @@ const suggestions: readonly Suggestion[] = [
     :suggestions="suggestions"
     :routed-tab="opened ? 'requests' : undefined"
   >
-    <RequestPicture v-if="instance.chosen" :story="story" :instance="instance.chosen" />
+    <RequestPicture v-if="instance.chosen" :requests="requests" :instance="instance.chosen" />
     <template #requests>
       <RequestStages v-if="opened" :span-id="opened" />
       <RequestsTab v-else :process-id="instance.processId" :has-peers="instance.all.length > 1" />

@@ -1,28 +1,42 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import type { WorkItem } from '../../../preload/contract/work.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
+import { useWork } from '../../shared/stores/work.ts'
 import ShortName from '../picture/ShortName.vue'
-import { requestLabel } from './request-text.ts'
+import { requestLabel, senderName } from './request-text.ts'
 import { hasFailed, type RequestRecord } from './shown-requests.ts'
 
 /** The subject's requests by their clients, oldest first. */
-const props = defineProps<{ requests: readonly RequestRecord[]; chosen: RequestRecord | undefined; rows: number }>()
+const props = defineProps<{ requests: readonly RequestRecord[]; chosen: RequestRecord; rows: number }>()
 const emit = defineEmits<{ choose: [request: RequestRecord] }>()
-const isChosen = ({ key }: RequestRecord): boolean => key === props.chosen?.key
+const work = useWork()
+const isChosen = ({ key }: RequestRecord): boolean => key === props.chosen.key
+const sortOf = ({ facts: { summary } }: RequestRecord): string => `${summary.client} ${summary.resource}`
+/** Where not all fit, it keeps the user's own, and then only one of each sort. */
+function rankOf(request: RequestRecord): number {
+  if (isChosen(request)) return 0
+  if (request.facts.summary.isUsers) return 1
+  return props.requests.find((each) => sortOf(each) === sortOf(request)) === request ? 2 : 3
+}
 const shown = computed(() => {
-  const first = props.requests.slice(0, props.rows)
-  return !props.chosen || first.some(isChosen) ? first : [...first.slice(0, -1), props.chosen]
+  if (props.requests.length <= props.rows) return props.requests
+  const kept = props.requests
+    .filter((each) => rankOf(each) < 3)
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, props.rows)
+  return props.requests.filter((each) => kept.includes(each))
 })
-const rest = computed(() => props.requests.filter(({ key }) => !shown.value.some((each) => each.key === key)))
+const rest = computed(() => work.steps.filter(({ pick }) => !shown.value.some(({ key }) => key === pick.key)))
 
 function codeOf({ facts }: RequestRecord): string {
   if (hasFailed(facts) && facts.code < 400) return facts.error ? 'error' : `exit ${facts.exitCode}`
   return String(facts.code || '…')
 }
 
-function chooseOther(request: RequestRecord, close: () => void): void {
+function chooseOther(item: WorkItem, close: () => void): void {
   close()
-  emit('choose', request)
+  work.pick(item)
 }
 </script>
 
@@ -33,23 +47,25 @@ function chooseOther(request: RequestRecord, close: () => void): void {
       v-for="each in shown"
       :key="each.key"
       class="tile"
-      :class="isChosen(each) ? 'lit' : 'muted'"
+      :class="{ lit: isChosen(each), muted: !isChosen(each) && !each.facts.summary.isUsers }"
       :aria-pressed="isChosen(each)"
       :data-anchor="`client ${each.key}`"
       :title="`${each.facts.summary.client}: ${requestLabel(each.facts.summary)}`"
       @click="emit('choose', each)"
     >
-      <b class="clip">{{ each.facts.summary.client }}</b>
+      <b class="clip">{{ senderName(each.facts.summary) }}</b>
       <span class="fact" :class="hasFailed(each.facts) ? 'error' : 'third'">{{ codeOf(each) }}</span>
       <span class="fact request"
         ><span class="clip">{{ each.facts.summary.verb }} {{ each.facts.summary.resource }}</span>
-        <ShortName v-if="each.facts.summary.isUsers && each.facts.summary.name" :name="each.facts.summary.name"
+        <ShortName
+          v-if="each.facts.summary.isUsers && each.facts.summary.name"
+          :name="each.facts.summary.name"
+          :style="{ '--least': `${Math.min(8, each.facts.summary.name.length)}ch` }"
       /></span>
     </button>
-    <span v-if="requests.length === 0" class="tile missing">No request</span>
     <MoreItems v-slot="{ close }" :count="rest.length" label="Other requests">
-      <button v-for="each in rest" :key="each.key" class="other" @click="chooseOther(each, close)">
-        {{ each.facts.summary.client }}: <span class="fact">{{ requestLabel(each.facts.summary) }}</span>
+      <button v-for="each in rest" :key="each.pick.key" class="other" @click="chooseOther(each, close)">
+        <span class="fact">{{ each.label }}</span> <span class="second">{{ each.note }}</span>
       </button>
     </MoreItems>
   </div>
@@ -77,8 +93,8 @@ function chooseOther(request: RequestRecord, close: () => void): void {
   gap: 0.6em;
 }
 .request > :last-child:not(:first-child) {
-  flex: 1 1 8ch;
-  min-width: 8ch;
+  flex: 1 1 var(--least);
+  min-width: var(--least);
   font-size: inherit;
 }
 .other {

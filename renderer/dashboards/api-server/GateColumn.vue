@@ -5,17 +5,24 @@ import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility
 import { stages } from './stages.ts'
 
 /** One gate on a request's track. It is open if the request passed, and shut if it was refused here. */
-defineProps<{ stage: RequestStage; code: number; arrived: boolean; left: boolean; chosen: boolean }>()
+defineProps<{
+  stage: RequestStage
+  code: number
+  arrived: boolean
+  left: boolean
+  chosen: boolean
+  isAtRest: boolean
+}>()
 const diagnosis = useDiagnosisVisibility()
 </script>
 
 <template>
   <button
     class="gate"
-    :class="[arrived ? stage.outcome : 'skipped', { arrived, left }]"
+    :class="isAtRest ? 'at-rest' : [arrived ? stage.outcome : 'skipped', { arrived, left }]"
     :aria-pressed="chosen && !diagnosis.awaitsPrediction"
     :data-part="stage.name.toLowerCase().replace(' ', '-')"
-    :title="`${stages[stage.name].text}: ${stage.summary}`"
+    :title="isAtRest ? undefined : `${stages[stage.name].text}: ${stage.summary}`"
   >
     <span class="words">
       <b class="question">{{ stages[stage.name].question }}</b>
@@ -26,7 +33,8 @@ const diagnosis = useDiagnosisVisibility()
       <span v-if="arrived && stage.outcome === 'failed'" class="token fact"><X :size="12" />{{ code }}</span>
       <span v-else-if="arrived && stage.outcome === 'passed'" class="tick"><Check :size="12" :stroke-width="3" /></span>
     </span>
-    <span class="result">{{ arrived ? stage.summary : 'Not reached' }}</span>
+    <span v-if="isAtRest" class="result second">{{ stages[stage.name].text }}</span>
+    <span v-else class="result">{{ arrived ? stage.summary : 'Not reached' }}</span>
   </button>
 </template>
 
@@ -92,6 +100,7 @@ const diagnosis = useDiagnosisVisibility()
 .post::after {
   inset: calc(50% + 11px) 0 0;
 }
+.at-rest .post,
 .passed .post {
   color: var(--text-second);
 }

@@ -3,60 +3,72 @@ import { Database, Radio } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { StageName } from '../../../preload/contract/dashboards.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
-import { viewedAt } from '../../shared/bridge/past.ts'
+import { isPast, viewedAt } from '../../shared/bridge/past.ts'
+import { useCommands } from '../../shared/stores/commands.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
+import { useTopic } from '../../shared/stores/topic.ts'
+import CodeText from '../picture/CodeText.vue'
+import { useMenuSection } from '../picture/menu-sections.ts'
 import PictureCard from '../picture/PictureCard.vue'
+import { tense } from '../picture/tense.ts'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
-import type { StoryRecords } from '../picture/use-story-records.ts'
 import type { Wire } from '../picture/wire.ts'
 import ClientColumn from './ClientColumn.vue'
+import { clientLines } from './connected-clients.ts'
+import ConnectedClients from './ConnectedClients.vue'
 import GateColumn from './GateColumn.vue'
-import {
-  endedSender,
-  failedStage,
-  gatesText,
-  requestAbsence,
-  requestLabel,
-  requestOutcome,
-  requestPurpose,
-  requestSteps,
-  visitedStages,
-} from './request-text.ts'
-import { hasFailed, listedRequests } from './shown-requests.ts'
+import { endedSender, failedStage, gatesText, requestSentence, requestSteps, visitedStages } from './request-text.ts'
+import { hasFailed } from './shown-requests.ts'
 import StageNote from './StageNote.vue'
 import { idleStages } from './stages.ts'
+import type { SubjectRequests } from './use-requests.ts'
 import WatcherList from './WatcherList.vue'
 
-const props = defineProps<{ story: StoryRecords<'request'>; instance: ComponentInstance }>()
+const props = defineProps<{ requests: SubjectRequests; instance: ComponentInstance }>()
+const commands = useCommands()
 const lab = useLab()
 const navigation = useNavigation()
 const subject = useSubject()
-const requests = computed(() => {
-  if (subject.awaitsCommand) return []
-  const { ofSteps, part, shown } = props.story
-  return listedRequests(ofSteps, part.records, shown).filter(({ process }) => process === props.instance.processId)
+const record = computed(() => {
+  const { shown, listed } = props.requests
+  return [shown, ...listed].find((each) => each?.process === props.instance.processId)
 })
-const record = computed(() => requests.value.find(({ key }) => key === props.story.shown?.key) ?? requests.value[0])
 const detail = computed(() => record.value?.facts)
 const spanId = computed(() => record.value?.spanId)
-const sender = computed(() => {
-  const { command } = props.story
-  return detail.value && command?.id === record.value?.commandId
-    ? endedSender(detail.value, command, viewedAt.value)
-    : undefined
+const sender = computed(
+  () => detail.value && endedSender(detail.value, commands.byId(record.value?.commandId ?? ''), viewedAt.value),
+)
+useMenuSection('This request', () =>
+  spanId.value && isAvailable('observe.request')
+    ? [{ title: 'Details', run: () => navigation.adjust({ path: [String(spanId.value)], tab: 'requests' }) }]
+    : [],
+)
+
+const isAtRest = computed(() => !record.value && !props.requests.isLoading)
+const watchers = useTopic(() => (isAtRest.value ? props.instance.processId : undefined), 'watchers')
+const watching = computed(() => {
+  const isKnown = watchers.state.value === 'live' && !isPast.value && !subject.awaitsCommand
+  return (isKnown && watchers.value.value) || []
 })
-const absence = computed(() => {
-  const { isLoading, part, shown } = props.story
-  if (subject.awaitsCommand) return 'Run a kubectl command, and its request appears here.'
+const connected = computed(() => clientLines(watching.value))
+const podWatchers = computed(() => clientLines(watching.value.filter(({ watchesPods }) => watchesPods)))
+const sentence = computed(() => {
+  const { isLoading, shown } = props.requests
+  if (detail.value) return requestSentence(detail.value, sender.value)
   if (isLoading) return 'Loading…'
-  if (shown) return `The request went to the API server on ${machineOf(shown.process)}, and not to this one.`
-  return part.absence(requestAbsence(subject.command, viewedAt.value)) ?? 'This API server has no request to show.'
+  if (subject.awaitsCommand) return 'The gates wait for a request. Run a `kubectl` command to send one.'
+  if (props.instance.state === 'down') return `This API server ${tense('is', 'was')} not running.`
+  if (shown) return `The request went to the API server on \`${machineOf(shown.process)}\`, and not to this one.`
+  if (etcdFault.value) return `The API server ${tense('cannot', 'could not')} use etcd to store changes.`
+  if (isPast.value) return 'The history does not record which clients were connected.'
+  if (connected.value.length > 0) return 'These clients are connected, and watch for changes.'
+  return watchers.state.value === 'live' ? 'No client watches for changes.' : 'The gates wait for a request.'
 })
 
 const playback = usePlayback(
@@ -93,18 +105,18 @@ const etcdFault = computed(() => {
   const isFailing = lab.process(props.instance.processId)?.failingChecks?.some((name) => name.startsWith('etcd'))
   return outage.value?.summary ?? (isFailing || props.instance.summary.includes('etcd') ? 'unreachable' : '')
 })
-const watcherRows = (height: number): number => fitting(height - (height > 230 ? 204 : 130), 27)
 const wires = computed((): Wire[] => {
   const stage = (index: number, isLit: boolean): Partial<Wire> => ({
     tone: isLit ? 'accent' : 'quiet',
     travelling: current.value === stages.value[index],
   })
   const isSent = reach.value === watchersIndex
-  const receivers = detail.value?.events?.last ?? detail.value?.watchers ?? []
+  const receivers = detail.value?.events?.last ?? detail.value?.watchers ?? podWatchers.value
   const reachesEtcd = isStored.value || (reach.value === etcdIndex && failed.value !== undefined)
   return [
-    ...requests.value
-      .filter((each) => each !== record.value)
+    ...connected.value.map((_, index) => ({ from: `client ${index}`, to: 'entry', plain: true })),
+    ...props.requests.listed
+      .filter(({ key }) => key !== record.value?.key)
       .map(({ key }) => ({ from: `client ${key}`, to: 'entry', plain: true })),
     { from: `client ${record.value?.key}`, to: 'entry', tone: 'accent', travelling: playback.step === 0 },
     {
@@ -130,34 +142,21 @@ const mark = computed(() => {
     label="A request’s way through the API server"
     :mark="mark"
     :record="record"
+    :is-loading="requests.isLoading && !record"
     :wires="wires"
     :playback="playback"
   >
-    <template #caption>
-      <template v-if="detail"
-        ><b>{{ detail.summary.client }}</b> asked to <b class="fact">{{ requestLabel(detail.summary) }}</b>{{
-          requestPurpose(detail.summary)
-        }}. {{ requestOutcome(detail, sender) }}</template
-      >
-      <template v-else>{{ absence }}</template>
-    </template>
-    <template #tools>
-      <button
-        v-if="detail && isAvailable('observe.request')"
-        class="button"
-        @click="navigation.adjust({ path: [String(detail.summary.spanId)], tab: 'requests' })"
-      >
-        Details
-      </button>
-    </template>
+    <template #caption><CodeText :text="sentence" /></template>
     <template #default="{ width, height }">
       <div class="layout">
         <ClientColumn
-          :requests="requests"
+          v-if="record"
+          :requests="requests.listed"
           :chosen="record"
-          :rows="width > 1060 ? Math.min(8, fitting(height - 56, 45)) : 3"
-          @choose="story.pick"
+          :rows="width > 1060 ? fitting(height - 62, 45) : 3"
+          @choose="requests.pick"
         />
+        <ConnectedClients v-else :names="connected" :rows="width > 1060 ? fitting(height - 62, 32) : 3" />
         <div class="server">
           <i class="port entry" data-anchor="entry" /><i class="port exit" data-anchor="exit" />
           <div class="gates" role="group" aria-label="Gates" data-part="gates">
@@ -169,6 +168,7 @@ const mark = computed(() => {
               :arrived="index <= reach || isRelayed"
               :left="index < reach || isRelayed"
               :chosen="stage === noted && (!notedError || stage === failed)"
+              :is-at-rest="!detail"
               @click="asked = stage.name"
             />
           </div>
@@ -198,7 +198,8 @@ const mark = computed(() => {
             <i class="port" data-anchor="etcd" /><i class="stored" data-anchor="stored" />
             <b><Database :size="18" /> etcd</b>
             <b v-if="etcdFault" class="error">{{ etcdFault }}</b>
-            <span v-if="etcdFault">Nothing can be stored now</span>
+            <span v-if="etcdFault">{{ tense('Nothing can be stored now', 'Nothing could be stored') }}</span>
+            <span v-else-if="!detail" class="second">Stores each change</span>
             <span v-else-if="detail && isStored" class="fact key"
               ><template v-for="(part, at) in detail.key.split(/(?<=.\/)/)" :key="at">{{ part }}<wbr /></template
             ></span>
@@ -213,7 +214,7 @@ const mark = computed(() => {
               }}</b>
             </p>
           </div>
-          <WatcherList v-else :detail="detail" :is-reached="reach === watchersIndex" :rows="watcherRows(height)" />
+          <WatcherList v-else :detail="detail" :is-reached="reach === watchersIndex" :of-pods="podWatchers" />
         </div>
       </div>
     </template>

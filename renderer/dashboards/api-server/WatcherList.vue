@@ -1,13 +1,20 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import type { RequestDetail } from '../../../preload/contract/dashboards.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { counted } from '../../../main/text/number.ts'
+import { fitting, useSize } from '../picture/use-size.ts'
 
-/** The clients that got a write as a watch event or, for a watch, the events that it sent. */
-const props = defineProps<{ detail: RequestDetail | undefined; isReached: boolean; rows: number }>()
+/**
+ * The clients that got a write as a watch event or, for a watch, the events that it sent. Without a request, it lists
+ * the clients that watch pods, as an example.
+ */
+const props = defineProps<{ detail: RequestDetail | undefined; isReached: boolean; ofPods: readonly string[] }>()
+const size = useSize(useTemplateRef('list'))
+const rows = computed(() => fitting(size.height - 18, 29))
 const lines = computed((): readonly string[] => {
-  if (!props.detail || !props.isReached) return []
+  if (!props.detail) return props.ofPods
+  if (!props.isReached) return []
   const { events, watchers } = props.detail
   return events?.last.toReversed() ?? watchers.map(({ name, count }) => (count > 1 ? `${name} ×${count}` : name))
 })
@@ -18,9 +25,9 @@ const emptyText = computed(() => {
 </script>
 
 <template>
-  <div class="watchers" role="group" aria-label="Watching clients" data-part="watchers">
+  <div ref="list" class="watchers" role="group" aria-label="Watching clients" data-part="watchers">
     <h2 class="heading">
-      Watchers
+      {{ !detail && lines.length > 0 ? 'Watchers of pods' : 'Watchers' }}
       <small v-if="detail?.events?.count && isReached">{{ counted(detail.events.count, 'event') }} sent</small>
       <small v-if="lines.length > rows"
         ><MoreItems :count="lines.length - rows" label="The rest of the list" :items="lines.slice(rows)"
@@ -45,5 +52,8 @@ const emptyText = computed(() => {
   flex-direction: column;
   justify-content: center;
   gap: 3px;
+  min-height: 47px;
+  /* The room decides how many are listed. */
+  contain: size;
 }
 </style>

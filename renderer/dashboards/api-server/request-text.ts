@@ -1,19 +1,38 @@
 import type { RequestDetail, RequestStage, RequestSummary, StageName } from '../../../preload/contract/dashboards.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
-import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import { counted } from '../../../main/text/number.ts'
-import { listText } from '../picture/words.ts'
+import { declaredKinds } from '../../shared/api/kinds.ts'
 import { hasFailed } from './shown-requests.ts'
 import { stages } from './stages.ts'
 
 export const requestLabel = ({ verb, resource, name }: RequestSummary): string => `${verb} ${resource} ${name}`.trim()
 
-/** Why components send their most common requests, as the end of a sentence. */
-export function requestPurpose({ verb, resource }: RequestSummary): string {
-  if (!/^(create|update|patch)$/.test(verb)) return ''
-  if (resource.endsWith('/status')) return ', to report its current state'
-  if (resource === 'pods/binding') return ', to assign the pod to a node'
-  return resource === 'events' ? ', to record what happened' : ''
+export const senderName = ({ isUsers, client }: RequestSummary): string => (isUsers ? 'You' : client)
+
+const verbs: Readonly<Record<string, string>> = { get: 'read', patch: 'change', update: 'change' }
+/** The words before the object, for the subresources whose names a beginner does not know. */
+const subresourceAims: Readonly<Record<string, string>> = {
+  binding: 'set the node of',
+  eviction: 'evict',
+  exec: 'run a command in',
+  attach: 'attach to',
+  portforward: 'forward a port of',
+  proxy: 'reach',
+  token: 'get a token for',
+}
+
+/** Says what a request asked for, in words that follow "asked to". */
+function aimOf({ verb, resource, name }: RequestSummary): string {
+  const action = verbs[verb] ?? verb
+  if (resource.startsWith('/')) return `${action} \`${resource}\``
+  if (resource === 'events' && /^(create|update|patch)$/.test(verb)) return 'record an Event'
+  const [plural, subresource] = resource.split('/')
+  if (verb === 'deletecollection') return `delete \`${plural}\``
+  const kind = declaredKinds().find((each) => each.plural === plural)?.kind
+  if (!name) return `${action} ${kind && verb === 'create' ? `one ${kind}` : `\`${resource}\``}`
+  const object = kind ? `${kind} \`${name}\`` : `\`${plural}/${name}\``
+  if (!subresource) return `${action} ${object}`
+  return `${subresourceAims[subresource] ?? `${action} the ${subresource} of`} ${object}`
 }
 
 export const failedStage = ({ stages: all }: RequestDetail): RequestStage | undefined =>
@@ -34,57 +53,39 @@ export function gatesText(detail: RequestDetail): string {
   return `The request came from ${user}, who may do this.${content}`
 }
 
-const errorMax = 80
-
-/** Go wraps an error in its callers' words, so a long one keeps its last clauses. */
-function briefly(error: string): string {
-  const line = error.replace(/\s+/g, ' ').replace(/\.$/, '')
-  if (line.length <= errorMax) return `${line}.`
-  const clause = line.indexOf(': ', line.length - errorMax)
-  return clause < 0 ? `${line.slice(0, errorMax)}…` : `…${line.slice(clause + 2)}.`
-}
-
 const effects = {
-  created: 'the object was stored in etcd',
-  updated: 'the change was stored in etcd',
-  terminating: 'the object was marked for deletion in etcd',
-  deleted: 'the object was deleted from etcd',
+  created: 'and etcd stored it',
+  updated: 'and etcd stored the change',
+  terminating: 'and it was marked for deletion',
+  deleted: 'and etcd deleted it',
 } as const
 
-function storedOutcome({ effect = 'updated', watchers }: RequestDetail): string {
-  const names = listText(
-    watchers.map(({ name }) => name),
-    2,
-  )
-  return `It passed the gates, and ${effects[effect]}. ${names ? `A watch event went to ${names}.` : 'No watch event followed.'}`
-}
-
 function relayOutcome({ relay, error, exitCode, durationMs, code }: RequestDetail): string {
-  if (error) return `It passed the gates, but the relay to ${relay} ended in an error: ${briefly(error)}`
-  if (exitCode !== undefined) return `It was relayed to ${relay}, and the command exited with code ${exitCode}.`
-  if (code === 0) return `It passed the gates, but had no answer from ${relay}.`
-  return `It was allowed, and relayed to ${relay}.${durationMs === undefined ? ' The stream was still open.' : ''}`
+  if (error) return `but the relay to ${relay} ended in an error`
+  if (exitCode !== undefined) return `and the command exited with code ${exitCode}`
+  if (code === 0) return `but no answer came from ${relay}`
+  return durationMs === undefined ? `and a stream to ${relay} opened` : `and the request went on to ${relay}`
 }
 
+/** Says how a request ended, as a clause. The picture has the words of an error. */
 function serverOutcome(detail: RequestDetail): string {
-  const { code, key, durationMs, error, summary, relay, events } = detail
+  const { code, key, durationMs, error, summary, relay, events, effect = 'updated' } = detail
   const failed = failedStage(detail)
-  if (failed?.name === 'etcd' && code >= 500)
-    return `It passed the gates, but the call to etcd failed, so the answer was ${code}.`
-  if (failed) return `${failed.name} refused it with ${code}: ${lowerFirst(failed.summary)}.`
+  if (failed?.name === 'etcd' && code >= 500) return `but the call to etcd failed, so the answer was ${code}`
+  if (failed?.name === 'etcd') return `but that conflicted with what etcd held (${code})`
+  if (failed) return `but ${failed.name} refused it with ${code}`
   if (relay) return relayOutcome(detail)
-  if (code >= 400) return `It failed with ${code}: ${briefly(error)}`
-  if (error) return `Its stream ended in an error: ${briefly(error)}`
-  if (key) return storedOutcome(detail)
+  if (code === 404) return 'but it was not found (404)'
+  if (code >= 400) return `but the request failed with ${code}`
+  if (error) return 'but the stream ended in an error'
+  if (key) return effects[effect]
   if (events)
     return durationMs === undefined
-      ? `It was allowed and stayed open, and had sent ${counted(events.count, 'event')}.`
-      : `It was allowed, and sent ${counted(events.count, 'event')} before it closed.`
-  if (durationMs === undefined) return 'It had no final answer yet.'
-  if (code === 0) return 'The connection closed before the answer.'
-  if (/^(get|list|watch)$/.test(summary.verb))
-    return 'It was allowed and answered. A read skips admission and changes nothing.'
-  return 'It was allowed, and stored nothing.'
+      ? `and the open watch had sent ${counted(events.count, 'event')}`
+      : `and the watch sent ${counted(events.count, 'event')} before it closed`
+  if (durationMs === undefined) return 'and had no final answer yet'
+  if (code === 0) return 'but the connection closed before the answer'
+  return /^(get|list|watch)$/.test(summary.verb) ? 'and got the answer' : 'and got an answer, but nothing was stored'
 }
 
 /** The command that sent the request, if it had ended at the viewed time. */
@@ -96,33 +97,28 @@ export function endedSender(
   return summary.isUsers && command?.endedAt !== undefined && command.endedAt <= at ? command : undefined
 }
 
-/** It gives the sender's exit code where the request alone would suggest another. */
+/** Says how a request ended, with the sender's exit code where the request alone would suggest another. */
 export function requestOutcome(detail: RequestDetail, sender: CommandSummary | undefined): string {
-  const outcome = serverOutcome(detail)
-  if (sender?.failed && !hasFailed(detail)) {
-    const answer = outcome.startsWith('It was allowed and answered') ? `The answer was ${detail.code}.` : outcome
-    return `${answer} The command then failed, with exit code ${sender.exitCode}.`
-  }
+  const outcome = `${serverOutcome(detail)}.`
+  if (sender?.failed && !hasFailed(detail))
+    return `${outcome} The command then failed, with exit code ${sender.exitCode}.`
   return sender?.exitCode === 0 && hasFailed(detail) ? `${outcome} The command still succeeded.` : outcome
 }
 
-/** Why a subject has no request, as a clause. */
-export function requestAbsence(command: CommandSummary | undefined, at = Infinity): string {
-  if (!command) return 'no request has changed it'
-  return command.endedAt === undefined || command.endedAt > at
-    ? 'no request has arrived yet'
-    : 'no request from it arrived'
-}
+const subjectOf = ({ isUsers, client }: RequestSummary): string => (isUsers ? 'You' : `\`${client}\``)
+
+/** Tells a request in one sentence, with names between backticks. */
+export const requestSentence = (detail: RequestDetail, sender: CommandSummary | undefined): string =>
+  `${subjectOf(detail.summary)} asked to ${aimOf(detail.summary)}, ${requestOutcome(detail, sender)}`
 
 export function requestSteps(detail: RequestDetail): string[] {
+  const { summary, title, relay, code } = detail
+  const hasEnding = relay || (code >= 400 && !failedStage(detail))
   return [
-    `${detail.summary.client} sends ${detail.title}.`,
+    `${summary.isUsers ? 'Your client' : summary.client} sends ${title}.`,
     ...visitedStages(detail).map(
-      ({ name, summary }) => `${name} ${stages[name].text.toLowerCase()}. Result: ${summary}.`,
+      ({ name, summary: result }) => `${name} ${stages[name].text.toLowerCase()}. Result: ${result}.`,
     ),
-    ...(detail.relay ? [relayOutcome(detail)] : []),
-    ...(!detail.relay && detail.code >= 400 && !failedStage(detail)
-      ? [`No gate refused it. ${serverOutcome(detail)}`]
-      : []),
+    ...(hasEnding ? [`No gate refused the request, ${serverOutcome(detail)}.`] : []),
   ]
 }

@@ -1,6 +1,6 @@
 import type { RequestDetail } from '../../../preload/contract/dashboards.ts'
 import type { CommandSummary, HistoryRecord, Subject } from '../../../preload/contract/history.ts'
-import { merged } from '../picture/merged-records.ts'
+import type { ComponentWork } from '../../../preload/contract/work.ts'
 
 export type RequestRecord = HistoryRecord<'request'>
 
@@ -13,39 +13,50 @@ const isRead = ({ facts: { summary, relay } }: RequestRecord): boolean =>
   !relay && /^(get|list|watch)$/.test(summary.verb)
 const isDiscovery = ({ facts: { summary } }: RequestRecord): boolean => summary.resource.startsWith('/')
 
-/** The request that stands for a subject. `records` are oldest first. */
+const loadedMax = 12
+
+/** Lists the spans of the first requests of each sort of work. They include those that can stand for the subject. */
+export function leadingSpanIds({ groups, steps }: ComponentWork): number[] {
+  const ofGroups = groups.flatMap(({ items, isRoutine: isBookkeeping }) =>
+    isBookkeeping ? [] : items.slice(0, loadedMax),
+  )
+  return [...new Set([...steps.slice(0, loadedMax), ...ofGroups].map(({ pick }) => Number(pick.key)))]
+}
+
+/** Keeps the requests that the arrows step through, in that order. Where there are none, it keeps all. */
+export function steppedRequests(
+  records: readonly RequestRecord[],
+  steps: ComponentWork['steps'],
+): readonly RequestRecord[] {
+  const byKey = new Map(records.map((record) => [record.key, record]))
+  const stepped = steps.flatMap(({ pick }) => byKey.get(pick.key) ?? [])
+  return stepped.length > 0 ? stepped : records
+}
+
+/** Chooses the request that stands for a subject: the user's own, and a refused one first. `records` are oldest first. */
 export function mainRequest(
   records: readonly RequestRecord[],
   subject: Subject | undefined,
-  command: CommandSummary | undefined,
+  line: readonly CommandSummary[],
 ): RequestRecord | undefined {
   if (subject?.type !== 'command') {
     const named = records.filter(({ objects }) => !subject || objects[0] === subject.key)
     return named.findLast((each) => !isRoutine(each)) ?? named.at(-1) ?? records.at(-1)
   }
   const own = records.filter(({ facts }) => facts.summary.isUsers)
-  // A 404 before a write is only the client's check whether the object exists.
-  const isCheck = (each: RequestRecord): boolean => each.facts.code === 404 && isRead(each) && each !== own.at(-1)
-  const failure = own.findLast((each) => hasFailed(each.facts) && !isCheck(each))
+  function isRefusal(request: RequestRecord): boolean {
+    if (!hasFailed(request.facts)) return false
+    if (request === own.findLast(({ commandId }) => commandId === request.commandId)) return true
+    // A 404 before a write is only the client's check whether the object exists.
+    const isCheck = request.facts.code === 404 && isRead(request)
+    return !isCheck && line.some(({ id, failed }) => failed && id === request.commandId)
+  }
   return (
-    (command?.failed ? failure : undefined) ??
+    own.findLast(isRefusal) ??
     own.find(({ facts }) => facts.key !== '') ??
     own.findLast((each) => !isRead(each)) ??
     own.findLast((each) => !isDiscovery(each)) ??
     own.at(-1) ??
     records[0]
   )
-}
-
-/** The requests to list: those of the story's steps, the user's other writes, and the one that is shown. */
-export function listedRequests(
-  ofSteps: readonly RequestRecord[],
-  latest: readonly RequestRecord[],
-  shown: RequestRecord | undefined,
-): RequestRecord[] {
-  const others =
-    ofSteps.length > 0
-      ? latest.filter((each) => each.facts.summary.isUsers && !isRead(each))
-      : [...new Map(latest.map((each) => [each.facts.summary.client, each])).values()]
-  return merged(ofSteps, others, shown ? [shown] : [])
 }

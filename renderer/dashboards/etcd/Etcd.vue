@@ -47,9 +47,6 @@ const suggestions: readonly Suggestion[] = [
 
 <template>
   <ComponentDashboard :instance="instance" :tabs="view.tabs!" :suggestions="suggestions">
-    <template #tools
-      ><span v-if="shown" class="third fact">{{ shown.version }}</span></template
-    >
     <EmptyState
       v-if="isAvailable('observe.topic') && known.size === 0 && instance.chosen?.state === 'running'"
       title="Loading"
@@ -57,7 +54,9 @@ const suggestions: readonly Suggestion[] = [
     />
     <EtcdPicture v-else :members="drawn.members" :known="drawn.known" :instance="instance" :quorum-text="quorumText" />
     <template #raft>
-      <p class="second">{{ quorumText }}</p>
+      <p class="second">
+        {{ quorumText }} <span v-if="shown" class="third">etcd {{ shown.version }}</span>
+      </p>
       <RaftPanel v-if="members.length > 0" :members="members" :leader="leader" />
     </template>
     <template #keys>

@@ -1,39 +1,34 @@
 <script setup lang="ts">
 import { Database } from '@lucide/vue'
-import { computed, provide, ref, shallowRef, watch } from 'vue'
+import { computed, provide, ref, watch } from 'vue'
 import { counted } from '../../../main/text/number.ts'
-import type { KeyList, KeyVersion } from '../../../preload/contract/history.ts'
+import type { ChangedKey, KeyVersion } from '../../../preload/contract/history.ts'
 import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
-import { viewedAt } from '../../shared/bridge/past.ts'
-import { useLatest } from '../../shared/bridge/stream.ts'
+import { isPast, viewedAt } from '../../shared/bridge/past.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useRecords } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTime } from '../../shared/stores/time.ts'
+import { useWork } from '../../shared/stores/work.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
+import CodeText from '../picture/CodeText.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
-import { useStoryRecords } from '../picture/use-story-records.ts'
 import type { Wire } from '../picture/wire.ts'
 import ChangedKeys from './ChangedKeys.vue'
+import HeldKeys from './HeldKeys.vue'
 import KeyValue from './KeyValue.vue'
 import KeyVersions from './KeyVersions.vue'
-import {
-  logEntries,
-  mainWrite,
-  newestEntries,
-  proposedEntries,
-  type LogEntry,
-  type WriteRecord,
-} from './log-entries.ts'
+import { logEntries, newestEntries, proposedEntries, type LogEntry, type WriteRecord } from './log-entries.ts'
 import { presentRows, recordedRows, roleOf, type MemberColumn } from './members.ts'
-import { areMembersNews, storedText } from './members-news.ts'
+import { areMembersNews, decisionSentence, membersSentence, storedText } from './members-news.ts'
 import RaftLog from './RaftLog.vue'
-import { commitText, leaderText, writeAbsence, writeSteps } from './write-text.ts'
+import { useShownKeys } from './use-shown-keys.ts'
+import { heldSentence, keySentence, leaderText, writeSentence, writeSteps } from './write-text.ts'
 
 const props = defineProps<{
   members: readonly MemberColumn[]
@@ -54,80 +49,94 @@ const lesson = useLesson()
 const player = usePlayer()
 const subject = useSubject()
 const time = useTime()
-const story = useStoryRecords('etcd', 'etcd-write', mainWrite)
-const chosen = computed(() => story.shown?.facts)
-const playback = usePlayback(
-  () => story.shown?.key,
-  () => (chosen.value ? writeSteps(chosen.value) : []),
-)
+const work = useWork()
+const keys = useShownKeys()
 const isLive = computed(() => isAvailable('observe.topic'))
 
 /** The user's choice between the keys and the members, until there is news of either. */
 const wantsMembers = ref<boolean>()
 watch(
-  () => [story.part.position, props.quorumText, ...props.members.map(roleOf)].join(),
+  () => [JSON.stringify(subject.current), player.step?.key, props.quorumText, ...props.members.map(roleOf)].join(),
   () => (wantsMembers.value = undefined),
+)
+const hasMembersNews = computed(
+  () =>
+    isLive.value && !keys.isAsked && wantsMembers.value !== false && areMembersNews(props.members, keys.write?.facts),
+)
+const decision = computed(() => {
+  const isNews = hasMembersNews.value ? props.instance.leader !== undefined : !keys.write
+  return keys.isAsked || (isNews && wantsMembers.value !== false) ? keys.decision : undefined
+})
+const write = computed(() => (decision.value || hasMembersNews.value ? undefined : keys.write))
+const chosen = computed(() => write.value?.facts)
+const record = computed(() => decision.value ?? (write.value && (keys.changed?.last ?? write.value)))
+const playback = usePlayback(
+  () => write.value?.key,
+  () => (chosen.value ? writeSteps(chosen.value) : []),
 )
 const showsMembers = computed(() => {
   // The last stage applies the entry to its key.
   if (playback.step !== undefined) return !playback.reached(3) || !chosen.value?.key
+  if (decision.value) return true
   if (wantsMembers.value !== undefined) return wantsMembers.value
-  if (/\b(log|members|quorum|commit)\b/.test(lesson.state?.page.highlight ?? '') || chosen.value?.key === '')
-    return true
-  if (player.step?.component === 'etcd') return player.step.type !== 'committed'
-  return isLive.value && areMembersNews(props.members, chosen.value)
+  if (/\b(log|members|quorum|commit)\b/.test(lesson.state?.page.highlight ?? '')) return true
+  if (player.step?.component === 'etcd' && player.step.type !== 'committed') return true
+  return chosen.value?.key === '' || hasMembersNews.value
 })
 
-/** A version that the user chose, and whose write the history does not have. */
-const unrecorded = shallowRef<{ key: string; revision: number }>()
-watch(
-  () => story.shown?.key,
-  () => (unrecorded.value = undefined),
-)
-const { value: latestKeys } = useLatest('observe.keys', () => {
-  const { key, revision } = unrecorded.value ?? chosen.value ?? { key: '', revision: 0 }
-  const query = { subject: subject.current, at: viewedAt.value, opened: key ? { key, revision } : undefined }
-  return showsMembers.value ? undefined : query
-})
-const keys = computed<KeyList>((before) => latestKeys.value ?? before ?? { changed: [], changedCount: 0 })
-const keysTitle = computed(() => {
-  const { changed, changedCount } = keys.value
+function workSentence({ facts }: WriteRecord): string {
+  const { changed, list, isAsked } = keys
+  if (!changed || showsMembers.value) return writeSentence(facts)
+  if (isAsked) return keySentence(changed)
   // One entry can delete a range.
-  const count = counted(
-    changed.reduce((sum, { record }) => sum + record.facts.changedKeys - 1, changedCount),
-    'key',
-  )
-  const { command } = subject
-  if (!command) return subject.current ? `${count} changed for ${subject.text}` : 'The keys that changed last'
-  return command.origin === 'command' ? `Your ${command.title} changed ${count}` : `${count} changed: ${command.title}`
+  const count = list.changed.reduce((sum, { last }) => sum + last.facts.changedKeys - 1, list.changedCount)
+  return `etcd saved changes to ${counted(count, 'key')}.`
+}
+const sentence = computed(() => {
+  const { opened, held } = keys.list
+  if (decision.value) return decisionSentence(decision.value)
+  if (write.value) return workSentence(write.value)
+  if (keys.isLoading) return 'Loading…'
+  if (isPast.value)
+    return keys.list.changedCount > 0 ? 'These keys had changed last.' : 'The history has no write until this time.'
+  if (showsMembers.value || props.members.every(({ view }) => !view)) return membersSentence(props.members)
+  if (opened) return heldSentence(opened)
+  return held?.length === 0 ? 'etcd holds no key yet.' : 'etcd holds these keys.'
 })
 
-function choose(record: WriteRecord): void {
-  unrecorded.value = undefined
-  wantsMembers.value = showsMembers.value
-  story.pick(record)
+function chooseEntry(entry: WriteRecord): void {
+  keys.open(entry.facts.key, entry.facts.revision, entry)
+  wantsMembers.value = !keys.isStanding
 }
-function chooseVersion({ write, revision }: KeyVersion): void {
-  if (write) choose(write.record)
-  else unrecorded.value = { key: keys.value.opened!.key, revision }
+function openKey(key: string, revision?: number, entry?: WriteRecord): void {
+  wantsMembers.value = false
+  keys.open(key, revision, entry)
+}
+const chooseKey = ({ last }: ChangedKey): void => openKey(last.facts.key, undefined, keys.isStanding ? undefined : last)
+function chooseVersion({ write: made, revision }: KeyVersion): void {
+  const { key, versions } = keys.list.opened!
+  const isPresent = keys.isStanding && revision === versions.at(-1)?.revision
+  openKey(key, isPresent ? undefined : revision, isPresent ? undefined : made?.record)
+}
+function switchSide(): void {
+  const next = !showsMembers.value
+  if (decision.value && work.picked) work.backToNow()
+  wantsMembers.value = next
 }
 
 const entriesMax = 7
 /** Other writes fill the log where the subject has few. */
 const latest = useRecords(() =>
-  showsMembers.value && (story.part.total < entriesMax || !story.part.hasSubject)
+  showsMembers.value && (keys.part.total < entriesMax || !write.value)
     ? { kinds: ['etcd-write'], limit: entriesMax }
     : undefined,
 )
-const own = computed(() => {
-  const { shown, ofSteps, part } = story
-  return [...(shown ? [shown] : []), ...ofSteps, ...(part.hasSubject ? part.records : [])]
-})
+const own = computed(() => (write.value ? [write.value, ...keys.part.records] : []))
 /** The entry whose members are drawn, where the present log is not the one that holds it. */
 const recorded = computed(() => {
-  const write = chosen.value ?? latest.records.at(-1)?.facts
+  const entry = chosen.value ?? latest.records.at(-1)?.facts
   const present = props.known.get(source.value?.machine ?? '')
-  return !isLive.value || (chosen.value && chosen.value.clusterId !== present?.clusterId) ? write : undefined
+  return !isLive.value || (chosen.value && chosen.value.clusterId !== present?.clusterId) ? entry : undefined
 })
 const view = computed(() => (recorded.value ? undefined : props.known.get(source.value?.machine ?? '')))
 const hasElected = computed(
@@ -153,10 +162,6 @@ function entriesIn(width: number, height: number): LogEntry[] {
   return [...committed, ...proposed.filter(({ index }) => index > (committed.at(-1)?.index ?? 0))]
 }
 
-const absence = computed(() => {
-  if (story.isLoading) return 'Loading…'
-  return story.part.absence(writeAbsence(subject.command, viewedAt.value)) ?? 'The history has no entry of etcd’s yet.'
-})
 const wires = computed((): Wire[] =>
   showsMembers.value ? [] : [{ from: 'key', to: 'value', tone: 'accent', straight: true }],
 )
@@ -165,21 +170,13 @@ const wires = computed((): Wire[] =>
 <template>
   <PictureCard
     label="etcd’s keys and members"
-    :mark="chosen && (chosen.outcome === 'ok' ? 'completed' : 'failed')"
-    :time="unrecorded ? undefined : chosen?.time"
+    :mark="chosen && chosen.outcome !== 'ok' ? 'failed' : undefined"
+    :record="record"
+    :is-loading="keys.isLoading && !record"
     :wires="wires"
     :playback="playback"
   >
-    <template #caption>
-      <template v-if="unrecorded"
-        >etcd has revision {{ unrecorded.revision }} of the key {{ unrecorded.key }}. Its writer was not
-        recorded.</template
-      >
-      <template v-else-if="chosen"
-        >A write from <b>{{ chosen.client }}</b>{{ commitText(chosen) }}</template
-      >
-      <template v-else>{{ absence }}</template>
-    </template>
+    <template #caption><CodeText :text="sentence" /></template>
     <template #default="{ width, height }">
       <div class="layout">
         <RaftLog
@@ -189,31 +186,38 @@ const wires = computed((): Wire[] =>
           :chosen="chosen?.index"
           :committed="view?.committedIndex"
           :playback="playback"
-          @choose="choose"
+          @choose="chooseEntry"
         />
         <div v-else-if="!showsMembers" class="store">
-          <ChangedKeys
-            :list="keys"
-            :title="keysTitle"
-            :opened="keys.opened?.key"
-            :key-count="view?.keys"
-            :max="fitting(height - 92, 46)"
-            @choose="choose"
+          <HeldKeys
+            v-if="keys.list.held"
+            :folders="keys.list.held"
+            :opened="keys.list.opened?.key"
+            :max="fitting(height - 84, 46)"
+            :width="width * 0.38"
+            @choose="openKey"
           />
-          <section v-if="keys.opened" class="tile value" aria-label="Value" data-anchor="value" data-part="value">
-            <KeyVersions :opened="keys.opened" :max="fitting(width * 0.57 - 100, 110)" @choose="chooseVersion" />
-            <KeyValue :opened="keys.opened" :max="fitting(height - 128, 17)" />
+          <ChangedKeys
+            v-else
+            :list="keys.list"
+            :opened="keys.list.opened?.key"
+            :max="fitting(height - 84, 46)"
+            @choose="chooseKey"
+          />
+          <section v-if="keys.list.opened" class="tile value" aria-label="Value" data-anchor="value" data-part="value">
+            <KeyVersions :opened="keys.list.opened" :max="fitting(width * 0.57 - 100, 110)" @choose="chooseVersion" />
+            <KeyValue :opened="keys.list.opened" :max="fitting(height - 136, 17)" />
           </section>
-          <p v-else class="tile missing none">{{ latestKeys && !story.isLoading ? 'No value was stored.' : '' }}</p>
+          <p v-else class="tile missing none">{{ keys.isLoading ? '' : 'No value was stored.' }}</p>
         </div>
         <div class="members" data-part="quorum">
           <Database :size="14" class="second" />
           <p
-            v-if="!showsMembers && chosen && !unrecorded && (instance.leader || !isLive)"
+            v-if="!showsMembers && chosen?.changedKeys && (instance.leader || !isLive)"
             class="second"
             data-part="explanation"
           >
-            {{ storedText(chosen, viewedAt) }}
+            <CodeText :text="storedText(chosen, viewedAt)" />
           </p>
           <p v-else-if="recorded || !isLive" class="second">
             <span data-part="explanation">{{ recorded && leaderText(recorded) }}</span> The history keeps no lease
@@ -224,7 +228,7 @@ const wires = computed((): Wire[] =>
             <span data-part="explanation">{{ quorumText }}</span>
             <b v-if="view?.alarms.length" class="error"> Alarm {{ view.alarms.join(', ') }}: writes are refused.</b>
           </p>
-          <button v-if="playback.step === undefined" class="link" @click="wantsMembers = !showsMembers">
+          <button v-if="playback.step === undefined && !(decision && subject.isOpen)" class="link" @click="switchSide">
             {{ showsMembers ? 'Keys and values' : 'Members and log' }}
           </button>
         </div>
@@ -266,6 +270,10 @@ const wires = computed((): Wire[] =>
   align-items: center;
   gap: var(--space-2);
   margin-top: auto;
+}
+.members :deep(code) {
+  font-family: var(--face-facts);
+  font-size: inherit;
 }
 .members p {
   flex: 1;

@@ -1,4 +1,4 @@
-import type { HistoryRecord, Subject } from '../../../preload/contract/history.ts'
+import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import type { EtcdOperation, EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import { logCell, type LogCell } from './members.ts'
 
@@ -16,18 +16,9 @@ export interface LogEntry {
   readonly isOwn?: boolean
 }
 
-/** The entry that stands for a subject. `records` are oldest first. */
-export function mainWrite(records: readonly WriteRecord[], subject: Subject | undefined): WriteRecord | undefined {
-  if (subject?.type !== 'command') {
-    const named = records.filter(({ objects }) => !subject || objects[0] === subject.key)
-    return named.findLast(({ facts }) => !facts.resource.endsWith('/status')) ?? named.at(-1) ?? records.at(-1)
-  }
-  const own = records.filter(({ facts }) => facts.isUsers)
-  const first = own.find(({ facts }) => facts.changedKeys > 0) ?? own[0] ?? records[0]
-  // Earlier writes of a request only prepare its last, such as the allocation of a Service's address.
-  const ofRequest = records.filter(({ spanId }) => spanId === first?.spanId)
-  return ofRequest.findLast(({ facts }) => !/^\/registry\/(ipaddresses|ranges)\//.test(facts.key)) ?? first
-}
+/** Chooses the entry that stands for a subject that changed no key. `records` are oldest first. */
+export const mainWrite = (records: readonly WriteRecord[]): WriteRecord | undefined =>
+  records.find(({ facts }) => facts.isUsers) ?? records[0]
 
 /** At most `count` entries, oldest first: the subject's in the order given, then the newest of the others. */
 export function logEntries(own: readonly WriteRecord[], others: readonly WriteRecord[], count: number): LogEntry[] {

@@ -1,4 +1,6 @@
-import type { CommandSummary } from '../../../preload/contract/history.ts'
+import type { ChangedKey, OpenedKey } from '../../../preload/contract/history.ts'
+import { isObject } from '../../../main/api/machinery/json-value.ts'
+import { counted } from '../../../main/text/number.ts'
 import type { EtcdOperation, EtcdWrite } from '../../../preload/contract/topics/etcd.ts'
 
 export function effectOf({ key, outcome, version, type, changedKeys }: EtcdOperation): string {
@@ -9,12 +11,16 @@ export function effectOf({ key, outcome, version, type, changedKeys }: EtcdOpera
   return version === 1 ? 'created' : 'updated'
 }
 
-/** What an applied entry did, as the rest of a sentence. */
-function effectText(operation: EtcdOperation): string {
-  const { key, outcome, type, revision, changedKeys } = operation
+/** Every object's key has the same start, which the picture shows. */
+const keyCode = (key: string): string => `\`${key.replace(/^\/registry\//, '')}\``
+
+/** Says what an applied entry did, as the rest of a sentence. */
+function effectText(operation: EtcdOperation, marked: (key: string) => string): string {
+  const { outcome, type, revision, changedKeys } = operation
+  const key = operation.key && marked(operation.key)
   if (!key) return outcome === 'ok' ? `was a ${type} operation` : `changed nothing (${outcome})`
   if (changedKeys === 0 && outcome === 'compare failed')
-    return `changed nothing, because the key ${key} was not as the writer expected`
+    return `changed nothing, because the key ${key} was not as expected`
   if (changedKeys === 0) return `changed nothing (${outcome === 'ok' ? `no key matched ${key}` : outcome})`
   // A transaction's first key is not always the one that its other branch wrote.
   if (outcome !== 'ok') return `ran its failure branch, as revision ${revision}`
@@ -22,9 +28,36 @@ function effectText(operation: EtcdOperation): string {
   return `${effectOf(operation)} ${keys}, as revision ${revision}`
 }
 
-/** Follows the client's name in the caption. */
-export const commitText = (write: EtcdWrite): string =>
-  `${write.resource ? ', through the API server,' : ''} ${effectText(write)}.`
+/** Tells one write. Here and below, names stand between backticks. */
+export function writeSentence(write: EtcdWrite): string {
+  const { isUsers, client, key, outcome, changedKeys } = write
+  if (isUsers) return `Your write ${effectText(write, keyCode)}.`
+  // With a component's name there is no room for the revision, which the picture shows.
+  const isPlain = key !== '' && outcome === 'ok' && changedKeys === 1
+  return `A write for \`${client}\` ${isPlain ? `${effectOf(write)} the key ${keyCode(key)}` : effectText(write, keyCode)}.`
+}
+
+/** Tells all that a subject did to one key. */
+export function keySentence({ last: { facts }, writeCount, isSystem }: ChangedKey): string {
+  if ((writeCount === 1 && !isSystem) || facts.changedKeys > 1) return writeSentence(facts)
+  const key = keyCode(facts.key)
+  if (facts.version === 0) return `etcd deleted the key ${key}, as revision ${facts.revision}.`
+  if (facts.version > writeCount) return `etcd changed the key ${key} ${counted(writeCount, 'time')}.`
+  const changes = facts.version - 1
+  return `etcd created the key ${key}${changes > 0 ? `, and changed it ${counted(changes, 'time')}` : ''}.`
+}
+
+/** Tells the opened version of a key, while no work is shown. */
+export function heldSentence({ key, value, revision, versions, form }: OpenedKey): string {
+  const object = value.after ?? value.before
+  const kind = isObject(object) ? object['kind'] : undefined
+  const name = typeof kind === 'string' ? `${kind} \`${key.split('/').at(-1)}\`` : keyCode(key)
+  if (form === 'deleted') return `etcd remembers that revision ${revision} deleted ${name}.`
+  if (form === 'compacted') return `etcd no longer keeps revision ${revision} of ${name}.`
+  if (revision !== versions.at(-1)?.revision)
+    return `etcd still keeps revision ${revision}, an older version of ${name}.`
+  return `etcd holds ${name} at revision ${revision}.`
+}
 
 export const writerOf = ({ isUsers, client }: EtcdWrite): string => (isUsers ? 'you' : client)
 
@@ -34,17 +67,8 @@ export const writeSteps = (write: EtcdWrite): string[] => [
     ? 'It sends the entry to the followers, and each that gets it writes it to disk.'
     : 'It writes the entry to disk. There are no followers to send it to.',
   'A majority has stored the entry, so the commit line moves past it.',
-  `Each member that has the entry applies it. It ${effectText(write)}.`,
+  `Each member that has the entry applies it. It ${effectText(write, (key) => key)}.`,
 ]
-
-/** Why a subject has no entry, as a clause. */
-export function writeAbsence(command: CommandSummary | undefined, at = Infinity): string {
-  if (!command) return 'no write of its key was recorded'
-  const isRunning = command.argv && (command.endedAt === undefined || command.endedAt > at)
-  if (isRunning || command.changed) return 'no write of it has been committed yet'
-  if (command.failed) return 'the command failed, and no entry of it was committed'
-  return 'it stored nothing, and only a write adds an entry'
-}
 
 export function leaderText({ members, term }: EtcdWrite): string {
   const leader = members.find(({ isLeader }) => isLeader)

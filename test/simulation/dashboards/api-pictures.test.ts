@@ -1,13 +1,19 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { endedSender, requestOutcome } from '../../../renderer/dashboards/api-server/request-text.ts'
-import { commitText } from '../../../renderer/dashboards/etcd/write-text.ts'
+import { shownKeys } from '../../../main/explain/story/history-feed.ts'
+import { workOf } from '../../../main/explain/story/work/work.ts'
+import { clientLines } from '../../../renderer/dashboards/api-server/connected-clients.ts'
+import { valueLines } from '../../../renderer/dashboards/etcd/value-lines.ts'
+import { endedSender, requestOutcome, requestSentence } from '../../../renderer/dashboards/api-server/request-text.ts'
+import { heldSentence, keySentence, writeSentence } from '../../../renderer/dashboards/etcd/write-text.ts'
+import { loadKinds } from '../../../renderer/shared/api/kinds.ts'
 import { lastCommand, recordsOf, storyOf } from '../support/history.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 import { commandOf, shownRequest, shownWrite } from '../support/story-records.ts'
-import { runOnMachine } from '../support/test-terminal.ts'
+import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
 
 let lab
 beforeAll(async () => {
+  await loadKinds()
   lab = await bootedLab()
   await lab.cluster.kernel.runFor(20_000)
   await run('kubectl run web --image=nginx --port=80; kubectl expose pod web; sleep 20')
@@ -23,10 +29,12 @@ function outcomeOf(subject, at?: number): string {
   const { facts, commandId } = shownRequest(lab, { subject, at })!
   return requestOutcome(facts, endedSender(facts, commandOf(lab, commandId), at))
 }
+/** The sentence's outcome, and then the error that the picture shows. */
+const toldOf = (subject): string => `${outcomeOf(subject)} ${shownRequest(lab, { subject })!.facts.error}`.trim()
 async function expectTold(line: string, outcome: RegExp, lastStep: string) {
   const { code, subject } = await run(line)
   const { steps } = storyOf(lab, subject)
-  expect(outcomeOf(subject)).toMatch(outcome)
+  expect(toldOf(subject)).toMatch(outcome)
   const last = steps.findLast(({ actor }) => actor === 'API server' || actor === 'kubectl')!
   expect(last.title).toBe(lastStep)
   expect(steps[0]!.failed).toBe(code !== 0)
@@ -34,20 +42,24 @@ async function expectTold(line: string, outcome: RegExp, lastStep: string) {
 }
 
 test.each([
-  ['exec web -- true', /relayed to the kubelet on worker-\d, and .* code 0\.$/, 'Relayed to the kubelet'],
+  ['exec web -- true', /^and the command exited with code 0\.$/, 'Relayed to the kubelet'],
   [`exec web -- sh -c 'exit 3'`, /exited with code 3\.$/, 'Relayed, exit code 3'],
-  ['exec web -- absent', /ended in an error: .*executable file not found/, 'Relay to the kubelet failed'],
-  ['logs web --previous', /ended in an error: previous terminated/, 'Relay to the kubelet failed'],
+  [
+    'exec web -- absent',
+    /kubelet on worker-\d ended in an error\. .*executable file not found/,
+    'Relay to the kubelet failed',
+  ],
+  ['logs web --previous', /ended in an error\. previous terminated/, 'Relay to the kubelet failed'],
   [
     'get --raw /api/v1/namespaces/default/services/web:80/proxy/absent',
-    /service web:80 ended in an error: HTTP 404\.$/,
+    /service web:80 ended in an error\. HTTP 404$/,
     'Relay to a backend failed',
   ],
   ['wait --for=delete pod/web --timeout=3s', /The command then failed, with exit code 1\.$/, 'Exit code 1'],
-  ['auth can-i get pods --as=jane', /stored nothing\. The command then failed/, 'Exit code 1'],
+  ['auth can-i get pods --as=jane', /nothing was stored\. The command then failed/, 'Exit code 1'],
   [
     'delete pod absent --ignore-not-found',
-    /failed with 404.* The command still succeeded\.$/,
+    /not found \(404\)\. The command still succeeded\./,
     'Request rejected (404)',
   ],
 ])('the caption and the story of kubectl %s agree with its exit code', (command, outcome, lastStep) =>
@@ -61,8 +73,8 @@ test('a watch counts the events that it sent, at each time', async () => {
   )
   expect(shownRequest(lab, { subject })!.facts.events).toEqual({ count: 2, last: ['ADDED one', 'DELETED one'] })
   expect(outcomeOf(subject)).toContain('sent 2 events before it closed')
-  expect(outcomeOf(subject, startedAt + 3_000)).toBe('It was allowed and stayed open, and had sent 0 events.')
-  expect(outcomeOf(subject, startedAt + 8_000)).toBe('It was allowed and stayed open, and had sent 1 event.')
+  expect(outcomeOf(subject, startedAt + 3_000)).toBe('and the open watch had sent 0 events.')
+  expect(outcomeOf(subject, startedAt + 8_000)).toBe('and the open watch had sent 1 event.')
 })
 
 test('each write of a story has its entry in etcd’s log, also for a followed pod', async () => {
@@ -85,16 +97,81 @@ test('each write of a story has its entry in etcd’s log, also for a followed p
   expect(recordsOf(lab, 'etcd-write').records.filter(({ facts }) => /leases/.test(facts.key))).toEqual([])
 })
 
+/** Only commands that are typed at a prompt form a line. */
+async function runLine(line: string) {
+  const terminal = new TestTerminal(lab, { machine: 'controlplane' })
+  await terminal.type(`${line}\r`, 18_000)
+  terminal.close()
+  return { ...lastCommand(lab), withLine: true } as const
+}
+const stepKeys = (component, subject): string[] =>
+  workOf(lab.cluster.observer.history, { component, subject }).steps.map(({ pick }) => pick.key)
+
+test.each([
+  [
+    'create configmap first; kubectl create configmap second',
+    /^You asked to create ConfigMap `first`, and etcd stored it\.$/,
+  ],
+  ['get secrets --as=jane; kubectl create configmap third', /^You asked to list `secrets`, but Authorization refused/],
+])('the request that stands for the line kubectl %s is a step of its work', async (line, sentence) => {
+  const subject = await runLine(`kubectl ${line}`)
+  const { key, facts } = shownRequest(lab, { subject })!
+  expect(requestSentence(facts, undefined)).toMatch(sentence)
+  expect(stepKeys('api-server', subject)).toContain(key)
+})
+
+test('etcd lists a line’s keys in the order of its steps, and opens the user’s first as the line left it', async () => {
+  await runLine('kubectl create deployment cart --image=nginx')
+  const subject = await runLine('kubectl scale deployment cart --replicas=2; kubectl expose deployment cart --port=80')
+  const { changed, opened } = shownKeys(lab.cluster.observer, { subject })
+  expect(changed.map(({ last }) => last.key)).toEqual(stepKeys('etcd', subject))
+  expect(keySentence(changed[0]!)).toMatch(/^etcd changed the key `deployments\/default\/cart` \d times\.$/)
+  expect(valueLines(opened!.value).map(({ path, change }) => `${path.join('.')} ${change}`)).toEqual(
+    expect.arrayContaining(['spec.replicas was 1', 'status.readyReplicas was 1']),
+  )
+})
+
+test('without a subject, etcd lists the keys that it holds, with the user’s first', async () => {
+  const { held, opened } = shownKeys(lab.cluster.observer, {})
+  const namesIn = (prefix: string) => held!.find((each) => each.prefix === prefix)!.names
+  expect(held![0]).toMatchObject({ prefix: '/registry/deployments/default/', count: 2, isSystem: false })
+  expect(namesIn('/registry/services/specs/default/')).toEqual([
+    { name: 'cart', isSystem: false },
+    { name: 'web', isSystem: false },
+    { name: 'kubernetes', isSystem: true },
+  ])
+  expect(namesIn('/registry/pods/kube-system/').every(({ isSystem }) => isSystem)).toBe(true)
+  const { out } = await runOnMachine(
+    lab,
+    'kubectl get deploy cart -o jsonpath={.metadata.resourceVersion}',
+    'controlplane',
+  )
+  expect(heldSentence(opened!)).toBe(`etcd holds Deployment \`cart\` at revision ${out.trim()}.`)
+})
+
+test('the API server lists a client for as long as its watch is open', async () => {
+  const server = lab.cluster.machines.get('controlplane').process('kube-apiserver')
+  const ofPods = () => clientLines(server.view('watchers').filter(({ watchesPods }) => watchesPods))
+  const before = ofPods()
+  expect(before).toEqual(expect.arrayContaining(['kube-controller-manager', 'kube-scheduler']))
+  expect(before).toContain(`kubelet on ${lab.cluster.machines.size} nodes`)
+  let during: string[] = []
+  lab.cluster.kernel.schedule(3_000, () => (during = ofPods()))
+  await run('timeout 6 kubectl get pods --watch')
+  expect(during).toEqual(['kubectl', ...before])
+  expect(ofPods()).toEqual(before)
+})
+
 const etcdctl = `etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key`
 
 test.each([
-  [`${etcdctl} put /colour/a green`, /^ created the key \/colour\/a, as revision \d+\.$/],
-  [`${etcdctl} put /colour/b red; ${etcdctl} del /colour/ --prefix`, /^ deleted 2 keys from \/colour\/ on/],
-  [`${etcdctl} del /colour/a`, /changed nothing \(no key matched \/colour\/a\)/],
-  ['kubectl run web --image=nginx', /changed nothing, because the key \/registry\/pods\/default\/web was not/],
+  [`${etcdctl} put /colour/a green`, /^Your write created the key `\/colour\/a`, as revision \d+\.$/],
+  [`${etcdctl} put /colour/b red; ${etcdctl} del /colour/ --prefix`, /^Your write deleted 2 keys from `\/colour\/` on/],
+  [`${etcdctl} del /colour/a`, /changed nothing \(no key matched `\/colour\/a`\)/],
+  ['kubectl run web --image=nginx', /changed nothing, because the key `pods\/default\/web` was not/],
 ])('etcd’s caption tells what %s did', async (line, text) => {
   const { subject } = await run(line)
-  expect(commitText(shownWrite(lab, { subject })!.facts)).toMatch(text)
+  expect(writeSentence(shownWrite(lab, { subject })!.facts)).toMatch(text)
   expect(storyOf(lab, subject).steps).not.toEqual([])
 })
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { haSpec } from '../../../main/cluster/spec/spec.ts'
 import { storedText } from '../../../renderer/dashboards/etcd/members-news.ts'
-import { commitText } from '../../../renderer/dashboards/etcd/write-text.ts'
+import { writeSentence } from '../../../renderer/dashboards/etcd/write-text.ts'
 import { lastCommand, recordsOf, storyOf } from '../support/history.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 import { shownWrite } from '../support/story-records.ts'
@@ -18,7 +18,7 @@ test('three members give one record for a write, which names those that applied 
     expect(step?.title).toBe('Change committed')
     expect(recordsOf(lab, 'etcd-write', { subject }).total).toBe(1)
     const { facts } = shownWrite(lab, { subject, step })!
-    expect(commitText(facts)).toMatch(new RegExp(`created the key \\S+/${name},`))
+    expect(writeSentence(facts)).toContain(`created the key \`configmaps/default/${name}\`,`)
     expect(storedText(facts)).toMatch(/^[23] of 3 members/)
     expect(facts.members.filter(({ isLeader }) => isLeader)).toHaveLength(1)
     return facts.members.filter(({ appliedAt }) => appliedAt !== undefined).map((member) => member.name)

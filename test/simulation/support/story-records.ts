@@ -1,9 +1,12 @@
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import type { Subject } from '../../../preload/contract/history.ts'
-import { mainRequest } from '../../../renderer/dashboards/api-server/shown-requests.ts'
+import { queryKeys } from '../../../main/explain/observer/feeds/etcd-keys.ts'
+import { workOf } from '../../../main/explain/story/work/work.ts'
+import { leadingSpanIds, mainRequest, steppedRequests } from '../../../renderer/dashboards/api-server/shown-requests.ts'
 import { mainWrite } from '../../../renderer/dashboards/etcd/log-entries.ts'
 import { merged, namesRecords } from '../../../renderer/dashboards/picture/merged-records.ts'
-import { recordsOf, storyOf } from './history.ts'
+import { commandsOf } from '../../../main/explain/observer/history/selection.ts'
+import { recordsOf } from './history.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
 
 type Lab = Pick<SimulatedLab, 'cluster'>
@@ -17,14 +20,21 @@ interface Position {
 export const commandOf = ({ cluster }: Lab, id: string | undefined) =>
   cluster.observer.history.commands.get(id ?? '')?.summary()
 
-/** The record that `useStoryRecords` shows. */
-function shown<K extends 'request' | 'etcd-write'>(lab: Lab, kind: K, { subject, step, at }: Position, mainOf) {
-  const part = recordsOf(lab, kind, { subject, at, step: step?.focus, limit: 30 })
+/** The request that `useRequests` shows. */
+export function shownRequest(lab: Lab, { subject, step, at }: Position) {
+  const { history } = lab.cluster.observer
+  const part = recordsOf(lab, 'request', { subject, at, step: step?.focus, limit: 30 })
   if (namesRecords(step)) return part.focus.at(-1)
-  const spanIds = storyOf(lab, subject, at).steps.flatMap(({ focus }) => focus.spanIds)
-  const all = merged(recordsOf(lab, kind, { subject, at, spanIds, limit: 60 }).records, part.records)
-  return mainOf(all, subject, subject.type === 'command' ? commandOf(lab, subject.id) : undefined) as (typeof all)[0]
+  const work = workOf(history, { component: 'api-server', subject, at })
+  const leading = recordsOf(lab, 'request', { subject, at, spanIds: leadingSpanIds(work), limit: 100 })
+  const line = commandsOf(history, subject).map((command) => command.summary())
+  return mainRequest(steppedRequests(merged(leading.records, part.records), work.steps), subject, line)
 }
 
-export const shownRequest = (lab: Lab, position: Position) => shown(lab, 'request', position, mainRequest)
-export const shownWrite = (lab: Lab, position: Position) => shown(lab, 'etcd-write', position, mainWrite)
+/** The write that `useShownKeys` tells. */
+export function shownWrite(lab: Lab, { subject, step, at }: Position) {
+  const part = recordsOf(lab, 'etcd-write', { subject, at, step: step?.focus, limit: 30 })
+  if (namesRecords(step)) return part.focus.at(-1)
+  const { changed, opened } = queryKeys(lab.cluster.observer.history, undefined, { subject, at })
+  return changed.find(({ record }) => record.facts.key === opened?.key)?.record ?? mainWrite(part.records)
+}

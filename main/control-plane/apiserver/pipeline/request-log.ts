@@ -5,6 +5,7 @@ import { copyText, shortText } from '../../../kernel/short-text.ts'
 import type { AuthorizationResult } from '../authz/attributes.ts'
 import type { RequestInfo } from '../request-info/request-info.ts'
 import { ResponseSizes } from './response-sizes.ts'
+import { watchingClients } from './watching-clients.ts'
 
 export interface RequestCount {
   /** As upstream reports it: GET, LIST, WATCH, POST, PUT, PATCH, APPLY, DELETE, DELETECOLLECTION, CONNECT. */
@@ -54,12 +55,14 @@ export class RequestLog {
   #inflightWrites = 0
   #watches = 0
   #streams = 0
+  readonly #openWatches = new Set<LoggedRequest>()
   readonly #quiet: (() => void)[] = []
   readonly #sections: OptionalSections = {}
 
   constructor(process: Process) {
     this.#process = process
     process.expose('requests', () => this.snapshot())
+    process.expose('watchers', () => watchingClients(this.#openWatches))
   }
 
   /** Adds a section that another filter of the handler chain supplies to the `requests` topic. */
@@ -134,6 +137,9 @@ export class RequestLog {
     entry.user = user
     entry.code = code
     this.#process.changed('requests')
+    if (entry.verb !== 'watch' || entry.durationMs !== undefined) return
+    this.#openWatches.add(entry)
+    this.#process.changed('watchers')
   }
 
   end(entry: LoggedRequest, user: string, code: number): void {
@@ -143,6 +149,7 @@ export class RequestLog {
     entry.durationMs = this.#process.clock.now() - entry.startedAt
     this.#count(entry, -1)
     this.#tally(entry)
+    if (this.#openWatches.delete(entry)) this.#process.changed('watchers')
     this.#process.changed('requests')
     if (this.#quiet.length > 0 && this.#inflightReads + this.#inflightWrites === 0)
       for (const wake of this.#quiet.splice(0)) this.#process.kernel.schedule(0, wake)

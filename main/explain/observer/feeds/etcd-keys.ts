@@ -1,4 +1,4 @@
-/** The keys that a subject changed, from the history, and one key's values, from etcd's own store. */
+/** The keys that a subject changed, from the history. The keys that etcd holds and their values are from its store. */
 import type {
   ChangedKey,
   HistoryRecord,
@@ -17,6 +17,7 @@ import { shortText } from '../../../kernel/short-text.ts'
 import type { History } from '../history/history.ts'
 import { factsOf, viewOf, type StoredRecord } from '../history/record-store.ts'
 import { select } from '../history/selection.ts'
+import { heldFolders } from './held-keys.ts'
 import { changeText } from './key-change.ts'
 
 const keysMax = 40
@@ -71,35 +72,76 @@ function byKey(writes: readonly Write[]): Write[][] {
 }
 
 export function queryKeys(history: History, store: KeyReader | undefined, query: KeyQuery): KeyList {
-  const { subject, opened, at = Infinity } = query
+  const { subject, at = Infinity } = query
+  if (!subject && at === Infinity) return heldKeys(history, store, query.opened)
   const all = (): Write[] => writesIn(history.store.ofKind('etcd-write'), at)
   const writes = subject ? writesIn(select(history, subject, at).records, at) : all()
+  function rankOf(write: Write): number {
+    if (!subject) return 0
+    if (subject.type === 'object' && write.stored.objects[0] === subject.key && !housekeeping.test(write.facts.key))
+      return -1
+    return isSystem(write) ? 2 : Number(!write.facts.isUsers)
+  }
   // Without a subject, the newest come first, whoever wrote them.
-  const rankOf = (write: Write): number => (!subject ? 0 : isSystem(write) ? 2 : Number(!write.facts.isUsers))
-  const keys = byKey(subject ? writes : writes.toReversed())
-    .map((group) => ({ write: subject?.type === 'command' ? mainOf(group) : group.at(subject ? -1 : 0)!, group }))
-    .map((each) => ({ ...each, rank: rankOf(each.write) }))
-    .sort((a, b) => a.rank - b.rank)
+  const groups = subject ? byKey(writes) : byKey(writes.toReversed()).map((group) => group.reverse())
+  const keys = groups.map((group) => {
+    const write = subject?.type === 'command' ? mainOf(group) : group.at(-1)!
+    return { key: write.facts.key, write, group, rank: rankOf(write) }
+  })
+  const ranked = keys.toSorted((a, b) => a.rank - b.rank)
+  const key = query.opened?.key ?? ranked[0]?.key
+  const listed = new Set(ranked.slice(0, keysMax))
   const changed = keys
-    .filter(({ write }, place) => place < keysMax || write.facts.key === opened?.key)
+    .filter((each) => listed.has(each) || each.key === key)
     .map(({ write, group, rank }): ChangedKey => ({
       ...described(history, write),
       writeCount: group.length,
+      last: viewOf(group.at(-1)!.stored) as HistoryRecord<'etcd-write'>,
       isSystem: rank === 2,
     }))
-  if (!opened) return { changed, changedCount: keys.length }
-  const object = writes.find(({ facts }) => facts.key === opened.key)?.stored.objects[0]
-  const ofKey = (object ? writesIn(history.store.naming(object), at) : all()).filter(
-    ({ facts }) => facts.key === opened.key,
+  if (key === undefined) return { changed, changedCount: keys.length }
+
+  const own = keys.find((each) => each.key === key)?.group ?? []
+  const object = own[0]?.stored.objects[0]
+  const ofKey = (object ? writesIn(history.store.naming(object), at) : all()).filter(({ facts }) => facts.key === key)
+  const revision = query.opened?.revision ?? own.at(-1)?.facts.revision ?? 0
+  const isWhole = subject?.type === 'command' && query.opened?.revision === undefined
+  const since = isWhole ? own[0]?.facts.revision : undefined
+  return { changed, changedCount: keys.length, opened: openedKey(history, store, ofKey, { key, revision, since }, at) }
+}
+
+/** By default it opens the user's first key, with no change marked. */
+function heldKeys(history: History, store: KeyReader | undefined, wanted: KeyQuery['opened']): KeyList {
+  const writes = writesIn(history.store.ofKind('etcd-write'), Infinity)
+  const usersKeys = new Set(
+    writes.filter(({ facts }) => facts.isUsers && !housekeeping.test(facts.key)).map(({ facts }) => facts.key),
   )
-  return { changed, changedCount: keys.length, opened: openedKey(history, store, ofKey, opened, at) }
+  const stored = store?.range({ key: '\0', rangeEnd: '\0' }).kvs ?? []
+  const held = heldFolders(
+    stored.map(({ key }) => key),
+    usersKeys,
+  )
+  const key = wanted?.key ?? (held[0] && held[0].prefix + held[0].names[0]!.name)
+  if (key === undefined) return { held, changed: [], changedCount: 0 }
+  const ofKey = writes.filter(({ facts }) => facts.key === key)
+  const opened = openedKey(history, store, ofKey, { key, revision: wanted?.revision ?? Infinity }, Infinity)
+  const isPresent = opened && wanted?.revision === undefined && opened.form !== 'deleted'
+  const shown = isPresent ? { ...opened, value: { after: opened.value.after } } : opened
+  return { held, changed: [], changedCount: 0, opened: shown }
+}
+
+/** The version at `revision`, compared with the one before `since`, or else with the one before itself. */
+interface Opening {
+  readonly key: string
+  readonly revision: number
+  readonly since?: number | undefined
 }
 
 function openedKey(
   history: History,
   store: KeyReader | undefined,
   writes: readonly Write[],
-  { key, revision }: NonNullable<KeyQuery['opened']>,
+  { key, revision, since }: Opening,
   at: number,
 ): OpenedKey | undefined {
   const newest = at === Infinity ? Infinity : Math.max(revision, writes.at(-1)?.facts.revision ?? 0)
@@ -114,8 +156,9 @@ function openedKey(
   const index = all.findLastIndex(([each]) => each <= revision)
   if (index < 0) return undefined
   const [shownRevision, shown] = all[index]!
-  const earlier = all[index - 1]?.[1]
-  const follows = shown.version === 0 || earlier?.version === shown.version - 1
+  const first = since === undefined || shown.version === 0 ? index : all.findIndex(([each]) => each >= since)
+  const earlier = all[first - 1]?.[1]
+  const follows = shown.version === 0 || earlier?.version === all[first]![1].version - 1
   const [before, after] = [follows ? earlier : undefined, shown].map((each) => valueOf(each?.stored))
   const versions = all.flatMap(([each, { version, write }], place) =>
     place === 0 || place === all.length - 1 || Math.abs(place - index) <= neighboursMax

@@ -1,6 +1,6 @@
 import type { RequestSummary } from '../../../../preload/contract/dashboards.ts'
 import type { ObjectChange } from '../../../api/contracts/object-change.ts'
-import { clientName } from './client-name.ts'
+import { clientName } from '../../../api/machinery/client-name.ts'
 import type { ObservedRequest } from './request-stages.ts'
 
 /** The change of the object that was asked for. A request can also write others, such as a Service's IPAddress. */

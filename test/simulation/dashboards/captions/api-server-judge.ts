@@ -1,7 +1,7 @@
 import {
   endedSender,
   failedStage,
-  requestLabel,
+  requestSentence,
   requestOutcome,
 } from '../../../../renderer/dashboards/api-server/request-text.ts'
 import { hasFailed } from '../../../../renderer/dashboards/api-server/shown-requests.ts'
@@ -10,10 +10,10 @@ import { commandOf, shownRequest } from '../../support/story-records.ts'
 import type { ApiChange, Judge } from './reading.ts'
 
 const effects: Record<string, readonly [RegExp, (change: ApiChange) => boolean]> = {
-  created: [/the object was stored/, ({ type }) => type === 'ADDED'],
-  updated: [/the change was stored/, ({ type }) => type === 'MODIFIED'],
+  created: [/etcd stored it/, ({ type }) => type === 'ADDED'],
+  updated: [/etcd stored the change/, ({ type }) => type === 'MODIFIED'],
   terminating: [/marked for deletion/, ({ object }) => object.metadata.deletionTimestamp !== undefined],
-  deleted: [/deleted from etcd/, ({ type }) => type === 'DELETED'],
+  deleted: [/etcd deleted it/, ({ type }) => type === 'DELETED'],
 }
 
 export const judge: Judge = ({ lab, subject, command, step, at, changes, check, claim }) => {
@@ -22,8 +22,9 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, check, 
   if (!record) return
   const { facts, time, commandId } = record
   const { summary, durationMs = 0 } = facts
-  const outcome = requestOutcome(facts, endedSender(facts, commandOf(lab, commandId), at))
-  const caption = `${summary.client} asked to ${requestLabel(summary)}. ${outcome}`
+  const sender = endedSender(facts, commandOf(lab, commandId), at)
+  const outcome = requestOutcome(facts, sender)
+  const caption = requestSentence(facts, sender)
   check(caption, time <= (at ?? Infinity), 'it is later than the viewed time')
 
   const during = changes.filter(
@@ -37,12 +38,14 @@ export const judge: Judge = ({ lab, subject, command, step, at, changes, check, 
   for (const [pattern, holds] of Object.values(effects))
     if (claim(outcome, pattern, pattern === due))
       check(caption, during.some(holds), `its changes were ${during.map(({ type }) => type)}`)
-  if (claim(outcome, /No watch event followed/, isStored && facts.watchers.length === 0))
+  // The picture then says that no event was sent.
+  if (isStored && facts.watchers.length === 0)
     check(caption, !during.some(({ kind }) => kind === 'Pod' || kind === 'Deployment'), 'controllers watch that kind')
 
   // `timeout` reports its own exit code.
   if (!command || step || at !== undefined || !summary.isUsers || command.exitCode === 124) return
-  const tellsFailure = /refused it|failed|an error|code [1-9]/.test(outcome) && !outcome.includes('still succeeded')
+  const tellsFailure =
+    /refused it|conflicted|not found|failed|an error|code [1-9]/.test(outcome) && !outcome.includes('still succeeded')
   check(caption, tellsFailure === (command.exitCode !== 0), `the exit code was ${command.exitCode}: ${command.output}`)
   const hasCode = (facts.exitCode !== undefined && !facts.error) || (command.exitCode !== 0 && !hasFailed(facts))
   const [exitCode] = claim(outcome, /(?:exited with|exit) code (\d+)/, hasCode) ?? []

@@ -1,4 +1,4 @@
-import { commitText } from '../../../../renderer/dashboards/etcd/write-text.ts'
+import { writeSentence } from '../../../../renderer/dashboards/etcd/write-text.ts'
 import { shownWrite } from '../../support/story-records.ts'
 import type { Judge } from './reading.ts'
 
@@ -8,13 +8,14 @@ export const judge: Judge = ({ lab, subject, step, at, changes, check, claim }) 
   const record = shownWrite(lab, { subject, step, at })
   if (step?.component === 'etcd') check(step.sentence, record !== undefined, 'the picture has no entry')
   if (!record) return
-  const caption = `A write from ${record.facts.client}${commitText(record.facts)}`
+  const caption = writeSentence(record.facts)
   check(caption, record.time <= (at ?? Infinity), 'it is later than the viewed time')
   const { facts } = record
   const isOneKey = facts.key && facts.outcome === 'ok' && facts.changedKeys === 1
-  const [effect, key, revision] =
-    claim(caption, / (created|updated|deleted) the key (\S+), as revision (\d+)/, isOneKey) ?? []
+  const [effect, key] = claim(caption, / (created|updated|deleted) the key `(\S+)`[,.]/, isOneKey) ?? []
   if (!effect) return
+  // For a component's write, only the picture has the revision.
+  const [revision = String(facts.revision)] = claim(caption, /as revision (\d+)/, facts.isUsers) ?? []
   const isOneCommit = step?.type === 'committed' && step.until === step.time && step.about.length === 1
   const told = step?.component === 'etcd' && claim(step.sentence, /as revision (\d+)/, isOneCommit)?.[0]
   if (told) check(caption, told === revision, `the step says: ${step.sentence}`)
