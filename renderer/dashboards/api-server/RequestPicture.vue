@@ -11,7 +11,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
-import CodeText from '../picture/CodeText.vue'
+import MarkedText from '../picture/MarkedText.vue'
 import { useMenuSection } from '../picture/menu-sections.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import { tense } from '../picture/tense.ts'
@@ -146,7 +146,7 @@ const mark = computed(() => {
     :wires="wires"
     :playback="playback"
   >
-    <template #caption><CodeText :text="sentence" /></template>
+    <template #caption><MarkedText :text="sentence" /></template>
     <template #default="{ width, height }">
       <div class="layout">
         <ClientColumn

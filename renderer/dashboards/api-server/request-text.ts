@@ -2,6 +2,7 @@ import type { RequestDetail, RequestStage, RequestSummary, StageName } from '../
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { counted } from '../../../main/text/number.ts'
 import { declaredKinds } from '../../shared/api/kinds.ts'
+import { markedName } from '../picture/marked-name.ts'
 import { hasFailed } from './shown-requests.ts'
 import { stages } from './stages.ts'
 
@@ -30,7 +31,7 @@ function aimOf({ verb, resource, name }: RequestSummary): string {
   if (verb === 'deletecollection') return `delete \`${plural}\``
   const kind = declaredKinds().find((each) => each.plural === plural)?.kind
   if (!name) return `${action} ${kind && verb === 'create' ? `one ${kind}` : `\`${resource}\``}`
-  const object = kind ? `${kind} \`${name}\`` : `\`${plural}/${name}\``
+  const object = kind ? `${kind} ${markedName(name)}` : `\`${plural}/${name}\``
   if (!subresource) return `${action} ${object}`
   return `${subresourceAims[subresource] ?? `${action} the ${subresource} of`} ${object}`
 }

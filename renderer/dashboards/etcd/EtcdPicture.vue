@@ -13,7 +13,7 @@ import { useSubject } from '../../shared/stores/subject.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
-import CodeText from '../picture/CodeText.vue'
+import MarkedText from '../picture/MarkedText.vue'
 import { lastKnownKey } from '../picture/last-known.ts'
 import PictureCard from '../picture/PictureCard.vue'
 import { usePlayback } from '../picture/use-playback.ts'
@@ -176,7 +176,7 @@ const wires = computed((): Wire[] =>
     :wires="wires"
     :playback="playback"
   >
-    <template #caption><CodeText :text="sentence" /></template>
+    <template #caption><MarkedText :text="sentence" /></template>
     <template #default="{ width, height }">
       <div class="layout">
         <RaftLog
@@ -217,7 +217,7 @@ const wires = computed((): Wire[] =>
             class="second"
             data-part="explanation"
           >
-            <CodeText :text="storedText(chosen, viewedAt)" />
+            <MarkedText :text="storedText(chosen, viewedAt)" />
           </p>
           <p v-else-if="recorded || !isLive" class="second">
             <span data-part="explanation">{{ recorded && leaderText(recorded) }}</span> The history keeps no lease
