@@ -5,10 +5,11 @@ export const storyLine = (page: Page): Locator => page.locator('[data-part=follo
 export const storyPanel = (page: Page): Locator => page.getByRole('region', { name: 'Story', exact: true })
 export const currentChapter = (page: Page): Locator => page.getByRole('status', { name: 'Current chapter' })
 
-/** Waits until the line offers the story of a command, or of a fault. */
+/** Waits until the line offers the story of a fault, or of a typed line that has this command. */
 export const expectOffered = (page: Page, text: string): Promise<void> =>
   storyLine(page)
-    .getByRole('button', { name: `Story of ${text}` })
+    .getByRole('button', { name: /^Story of / })
+    .and(page.getByRole('button', { name: `Story of ${text}` }).or(page.getByRole('button', { name: `; ${text}` })))
     .waitFor()
 
 /** Opens the offered story, at its first chapter. */
