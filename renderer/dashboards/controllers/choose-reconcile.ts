@@ -9,14 +9,14 @@ type Reconciled = HistoryRecord<'reconcile'>
 const isSameKey = (a: ObservedReconcile, b: ObservedReconcile): boolean =>
   a.controller === b.controller && a.key === b.key
 
-/** How much a reconcile tells: a gap in pods most, then any other gap in counts, other corrections, and a status. */
+/** How much a reconcile tells: a gap in pods most, then other gaps and pods that go, other writes, and a status. */
 function weightOf({ facts }: Reconciled): number {
   const group = mainWrites(facts)
   if (!group) return 0
   if (group.action === 'status') return 1
-  if (!facts.comparison) return 2
   // A Job's last write to a pod only removes a finalizer.
-  return group.kind === 'Pod' && group.action !== 'update' ? 4 : 3
+  const changesPods = group.kind === 'Pod' && group.action !== 'update'
+  return 2 + Number(changesPods) + Number(facts.comparison !== undefined)
 }
 
 /**

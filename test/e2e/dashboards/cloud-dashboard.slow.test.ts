@@ -32,7 +32,11 @@ test('the cloud picture follows a load balancer through an outage, its creation 
   await services.getByText('no load balancer', { exact: true }).waitFor()
 
   await chooseInMenu('End the fault')
+  // Ending the fault is the last thing that the user did, and the retry belongs to the command before it.
+  await caption(/Now\s+Service shop has the load balancer 203\.0\.113\.1/)
+  await button(page, /Last work/).click()
   await caption(/external IP 203\.0\.113\.1/)
+  await button(page, 'Back to now').click()
   await button(services, 'shop IP 203.0.113.1').waitFor()
   await expectAccessible(page)
   await button(services, /^203\.0\.113\.1/).click()

@@ -98,6 +98,12 @@ test('the Deployment controller compares a ReplicaSet’s size, and finds no pod
   expect(mainWrites(steps[0].facts)).toMatchObject({ action: 'create', kind: 'ReplicaSet', count: 1 })
 })
 
+test('deleting a Deployment is told by its pods, and not by the Service that loses them', async () => {
+  await run('kubectl create deployment gone --image=nginx --replicas=3; kubectl expose deployment gone --port=80')
+  const { caption } = reconcileOf(await run('kubectl delete deployment gone'))
+  expect(caption).toBe('The `garbage-collector-controller` deleted 3 pods.')
+})
+
 test('a decision stays as it was, and equal retries add no record', async () => {
   const subject = await run(`kubectl run picky --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`)
   const pod = { type: 'object', key: 'Pod/default/picky' }
