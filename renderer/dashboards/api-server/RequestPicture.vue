@@ -3,7 +3,7 @@ import { Database, Radio } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { StageName } from '../../../preload/contract/dashboards.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
-import { isPast, viewedAt } from '../../shared/bridge/past.ts'
+import { viewedAt } from '../../shared/bridge/past.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -53,7 +53,7 @@ useMenuSection('This request', () =>
 const isAtRest = computed(() => !record.value && !props.requests.isLoading)
 const watchers = useTopic(() => (isAtRest.value ? props.instance.processId : undefined), 'watchers')
 const watching = computed(() => {
-  const isKnown = watchers.state.value === 'live' && !isPast.value && !subject.awaitsCommand
+  const isKnown = watchers.state.value === 'live' && isAvailable('observe.topic') && !subject.awaitsCommand
   return (isKnown && watchers.value.value) || []
 })
 const connected = computed(() => clientLines(watching.value))
@@ -66,7 +66,7 @@ const sentence = computed(() => {
   if (props.instance.state === 'down') return `This API server ${tense('is', 'was')} not running.`
   if (shown) return `The request went to the API server on \`${machineOf(shown.process)}\`, and not to this one.`
   if (etcdFault.value) return `The API server ${tense('cannot', 'could not')} use etcd to store changes.`
-  if (isPast.value) return 'The history does not record which clients were connected.'
+  if (!isAvailable('observe.topic')) return 'The history does not record which clients were connected.'
   if (connected.value.length > 0) return 'These clients are connected, and watch for changes.'
   return watchers.state.value === 'live' ? 'No client watches for changes.' : 'The gates wait for a request.'
 })

@@ -1,12 +1,17 @@
 <script setup lang="ts">
-import { isPast } from '../../shared/bridge/past.ts'
+import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 
 const navigation = useNavigation()
 </script>
 
 <template>
-  <button v-if="!isPast" class="link" data-part="detail" @click="navigation.adjust({ tab: 'keys', path: [] })">
+  <button
+    v-if="isAvailable('observe.topic')"
+    class="link"
+    data-part="detail"
+    @click="navigation.adjust({ tab: 'keys', path: [] })"
+  >
     All keys, with Events and leases
   </button>
 </template>

@@ -5,7 +5,7 @@ import { counted } from '../../../main/text/number.ts'
 import type { ChangedKey, KeyVersion } from '../../../preload/contract/history.ts'
 import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
-import { isPast, viewedAt } from '../../shared/bridge/past.ts'
+import { viewedAt } from '../../shared/bridge/past.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useRecords } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
@@ -97,7 +97,7 @@ const sentence = computed(() => {
   if (decision.value) return decisionSentence(decision.value)
   if (write.value) return workSentence(write.value)
   if (keys.isLoading) return 'Loading…'
-  if (isPast.value)
+  if (!isLive.value)
     return keys.list.changedCount > 0 ? 'These keys had changed last.' : 'The history has no write until this time.'
   if (showsMembers.value || props.members.every(({ view }) => !view)) return membersSentence(props.members)
   if (opened) return heldSentence(opened)
