@@ -117,7 +117,8 @@ const story = computed((): Story => {
   if (step && !step.focus.objects.some((key) => key.startsWith('Pod/'))) return plainStory(step.sentence)
   if (relay) return relayStory(relay)
   if (!lane || !record) return standingStory()
-  return shutdown.value ? shutdownStory(lane, shutdown.value, endpoints.value) : laneStory(lane, props.machine)
+  if (shutdown.value) return shutdownStory(lane, shutdown.value, endpoints.value)
+  return laneStory(lane, props.machine, subject.line[0]?.startedAt)
 })
 const playback: Playback = usePlayback(
   () => `${replayed.value?.uid} ${shutdown.value?.seenAt}`,

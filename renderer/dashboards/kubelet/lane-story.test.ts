@@ -26,6 +26,12 @@ it('speaks in the present tense only of the lanes as they stand', () => {
   )
 })
 
+it('does not credit a command with a start from before it', () => {
+  const ready = lane('web', { actedAt: 1_000, readyAfterMs: 2_000 })
+  expect(laneStory(ready, 'worker-1', 500).text).toMatch(/^The kubelet started pod `web`/)
+  expect(laneStory(ready, 'worker-1', 9_000).text).toBe('The kubelet found that pod `web` was Ready.')
+})
+
 it('counts the user’s pods by their state, and the system’s only without them', () => {
   const system = lane('kube-proxy', { namespace: 'kube-system' })
   expect(nodeText([system], 'is')).toBe('This node has 1 system pod, and no pod of yours.')

@@ -66,7 +66,7 @@ const placeOf = (lane: PodLane): string => {
   return stop ? ` at “${stageTitles[stop.name][1]}”` : ''
 }
 
-function workText(lane: PodLane): string {
+function workText(lane: PodLane, since: number): string {
   const { action, outcome, readyAfterMs, lastExit, restarts } = lane
   const at = placeOf(lane)
   const pod = podText(lane.namespace, lane.name)
@@ -74,9 +74,14 @@ function workText(lane: PodLane): string {
   if (outcome === 'completed') return `The kubelet ran ${pod} until its containers exited with code 0.`
   if (outcome === 'failed') return `${capitalized(pod)} failed${at}, and the kubelet did not retry it.`
   if (outcome === 'terminating' || outcome === 'removed') return `${capitalized(pod)} had ended.`
+  if (lane.actedAt < since)
+    return outcome === 'ready'
+      ? `The kubelet found that ${pod} was Ready.`
+      : `The kubelet found that ${pod} was not Ready${at}.`
   if (outcome === 'stuck' && restarts > 0)
     return `The kubelet restarted ${pod} ${counted(restarts, 'time')}, but it was still stuck${at}.`
-  if (outcome === 'stuck' && action === 'start') return `The kubelet tried to start ${pod}, but it got stuck${at}.`
+  if (outcome === 'stuck' && action === 'start' && readyAfterMs === undefined)
+    return `The kubelet tried to start ${pod}, but it got stuck${at}.`
   if (outcome === 'stuck') return stateText(lane, 'was')
   if (at && outcome === 'ready') return `${capitalized(pod)} was Ready, but had a problem${at}.`
   if (action === 'adopt') return `The kubelet took over ${pod}, which was already running.`
@@ -126,8 +131,8 @@ export function nodeText(lanes: readonly PodLane[], is: string): string {
   return `This node ${has} ${own.length} of your pods: ${listText(counts)}.`
 }
 
-/** Step 0 is the pod's arrival, and step n its nth stage. */
-export function laneStory(lane: PodLane, machine: string): Story {
+/** Step 0 is the pod's arrival, and step n its nth stage. What the kubelet began before `since` is not the news. */
+export function laneStory(lane: PodLane, machine: string, since = 0): Story {
   const stop = stopOf(lane)
   const cause = stop && (stop.state === 'failed' || lane.outcome === 'stuck') ? stageText(stop) : undefined
   const reached = lane.stages.slice(0, lane.stages.findLastIndex(({ state }) => state !== 'waiting') + 1)
@@ -138,7 +143,7 @@ export function laneStory(lane: PodLane, machine: string): Story {
     ...reached.map((stage) => `${stageTitles[stage.name][1]}: ${stageText(stage)}`),
     ...(lane.outcome === 'ready' ? ['The kubelet reported the pod as Ready, so Services could send it traffic.'] : []),
   ]
-  return { mark: outcomes[lane.outcome][0], text: workText(lane), cause, steps }
+  return { mark: outcomes[lane.outcome][0], text: workText(lane, since), cause, steps }
 }
 
 /** A request that the API server passed on to a pod's kubelet. */
