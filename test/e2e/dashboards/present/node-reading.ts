@@ -6,11 +6,11 @@ export const isSystem = ({ metadata }): boolean => isSystemNamespace(metadata.na
 export const isReady = (pod): boolean =>
   pod?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
 
-export const podsOn = async (cluster: ClusterReader, node: string): Promise<any[]> =>
+export const podsOn = async (cluster: ClusterReader, node: string) =>
   (await cluster.list('/api/v1/pods')).filter(({ spec }) => spec.nodeName === node)
 
 /** Finds an object by a name as a picture shows it, with or without its namespace. */
-export const named = (objects: any[], shown: string | undefined): any =>
+export const named = (objects, shown: string | undefined) =>
   objects.find(({ metadata: { namespace, name } }) => shown === name || shown === `${namespace}/${name}`)
 
 /** Reads the dashboard's own sentence, with its shortened names in full. */
@@ -18,7 +18,9 @@ export const sentenceOf = (figure: Locator): Promise<string> =>
   figure
     .locator('figcaption .sentence')
     .evaluate((sentence) =>
-      [...sentence.childNodes].map((node: any) => node.title || (node.nodeType === 8 ? '' : node.textContent)).join(''),
+      [...sentence.childNodes]
+        .map((node) => (node as HTMLElement).title || (node.nodeType === 8 ? '' : node.textContent))
+        .join(''),
     )
 
 /** Reads the texts of each row's cells. The selector `:scope` stands for the row itself. */
@@ -37,7 +39,7 @@ export function rowsOf<K extends string>(
         ),
       ),
     cells as Record<string, string>,
-  ) as Promise<any>
+  ) as Promise<Record<K, string | undefined>[]>
 }
 
 /** The whole text of a name that the picture fits into its room. */

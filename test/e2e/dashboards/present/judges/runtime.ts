@@ -1,7 +1,7 @@
 import type { Claim, Judge } from '../judge.ts'
 import { named, podsOn, rowsOf, sentenceOf, wholeName } from '../node-reading.ts'
 
-const statusesOf = (pod): any[] =>
+const statusesOf = (pod) =>
   ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses'].flatMap((key) => pod?.status[key] ?? [])
 const runningIn = (pod): string[] => statusesOf(pod).flatMap(({ name, state }) => (state.running ? name : []))
 const hasEnded = (pod): boolean => /Succeeded|Failed/.test(pod?.status.phase)
