@@ -5,6 +5,7 @@
 import type { ShellCommand } from '../../../preload/contract/finding.ts'
 import { maskedCommand, maskedLine } from '../../../preload/contract/secret-values.ts'
 import { mask, type TextMask } from '../../api/machinery/masking/text-mask.ts'
+import { memoize } from '../../api/machinery/memoize.ts'
 import { commandText } from '../../text/shell-command.ts'
 import { equivalentsOf } from './history/without-values.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -19,9 +20,13 @@ export interface OfferedCommand {
 
 const unmasked: TextMask = (text) => text
 
+const linesMax = 2_000
+/** Each pass offers the same commands again. */
+const hasCredentials = memoize((line) => maskedLine(line).includes(mask), linesMax)
+
 /** Whether a line has credentials in its flags, or a value that `masked` knows. */
 export const lineHasSecrets = (line: string, masked = unmasked): boolean =>
-  maskedLine(line).includes(mask) || masked(line) !== line
+  hasCredentials(line) || masked(line) !== line
 
 function hasSecrets(command: ShellCommand, masked = unmasked): boolean {
   const line = commandText(command)

@@ -4,7 +4,7 @@ import { maskCredentials } from '../../api/machinery/masking/credentials.ts'
 import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
 import { ValueIndex } from '../../api/machinery/masking/value-index.ts'
 import { memoize } from '../../api/machinery/memoize.ts'
-import { credentialsOf, maskedData, namingKinds, secretMask } from '../objects/secret-mask.ts'
+import { credentialsOf, maskedData, namingKinds, valueMask } from '../objects/secret-mask.ts'
 import type { Finding } from './diagnosis.ts'
 import { lineHasSecrets, offerable } from './offered-commands.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -15,18 +15,25 @@ const kept =
     ' ',
   )
 
-const maskedTextsMax = 10_000
+const maskedTextsMax = 5_000
+/** A longer text, such as a log, seldom comes again. */
+const rememberedLengthMax = 1_000
+
+/** It depends on no object, and each pass has most texts of the one before. */
+const remembered = memoize(maskCredentials, maskedTextsMax)
+const withoutCredentials: TextMask = (text) => (text.length > rememberedLengthMax ? maskCredentials : remembered)(text)
 
 /** A pod keeps a value after its Secret has changed, so earlier values count too. */
 export function maskOf(snapshot: Snapshot): TextMask {
-  if (snapshot.sources.hidesSecrets()) return maskCredentials
+  if (snapshot.sources.hidesSecrets()) return withoutCredentials
   const earlier = snapshot.sources
     .writes()
     .flatMap(({ object, before }) => (object.kind === 'Secret' && object.group === '' && before) || [])
   const named = (): object[] => namingKinds.flatMap((kind): readonly object[] => snapshot.list(kind))
   const plain = new ValueIndex([...new Set(snapshot.list('Pod').flatMap(credentialsOf))])
+  const withoutValues = valueMask([...snapshot.list('Secret'), ...earlier], named, [plain])
   // A workload, its pods and its Service repeat most texts of their finding.
-  return memoize(secretMask([...snapshot.list('Secret'), ...earlier], named, [plain]), maskedTextsMax)
+  return memoize((text) => withoutCredentials(withoutValues(text)), maskedTextsMax)
 }
 
 function withOfferableUndo(change: Change, snapshot: Snapshot, masked: TextMask): Change {
