@@ -63,6 +63,6 @@ it('gives an error that no gate caused a step of its own', () => {
   const detail = { summary: { client: 'kubectl' }, title: 'GET /x', stages, code: 404, error: 'not found' }
   expect(requestSteps(detail as unknown as RequestDetail).slice(1)).toEqual([
     'Authorization checks permissions. Result: Allowed.',
-    'No gate refused it. It failed with 404: not found.',
+    'No gate refused the request, but it was not found (404).',
   ])
 })

@@ -12,7 +12,7 @@ const renamed = {
 }
 
 /** Lists the objects that belong under a prefix such as `/registry/pods/default/`. */
-function objectsIn(prefix: string, cluster: ClusterReader): Promise<any[]> {
+function objectsIn(prefix: string, cluster: ClusterReader): ReturnType<ClusterReader['list']> {
   const [, folder, namespace] = /^\/registry\/(services\/\w+|[^/]+)\/(?:([^/]+)\/)?$/.exec(prefix)!
   const plural = renamed[folder!] ?? folder
   const { group, version } = declaredKinds.find((kind) => kind.plural === plural)!
