@@ -76,7 +76,7 @@ const modes = [
       'objects/diagnosis/Problems.vue',
       'objects/diagnosis/use-problems.ts',
       'objects/diagnosis/use-snapshot.ts',
-      'objects/inspector/overview/ObjectOverview.vue',
+      'objects/inspector/overview/ObjectFacts.vue',
       'objects/inspector/palette/problem-entries.ts',
       'objects/pictures/files/FilesPicture.vue',
       'objects/pictures/frame/ObjectPicture.vue',

@@ -19,8 +19,8 @@ await withLab('.', '1', async (lab) => {
   }))
   await kubectl('wait pod/many --for=condition=Ready --timeout=300s')
   const inspector = await inspect(page, 'pods', 'many')
-  await inspector.getByLabel('Enlarge the picture').click()
-  await inspector.getByRole('tab', { name: 'Files' }).click()
+  await inspector.getByRole('button', { name: 'Actions' }).click()
+  await page.getByRole('menuitem', { name: 'Files' }).click()
   const row = '[role=treeitem][aria-level="1"]:has([title="/tmp"])'
   await page.locator(row).waitFor()
 

@@ -20,7 +20,7 @@ const targets = {
   serviceaccounts: 'shop',
 }
 
-/** Ms from the click to the frame with the facts, and to the frame with all links and the picture. */
+/** Ms from the click to the frame with the facts, and to the frame with all links. */
 function open(page: Page): Promise<[number, number]> {
   return page.evaluate(`(async () => {
     const start = performance.now()
@@ -31,7 +31,7 @@ function open(page: Page): Promise<[number, number]> {
       requestAnimationFrame(check)
     })
     document.querySelector('main [role=rowgroup] [role=row]').click()
-    return Promise.all([painted('.overview'), painted('.overview[aria-busy=false]:not(:has([aria-busy=true]))')])
+    return Promise.all([painted('.overview'), painted('.overview:not([aria-busy=true], :has([aria-busy=true]))')])
   })()`)
 }
 

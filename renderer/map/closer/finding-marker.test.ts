@@ -1,7 +1,7 @@
 /** Every finding's sentence is replaced here, so a view that words a cause by itself does not show the marker. */
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import type { Component } from 'vue'
-import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { h, type Component } from 'vue'
+import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import ObjectCloseUp from './ObjectCloseUp.vue'
 import { loadKinds } from '../../shared/api/kinds.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -12,7 +12,7 @@ import WhyRestarted from '../../objects/answers/restarts/WhyRestarted.vue'
 import PodPicture from '../../objects/pictures/pod/PodPicture.vue'
 import ServicePicture from '../../objects/pictures/service/ServicePicture.vue'
 import DeploymentPicture from '../../objects/pictures/workloads/DeploymentPicture.vue'
-import ObjectDiagnosis from '../../objects/diagnosis/ObjectDiagnosis.vue'
+import ObjectInspector from '../../objects/inspector/ObjectInspector.vue'
 import ProblemCount from '../../objects/diagnosis/ProblemCount.vue'
 import Problems from '../../objects/diagnosis/Problems.vue'
 
@@ -74,6 +74,7 @@ const objects = {
 }
 
 const ofObject = (object: ApiObject) => ({ object, full: true })
+const InspectorPanel = (props: { reference: ObjectReference }) => h('div', h(ObjectInspector, props))
 const ofReference = (object: ApiObject) => ({ reference: referenceTo(object) })
 
 describe.each([true, false])('while Problems is counted: %s', (isCounted) => {
@@ -86,7 +87,7 @@ describe.each([true, false])('while Problems is counted: %s', (isCounted) => {
 
   test.each<[string, Component, keyof typeof objects, (object: ApiObject) => Record<string, unknown>]>([
     ['Problems', Problems, 'service', () => ({})],
-    ['the inspector', ObjectDiagnosis, 'service', ofObject],
+    ['the inspector', InspectorPanel, 'service', ofReference],
     ['the close-up', ObjectCloseUp, 'service', ofReference],
     ["a Service's picture", ServicePicture, 'service', ofObject],
     ["a Service's candidates", ServicePods, 'service', ofObject],

@@ -76,7 +76,7 @@ const groups = computed(() => {
             <ObjectLink
               v-if="group.responsible"
               :reference="group.responsible"
-              :text="`Open ${group.responsible.name}`"
+              :text="`Look closer at ${group.responsible.name}`"
             />
           </td>
         </tr>

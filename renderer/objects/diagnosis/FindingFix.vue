@@ -15,7 +15,8 @@ import ImageRemedies from './ImageRemedies.vue'
 import WaitActions from './WaitActions.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 
-const props = defineProps<{ finding: Finding }>()
+/** A finding's fix. `brief` leaves out the offer to find the change. The slot holds further buttons. */
+const props = defineProps<{ finding: Finding; brief?: boolean }>()
 const [images, trials, searches] = [useImages(), useFixTrials(), useChangeSearches()]
 
 const fix = computed(() => fixOf(props.finding))
@@ -72,7 +73,9 @@ const toggle = (part: 'diff' | 'undo'): void => void (open.value = open.value ==
         </button>
         <button class="button" :aria-expanded="open === 'undo'" @click="toggle('undo')">Undo…</button>
       </template>
+      <slot />
       <button
+        v-if="!brief || search"
         class="button"
         title="Runs your lab again in hidden branches, without some of your changes."
         @click="searchOrCancel"
@@ -114,7 +117,7 @@ const toggle = (part: 'diff' | 'undo'): void => void (open.value = open.value ==
 .button[aria-expanded='true'] {
   background: var(--depth-chosen);
 }
-/* In the inspector, a command needs the width of the labels too. */
+/* In a narrow view, a command needs the width of the labels too. */
 @container finding (width < 480px) {
   .commands,
   .diff,

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { nextTick } from 'vue'
+import { defineComponent, h, nextTick } from 'vue'
 import { show, withLab } from '../../testing/mount.ts'
 import ObjectDiagnosis from './ObjectDiagnosis.vue'
 import Problems from './Problems.vue'
+import { useObjectFinding } from './use-object-finding.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 
 const object = {
@@ -12,13 +13,18 @@ const object = {
   status: { conditions: [{ type: 'Ready', status: 'Unknown' }] },
 }
 
+const Inspected = defineComponent(() => {
+  const finding = useObjectFinding(() => object)
+  return () => h(ObjectDiagnosis, { object, finding: finding.value })
+})
+
 test.each([
-  ['the inspector', ObjectDiagnosis, { object }],
-  ['Problems', Problems, {}],
-])('%s hides the diagnosis until the user requests it', async (_, component, props) => {
+  ['the inspector', Inspected],
+  ['Problems', Problems],
+])('%s hides the diagnosis until the user requests it', async (_, component) => {
   withLab('broken')
   const visibility = useDiagnosisVisibility()
-  const view = show(component, { props })
+  const view = show(component)
   const shown = () => view.find('.reason').exists()
   await expect.poll(shown, { timeout: 20_000 }).toBe(true)
 

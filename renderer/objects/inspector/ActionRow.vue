@@ -6,13 +6,17 @@ import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
 import type { MenuAction } from '../../shared/design/menu-action.ts'
+import type { Situation } from './main-action.ts'
 import { objectMenu } from './object-menu.ts'
 
 /** An object's main action with its command, and a menu of the others. A dangerous one waits here for a second click. */
-const props = defineProps<{ object: ApiObject; resource: Resource }>()
+const props = defineProps<{ object: ApiObject; resource: Resource; fault: Situation['fault'] }>()
+const emit = defineEmits<{ ask: [id: string] }>()
 const button = useTemplateRef('button')
 const armed = shallowRef<MenuAction>()
-const menu = computed(() => objectMenu(props.object, props.resource))
+const menu = computed(() =>
+  objectMenu(props.object, props.resource, { fault: props.fault, ask: (id) => emit('ask', id) }),
+)
 const shown = computed(() => armed.value ?? menu.value.main)
 const groups = computed(() =>
   menu.value.groups.map((group) =>

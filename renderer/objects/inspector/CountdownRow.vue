@@ -36,7 +36,6 @@ const isInReach = computed(() => countdowns.isInReach(props.countdown))
   display: flex;
   align-items: flex-start;
   gap: 7px;
-  margin-top: 6px;
 }
 .countdown-row > svg {
   flex: none;

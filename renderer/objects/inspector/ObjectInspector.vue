@@ -1,33 +1,31 @@
 <script setup lang="ts">
-import { computed, provide, ref, shallowRef, watch } from 'vue'
+import { computed, provide, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { lazyView } from '../../shared/design/view-content.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { resourcePath, useDiscovery } from '../../shared/api/discovery.ts'
 import { withFieldSelector } from '../../shared/api/field-selector.ts'
-import { healthOf } from '../../shared/api/kinds.ts'
 import { sameReference, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { typeName } from '../../../main/explain/objects/relations/object-reader.ts'
 import { loggedPaths } from '../../shared/api/watch-log.ts'
-import { useCluster } from '../../shared/stores/cluster.ts'
-import { useCountdowns } from '../../shared/stores/countdowns.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
-import { useTime } from '../../shared/stores/time.ts'
+import { useNavigation, type Filled } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { draftKey, drafts, objectSource } from '../editor/drafts.ts'
-import { ageSince } from '../../../main/text/time.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { isPast } from '../../shared/bridge/past.ts'
+import { useObjectFinding } from '../diagnosis/use-object-finding.ts'
 import { fieldHelpKey, openHistoryKey } from '../parts/context.ts'
 import { pictureOf } from '../pictures/pictures.ts'
 import { fieldHelpFor } from './field-help.ts'
-import QuestionPane from './QuestionPane.vue'
 import ActionRow from './ActionRow.vue'
-import CountdownRow from './CountdownRow.vue'
+import AnswerPane from './AnswerPane.vue'
 import EventList from './EventList.vue'
 import { hasLogs } from './logs/log-sources.ts'
 import LogView from './logs/LogView.vue'
+import { wantedLog, type WantedLog } from './logs/wanted-log.ts'
+import ObjectLead from './ObjectLead.vue'
+import { useAnswer } from './use-answer.ts'
 import ObjectOverview from './overview/ObjectOverview.vue'
 import TabRow from '../../shared/design/TabRow.vue'
 import { wantedField } from '../parts/shown-field.ts'
@@ -39,11 +37,8 @@ const FilesPicture = lazyView(() => import('../pictures/files/FilesPicture.vue')
 const HistoryView = lazyView(() => import('./history/HistoryView.vue'))
 
 const discovery = useDiscovery()
-const cluster = useCluster()
-const countdowns = useCountdowns()
 const lab = useLab()
 const navigation = useNavigation()
-const time = useTime()
 const resource = computed(() => discovery.forKind(props.reference))
 provide(
   fieldHelpKey,
@@ -59,26 +54,24 @@ const object = shallowRef(current.value)
 watch(current, (next) => next && (object.value = next), { immediate: true })
 watch(found.deleted, (last) => last && !current.value && (object.value = last))
 const gone = computed(() => object.value !== undefined && current.value === undefined && found.state.value === 'live')
-const health = computed(() => object.value && cluster.health(object.value, healthOf(object.value, time.second)))
+const finding = useObjectFinding(() => (gone.value ? undefined : object.value))
+const fault = computed(() => (finding.value?.isVictim ? undefined : finding.value?.diagnosis))
 
-/** The Node's status lags behind a power-off, so this reads the lab's machine state. */
-const isOff = computed(
-  () =>
-    props.reference.group === '' &&
-    props.reference.kind === 'Node' &&
-    lab.machines.find((machine) => machine.name === props.reference.name)?.poweredOn === false,
-)
+const body = useTemplateRef('body')
+const { answer: chosenAnswer, showsQuestions, ask, close } = useAnswer(() => body.value)
+const answer = computed(() => (gone.value ? undefined : chosenAnswer.value))
 
-const pending = computed(() => {
-  const { kind, namespace, name } = props.reference
-  return current.value ? countdowns.of(`${kind}/${namespace}/${name}`) : []
-})
-
-const hasFiles = typeName(props.reference) === 'Pod'
+const isPod = typeName(props.reference) === 'Pod'
 const fullPicture = computed(() => {
   if (!object.value || !navigation.filled || navigation.filled === 'inspector') return undefined
-  return hasFiles && navigation.filled === 'files' ? FilesPicture : pictureOf(object.value)
+  return isPod && navigation.filled === 'files' ? FilesPicture : pictureOf(object.value)?.component
 })
+const heading = useTemplateRef('heading')
+function fill(part: Filled): void {
+  // The entry that was clicked is about to be removed.
+  heading.value?.focus()
+  navigation.filled = part
+}
 const pictureTab = computed({
   get: () => (navigation.filled === 'files' ? 'Files' : 'Overview'),
   set: (next) => (navigation.filled = next === 'Files' ? 'files' : 'picture'),
@@ -104,6 +97,17 @@ watch(
   },
   { immediate: true },
 )
+const log = shallowRef<WantedLog>()
+watch(
+  [wantedLog, tabs],
+  ([wanted]) => {
+    const { name, namespace } = props.reference
+    if (!isPod || wanted?.pod !== name || wanted.namespace !== namespace || !tabs.value.includes('Logs')) return
+    ;[tab.value, log.value, wantedLog.value] = ['Logs', wanted, undefined]
+  },
+  { immediate: true },
+)
+watch(tab, (next) => next === 'Logs' || (log.value = undefined))
 watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview'))
 watch(
   () => navigation.question,
@@ -114,37 +118,25 @@ watch(
 <template>
   <header class="head" :class="{ brief: fullPicture }">
     <p class="label">
-      {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template
-      ><template v-if="object?.metadata.creationTimestamp">
-        · {{ ageSince(object.metadata.creationTimestamp, time.second) }} old</template
-      >
+      {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template>
     </p>
-    <h1 class="fact selectable" :class="{ long: reference.name.length > 80 }">{{ reference.name }}</h1>
-    <TabRow v-if="fullPicture && hasFiles" v-model="pictureTab" :tabs="['Overview', 'Files']" label="Pictures" />
+    <h1
+      ref="heading"
+      tabindex="-1"
+      class="fact selectable"
+      :class="{ short: reference.name.length <= 25, long: reference.name.length > 80 }"
+    >
+      {{ reference.name }}
+    </h1>
+    <TabRow v-if="fullPicture && isPod" v-model="pictureTab" :tabs="['Overview', 'Files']" label="Pictures" />
     <p v-if="gone" class="state">
       <StateMark mark="completed" :size="12" /><span>{{
         isPast ? 'Did not exist at this time.' : 'Deleted. This is its last state.'
       }}</span>
     </p>
-    <p v-else-if="health && !fullPicture" class="state">
-      <StateMark :mark="health.mark" :size="12" :label="health.mark" /><span
-        class="sentence"
-        :title="health.sentence"
-        >{{ health.sentence }}</span
-      >
-    </p>
     <p v-if="object && found.state.value === 'stale'" class="state" role="status">
       <StateMark mark="unknown" :size="12" /><span>Not live: the API server cannot be reached.</span>
     </p>
-    <p v-if="isOff" class="state">
-      <StateMark mark="failed" :size="12" /><span
-        >Its machine is powered off. Until the node controller notices, the API server shows the last reported
-        status.</span
-      >
-    </p>
-    <template v-if="!fullPicture">
-      <CountdownRow v-for="countdown in pending" :key="countdown.event" :countdown="countdown" />
-    </template>
   </header>
   <EmptyState v-if="discovery.loaded && !resource" :title="`The server does not serve ${reference.kind}`"
     >Its group may have been removed since.</EmptyState
@@ -158,19 +150,41 @@ watch(
   <EmptyState v-else-if="!object" title="Reading" busy />
   <component :is="fullPicture" v-else-if="fullPicture" :key="object.metadata.uid" :object="object" full />
   <template v-else-if="resource">
+    <!-- An answer words the finding itself, where that matters to its question. -->
+    <ObjectLead v-if="!gone && !(answer && tab === 'Overview')" :object="object" :finding="finding" />
     <TabRow v-model="tab" :tabs="tabs" label="About this object" @click="navigation.question = undefined" />
-    <div class="body">
-      <QuestionPane v-if="tab === 'Overview'" :object="object" :gone="gone">
-        <ObjectOverview :object="object" :resource="resource" :gone="gone" />
-        <template #footer><ActionRow v-if="!gone && !isPast" :object="object" :resource="resource" /></template>
-      </QuestionPane>
+    <div ref="body" class="body">
+      <template v-if="tab === 'Overview'">
+        <AnswerPane
+          v-if="answer"
+          :key="answer.id"
+          class="page"
+          :object="object"
+          :answer="answer"
+          @ask="ask"
+          @close="close"
+        />
+        <template v-else>
+          <ObjectOverview
+            v-model:shows-questions="showsQuestions"
+            class="page"
+            :object="object"
+            :resource="resource"
+            :gone="gone"
+            :has-finding="!!finding"
+            @ask="ask"
+            @fill="fill"
+          />
+          <ActionRow v-if="!gone && !isPast" :object="object" :resource="resource" :fault="fault" @ask="ask" />
+        </template>
+      </template>
       <YamlView v-else-if="tab === 'YAML'" :field="field" :object="object" :resource="resource" :gone="gone" />
       <EventList v-else-if="tab === 'Events'" :reference="reference" />
       <HistoryView v-else-if="tab === 'History'" :object="object" :resource="resource" :gone="gone" />
       <EmptyState v-else-if="isPast" :title="`The ${tab} tab shows only the present`"
         >The other tabs follow the timeline.</EmptyState
       >
-      <LogView v-else-if="tab === 'Logs'" :object="object" />
+      <LogView v-else-if="tab === 'Logs'" :object="object" :start="log" />
     </div>
   </template>
 </template>
@@ -204,7 +218,11 @@ watch(
 }
 h1 {
   font-size: var(--size-lead);
+  outline: none;
   overflow-wrap: anywhere;
+}
+.head:not(.brief) .short {
+  font-size: var(--size-heading);
 }
 .long {
   font-size: var(--size-text);
@@ -218,19 +236,24 @@ h1 {
 .state :deep(.mark) {
   margin-top: 3px;
 }
-/* The Overview has the whole message. */
-.sentence {
-  display: -webkit-box;
-  -webkit-box-orient: vertical;
-  -webkit-line-clamp: 2;
-  overflow: hidden;
-  overflow-wrap: anywhere;
-}
 .body {
   display: flex;
   flex: 1;
   flex-direction: column;
   min-height: 0;
   overflow: auto;
+}
+.page {
+  position: relative;
+  flex: 1;
+  min-height: 80px;
+  padding: var(--space-2) var(--space-4) var(--space-4);
+  overflow: auto;
+}
+/* In a short window the actions scroll with the facts, and do not take their room. */
+@media (max-height: 560px) {
+  .page {
+    flex: 1 0 auto;
+  }
 }
 </style>

@@ -90,7 +90,7 @@ function kill(): void {
       <p class="third">messages in and out, last 40 seconds</p>
       <p><span class="third">runs on </span><ObjectLink :reference="nodeReference(machine)" /></p>
       <div class="actions">
-        <button v-if="known" class="button" @click="openDashboard">Open its dashboard</button>
+        <button v-if="known" class="button" title="Its dashboard" @click="openDashboard">Look closer</button>
         <button
           v-if="process"
           class="button danger"

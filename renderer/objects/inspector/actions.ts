@@ -3,14 +3,11 @@ import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { wordFor } from '../../shared/api/resource-word.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
 import { containersOf } from './containers.ts'
-
-/** An object's main action is the first of these that it has. */
-export const mainActions = ['traffic', 'drain', 'shell', 'scale', 'logs', 'restart', 'describe'] as const
-export type MainAction = (typeof mainActions)[number]
+import type { ActionId } from './main-action.ts'
 
 /** An action on an object, with its equivalent command. With `run`, the window sends the request itself. */
 export interface Action {
-  readonly id?: MainAction
+  readonly id?: ActionId
   readonly title: string
   readonly command: string
   /** Set for actions that open a new terminal in a container. */
@@ -42,7 +39,7 @@ export function actionsFor(
     const cordoned = (object.spec as { unschedulable?: boolean } | undefined)?.unschedulable === true
     actions.push(
       cordoned
-        ? { title: 'Uncordon', command: buildCommand('kubectl uncordon', [name]), run: 'uncordon' }
+        ? { id: 'uncordon', title: 'Uncordon', command: buildCommand('kubectl uncordon', [name]), run: 'uncordon' }
         : { title: 'Cordon', command: buildCommand('kubectl cordon', [name]), run: 'cordon' },
       { id: 'drain', title: 'Drain', command: drainCommand(name) },
     )

@@ -2,6 +2,7 @@ import { hasRoutes } from '../../dashboards/network/route-request.ts'
 import { openTrafficDialog, sendTraffic, targetOf } from '../../experiments/traffic/actions.ts'
 import { deleteObject, sendBody } from '../../shared/api/client.ts'
 import { resourcePath, type Resource } from '../../shared/api/discovery.ts'
+import { podOf } from '../../../main/explain/objects/relations/pod-template.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
 import { withContext } from '../../shared/commands/with-context.ts'
@@ -14,12 +15,25 @@ import { openFiles } from '../../shared/stores/open-files.ts'
 import { canRehearse, openRehearseDialog, rehearsalTargetOf } from '../../shared/stores/rehearsal.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
-import { actionsFor, mainActions, type Action } from './actions.ts'
+import { questionsFor } from '../answers/answers.ts'
+import { actionsFor, type Action } from './actions.ts'
+import { hasFiles } from './has-files.ts'
+import { showLog } from './logs/wanted-log.ts'
+import { machineOf } from './machine-of.ts'
+import { lastRunOf, suitedActions, type Situation } from './main-action.ts'
 import { isAvailable, isOffered, mayWrite } from '../../shared/bridge/availability.ts'
 
 export interface ObjectMenu {
   readonly main: MenuAction
   readonly groups: readonly (readonly MenuAction[])[]
+}
+
+export interface MenuOptions {
+  readonly fault?: Situation['fault']
+  /** The replicas that Scale asks for. */
+  readonly scaled?: (replicas: number) => number
+  /** Opens an answer. Without it, the main action is never a question. */
+  readonly ask?: (id: string) => void
 }
 
 type ObjectAction = MenuAction & Pick<Action, 'id'>
@@ -28,22 +42,30 @@ type ObjectAction = MenuAction & Pick<Action, 'id'>
 const isManager = ({ apiVersion }: { apiVersion: string }): boolean => /^(apps\/|batch\/|v1$)/.test(apiVersion)
 
 /** Everything that can be done to an object here: with kubectl, to its machine, and with the lab's tools. */
-export function objectMenu(object: ApiObject, resource: Resource, scaled?: (replicas: number) => number): ObjectMenu {
+export function objectMenu(object: ApiObject, resource: Resource, { fault, scaled, ask }: MenuOptions): ObjectMenu {
   const lab = useLab()
   const commands = actionsFor(object, resource, scaled)
     .filter(({ reads }) => reads || mayWrite())
     .map((action): ObjectAction => ({ ...action, run: () => run(action, object, resource) }))
-  const isNode = resource.group === '' && resource.kind === 'Node'
-  const machine = isNode && lab.machines.find(({ name }) => name === object.metadata.name)
+  const machine = machineOf(object, lab.machines)
   const groups: ObjectAction[][] = [
-    commands.filter(({ danger }) => !danger),
+    [...lastRunActions({ object, fault }), ...commands.filter(({ danger }) => !danger)],
     machine ? machineActions(machine) : [],
     toolActions(object),
     commands.filter(({ danger }) => danger),
   ]
-  const main = mainActions.flatMap((id) => groups.flat().find((each) => each.id === id) ?? [])[0]!
+  const offered = [...groups.flat(), ...(ask ? questionActions(object, ask) : [])]
+  const main = suitedActions({ object, fault }).flatMap((id) => offered.find((each) => each.id === id) ?? [])[0]!
   return { main, groups: groups.map((group) => group.filter((action) => action !== main)) }
 }
+
+function lastRunActions(situation: Situation): ObjectAction[] {
+  const last = podOf(situation.object) && lastRunOf(situation)
+  return last ? [{ id: 'last-logs', title: 'Logs of the last run', run: () => showLog(last) }] : []
+}
+
+const questionActions = (object: ApiObject, ask: (id: string) => void): ObjectAction[] =>
+  questionsFor(object).map(({ id, question }) => ({ id: `ask:${id}`, title: question, run: () => ask(id) }))
 
 function run(action: Action, { metadata: { name, namespace } }: ApiObject, resource: Resource): void {
   const [lab, terminals, toasts] = [useLab(), useTerminals(), useToasts()]
@@ -61,14 +83,17 @@ function run(action: Action, { metadata: { name, namespace } }: ApiObject, resou
   else void terminals.type(action.command)
 }
 
-export function machineActions({ name, poweredOn }: { name: string; poweredOn: boolean }): MenuAction[] {
+export function machineActions({ name, poweredOn }: { name: string; poweredOn: boolean }): ObjectAction[] {
   return [
     {
+      id: 'log-in',
       title: 'Log in',
       command: buildCommand('ssh', [name]),
       run: () => useTerminals().openAndFocus({ kind: 'node', machine: name }),
     },
-    { title: poweredOn ? 'Power off' : 'Power on', run: () => useFaults().power(name, !poweredOn) },
+    poweredOn
+      ? { title: 'Power off', run: () => useFaults().power(name, false) }
+      : { id: 'power-on', title: 'Power on', run: () => useFaults().power(name, true) },
     { title: 'Faults…', note: 'partition, or kill a process', run: () => useNavigation().go('map', 'faults', name) },
   ]
 }
@@ -76,10 +101,10 @@ export function machineActions({ name, poweredOn }: { name: string; poweredOn: b
 function toolActions(object: ApiObject): ObjectAction[] {
   const [debug, navigation] = [useDebugger(), useNavigation()]
   const reference = referenceTo(object)
-  const { group, kind, namespace, name } = reference
+  const { kind, namespace, name } = reference
   const target = isAvailable('traffic.start') && targetOf(reference)
   const rehearsed = !object.metadata.ownerReferences?.some(isManager) && rehearsalTargetOf(reference)
-  const isPlaced = group === '' && kind === 'Pod' && Boolean((object.spec as { nodeName?: string }).nodeName)
+  const isPlaced = hasFiles(object)
   const actions: (ObjectAction | false | undefined)[] = [
     isPlaced && isOffered('observe.files') && { title: 'Files', run: () => openFiles(reference) },
     isPlaced &&

@@ -1,4 +1,3 @@
-import type { Component } from 'vue'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { typeOf } from '../../../main/explain/objects/relations/object-reader.ts'
 import type { Picture } from './picture.ts'
@@ -6,5 +5,5 @@ import type { Picture } from './picture.ts'
 const declared = import.meta.glob<Picture | readonly Picture[]>('./*/picture.ts', { eager: true, import: 'picture' })
 const pictures: readonly Picture[] = Object.values(declared).flat()
 
-export const pictureOf = (object: ApiObject): Component | undefined =>
-  pictures.find(({ types }) => types.includes(typeOf(object)))?.component
+export const pictureOf = (object: ApiObject): Picture | undefined =>
+  pictures.find(({ types }) => types.includes(typeOf(object)))

@@ -42,7 +42,7 @@ async function capture(name: string): Promise<void> {
 /** The answer is accessible, and fits both the side panel and the whole view. */
 async function review(name: string): Promise<void> {
   await expectAccessible(page, '.answer-frame')
-  for (const size of ['panel', 'view']) {
+  for (const size of ['view', 'panel']) {
     const overflow = await page.locator('.answer-frame').evaluate((frame) => frame.scrollWidth - frame.clientWidth)
     expect.soft(overflow, `${name} in the ${size}`).toBeLessThanOrEqual(1)
     await capture(`${name}-${size}`)

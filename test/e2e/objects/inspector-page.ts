@@ -14,13 +14,15 @@ export async function inspect(page: Page, resource: string, name: string): Promi
   return inspectorOf(page)
 }
 
-/** Opens an answer from the Overview, in at most two clicks. */
+/** Shows the facts that fold below a finding. */
+export const unfoldFacts = (page: Page): Promise<void> =>
+  inspectorOf(page).getByRole('button', { name: 'Its settings, status and related objects' }).click()
+
+/** Opens an answer from the Overview, in at most two clicks. It fills the view. */
 export async function ask(page: Page, question: string | RegExp): Promise<Locator> {
-  const questions = inspectorOf(page).getByRole('navigation', { name: 'Questions' })
-  const button = questions.getByText(question)
-  await button.waitFor({ state: 'attached' })
-  if (!(await button.isVisible())) await questions.getByText('more questions').click()
-  await button.click()
+  const entry = inspectorOf(page).getByRole('button', { name: 'Ask a question about this' })
+  if ((await entry.getAttribute('aria-expanded')) === 'false') await entry.click()
+  await inspectorOf(page).getByRole('navigation', { name: 'Questions' }).getByText(question).click()
   return inspectorOf(page).getByRole('region', { name: question })
 }
 

@@ -8,7 +8,7 @@ import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { openTimeline } from '../support/frame.ts'
-import { ask, inspect } from './inspector-page.ts'
+import { ask, inspect, unfoldFacts } from './inspector-page.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
 import { issue } from '../support/mock-cluster.ts'
 
@@ -60,6 +60,9 @@ afterAll(async () => {
 
 test("a Service's Overview explains its fields, finds the nearest labels and fills the view", async () => {
   await inspect(page, 'services', 'typo')
+  await shows(page.getByRole('region', { name: 'Diagnosis' }), /app=shopp/)
+  await expectAccessible(page, 'aside')
+  await unfoldFacts(page)
   await button('Selector').click()
   await shows(
     part('Summary').getByRole('note'),

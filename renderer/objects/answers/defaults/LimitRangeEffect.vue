@@ -76,7 +76,7 @@ const refused = computed(() =>
 <template>
   <AnswerFrame :verdict="rangeVerdict(range, ranges)" :loading="loading" :gaps="gaps">
     <p v-for="each in refused.slice(0, 5)" :key="each.workload.metadata.uid" class="tile broken">
-      {{ blockedText(each) }} <ObjectLink :reference="referenceTo(each.workload)" text="Open it" />
+      {{ blockedText(each) }} <ObjectLink :reference="referenceTo(each.workload)" text="Look closer" />
     </p>
     <ul class="cards scales" data-part="defaults">
       <li v-for="(scale, index) in scales" :key="index" class="tile stack">

@@ -45,8 +45,8 @@ function openStory(): void {
         <button
           v-if="!navigation.filled"
           class="icon-button"
-          aria-label="Enlarge the picture"
-          title="Enlarge the picture"
+          aria-label="Look closer"
+          title="Look closer"
           @click="navigation.filled = 'inspector'"
         >
           <Maximize2 :size="13" />

@@ -9,15 +9,16 @@ import { linesMax, type LogLine } from './log-buffer.ts'
 import { logSources, usePodsOf } from './log-sources.ts'
 import LogLines from './LogLines.vue'
 import { useLogs } from './use-logs.ts'
+import type { WantedLog } from './wanted-log.ts'
 
-/** The merged logs of a pod's containers, or of all pods of a workload or Service. */
-const props = defineProps<{ object: ApiObject }>()
+/** The merged logs of a pod's containers, or of all pods of a workload or Service. It opens on `start`. */
+const props = defineProps<{ object: ApiObject; start?: WantedLog | undefined }>()
 
 const streamsMax = 50
-const container = ref('')
+const container = ref(props.start?.container ?? '')
 const search = ref('')
 const follow = ref(true)
-const previous = ref(false)
+const previous = ref(props.start?.previous ?? false)
 const timestamps = ref(false)
 
 const pods = usePodsOf(() => props.object)

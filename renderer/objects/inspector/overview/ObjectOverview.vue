@@ -1,153 +1,80 @@
 <script setup lang="ts">
-import { Workflow } from '@lucide/vue'
-import { computed, provide } from 'vue'
-import { resourcePath, type Resource } from '../../../shared/api/discovery.ts'
-import { withFieldSelector } from '../../../shared/api/field-selector.ts'
-import { kindsLoading } from '../../../shared/api/kinds.ts'
-import { referenceTo, sameReference, type ApiObject } from '../../../../main/explain/objects/object.ts'
-import { useTable } from '../../../shared/api/table.ts'
-import { useAfterPaint } from '../../../shared/design/after-paint.ts'
-import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
-import { isAvailable, isOffered } from '../../../shared/bridge/availability.ts'
-import { useLab } from '../../../shared/stores/lab.ts'
-import { useNavigation } from '../../../shared/stores/navigation.ts'
-import ObjectDiagnosis from '../../diagnosis/ObjectDiagnosis.vue'
-import { absenceKey } from '../../parts/context.ts'
+import { computed, ref } from 'vue'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { typeOf } from '../../../../main/explain/objects/relations/object-reader.ts'
-import PartialNotice from '../../parts/PartialNotice.vue'
-import SectionList from '../../parts/SectionList.vue'
-import { useLists } from '../../parts/use-lists.ts'
+import type { Resource } from '../../../shared/api/discovery.ts'
+import { isOffered } from '../../../shared/bridge/availability.ts'
+import { useCountdowns } from '../../../shared/stores/countdowns.ts'
+import type { Filled } from '../../../shared/stores/navigation.ts'
 import { pictureOf } from '../../pictures/pictures.ts'
-import { findRelations } from '../../relations/relations.ts'
-import PodPlaceholders from '../PodPlaceholders.vue'
-import PodSettingWarnings from '../PodSettingWarnings.vue'
-import PortForwarding from '../ports/PortForwarding.vue'
-import SelectsNothing from './SelectsNothing.vue'
-import { kindSections, overviews } from './overviews.ts'
-import { conditionSection } from '../../parts/sections/conditions.ts'
-import { columnSection } from './sections/generic.ts'
-import { metadataSections } from './sections/metadata.ts'
-import { relationSections } from '../../parts/sections/related.ts'
-import { useNodeDisk, useSelectedUsage, useUsage } from '../../parts/use-usage.ts'
-import { podOf } from '../../../../main/explain/objects/relations/pod-template.ts'
+import CountdownRow from '../CountdownRow.vue'
+import { hasFiles } from '../has-files.ts'
+import QuestionList from '../QuestionList.vue'
+import FoldedEntry from './FoldedEntry.vue'
+import ObjectFacts from './ObjectFacts.vue'
 
-const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
-const lab = useLab()
-const navigation = useNavigation()
-const visibility = useDiagnosisVisibility()
-const { reader, loading, gaps } = useLists()
-const usage = useUsage(props.object)
-const disk = useNodeDisk(props.object)
-const reference = referenceTo(props.object)
-const type = typeOf(props.object)
+/** What will happen to an object next, the entries that lead closer, and its facts. */
+const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean; hasFinding: boolean }>()
+defineEmits<{ ask: [id: string]; fill: [part: Filled] }>()
+const showsQuestions = defineModel<boolean>('showsQuestions', { required: true })
+const countdowns = useCountdowns()
+const pending = computed(() => {
+  const { name, namespace = '' } = props.object.metadata
+  return countdowns.of(`${props.object.kind}/${namespace}/${name}`)
+})
 const picture = pictureOf(props.object)
-const declared = overviews.get(type)
-const printed = useTable(() =>
-  declared
-    ? undefined
-    : withFieldSelector(resourcePath(props.resource, reference.namespace), { 'metadata.name': reference.name }),
-)
-
-const own = computed(() => [
-  ...(declared ? [] : [columnSection(printed.columns.value, printed.rows.value[0])]),
-  ...kindSections(props.object, {
-    reader,
-    verdicts: visibility.visible,
-    redacted: lab.hidesSecrets,
-    usage: usage.value,
-    disk: disk.value,
-  }),
-])
-const leadingCount = declared?.leadingCount ?? 1
-
-// The links and the picture can mean searching thousands of objects, so the object's own facts are painted first.
-const painted = useAfterPaint(() => true)
-const relations = computed(() =>
-  painted.value && !kindsLoading.value ? findRelations(props.object, reader) : undefined,
-)
-const podUsage = useSelectedUsage(
-  () => props.object,
-  () => relations.value?.selects.length ?? 0,
-)
-const podNotes = computed(() => (visibility.visible ? declared?.podNotes?.(props.object, reader) : undefined))
-const links = computed(
-  () => relations.value && relationSections(relations.value, visibility.visible, podUsage.value, podNotes.value),
-)
-const hasLinks = computed(() =>
-  Object.values(links.value ?? {})
-    .flat()
-    .some(({ count }) => count > 0),
-)
-const ownPods = computed(() => {
-  if (type === 'Pod') return [props.object]
-  return (podOf(props.object) && relations.value?.selects.flatMap(({ object }) => object ?? [])) ?? []
-})
-const conditions = computed(() => [conditionSection(props.object)])
-const metadata = computed(() => metadataSections(props.object, props.resource))
-
-provide(absenceKey, (target) => {
-  if (!visibility.visible || !relations.value) return undefined
-  const found = [...relations.value.uses, ...relations.value.ownedBy].find((each) =>
-    sameReference(each.reference, target),
-  )
-  return found?.object === null ? (found.optional ? 'optional' : 'required') : undefined
-})
+const isCommonNoun = ['Pod', 'Node', 'Namespace'].includes(typeOf(props.object))
+const noun = isCommonNoun ? props.object.kind.toLowerCase() : props.object.kind
+/** The facts would repeat a finding in Kubernetes' words, so they fold below one, unless the user is using them. */
+const wantsFacts = ref(false)
+const isFolded = computed(() => props.hasFinding && !wantsFacts.value)
 </script>
 
 <template>
-  <div class="overview" :aria-busy="!relations || loading">
-    <div v-if="picture && !gone && visibility.visible" class="lead">
-      <component :is="picture" v-if="painted" :key="object.metadata.uid" :object="object" />
-    </div>
-    <div class="column">
-      <ObjectDiagnosis v-if="!gone" :object="object" />
-      <PodPlaceholders :pods="ownPods" />
-      <PodSettingWarnings v-if="isOffered('observe.notes') && type === 'Pod'" :pod="object" />
-      <SectionList :sections="own.slice(0, leadingCount)" />
-      <PartialNotice :gaps="gaps" />
-      <SelectsNothing v-if="relations?.unmatched && visibility.visible" :unmatched="relations.unmatched" />
-      <SectionList :sections="links?.leading ?? []" />
-      <SectionList :sections="own.slice(leadingCount)" />
-    </div>
-    <div class="column">
-      <SectionList :sections="conditions" />
-      <SectionList :sections="links?.others ?? []" />
-      <div v-if="hasLinks && !gone" class="buttons">
-        <button
-          class="button"
-          @click="navigation.go('map', 'application', 'of', reference.namespace || '*', reference.name, type)"
+  <div class="overview">
+    <template v-if="!gone">
+      <CountdownRow v-for="countdown in pending" :key="countdown.event" :countdown="countdown" />
+      <div class="entries">
+        <FoldedEntry v-if="picture" data-entry="picture" title="Look closer" @click="$emit('fill', 'picture')">
+          {{ picture.title }}
+        </FoldedEntry>
+        <FoldedEntry
+          v-if="hasFiles(object) && isOffered('observe.files')"
+          title="Look closer"
+          @click="$emit('fill', 'files')"
         >
-          <Workflow :size="12" aria-hidden="true" />Draw these links
-        </button>
+          Files
+        </FoldedEntry>
+        <FoldedEntry data-entry="questions" :aria-expanded="showsQuestions" @click="showsQuestions = !showsQuestions">
+          Ask a question about this {{ noun }}
+        </FoldedEntry>
+        <QuestionList v-if="showsQuestions" class="questions" :object="object" @ask="$emit('ask', $event)" />
+        <FoldedEntry v-if="hasFinding" data-entry="facts" :aria-expanded="wantsFacts" @click="wantsFacts = !wantsFacts">
+          Its settings, status and related objects
+        </FoldedEntry>
       </div>
-      <PortForwarding v-if="!gone && isAvailable('forward.start')" :object="object" />
-      <SectionList :sections="metadata" />
-    </div>
+    </template>
+    <ObjectFacts
+      :folded="isFolded"
+      :object="object"
+      :resource="resource"
+      :gone="gone"
+      @focusin="wantsFacts = !isFolded"
+    />
   </div>
 </template>
 
 <style scoped>
 .overview,
-.column {
+.entries {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
-  gap: 14px 32px;
 }
-/* Keeps room for the picture, so that the facts move little when it arrives. */
-.lead {
-  display: grid;
-  grid-column: 1 / -1;
-  grid-template-columns: minmax(0, 1fr);
-  min-height: 160px;
+.overview {
+  gap: var(--space-2);
 }
-.buttons {
-  display: flex;
-  gap: 6px;
-}
-@container inspector (width >= 960px) {
-  .overview {
-    grid-template-columns: minmax(0, 6fr) minmax(0, 5fr);
-  }
+.questions {
+  margin: 0 0 var(--space-1) 5px;
 }
 </style>

@@ -22,6 +22,11 @@ beforeAll(loadKinds)
 const context = { reader: readerOf([]), verdicts: true, redacted: false }
 const soon = { timeout: 30_000, interval: 5 }
 
+async function unfoldFacts(inspector: ReturnType<typeof show>): Promise<void> {
+  const entry = inspector.find('[data-entry=facts][aria-expanded=false]')
+  if (entry.exists()) await entry.trigger('click')
+}
+
 function isInSchema(kind: Kind, path: string): boolean {
   let definition: Definition | undefined = mustSchemaOf(kind.schema)
   return path.split('.').every((name) => {
@@ -42,10 +47,10 @@ it('opens every served kind with only its required fields', async () => {
     useNavigation().selectObject(referenceTo(object))
     await flushPromises()
     await expect
-      .poll(
-        () => errors.length > 0 || inspector.find('.overview[aria-busy=false] [aria-label=Metadata]').exists(),
-        soon,
-      )
+      .poll(async () => {
+        await unfoldFacts(inspector)
+        return errors.length > 0 || inspector.find('.facts[aria-busy=false] [aria-label=Metadata]').exists()
+      }, soon)
       .toBe(true)
     expect.soft(errors.splice(0), kind.kind).toEqual([])
     expect.soft(inspector.text(), kind.kind).not.toMatch(/undefined|NaN|\[object/)
@@ -108,10 +113,13 @@ it('keeps verdicts back while a lesson hides diagnoses', async () => {
   const visibility = useDiagnosisVisibility()
   const inspector = show(Inspector)
   useNavigation().selectObject(referenceTo(pod))
-  await expect.poll(() => inspector.text(), soon).toMatch(/No Node matches disk=none.*absent not found/s)
+  await expect
+    .poll(() => unfoldFacts(inspector).then(() => inspector.text()), soon)
+    .toMatch(/No Node matches disk=none.*absent not found/s)
   visibility.setMode('on-request')
   await flushPromises()
   expect(inspector.text()).not.toMatch(/No Node matches|not found/)
+  await inspector.get('[data-entry=questions]').trigger('click')
   await inspector.get('[data-question=finalizers]').trigger('click')
   await expect.poll(() => inspector.get('.answer').text(), soon).toContain('Diagnosis is hidden')
   expect(inspector.get('.answer').text()).not.toContain('finalizer')

@@ -134,7 +134,7 @@ function replicasWished({ count, terms }: Wish, replicas: number): number {
 
 function menuAction(object: ApiObject, title: string, wish: Wish): MenuAction | undefined {
   const resource = useDiscovery().forKind(referenceTo(object))
-  const menu = resource && objectMenu(object, resource, (replicas) => replicasWished(wish, replicas))
+  const menu = resource && objectMenu(object, resource, { scaled: (replicas) => replicasWished(wish, replicas) })
   return menu && [menu.main, ...menu.groups.flat()].find((action) => action.title === title)
 }
 

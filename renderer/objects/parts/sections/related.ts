@@ -75,7 +75,7 @@ export function podSection(
   )
 }
 
-/** `leading` has what an object exists for, its pods, and goes near the top. */
+/** `leading` has an object's pods and its owners, and goes near the top. */
 export function relationSections(
   relations: Relations,
   verdicts: boolean,
@@ -89,9 +89,11 @@ export function relationSections(
   const named = (all: readonly Related[]): readonly Related[] =>
     verdicts ? all : all.map((each) => ({ ...each, object: undefined }))
   return {
-    leading: [podSection(merged.size > 0 ? 'Selects and owns' : 'Selects', pods, usage, podNotes)],
-    others: [
+    leading: [
+      podSection(merged.size > 0 ? 'Selects and owns' : 'Selects', pods, usage, podNotes),
       relatedSection('Owned by', named(relations.ownedBy)),
+    ],
+    others: [
       {
         ...relatedSection(
           'Owns',

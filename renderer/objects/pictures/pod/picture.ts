@@ -1,4 +1,8 @@
 import { defineAsyncComponent } from 'vue'
 import type { Picture } from '../picture.ts'
 
-export const picture: Picture = { types: ['Pod'], component: defineAsyncComponent(() => import('./PodPicture.vue')) }
+export const picture: Picture = {
+  types: ['Pod'],
+  title: 'How it starts and stops',
+  component: defineAsyncComponent(() => import('./PodPicture.vue')),
+}

@@ -1,7 +1,19 @@
 import { viewDeclarations } from '../../../../preload/contract/views.ts'
 import { examples } from './examples.ts'
 import { readStages } from './walks.ts'
-import { click, dialog, dismiss, go, inspector, page, readMenu, runCommand, textsOf, transcript } from './window.ts'
+import {
+  click,
+  dialog,
+  dismiss,
+  go,
+  has,
+  inspector,
+  page,
+  readMenu,
+  runCommand,
+  textsOf,
+  transcript,
+} from './window.ts'
 
 /** A view's other routes. Its tabs are found in the window. */
 const routes: Readonly<Record<string, readonly string[]>> = {
@@ -26,14 +38,6 @@ const unsteadyTabs = ['Log', 'Requests', 'Raft']
 const commonQuestions = ':is([data-question=access], [data-question=managers], [data-question=deletion])'
 /** These lists would be mostly Kubernetes' own objects, so they are searched for the example. */
 const crowded = /^(events|clusterroles|serviceaccounts|roles|rolebindings|configmaps|certificatesigningrequests)\b/
-const enlarged = [
-  'deployments.apps web',
-  'statefulsets.apps store',
-  'jobs.batch migrate',
-  'pods store-0',
-  'pods leaving',
-  'services web',
-]
 const wishes = ['why is web not ready', 'kill a server', 'scale api', 'payments', 'undo', 'what is a service']
 
 /** Every view, and the inspector for each kind. */
@@ -121,6 +125,11 @@ export function untidyViews(): void {
           await click('main [role=rowgroup] [role=row]', new RegExp(name))
           await reader.read(title, inspector)
           if (name === names[0] && /^(workloads|pods|cluster)$/.test(group)) await readMenu(reader, title, inspector)
+          for (const entry of ['facts', 'questions']) {
+            if (!(await has(`[data-entry=${entry}]`))) continue
+            await click(`[data-entry=${entry}]`)
+            await reader.read(`${title}, ${entry}`, `${inspector} .overview .${entry}`)
+          }
           const questions =
             title === 'deployments.apps web' ? '[data-question]' : `[data-question]:not(${commonQuestions})`
           const pressing = await textsOf('[data-question].pressing')
@@ -137,10 +146,10 @@ export function untidyViews(): void {
               await click(`${inspector} [role=tab]`, tab)
               await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .body`)
             }
-          if (enlarged.includes(title)) {
-            await click(`${inspector} [role=tab]`, 'Overview')
-            await click('.object-picture [aria-label="Enlarge the picture"]')
-            await reader.read(`${title}, enlarged`, '.object-picture.full :is(figcaption, .room)')
+          await click(`${inspector} [role=tab]`, 'Overview')
+          if (await has('[data-entry=picture]')) {
+            await click('[data-entry=picture]')
+            await reader.read(`${title}, picture`, '.object-picture.full :is(figcaption, .room)')
           }
           await click('[aria-label="Close the inspector"]')
         }

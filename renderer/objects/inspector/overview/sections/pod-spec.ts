@@ -81,15 +81,10 @@ export function podSpecSections(object: ApiObject, context: OverviewContext): Se
   ]
 }
 
-/** The facts that lead the Overview of a pod or workload. */
-export function workloadFacts(object: ApiObject): FactDeclarations {
-  const images = podOf(object)?.spec?.containers?.map(({ image }) => image)
-  const field = [templatePathOf(object), 'spec.containers.image'].filter(Boolean).join('.')
+/** A workload's selector, for the facts that lead its Overview. */
+export function selectorFact(object: ApiObject): FactDeclarations {
   const selector = valueAt(object, 'spec.selector') as LabelSelector | undefined
-  return {
-    [images?.length === 1 ? 'Image' : 'Images']: [field, lines(images)],
-    ...(selector && { Selector: ['spec.selector', selectorValue(selector)] as const }),
-  }
+  return selector ? { Selector: ['spec.selector', selectorValue(selector)] } : {}
 }
 
 /** Ready against desired, then the other counts by name. */

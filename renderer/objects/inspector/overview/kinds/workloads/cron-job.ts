@@ -3,14 +3,13 @@ import { facts } from '../../../../parts/section.ts'
 import { time, words } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'
 import { seconds } from '../../../../parts/sections/amounts.ts'
-import { podSpecSections, workloadFacts } from '../../sections/pod-spec.ts'
+import { podSpecSections } from '../../sections/pod-spec.ts'
 
 export const overview = defineOverview<CronJob>('CronJob.batch', (cronJob, context) => [
   facts('', cronJob, {
     Schedule: 'spec.schedule',
     'Time zone': 'spec.timeZone',
     Suspended: 'spec.suspend',
-    ...workloadFacts(cronJob),
     'Last scheduled': ['status.lastScheduleTime', time(cronJob.status?.lastScheduleTime) ?? words('Never')],
     'Last succeeded': 'status.lastSuccessfulTime',
     'Active Jobs': ['status.active', cronJob.status?.active?.length ?? 0],

@@ -2,7 +2,7 @@ import type { DaemonSet } from '../../../../../../main/api/generated/types.ts'
 import { facts } from '../../../../parts/section.ts'
 import { defineOverview } from '../../overview.ts'
 import { seconds } from '../../../../parts/sections/amounts.ts'
-import { podSpecSections, replicaValue, workloadFacts } from '../../sections/pod-spec.ts'
+import { podSpecSections, replicaValue, selectorFact } from '../../sections/pod-spec.ts'
 
 export const overview = defineOverview<DaemonSet>('DaemonSet.apps', (set, context) => {
   const { spec, status } = set
@@ -18,7 +18,7 @@ export const overview = defineOverview<DaemonSet>('DaemonSet.apps', (set, contex
         replicaValue(status?.numberReady, status?.desiredNumberScheduled, counts),
       ],
       Misscheduled: ['status.numberMisscheduled', status?.numberMisscheduled || undefined],
-      ...workloadFacts(set),
+      ...selectorFact(set),
     }),
     facts(
       'Rollout',

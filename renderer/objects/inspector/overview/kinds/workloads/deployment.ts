@@ -2,7 +2,7 @@ import type { Deployment } from '../../../../../../main/api/generated/types.ts'
 import { facts } from '../../../../parts/section.ts'
 import { defineOverview } from '../../overview.ts'
 import { seconds } from '../../../../parts/sections/amounts.ts'
-import { podSpecSections, replicaValue, workloadFacts } from '../../sections/pod-spec.ts'
+import { podSpecSections, replicaValue, selectorFact } from '../../sections/pod-spec.ts'
 
 export const overview = defineOverview<Deployment>('Deployment.apps', (deployment, context) => {
   const { spec, status, metadata } = deployment
@@ -14,7 +14,7 @@ export const overview = defineOverview<Deployment>('Deployment.apps', (deploymen
   return [
     facts('', deployment, {
       Replicas: ['spec.replicas', replicaValue(status?.readyReplicas, spec?.replicas, counts)],
-      ...workloadFacts(deployment),
+      ...selectorFact(deployment),
       Paused: 'spec.paused',
     }),
     facts(

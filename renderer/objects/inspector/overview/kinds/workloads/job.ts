@@ -5,7 +5,7 @@ import { facts } from '../../../../parts/section.ts'
 import { progress, words } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'
 import { seconds } from '../../../../parts/sections/amounts.ts'
-import { podSpecSections, workloadFacts } from '../../sections/pod-spec.ts'
+import { podSpecSections, selectorFact } from '../../sections/pod-spec.ts'
 
 export const overview = defineOverview<Job>('Job.batch', (job, context) => {
   const { active = 0, ready = 0, succeeded = 0, failed = 0, startTime, completionTime } = job.status ?? {}
@@ -20,7 +20,7 @@ export const overview = defineOverview<Job>('Job.batch', (job, context) => {
       Duration: ['', end ? ageSince(startTime ?? undefined, Date.parse(end)) : undefined],
       'Completed indexes': 'status.completedIndexes',
       'Failed indexes': 'status.failedIndexes',
-      ...workloadFacts(job),
+      ...selectorFact(job),
     }),
     facts(
       'Policy',

@@ -2,7 +2,7 @@ import type { ReplicaSet } from '../../../../../../main/api/generated/types.ts'
 import { facts } from '../../../../parts/section.ts'
 import { defineOverview } from '../../overview.ts'
 import { seconds } from '../../../../parts/sections/amounts.ts'
-import { podSpecSections, replicaValue, workloadFacts } from '../../sections/pod-spec.ts'
+import { podSpecSections, replicaValue, selectorFact } from '../../sections/pod-spec.ts'
 
 export const overview = defineOverview<ReplicaSet>(['ReplicaSet.apps', 'ReplicationController'], (set, context) => {
   const { spec, status, metadata } = set
@@ -15,7 +15,7 @@ export const overview = defineOverview<ReplicaSet>(['ReplicaSet.apps', 'Replicat
           available: status?.availableReplicas,
         }),
       ],
-      ...workloadFacts(set),
+      ...selectorFact(set),
       // A ReplicationController's selector is a plain set of labels.
       ...(set.apiVersion === 'v1' && { Selector: 'spec.selector' }),
       Revision: ['', metadata.annotations?.['deployment.kubernetes.io/revision']],

@@ -3,7 +3,7 @@ import { facts, table } from '../../../../parts/section.ts'
 import { link } from '../../../../parts/value.ts'
 import { defineOverview } from '../../overview.ts'
 import { seconds } from '../../../../parts/sections/amounts.ts'
-import { podSpecSections, replicaValue, workloadFacts } from '../../sections/pod-spec.ts'
+import { podSpecSections, replicaValue, selectorFact } from '../../sections/pod-spec.ts'
 
 export const overview = defineOverview<StatefulSet>('StatefulSet.apps', (set, context) => {
   const { spec, status, metadata } = set
@@ -15,7 +15,7 @@ export const overview = defineOverview<StatefulSet>('StatefulSet.apps', (set, co
   return [
     facts('', set, {
       Replicas: ['spec.replicas', replicaValue(status?.readyReplicas, spec?.replicas, counts)],
-      ...workloadFacts(set),
+      ...selectorFact(set),
       Service: ['spec.serviceName', link('Service', spec?.serviceName, metadata.namespace)],
     }),
     facts('Rollout', set, {
