@@ -148,7 +148,7 @@ watch(
     >Nothing of that name exists at this time.</EmptyState
   >
   <EmptyState v-else-if="!object" title="Reading" busy />
-  <component :is="fullPicture" v-else-if="fullPicture" :key="object.metadata.uid" :object="object" full />
+  <component :is="fullPicture" v-else-if="fullPicture" :key="object.metadata.uid" :object="object" />
   <template v-else-if="resource">
     <!-- An answer words the finding itself, where that matters to its question. -->
     <ObjectLead v-if="!gone && !(answer && tab === 'Overview')" :object="object" :finding="finding" />

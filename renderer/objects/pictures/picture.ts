@@ -6,6 +6,6 @@ export interface Picture {
   readonly types: readonly TypeName[]
   /** Its entry in the Overview, which says what it shows. */
   readonly title: string
-  /** Loaded on first use. Takes the props `object` and `full`, and has `frame/ObjectPicture.vue` as its root. */
+  /** Loaded on first use. Takes the prop `object`, and has `frame/ObjectPicture.vue` as its root. */
   readonly component: Component
 }

@@ -25,7 +25,7 @@ import { moveInTree, treeKey } from './tree.ts'
 import VolumeDetails from './VolumeDetails.vue'
 
 /** What one run of a container sees: its image, what it has written, and its volumes. */
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const diagnosis = useDiagnosisVisibility()
 const pod = computed(() => props.object as Pod)
 const containers = computed(() => containerViews(pod.value, undefined, []))

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Maximize2 } from '@lucide/vue'
 import { computed, ref, shallowRef, useTemplateRef, watchPostEffect } from 'vue'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import '../../../dashboards/picture/picture.css'
@@ -14,7 +13,6 @@ import { fieldAt, parsePath } from '../../../../main/explain/objects/field-path.
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
 import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
-import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { useNotice } from '../../../shared/stores/notices.ts'
 import { usePictureParts } from '../../../shared/stores/picture-parts.ts'
 import { captionOf } from '../../diagnosis/caption.ts'
@@ -32,27 +30,24 @@ const props = defineProps<{
   label: string
   verdict: string
   mark?: HealthMark | undefined
-  /** Why the object is broken. The Overview has a card for it, so only the full form words it. */
+  /** Why the object is broken. */
   finding?: Diagnosis | undefined
-  /** It fills the view. Otherwise it leads the Overview. */
-  full?: boolean
   loading?: boolean
   gaps?: readonly string[]
   wires?: readonly Wire[]
   /** The other objects whose fields it draws. */
   sources?: readonly ApiObject[]
 }>()
-const navigation = useNavigation()
 const diagnosis = useDiagnosisVisibility()
 const caption = computed(() => captionOf(props.verdict, props.mark, props.finding))
-useNotice('inspector', () => (props.full && props.finding ? [{ findingId: findingId(props.finding) }] : []))
+useNotice('inspector', () => (props.finding ? [{ findingId: findingId(props.finding) }] : []))
 const lessonParts = usePictureParts()
 const drawing = useTemplateRef('drawing')
 const size = useSize(useTemplateRef('figure'))
 /** In pixels. In a narrower view, the YAML would take the picture's room. */
 const widthForYaml = 1_200
 const yamlChoice = ref<boolean>()
-const showsYaml = computed(() => props.full && (yamlChoice.value ?? (size.width >= widthForYaml && !lessonParts.shown)))
+const showsYaml = computed(() => yamlChoice.value ?? (size.width >= widthForYaml && !lessonParts.shown))
 
 const pointed = shallowRef<Field>()
 /** Outlasts the pointer, so that it can move on to the YAML. */
@@ -93,14 +88,7 @@ watchPostEffect((onCleanup) => {
 </script>
 
 <template>
-  <figure
-    ref="figure"
-    class="picture object-picture"
-    :class="{ full }"
-    :aria-label="label"
-    :aria-busy="loading"
-    tabindex="-1"
-  >
+  <figure ref="figure" class="picture object-picture full" :aria-label="label" :aria-busy="loading" tabindex="-1">
     <div v-if="!diagnosis.visible && !diagnosis.awaitsPrediction" class="hidden"><DiagnosisGate /></div>
     <template v-else>
       <figcaption data-part="caption">
@@ -108,27 +96,18 @@ watchPostEffect((onCleanup) => {
         <p v-if="diagnosis.awaitsPrediction" class="verdict second">{{ withheldCaption }}</p>
         <p v-else-if="loading" class="verdict selectable">Reading…</p>
         <p v-else class="verdict selectable">
-          <CauseText v-if="full && caption.finding" :text="`${caption.finding.sentence} `" />{{ caption.text }}
+          <CauseText v-if="caption.finding" :text="`${caption.finding.sentence} `" />{{ caption.text }}
         </p>
-        <WholePictureButton v-if="full" />
+        <WholePictureButton />
         <slot name="tools" />
-        <button v-if="full" class="button" :aria-pressed="showsYaml" @click="yamlChoice = !showsYaml">YAML</button>
-        <button
-          v-else
-          class="icon-button"
-          aria-label="Enlarge the picture"
-          title="Enlarge the picture"
-          @click="navigation.filled = 'picture'"
-        >
-          <Maximize2 :size="13" />
-        </button>
+        <button class="button" :aria-pressed="showsYaml" @click="yamlChoice = !showsYaml">YAML</button>
       </figcaption>
       <div class="stage" :class="{ split: showsYaml }">
         <div class="room">
           <div
             ref="drawing"
             class="drawing"
-            :data-shown="full ? lessonParts.shown : undefined"
+            :data-shown="lessonParts.shown"
             @pointerover="point"
             @focusin="point"
             @pointerleave="pointed = undefined"
@@ -157,15 +136,10 @@ watchPostEffect((onCleanup) => {
   flex-direction: column;
   min-width: 0;
   margin: 0;
-  border: 1px solid var(--hairline);
-  border-radius: var(--radius-large);
-  outline: none;
-}
-.full {
   flex: 1;
   min-height: 0;
-  border-width: 1px 0 0;
-  border-radius: 0;
+  border-top: 1px solid var(--hairline);
+  outline: none;
 }
 .hidden {
   padding: var(--space-3);
@@ -175,11 +149,8 @@ figcaption {
   flex: none;
   align-items: center;
   gap: var(--space-2);
-  padding: 3px 4px 3px var(--space-2);
+  padding: 3px 4px 3px var(--space-3);
   border-bottom: 1px solid var(--hairline);
-}
-.full figcaption {
-  padding-left: var(--space-3);
 }
 .verdict {
   flex: 1;
@@ -190,11 +161,6 @@ figcaption {
 figcaption :deep(.button) {
   min-height: 24px;
   padding: 0 var(--space-2);
-}
-.icon-button {
-  flex: none;
-  width: 24px;
-  height: 24px;
 }
 .stage {
   display: grid;
@@ -207,8 +173,6 @@ figcaption :deep(.button) {
 }
 .room {
   container: picture / inline-size;
-}
-.full .room {
   overflow: auto;
 }
 .drawing {
@@ -217,11 +181,8 @@ figcaption :deep(.button) {
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
   gap: var(--space-2);
-  padding: var(--space-2);
   line-height: 1.3;
   isolation: isolate;
-}
-.full .drawing {
   min-height: 100%;
   /* The last row stays clear of the excerpt. */
   padding: var(--space-2) var(--space-3) 28px;
@@ -233,7 +194,7 @@ figcaption :deep(.button) {
 }
 .excerpt {
   position: absolute;
-  bottom: -11px;
+  bottom: var(--space-1);
   left: var(--space-2);
   z-index: 2;
   max-width: calc(100% - 2 * var(--space-2));
@@ -243,11 +204,8 @@ figcaption :deep(.button) {
   background: var(--depth-chosen);
   pointer-events: none;
 }
-.full .excerpt {
-  bottom: var(--space-1);
-}
 @media (min-width: 1700px) and (min-height: 900px) {
-  .full :is(.stage, figcaption) {
+  :is(.stage, figcaption) {
     zoom: 1.25;
   }
 }

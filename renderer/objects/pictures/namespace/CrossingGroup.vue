@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import type { Component } from 'vue'
 import MoreItems from '../../../shared/design/MoreItems.vue'
 import { crossingText, type Crossing } from './crossing.ts'
 import CrossingRow from './CrossingRow.vue'
@@ -7,18 +6,15 @@ import CrossingRow from './CrossingRow.vue'
 /** The first `count` crossings of one sort. Its three columns are its parent's: outside, the edge and inside. */
 defineProps<{
   title: string
-  icon: Component
   crossings: readonly Crossing[] | undefined
   count: number
-  brief?: boolean
 }>()
 const listedMax = 200
 </script>
 
 <template>
   <section class="group" :aria-label="title" :title="title">
-    <component :is="icon" v-if="brief" class="icon second" :size="13" aria-hidden="true" />
-    <p v-else class="heading">
+    <p class="heading">
       {{ title }}
       <small v-if="!crossings">not read yet</small>
       <MoreItems
@@ -30,12 +26,7 @@ const listedMax = 200
       />
     </p>
     <ul>
-      <CrossingRow
-        v-for="(crossing, index) in crossings?.slice(0, count)"
-        :key="index"
-        :crossing="crossing"
-        :brief="brief"
-      />
+      <CrossingRow v-for="(crossing, index) in crossings?.slice(0, count)" :key="index" :crossing="crossing" />
     </ul>
   </section>
 </template>
@@ -49,9 +40,6 @@ const listedMax = 200
   grid-template-rows: auto 1fr;
   padding-block: var(--group-padding, 2px);
   border-top: 1px solid var(--hairline);
-}
-.icon {
-  margin-top: 2px;
 }
 .heading {
   grid-column: 1 / 3;

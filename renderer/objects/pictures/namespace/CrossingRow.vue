@@ -6,7 +6,7 @@ import { field } from '../frame/field.ts'
 import { crossingText, stateTexts, type Crossing } from './crossing.ts'
 
 /** An arrow between an end outside and one inside, which crosses the edge or stops at it. */
-const props = defineProps<{ crossing: Crossing; brief?: boolean }>()
+const props = defineProps<{ crossing: Crossing }>()
 const navigation = useNavigation()
 const ends = computed(() => ({ outside: props.crossing.outside, inside: props.crossing.inside }))
 const tie = computed(() => props.crossing.source && field(props.crossing.source.path, props.crossing.source.object))
@@ -15,7 +15,7 @@ const tie = computed(() => props.crossing.source && field(props.crossing.source.
 <template>
   <li
     class="crossing"
-    :class="[crossing.state, crossing.direction, { brief }]"
+    :class="[crossing.state, crossing.direction]"
     :data-part="crossing.state === 'failing' ? undefined : 'explanation'"
     :title="crossingText(crossing)"
     v-bind="tie"
@@ -27,10 +27,10 @@ const tie = computed(() => props.crossing.source && field(props.crossing.source.
         class="clip"
         @click="reference && navigation.selectObject(reference)"
       >
-        <span v-if="!brief || !name || side === 'inside'" :class="{ second: name }">{{ words }}</span>
+        <span :class="{ second: name }">{{ words }}</span>
         {{ ' ' }}<b v-if="name" class="fact">{{ name }}</b>
       </component>
-      <span v-if="note && (!brief || !(words || name))" class="note clip">{{ note }}</span>
+      <span v-if="note" class="note clip">{{ note }}</span>
     </div>
     <span class="arrow" role="img" :aria-label="`${crossing.direction}: ${stateTexts[crossing.state]}`">
       <i class="outer" /><i class="inner" /><X v-if="crossing.state !== 'open'" :size="14" :stroke-width="3" />
@@ -63,9 +63,6 @@ const tie = computed(() => props.crossing.source && field(props.crossing.source.
 .outside {
   grid-area: 1 / 1;
   text-align: right;
-}
-.brief {
-  line-height: 1.45;
 }
 button {
   text-align: inherit;

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Cable, KeyRound, Tag } from '@lucide/vue'
 import { computed, useTemplateRef } from 'vue'
 import { useSize } from '../../../dashboards/picture/use-size.ts'
 import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
@@ -13,7 +12,7 @@ import type { NamespaceDefault } from './defaults.ts'
 import KindNames from './KindNames.vue'
 import { useNamespace } from './use-namespace.ts'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const navigation = useNavigation()
 const { model, loading, gaps } = useNamespace(() => props.object)
 const frame = useTemplateRef('frame')
@@ -22,7 +21,6 @@ const size = useSize(computed(() => (frame.value?.$el as HTMLElement | undefined
 const tallFrom = 540
 /** How many of each part are drawn. It depends on the height, so the class `stretches` keeps that from the terminal. */
 const most = computed(() => {
-  if (!props.full) return { kinds: 4, names: 0, limits: 2, defaults: 1, crossings: 5 }
   return size.height < tallFrom
     ? { kinds: 7, names: 1, limits: 4, defaults: 4, crossings: 7 }
     : { kinds: 12, names: 2, limits: 8, defaults: 4, crossings: 12 }
@@ -33,9 +31,9 @@ const turns = [0, 1, 2, 0, 2, 0, 2, 1, 0, 2, 1, 0, 2, 1, 0, 2, 1, 0, 2]
 const groups = computed(() => {
   const { names, rights, connections } = model.value
   const all = [
-    { part: 'names', title: 'Names', icon: Tag, crossings: names, count: 0 },
-    { part: 'rights', title: 'Rights', icon: KeyRound, crossings: rights, count: 0 },
-    { part: 'connections', title: 'Connections', icon: Cable, crossings: connections?.crossings, count: 0 },
+    { part: 'names', title: 'Names', crossings: names, count: 0 },
+    { part: 'rights', title: 'Rights', crossings: rights, count: 0 },
+    { part: 'connections', title: 'Connections', crossings: connections?.crossings, count: 0 },
   ]
   let left = most.value.crossings
   for (const turn of turns) {
@@ -70,29 +68,22 @@ function open({ object }: NamespaceDefault): void {
     :label="`Namespace ${object.metadata.name}: what is inside, what is shared, and what crosses its edge`"
     :verdict="model.verdict.text"
     :mark="model.verdict.mark"
-    :full="full"
     :gaps="gaps"
     :sources="sources"
     :aria-busy="loading"
   >
-    <template v-if="object.metadata.deletionTimestamp && full" #tools>
+    <template v-if="object.metadata.deletionTimestamp" #tools>
       <button class="button" @click="navigation.ask('finalizers')">What remains?</button>
     </template>
-    <div class="namespace-picture" :class="{ wide: full, terminating: object.metadata.deletionTimestamp }">
+    <div class="namespace-picture" :class="{ terminating: object.metadata.deletionTimestamp }">
       <div class="boundary" />
-      <p class="outside-title heading">Outside<small v-if="full">other namespaces and users</small></p>
+      <p class="outside-title heading">Outside<small>other namespaces and users</small></p>
       <p class="title clip" v-bind="field(['metadata', 'name'])">
         <span class="heading">Inside namespace</span> <b class="fact">{{ object.metadata.name }}</b>
       </p>
 
       <div class="edge">
-        <CrossingGroup
-          v-for="{ part, ...group } in groups"
-          :key="part"
-          v-bind="group"
-          :brief="!full"
-          :data-part="part"
-        />
+        <CrossingGroup v-for="{ part, ...group } in groups" :key="part" v-bind="group" :data-part="part" />
       </div>
 
       <div class="own">
@@ -118,7 +109,7 @@ function open({ object }: NamespaceDefault): void {
         </ul>
 
         <section class="quota" data-part="quota" aria-label="Quota">
-          <p v-if="full || !model.limits?.length" class="heading">
+          <p class="heading">
             Quota<small v-if="!model.limits">not read yet</small><small v-else-if="!model.limits.length">none</small>
             <small v-else>used, by workload</small>
             <button
@@ -141,7 +132,7 @@ function open({ object }: NamespaceDefault): void {
         </section>
 
         <section class="defaults" data-part="defaults" aria-label="Defaults">
-          <p class="heading">Defaults<small v-if="full">for a new pod</small></p>
+          <p class="heading">Defaults<small>for a new pod</small></p>
           <button
             v-for="each in model.defaults.slice(0, most.defaults)"
             :key="each.label"
@@ -156,9 +147,9 @@ function open({ object }: NamespaceDefault): void {
       </div>
 
       <section class="shared" data-part="shared" aria-label="Shared">
-        <p class="heading">Shared<small v-if="full">in no namespace</small></p>
+        <p class="heading">Shared<small>in no namespace</small></p>
         <ul class="kinds">
-          <KindNames v-for="group in model.shared" :key="group.kind" :group="group" :count="full ? 2 : 0" />
+          <KindNames v-for="group in model.shared" :key="group.kind" :group="group" :count="2" />
         </ul>
         <p v-if="!model.shared.length" class="third">It uses no node, volume or class.</p>
       </section>
@@ -169,13 +160,15 @@ function open({ object }: NamespaceDefault): void {
 <style scoped>
 /* The edge runs between the two halves of the arrows' column. */
 .namespace-picture {
+  --crossing-gap: 2px;
+  --group-padding: 3px;
   display: grid;
   grid-template:
-    auto auto auto /
-    [start] 15px [outside] minmax(0, 1fr) [arrow] 15px [edge] 15px [inside] minmax(0, 1.9fr) [own] 6px [end];
+    auto auto auto auto /
+    [start] 0 [outside] minmax(0, 1fr) [arrow] 24px [edge] 24px [inside] minmax(0, 1.2fr) [own] 6px [end];
 }
 .boundary {
-  grid-area: 1 / edge / -1 / end;
+  grid-area: 1 / edge / 4 / end;
   border: 2px solid var(--text-third);
   border-radius: var(--radius-large);
   background: color-mix(in srgb, var(--text) 4%, transparent);
@@ -185,7 +178,8 @@ function open({ object }: NamespaceDefault): void {
   border-color: var(--state-terminating);
 }
 .outside-title {
-  display: none;
+  grid-area: 1 / start / 2 / arrow;
+  padding-top: 5px;
 }
 .title {
   grid-area: 1 / edge / 2 / own;
@@ -208,18 +202,18 @@ function open({ object }: NamespaceDefault): void {
   grid-area: 2 / edge / 3 / own;
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
-  gap: 3px;
+  gap: 6px;
   padding: 0 0 4px var(--space-2);
 }
 .shared {
-  grid-area: 1 / start / 3 / arrow;
+  grid-area: 4 / start / 5 / end;
   padding-top: 5px;
 }
 .kinds {
   display: flex;
   flex-wrap: wrap;
   align-items: baseline;
-  gap: 0 var(--space-2);
+  gap: 3px;
 }
 .quota {
   display: grid;
@@ -240,10 +234,6 @@ function open({ object }: NamespaceDefault): void {
   text-decoration: underline dotted;
 }
 .defaults {
-  display: flex;
-  column-gap: 5px;
-}
-.wide .defaults {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
 }
@@ -253,66 +243,41 @@ function open({ object }: NamespaceDefault): void {
 .defaults button:hover .fact {
   color: var(--accent-text);
 }
-
-.wide {
-  --crossing-gap: 2px;
-  --group-padding: 3px;
-  grid-template:
-    auto auto auto auto /
-    [start] 0 [outside] minmax(0, 1fr) [arrow] 24px [edge] 24px [inside] minmax(0, 1.2fr) [own] 6px [end];
-}
-.wide .boundary {
-  grid-row: 1 / 4;
-}
-.wide .outside-title {
-  display: block;
-  grid-area: 1 / start / 2 / arrow;
-  padding-top: 5px;
-}
-.wide .shared {
-  grid-area: 4 / start / 5 / end;
-}
-.wide .kinds {
-  gap: 3px;
-}
-.wide .own {
-  gap: 6px;
-}
 @container picture (width >= 700px) {
-  .wide {
+  .namespace-picture {
     grid-template:
       auto minmax(0, 1fr) /
       [start] 0 [outside] minmax(0, 1.15fr) [arrow] 21px [edge] 21px [inside] minmax(0, 1.25fr) [own] minmax(0, 1.4fr)
       [end] minmax(0, 0.66fr);
     min-height: 270px;
   }
-  .wide .boundary {
+  .boundary {
     grid-row: 1 / -1;
   }
-  .wide .edge {
+  .edge {
     grid-row: 2;
   }
-  .wide .own {
+  .own {
     grid-area: 1 / own / -1 / end;
     gap: var(--space-2);
     margin: 8px 0 8px 6px;
     padding: 0 var(--space-2);
     border-left: 1px solid var(--hairline);
   }
-  .wide .shared {
+  .shared {
     grid-area: 1 / end / -1 / -1;
     padding-left: var(--space-2);
   }
-  .wide .shared .heading small {
+  .shared .heading small {
     display: block;
     margin: 0 0 4px;
   }
-  .wide .shared :deep(.kind-names) {
+  .shared :deep(.kind-names) {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     width: 100%;
   }
-  .wide .shared :deep(.names) {
+  .shared :deep(.names) {
     flex-wrap: wrap;
   }
 }

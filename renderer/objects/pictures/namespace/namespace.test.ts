@@ -142,9 +142,9 @@ test.each([
   expect(terminationText(namespace, [user])).toContain('It waits for pod web')
 })
 
-test.each([false, true])('paints every part at once, and then fills them in (full: %s)', async (full) => {
+test('paints every part at once, and then fills them in', async () => {
   withLab('standard')
-  const view = show(NamespacePicture, { props: { object: objectOf('Namespace', 'default'), full } })
+  const view = show(NamespacePicture, { props: { object: objectOf('Namespace', 'default') } })
   for (const part of ['inside', 'shared', 'quota', 'defaults', 'names', 'rights', 'connections'])
     expect(view.find(`[data-part=${part}]`).exists(), part).toBe(true)
   await expect.poll(() => view.get('[data-part=inside]').text(), { timeout: 20_000 }).toContain('Pod')

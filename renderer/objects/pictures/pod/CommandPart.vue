@@ -4,8 +4,7 @@ import { field } from '../frame/field.ts'
 import { commandView, type CommandRow } from './command.ts'
 import type { ContainerView } from './containers.ts'
 
-/** `brief` leaves out the four lists that the command is made from. */
-const props = defineProps<{ container: ContainerView; brief?: boolean }>()
+const props = defineProps<{ container: ContainerView }>()
 const command = computed(() => commandView(props.container))
 const fieldOf = ({ owner, list }: CommandRow): ReturnType<typeof field> =>
   field([...props.container.path, owner === 'pod' ? list : 'image'])
@@ -21,7 +20,7 @@ const result = computed(() => command.value.result.map(({ text }) => text).join(
   <div role="group" class="part" data-part="command" aria-label="Command">
     <p class="heading">Command<small data-part="explanation">the container ends when it does</small></p>
     <div class="lists">
-      <p v-for="row in brief ? [] : command.rows" :key="row.list" class="list" v-bind="fieldOf(row)">
+      <p v-for="row in command.rows" :key="row.list" class="list" v-bind="fieldOf(row)">
         <span :class="`from-${row.owner}`"
           ><span class="third">{{ row.owner }}</span> {{ row.label }}</span
         >
@@ -65,9 +64,6 @@ const result = computed(() => command.value.result.map(({ text }) => text).join(
   display: grid;
   grid-template-columns: max-content minmax(0, 1fr);
   column-gap: 6px;
-}
-.lists:empty {
-  display: none;
 }
 .list {
   display: grid;

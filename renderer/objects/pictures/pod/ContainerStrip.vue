@@ -10,7 +10,7 @@ import type { PodModel } from './pod-model.ts'
 import { graceSecondsOf, signalOf } from './termination.ts'
 
 /** The containers in start order. An arrow means that the next one waits for this one. */
-const props = defineProps<{ pod: Pod; model: PodModel; full?: boolean }>()
+const props = defineProps<{ pod: Pod; model: PodModel }>()
 defineEmits<{ open: [name: string] }>()
 const shownMax = 5
 const shown = computed(() => {
@@ -31,7 +31,7 @@ const roles = {
 <template>
   <div class="strip">
     <div class="containers" data-part="containers" role="group" aria-label="Containers in start order">
-      <span v-if="full" class="heading">{{ model.containers.length > 1 ? 'Start order' : 'Container' }}</span>
+      <span class="heading">{{ model.containers.length > 1 ? 'Start order' : 'Container' }}</span>
       <span v-for="each in shown" :key="each.name" class="line">
         <button
           class="tile line"
@@ -44,8 +44,8 @@ const roles = {
           <StateMark :mark="each.mark" :size="10" />
           <span v-if="each.role !== 'app'" class="second">{{ each.role }}</span>
           <b class="fact clip">{{ each.name }}</b>
-          <span v-if="each === model.opened || (full && shown.length < 4)" class="second">{{ each.state }}</span>
-          <span v-if="full && shown.length === 2" class="fact clip command">
+          <span v-if="each === model.opened || shown.length < 4" class="second">{{ each.state }}</span>
+          <span v-if="shown.length === 2" class="fact clip command">
             <span v-for="({ owner, text }, index) in commandView(each).result" :key="index" :class="`from-${owner}`">{{
               ` ${text}`
             }}</span>
@@ -65,7 +65,7 @@ const roles = {
         </button>
       </MoreItems>
     </div>
-    <p v-if="full && !model.termination" class="line third push" data-part="termination">
+    <p v-if="!model.termination" class="line third push" data-part="termination">
       When deleted:
       <template v-if="model.opened.spec.lifecycle?.preStop">
         <span v-bind="field([...model.opened.path, 'lifecycle', 'preStop'])">preStop</span><i class="arrow" />

@@ -16,7 +16,7 @@ import TerminationPart from './TerminationPart.vue'
 import TimelinePart from './TimelinePart.vue'
 import { usePodFacts } from './use-pod-facts.ts'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const { facts, loading, gaps } = usePodFacts(() => props.object)
 const chosen = computed(() => {
   const { uid, name } = chosenContainer.value ?? {}
@@ -31,13 +31,8 @@ const isProbed = computed(() => {
 })
 const lessonParts = usePictureParts()
 /** Its parts are separate cards, so those that a lesson leaves out give up their room. */
-const explained = computed(() => (props.full ? lessonParts.shown?.split(' ') : undefined))
-/** The compact form has room for the part that the verdict is about, or else for the command and resources. */
-function shows(...parts: PartName[]): boolean {
-  if (explained.value) return parts.some((part) => explained.value?.includes(part))
-  if (props.full || isFocus(...parts)) return true
-  return !model.value?.focus && (parts.includes('command') || parts.includes('resources'))
-}
+const explained = computed(() => lessonParts.shown?.split(' '))
+const shows = (...parts: PartName[]): boolean => parts.some((part) => explained.value?.includes(part) ?? true)
 </script>
 
 <template>
@@ -48,12 +43,11 @@ function shows(...parts: PartName[]): boolean {
     :verdict="model?.verdict.text ?? 'The pod has no containers.'"
     :mark="model?.verdict.mark"
     :finding="facts.finding"
-    :full="full"
     :loading="loading"
     :gaps="gaps"
   >
-    <div v-if="model" class="inside" :class="{ whole: full && !explained }">
-      <ContainerStrip :pod="facts.pod" :model="model" :full="full" @open="choose" />
+    <div v-if="model" class="inside" :class="{ whole: !explained }">
+      <ContainerStrip :pod="facts.pod" :model="model" @open="choose" />
       <TerminationPart v-if="model.termination" class="focus" :steps="model.termination.steps" />
       <div v-if="shows('image', 'command', 'resources')" class="row start">
         <ImagePart
@@ -62,26 +56,17 @@ function shows(...parts: PartName[]): boolean {
           :container="model.opened"
           :node="facts.pod.spec?.nodeName"
         />
-        <CommandPart
-          v-if="shows('command')"
-          :class="{ focus: isFocus('command') }"
-          :container="model.opened"
-          :brief="!full && !model.focus"
-        />
+        <CommandPart v-if="shows('command')" :class="{ focus: isFocus('command') }" :container="model.opened" />
         <ResourcesPart v-if="shows('resources')" :class="{ focus: isFocus('resources') }" :container="model.opened" />
       </div>
-      <div
-        v-if="full || isFocus('environment', 'mounts', 'runs', 'probes')"
-        class="row life"
-        :class="{ probed: isProbed }"
-      >
+      <div class="row life" :class="{ probed: isProbed }">
         <InputsPart
           v-if="shows('environment', 'mounts')"
           :class="{ focus: isFocus('environment', 'mounts') }"
           :pod="facts.pod"
           :container="model.opened"
           :refresh="model.refresh"
-          :rooms="full && !model.termination ? 6 : 3"
+          :rooms="model.termination ? 3 : 6"
         />
         <TimelinePart
           v-if="shows('runs', 'probes')"

@@ -15,9 +15,9 @@ const object = {
   },
 }
 
-test('the full picture has every part, says what it lacks, and opens the container that is clicked', async () => {
+test('the picture has every part, says what it lacks, and opens the container that is clicked', async () => {
   withLab()
-  const picture = show(PodPicture, { props: { object, full: true } })
+  const picture = show(PodPicture, { props: { object } })
   await vi.waitFor(() => expect(picture.text()).toContain('drawn from the Pod object alone'))
   expect(picture.find('.drawing [data-part=explanation]').exists()).toBe(true)
   const parts = picture.findAll('.drawing [data-part]:not([data-part=explanation])')

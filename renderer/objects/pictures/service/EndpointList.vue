@@ -22,7 +22,6 @@ const props = defineProps<{
   model: PortModel
   rows: readonly EndpointRow[]
   slices: readonly ApiObject[]
-  full?: boolean
 }>()
 const navigation = useNavigation()
 const marks: Readonly<Record<EndpointRow['state'], HealthMark>> = {
@@ -35,7 +34,7 @@ const marks: Readonly<Record<EndpointRow['state'], HealthMark>> = {
 const drawn = computed(() =>
   props.rows.map((row) => ({
     ...row,
-    declared: props.full && row.state !== 'unselected' && row.state !== 'held' ? declaredPort(row) : undefined,
+    declared: row.state !== 'unselected' && row.state !== 'held' ? declaredPort(row) : undefined,
   })),
 )
 const listed = computed(() => props.model.rows.filter(({ state }) => state !== 'unselected'))
@@ -54,7 +53,7 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
     <p v-if="isAliasOfAddress(service)" class="note">For an IP address, use a Service without a selector.</p>
     <p v-else class="note">The client looks this name up, and connects to it on whichever port it chooses.</p>
   </div>
-  <div v-else class="endpoints" :class="{ full }" data-part="endpoints">
+  <div v-else class="endpoints" data-part="endpoints">
     <div>
       <p class="line wrapping" data-part="selector" v-bind="field(['spec', 'selector'])">
         <span class="heading"
@@ -65,29 +64,19 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
         </span>
         <span v-else class="second">no selector</span>
       </p>
-      <p v-if="full && slices[0]" class="line second" data-part="detail" v-bind="field(['endpoints'], slices[0])">
+      <p v-if="slices[0]" class="line second" data-part="detail" v-bind="field(['endpoints'], slices[0])">
         <span class="whole">in EndpointSlice</span><ObjectLink :reference="referenceTo(slices[0])" />
         <span v-if="slices.length > 1" class="whole">+{{ slices.length - 1 }}</span>
       </p>
     </div>
-    <div
-      v-for="row in drawn"
-      :key="row.key"
-      class="row"
-      :class="[row.state, { tile: full }]"
-      :data-anchor="`row ${row.key}`"
-    >
+    <div v-for="row in drawn" :key="row.key" class="row tile" :class="row.state" :data-anchor="`row ${row.key}`">
       <PodChip v-if="row.pod" :pod="keyOf(row.pod)" v-bind="field(['metadata', 'labels'], row.pod)" />
-      <span
-        v-if="full || !row.pod"
-        class="fact address selectable"
-        v-bind="row.pod && field(['status', 'podIP'], row.pod)"
-      >
+      <span class="fact address selectable" v-bind="row.pod && field(['status', 'podIP'], row.pod)">
         {{ row.address }}
       </span>
       <p class="status" :title="row.label">
         <span class="result"><StateMark :mark="marks[row.state]" :size="9" /> {{ row.label }}</span>
-        <span v-if="full && row.hostname" class="fact second selectable">DNS: {{ row.hostname }}</span>
+        <span v-if="row.hostname" class="fact second selectable">DNS: {{ row.hostname }}</span>
         <span
           v-else-if="row.declared"
           class="fact"
@@ -98,10 +87,10 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
         </span>
       </p>
     </div>
-    <p v-if="listed.length === 0 && (full || rows.length === 0)" class="error">
+    <p v-if="listed.length === 0" class="error">
       {{ hasSelector(service) ? 'No pod matches the selector.' : 'No EndpointSlice lists an address.' }}
     </p>
-    <button v-if="full || rest > 0" class="why" @click="navigation.ask('service-pods')">
+    <button class="why" @click="navigation.ask('service-pods')">
       <template v-if="rest > 0">And {{ countText(rest) }} more. </template>Why not this pod?
     </button>
   </div>
@@ -111,9 +100,6 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
 .endpoints {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
-  gap: 2px;
-}
-.full {
   gap: var(--space-1);
 }
 .line {
@@ -146,18 +132,14 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
   border-color: var(--danger);
 }
 .status {
-  max-width: 170px;
   color: var(--text-second);
   overflow-wrap: anywhere;
-}
-.full .status {
   display: flex;
   flex-wrap: wrap;
   grid-column: 1 / -1;
   justify-content: space-between;
   gap: 0 6px;
   width: 100%;
-  max-width: none;
 }
 .result svg {
   display: inline;

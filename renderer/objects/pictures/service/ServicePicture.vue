@@ -5,7 +5,6 @@ import StateMark from '../../../shared/design/StateMark.vue'
 import { enforcementGaps } from '../../answers/reachability/enforcement.ts'
 import { slicesOf } from '../../candidates/service-pods.ts'
 import ObjectPicture from '../frame/ObjectPicture.vue'
-import CompactPath from './CompactPath.vue'
 import { sampleRows } from './endpoint-rows.ts'
 import EndpointList from './EndpointList.vue'
 import FullPath from './FullPath.vue'
@@ -16,7 +15,7 @@ import { verdictOf } from './verdict.ts'
 import { wiresOf } from './wires.ts'
 
 /** The ways into one port of a Service, from the outside to the container. */
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const { facts, loading, gaps: ownGaps } = useServiceFacts(() => props.object)
 const ports = computed(() =>
   portModels(facts.value).map((model) => {
@@ -33,11 +32,9 @@ const shown = computed(() => {
 const model = computed(() => shown.value.model)
 const hops = computed(() => hopsOf(facts.value, model.value))
 const direct = computed(() => directAnswer(facts.value.service, model.value))
-const rows = computed(() => sampleRows(model.value.rows, props.full ? 4 : 3))
+const rows = computed(() => sampleRows(model.value.rows, 4))
 const slices = computed(() => (slicesOf(facts.value.service, facts.value.reader) ?? []) as readonly ApiObject[])
-const wires = computed(() =>
-  props.full ? wiresOf(model.value, hops.value, rows.value, direct.value !== undefined) : undefined,
-)
+const wires = computed(() => wiresOf(model.value, hops.value, rows.value, direct.value !== undefined))
 const sources = computed(() => [
   ...rows.value.flatMap(({ pod }) => pod ?? []),
   ...model.value.routes.map(({ object }) => object),
@@ -57,7 +54,6 @@ const gaps = computed(() => {
     :verdict="shown.verdict.text"
     :mark="shown.verdict.mark"
     :finding="shown.verdict.finding"
-    :full="full"
     :loading="loading"
     :gaps="gaps"
     :wires="wires"
@@ -75,15 +71,9 @@ const gaps = computed(() => {
         <StateMark :mark="verdict.mark" :size="10" :label="verdict.mark" />{{ title }}
       </button>
     </div>
-    <component
-      :is="full ? FullPath : CompactPath"
-      :service="facts.service"
-      :model="model"
-      :hops="hops"
-      :direct="direct"
-    >
-      <EndpointList :service="facts.service" :model="model" :rows="rows" :slices="slices" :full="full" />
-    </component>
+    <FullPath :service="facts.service" :model="model" :hops="hops" :direct="direct">
+      <EndpointList :service="facts.service" :model="model" :rows="rows" :slices="slices" />
+    </FullPath>
   </ObjectPicture>
 </template>
 

@@ -11,12 +11,13 @@ const object = objectOf('Service', 'shop', {
   spec: { type: 'NodePort', clusterIP: '10.96.0.7', selector: { app: 'ngnix' }, ports },
 })
 
-it.each([true, false])("ties each hop to the chosen port's fields (full: %s)", async (full) => {
+it("ties each hop to the chosen port's fields", async () => {
   withLab('standard')
-  const view = show(ServicePicture, { props: { object, full } })
+  const view = show(ServicePicture, { props: { object } })
   await expect
     .poll(() => view.get('.verdict').text(), { timeout: 20_000 })
-    .toContain(full ? 'selector app=ngnix matches no pod' : 'Connections to shop:80 are refused')
+    .toContain('selector app=ngnix matches no pod')
+  expect(view.get('.verdict').text()).toContain('Connections to shop:80 are refused')
   expect(view.get('[data-part=load-balancer]').classes()).toContain('unused')
   expect(view.get('[data-part=node-port]').text()).toContain('nodePort: 30080')
   expect(view.get('[data-part=endpoints]').text()).toContain('Not selected: has app=nginx')

@@ -18,7 +18,7 @@ import { cronJobModel, localText, zoneOf, type Run } from './cron-job.ts'
 import { linearScale } from './time-scale.ts'
 import './workloads.css'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const finding = useFinding(() => props.object)
 const { reader, loading, gaps } = useLists()
 const events = useEvents(() => props.object)
@@ -26,12 +26,12 @@ const cronJob = computed(() => props.object as CronJob)
 const jobs = computed(() => dependentsOf(props.object, ['Job.batch'], reader) as Job[])
 const model = useTimed(
   (now) => ({
-    ...cronJobModel(cronJob.value, jobs.value, now, props.full ? 3 : 2, refusalIn(events.items.value)),
+    ...cronJobModel(cronJob.value, jobs.value, now, 3, refusalIn(events.items.value)),
     now,
   }),
   () => true,
 )
-const runs = computed(() => model.value.runs.slice(props.full ? -8 : -5))
+const runs = computed(() => model.value.runs.slice(-8))
 const scale = computed(() => {
   const { now } = model.value
   return linearScale(Math.min(now, runs.value[0]?.time ?? now), Math.max(now, runs.value.at(-1)?.time ?? now))
@@ -50,9 +50,7 @@ const settings = computed(() => {
   return [
     { name: 'timeZone', value: zoneOf(cronJob.value), effect: isZoneSet ? '' : 'assumed, as timeZone is not set' },
     { name: 'concurrencyPolicy', value: concurrencyPolicy, effect: policies[concurrencyPolicy] },
-    ...(props.full || startingDeadlineSeconds !== undefined
-      ? [{ name: 'startingDeadlineSeconds', value: deadline, effect: '' }]
-      : []),
+    { name: 'startingDeadlineSeconds', value: deadline, effect: '' },
     ...(suspend ? [{ name: 'suspend', value: 'suspended', effect: '' }] : []),
   ]
 })
@@ -73,7 +71,6 @@ function barOf({ time, job, endedAt }: Run): Record<string, string> {
     class="workload"
     label="Past and next runs"
     :object="object"
-    :full="full"
     :verdict="model.sentence"
     :mark="model.mark"
     :finding="finding"

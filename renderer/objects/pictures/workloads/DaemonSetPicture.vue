@@ -22,7 +22,7 @@ import { useHistory } from './use-history.ts'
 import WorkloadPod from './WorkloadPod.vue'
 import './workloads.css'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const finding = useFinding(() => props.object)
 const navigation = useNavigation()
 const { reader, loading, gaps } = useLists()
@@ -50,7 +50,7 @@ const shown = computed(() => {
     return outcome === 'held' || pods.some((pod) => awaited.value.has(pod)) ? 1 : 2
   }
   const ranked = nodes.value.map((node) => ({ node, rank: rank(node) })).sort((a, b) => a.rank - b.rank)
-  const kept = new Set(ranked.slice(0, props.full ? 8 : 4).map(({ node }) => node))
+  const kept = new Set(ranked.slice(0, 8).map(({ node }) => node))
   return nodes.value.filter((node) => kept.has(node))
 })
 const eligible = computed(() => nodes.value.filter(({ path }) => !path))
@@ -80,7 +80,6 @@ function noteOf(pod: Pod): string {
     class="workload"
     label="Nodes and their daemon pods"
     :object="object"
-    :full="full"
     :verdict="progress.sentence"
     :mark="progress.mark"
     :finding="finding"

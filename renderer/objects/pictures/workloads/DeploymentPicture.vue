@@ -29,7 +29,7 @@ import WorkloadPod from './WorkloadPod.vue'
 import WorkloadTime from './WorkloadTime.vue'
 import './workloads.css'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const finding = useFinding(() => props.object)
 const { reader, loading, gaps } = useLists()
 const byOwnerCount = indexBy(({ metadata }) => [String(metadata.ownerReferences?.length ?? 0)])
@@ -60,7 +60,7 @@ const colours = computed(() => new Map(sets.value.map((set) => [set.metadata.nam
 
 const groups = computed(() => {
   const sources = { ...timeline.value, pods: pods.value, progress: progress.value, deleterOf, creator: 'ReplicaSet' }
-  const lanes = lanesOf(sources, props.full ? 7 : 4)
+  const lanes = lanesOf(sources, 7)
   return sets.value
     .map((set) => {
       const own = lanes.filter(({ life }) => life.ownerName === set.metadata.name)
@@ -72,11 +72,8 @@ const groups = computed(() => {
         unshown: rollout.value.podsOf(set).length - own.filter(({ pod }) => pod).length,
       }
     })
-    .filter(
-      ({ set, lanes }, index) =>
-        index === 0 || replicasOf(set) > 0 || (props.full ? lanes.length > 0 : lanes.some(({ pod }) => pod)),
-    )
-    .slice(0, props.full ? 3 : 2)
+    .filter(({ set, lanes }, index) => index === 0 || replicasOf(set) > 0 || lanes.length > 0)
+    .slice(0, 3)
 })
 const others = computed(() => sets.value.filter((set) => !groups.value.some((group) => group.set === set)))
 const wires = computed(() =>
@@ -88,10 +85,10 @@ const verdict = computed(() => replicaVerdict(progress.value, timeline.value.liv
 /** For contrast, where there is room. */
 const barePods = computed(() => {
   const rows = groups.value.reduce((sum, { lanes }) => sum + Math.max(2, lanes.length), 0)
-  if (!props.full || rows > 5) return []
+  if (rows > 5) return []
   return byOwnerCount(reader.listOf('Pod', props.object.metadata.namespace), '0').slice(0, 2) as Pod[]
 })
-const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full ? [historyGap] : [])])
+const allGaps = computed(() => [...gaps.value, ...(isMissing.value ? [historyGap] : [])])
 </script>
 
 <template>
@@ -99,16 +96,15 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
     class="workload"
     label="Revisions and pods over time"
     :object="object"
-    :full="full"
     :verdict="verdict"
     :mark="progress.mark"
     :finding="finding"
     :loading="loading || isLoading"
     :gaps="allGaps"
     :sources="sets"
-    :wires="full ? wires : []"
+    :wires="wires"
   >
-    <template v-if="full" #tools><HistoryButton /></template>
+    <template #tools><HistoryButton /></template>
     <div class="timed head">
       <div class="tile stacked deployment wide-only" data-part="deployment">
         <span class="clip"
@@ -146,7 +142,7 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
         <span class="title"><span class="heading">ReplicaSet</span><ObjectLink :reference="referenceTo(set)" /></span>
         <span class="clip" v-bind="field(['spec', 'replicas'], set)">
           revision {{ revisionOf(set) }}, wants {{ replicasOf(set)
-          }}<template v-if="unshown > 0 && full"> ({{ unshown }} not shown)</template>
+          }}<template v-if="unshown > 0"> ({{ unshown }} not shown)</template>
         </span>
         <span
           v-if="lanes.length > 1"
@@ -166,7 +162,6 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
       >
     </div>
     <MoreItems
-      v-if="full"
       class="others"
       label="Earlier revisions"
       :count="others.length"
@@ -180,7 +175,7 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
         :text="`${revisionOf(set)}: ${set.metadata.name}`"
       />
     </MoreItems>
-    <WorkloadTime v-if="full" :object="object" />
+    <WorkloadTime :object="object" />
   </ObjectPicture>
 </template>
 

@@ -22,7 +22,7 @@ import SlotRow from './SlotRow.vue'
 import WorkloadTime from './WorkloadTime.vue'
 import './workloads.css'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const finding = useFinding(() => props.object)
 const { reader, loading, gaps } = useLists()
 const events = useEvents(() => props.object)
@@ -52,7 +52,7 @@ function noteOf(pod: Pod): string {
 }
 const lanes = computed(() =>
   livesOf(undefined, pods.value, 0)
-    .slice(props.full ? -7 : -3)
+    .slice(-7)
     .flatMap((life): Lane[] => {
       const pod = pods.value.find(({ metadata }) => metadata.uid === life.uid)
       return pod ? [{ life, pod, note: noteOf(pod), isLit: false }] : []
@@ -101,14 +101,13 @@ const gauges = computed(() => {
     class="workload"
     label="Completions, parallelism and retries"
     :object="object"
-    :full="full"
     :verdict="model.sentence"
     :mark="model.mark"
     :finding="finding"
     :loading="loading"
     :gaps="gaps"
   >
-    <template v-if="full" #tools><HistoryButton /></template>
+    <template #tools><HistoryButton /></template>
     <div class="gauges">
       <div
         v-for="{ name, value, total, counts, text } in gauges"
@@ -136,7 +135,7 @@ const gauges = computed(() => {
       activeDeadlineSeconds {{ spec.activeDeadlineSeconds }}: it fails at {{ clockText(model.deadlineAt) }} unless it
       has finished.
     </span>
-    <WorkloadTime v-if="full" :object="object" />
+    <WorkloadTime :object="object" />
   </ObjectPicture>
 </template>
 

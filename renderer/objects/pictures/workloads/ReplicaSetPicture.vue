@@ -24,7 +24,7 @@ import WorkloadTime from './WorkloadTime.vue'
 import './workloads.css'
 
 /** A ReplicaSet or a ReplicationController. */
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const finding = useFinding(() => props.object)
 const { reader, loading, gaps } = useLists()
 const set = computed(() => props.object as ReplicaSet)
@@ -39,10 +39,7 @@ const timeline = useTimed(
   isMoving,
 )
 const lanes = computed(() =>
-  lanesOf(
-    { ...timeline.value, pods: pods.value, progress: progress.value, deleterOf, creator: set.value.kind },
-    props.full ? 9 : 5,
-  ),
+  lanesOf({ ...timeline.value, pods: pods.value, progress: progress.value, deleterOf, creator: set.value.kind }, 9),
 )
 const wires = computed(() =>
   lanes.value.map(({ life, isLit }): Wire => ({ from: 'owner', to: life.uid, tone: isLit ? 'accent' : 'quiet' })),
@@ -64,7 +61,7 @@ const controller = computed(() => {
   )
 })
 const verdict = computed(() => replicaVerdict(progress.value, timeline.value.lives, deleterOf, [set.value]))
-const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full ? [historyGap] : [])])
+const allGaps = computed(() => [...gaps.value, ...(isMissing.value ? [historyGap] : [])])
 </script>
 
 <template>
@@ -72,15 +69,14 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
     class="workload"
     label="Desired replicas and pods"
     :object="object"
-    :full="full"
     :verdict="verdict"
     :mark="progress.mark"
     :finding="finding"
     :loading="loading || isLoading"
     :gaps="allGaps"
-    :wires="full ? wires : []"
+    :wires="wires"
   >
-    <template v-if="full" #tools><HistoryButton /></template>
+    <template #tools><HistoryButton /></template>
     <div class="inline">
       <span class="inline" data-part="slots" v-bind="field(['spec', 'replicas'])">
         <SlotRow :label="count" :total="replicas" :counts="{ running: ready, pending: active.length - ready }" />
@@ -91,7 +87,7 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
       </span>
     </div>
     <div class="timed" data-part="pods" :style="{ '--rows': lanes.length || 1 }">
-      <div v-if="full" class="tile stacked owner" data-anchor="owner" v-bind="field(['spec', 'selector'])">
+      <div class="tile stacked owner" data-anchor="owner" v-bind="field(['spec', 'selector'])">
         <span class="heading">{{ object.kind }}</span>
         <b class="fact clip">{{ object.metadata.name }}</b>
         <span class="second">counts the pods that its selector matches</span>
@@ -99,6 +95,6 @@ const allGaps = computed(() => [...gaps.value, ...(isMissing.value && props.full
       <PodLanes :lanes="lanes" />
       <span v-if="unshown > 0" class="name third">and {{ unshown }} more</span>
     </div>
-    <WorkloadTime v-if="full" :object="object" />
+    <WorkloadTime :object="object" />
   </ObjectPicture>
 </template>

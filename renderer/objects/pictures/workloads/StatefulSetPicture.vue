@@ -20,7 +20,7 @@ import { useHistory } from './use-history.ts'
 import WorkloadPod from './WorkloadPod.vue'
 import './workloads.css'
 
-const props = defineProps<{ object: ApiObject; full?: boolean }>()
+const props = defineProps<{ object: ApiObject }>()
 const finding = useFinding(() => props.object)
 const { reader, loading, gaps } = useLists()
 const set = computed(() => props.object as StatefulSet)
@@ -30,7 +30,7 @@ const { history, deleterOf } = useHistory(
   () => podsOf(props.object, reader),
 )
 const lives = computed(() => history.value?.lives ?? [])
-const ordinals = computed(() => ordinalsOf(set.value, reader, progress.value, lives.value, props.full ? 6 : 4))
+const ordinals = computed(() => ordinalsOf(set.value, reader, progress.value, lives.value, 6))
 /** The row above which the partition's line is drawn. It may be one past the last. */
 const partitionIndex = computed(() => {
   const first = firstUpdatedOrdinal(set.value)
@@ -62,7 +62,6 @@ const wires = computed(() =>
     class="workload"
     label="Ordinals with their DNS names, pods and claims"
     :object="object"
-    :full="full"
     :verdict="statefulVerdict(set, progress, lives, deleterOf)"
     :mark="progress.mark"
     :finding="finding"
