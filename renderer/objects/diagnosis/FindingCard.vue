@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import { subjectOf } from '../../../main/explain/diagnosis/brief.ts'
+import { findingId, subjectOf } from '../../../main/explain/diagnosis/brief.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { useNotice } from '../../shared/stores/notices.ts'
 import { showField } from '../parts/shown-field.ts'
 import CauseText from './CauseText.vue'
 import { useChangeSearches } from './change-searches.ts'
@@ -21,6 +22,7 @@ const subject = computed(() => subjectOf(shown.value))
 /** The object to edit. Undefined for a file on a node. */
 const target = computed(() => (subject.value && 'kind' in subject.value.target ? subject.value.target : undefined))
 const isElsewhere = computed(() => !sameReference(target.value, referenceTo(props.object)))
+useNotice('inspector', () => [{ findingId: findingId(props.finding.diagnosis) }])
 const isCloser = ref(false)
 </script>
 
