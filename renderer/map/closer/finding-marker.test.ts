@@ -1,5 +1,5 @@
 /** Every finding's sentence is replaced here, so a view that words a cause by itself does not show the marker. */
-import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { h, type Component } from 'vue'
 import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import ObjectCloseUp from './ObjectCloseUp.vue'
@@ -23,7 +23,7 @@ vi.mock('../../../main/explain/diagnosis/secret-masking.ts', async (original) =>
   withoutSecrets: (finding: object) => ({ ...finding, cause: `${marker}.`, reason: marker }),
 }))
 beforeAll(loadKinds)
-afterEach(() => (document.body.innerHTML = ''))
+beforeEach(() => (document.body.innerHTML = ''))
 
 const longAgo = '2020-01-01T00:00:00Z'
 const named = (name: string) => ({ name, namespace: 'default', creationTimestamp: longAgo })

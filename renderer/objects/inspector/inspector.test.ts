@@ -139,9 +139,8 @@ it('cordons a node with a PATCH, and types the drain command into the terminal',
   await chooseFromMenu('Actions', 'Cordon')
   await eventually(() => expect(lab.requestLog).toContain('PATCH /api/v1/nodes/worker-1'))
   const status = { conditions: [{ type: 'Ready', status: 'True' }] }
-  lab.cluster.put({
-    ...objectOf('Node', 'worker-1', { spec: { unschedulable: true }, status }),
-  })
+  const spec = { unschedulable: true }
+  lab.cluster.put({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-1' }, spec, status })
   await shownElement('button.primary', 'Uncordon')
   await chooseFromMenu('Actions', 'Drain')
   await eventually(() =>
