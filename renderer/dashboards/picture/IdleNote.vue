@@ -9,21 +9,23 @@ import { useWork } from '../../shared/stores/work.ts'
 const debug = useDebugger()
 const subject = useSubject()
 const work = useWork()
-const mayStillWork = computed(() => {
-  const isRunning = subject.line.some(
+const isRunning = computed(() =>
+  subject.line.some(
     ({ argv, endedAt = Infinity }) => argv !== undefined && endedAt > (viewedAt.value ?? Number.MAX_VALUE),
-  )
-  return isRunning || (subject.component !== undefined && debug.targetIn(subject.component) !== undefined)
+  ),
+)
+/** The picture's own sentence says that a loop is held, and what a fault has broken. */
+const isExplained = computed(() => {
+  const isHeld = subject.component !== undefined && debug.targetIn(subject.component) !== undefined
+  return isHeld || (subject.isLast && subject.command?.origin === 'fault')
 })
 const text = computed(() => {
   const { done } = work
-  if (!done || !subject.current || subject.isOpen) return undefined
-  const isTyped = subject.isLast && subject.command?.origin === 'command'
-  const about = isTyped ? 'your last command' : `“${subject.command?.title ?? subject.text}”`
-  if (done.groups.length > 0) return undefined
+  if (!done || done.groups.length > 0 || !subject.current || subject.isOpen || isExplained.value) return undefined
+  const about = subject.isLast ? 'your last command' : `“${subject.command?.title ?? subject.text}”`
   if (done.partial) return `The history has no record of its work for ${about}.`
-  if (mayStillWork.value) return `It has done nothing for ${about} so far.`
-  if (isTyped && done.idleReason) return `Your last command ${done.idleReason}.`
+  if (isRunning.value) return `It has done nothing for ${about} so far.`
+  if (subject.isLast && done.idleReason) return `Your last command ${done.idleReason}.`
   return `It did nothing for ${about}.`
 })
 </script>

@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { computed, inject, ref, useTemplateRef } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { isPast } from '../../shared/bridge/past.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
-import { useWork } from '../../shared/stores/work.ts'
 import type { DrawnRecord } from './drawn-record.ts'
 import IdleNote from './IdleNote.vue'
 import { lastKnownKey } from './last-known.ts'
+import { pictureState } from './picture-state.ts'
 import './picture.css'
 import SentenceLead from './SentenceLead.vue'
 import StoryControls from './StoryControls.vue'
@@ -37,14 +36,9 @@ const isLastKnown = inject(lastKnownKey, ref(false))
 const diagnosis = useDiagnosisVisibility()
 const parts = usePictureParts()
 const subject = useSubject()
-const work = useWork()
 const size = useSize(useTemplateRef('room'))
 /** Only a component's dashboard has states. */
-const state = computed(() => {
-  if (!subject.component || props.isLoading) return undefined
-  if (props.record) return work.isEarlier ? 'earlier' : 'work'
-  return isPast.value ? 'earlier' : 'now'
-})
+const state = computed(() => (subject.component && !props.isLoading ? pictureState(props.record) : undefined))
 const stage = computed(() => props.playback?.step)
 const isGrey = computed(() => isLastKnown.value && !props.record)
 </script>

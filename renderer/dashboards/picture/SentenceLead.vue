@@ -6,19 +6,19 @@ import { clockText } from '../../../main/text/time.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
-import { useWork } from '../../shared/stores/work.ts'
 import type { DrawnRecord } from './drawn-record.ts'
 import { lineTitle } from './line-title.ts'
+import { isOfSubject, pictureState } from './picture-state.ts'
 
 /** Begins a dashboard's sentence with its state: "Now", the user's last command, or the time of an earlier moment. */
 const props = defineProps<{ record: DrawnRecord | undefined; isLastKnown: boolean }>()
 const player = usePlayer()
 const subject = useSubject()
-const work = useWork()
 const earlierTime = computed(() => {
   if (!props.record) return viewedAt.value
-  return work.isEarlier ? props.record.time : undefined
+  return pictureState(props.record) === 'earlier' ? props.record.time : undefined
 })
+const namesSubject = computed(() => props.record !== undefined && isOfSubject(props.record))
 const commands = computed(() => lineTitle(subject.line))
 const wholeLine = computed(() => subject.line.map(commandText).join('; '))
 </script>
@@ -29,8 +29,8 @@ const wholeLine = computed(() => subject.line.map(commandText).join('; '))
     <span v-else-if="isLastKnown && !record" class="badge"><History :size="12" />Last known</span>
     <b v-else-if="!record">Now</b>
     {{ ' ' }}<b v-if="player.step">{{ player.step.title }}.</b>
-    <b v-else-if="record && subject.object">{{ subject.text }}</b>
-    <span v-else-if="record" class="commands" :class="{ fact: subject.command?.argv }" :title="wholeLine">
+    <b v-else-if="namesSubject && subject.object">{{ subject.text }}</b>
+    <span v-else-if="namesSubject" class="commands" :class="{ fact: subject.command?.argv }" :title="wholeLine">
       <template v-for="({ words, failed }, index) in commands" :key="index"
         >{{ index > 0 ? '; ' : '' }}<span :class="{ error: failed }">{{ words }}</span
         ><span v-if="failed && commands.length > 1" class="error"> (failed)</span></template
@@ -42,13 +42,16 @@ const wholeLine = computed(() => subject.line.map(commandText).join('; '))
 
 <style scoped>
 .lead > * {
-  margin-right: var(--space-1);
+  margin-right: 3px;
 }
 b,
 .commands {
   font-weight: 600;
 }
 .commands {
+  padding: 1px 6px;
+  border-radius: var(--radius);
+  background: var(--depth-chosen);
   color: var(--accent-text);
 }
 .badge {

@@ -96,7 +96,7 @@ export function useDecision(part: Part<'decision'>, logged: () => readonly Decis
     decision,
     record: computed((): DrawnRecord | undefined => {
       if (!routed.value) return record.value
-      return { kind: 'decision', key: String(routed.value.id), time: routed.value.time }
+      return { kind: 'decision', key: String(routed.value.id), time: routed.value.time, isRouted: true }
     }),
     isLoading: computed(() => !decision.value && (part.isLoading || (!!mainItem.value && fetched.isLoading))),
     isChosen: computed(() => routed.value !== undefined || isAskedFor.value),

@@ -1,6 +1,6 @@
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import { computed, reactive } from 'vue'
-import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
+import type { ComponentName } from '../../../preload/contract/components.ts'
 import type { HistoryRecord, RecordList, RecordQuery } from '../../../preload/contract/history.ts'
 import type { RecordKind } from '../../../preload/contract/topics/records.ts'
 import { viewedAt } from '../bridge/past.ts'
@@ -32,20 +32,9 @@ export interface Part<K extends RecordKind> extends Records<K> {
   readonly machine: string | undefined
   /** Changes with the subject, the step and the pick, so that a picture can forget what the user chose in it. */
   readonly position: string
-  /** Why there is nothing to show, if there is a subject and no record. `reason` is a clause: "it created no pod". */
-  absence(reason?: string): string | undefined
 }
 
 const nodeComponents: ReadonlySet<ComponentName> = new Set(['kubelet', 'runtime', 'kube-proxy'])
-const actors: Readonly<Partial<Record<ComponentName, string>>> = {
-  'api-server': 'The API server',
-  etcd: 'etcd’s log',
-  scheduler: 'The scheduler',
-  controllers: 'The controller manager',
-  cloud: 'The cloud controller manager',
-  kubelet: 'The kubelet',
-  runtime: 'The container runtime',
-}
 
 /** Records from the history, by default at the viewed time. The last ones stay until the next arrive. */
 export function useRecords<K extends RecordKind>(
@@ -108,13 +97,5 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
       return ofStep || node.value || (last && subject.current ? machineOf(last.process) : undefined)
     }),
     position: computed(() => JSON.stringify([subject.current, player.step?.key, work.picked?.pick])),
-    absence(reason?: string): string | undefined {
-      if (!subject.isChosen || !subject.current || list.isLoading || list.total > 0) return undefined
-      const actor = actors[component] ?? componentDeclarations[component].title
-      const about = subject.command?.title ?? subject.text
-      if (list.partial)
-        return `${actor} has no record of ${about}. The history begins when the lab starts, and drops its oldest records.`
-      return `${actor} has had no part in ${about}${reason ? `: ${reason}` : ''}.`
-    },
   }) as Part<K>
 }

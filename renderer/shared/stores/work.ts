@@ -30,6 +30,8 @@ export const useWork = defineStore('work', () => {
   watch(position, (now) => now === choice.value?.position || (choice.value = undefined))
   const picked = computed(() => (choice.value?.position === position.value ? choice.value.item : undefined))
 
+  const isUserChoice = computed(() => (subject.isChosen && !subject.isLast) || picked.value?.isIntermediate === true)
+
   function pick(item: WorkItem): void {
     // The record decides the instance and the controller.
     const { view, path } = navigation.place
@@ -44,9 +46,9 @@ export const useWork = defineStore('work', () => {
     /** The component did nothing for the subject, so its picture draws the present. */
     isIdle: computed(() => !subject.isOpen && (subject.current === undefined || done.value?.groups.length === 0)),
     /** The user has asked for a moment before the end of their last command. */
-    isEarlier: computed(
-      () => isPast.value || subject.isOpen || !subject.isLast || picked.value?.isIntermediate === true,
-    ),
+    isEarlier: computed(() => isPast.value || subject.isOpen || isUserChoice.value),
+    /** That moment is another subject's or an intermediate item's, from which `backToNow` returns. */
+    isUserChoice,
     picked,
     pick,
     /** Shows the component's work for the subject if it has any, and otherwise its last work. */

@@ -15,7 +15,7 @@ export function idleReason(
   const writes = records.flatMap(({ request }) => request?.writes ?? []).filter(({ kind }) => kind !== 'Event')
   const podsWere = (type: string): boolean => writes.some(({ kind, effect }) => kind === 'Pod' && effect.type === type)
   if (component === 'api-server') return 'sent it no request'
-  if (component === 'dns') return 'looked up no name'
+  if (component === 'dns') return 'sent it no query'
   if (writes.length === 0 && records.every(({ kind }) => kind === 'request' || kind === 'etcd-write')) {
     if (records.some(({ request }) => request?.rejection)) return 'was refused'
     if (records.length > 0 && !commands.some(({ wrote }) => wrote)) return 'only read data'

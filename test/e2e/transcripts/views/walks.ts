@@ -6,18 +6,13 @@ const caption = '[data-part=following]'
 
 /** A dashboard's Look closer. Read the whole picture first. */
 export async function readStages(reader: ViewReader, title: string): Promise<void> {
-  // The stages would play on in real time.
-  const count = await page.evaluate(async () => {
-    document.querySelector<HTMLElement>('main [data-part=replay]')?.click()
-    await new Promise((resolve) => setTimeout(resolve))
-    document.querySelector<HTMLElement>('[aria-label="Pause the story"]')?.click()
-    return Number(
-      /^1 of (\d+)$/.exec(document.querySelector('main figcaption p > .third')?.textContent ?? '')?.[1] ?? 0,
-    )
-  })
+  if (!(await has('main [data-part=replay]'))) return
+  await click('main [data-part=replay]')
+  const [position = ''] = await textsOf(`main ${caption} .arrows`)
+  const count = Number(/^1 of (\d+)$/.exec(position)![1])
   for (let stage = 1; stage <= count; stage++) {
     await reader.readChange(`${title}, stage ${stage}`, 'main')
-    await click(`${caption} [aria-label=Next]`)
+    await click(`${caption} [aria-label="Next stage"]`)
   }
 }
 
