@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import type { DnsServer } from '../../../preload/contract/topics/node-network.ts'
 import { useCore } from '../../shared/api/collection.ts'
-import { isPast } from '../../shared/bridge/past.ts'
+import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -45,7 +45,7 @@ const server = computed(
 const services = useCore('services')
 /** What CoreDNS knew in the past is not recorded, so the Services of that time stand for it. */
 const viewedServer = computed((): DnsServer | undefined => {
-  if (!server.value || !isPast.value) return server.value
+  if (!server.value || isAvailable('observe.topic')) return server.value
   const known = services.items.value.map(({ metadata: { namespace = '', name }, spec }) => {
     const { externalName, clusterIP } = spec as ServiceSpec
     return { namespace, name, data: externalName ?? clusterIP ?? '' }

@@ -7,7 +7,6 @@ import type { DnsAttempt, DnsServer } from '../../../preload/contract/topics/nod
 import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { isPast } from '../../shared/bridge/past.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ClientChip from '../node/ClientChip.vue'
@@ -52,7 +51,7 @@ const decisive = computed(() => lookup.value && decisiveAttempt(lookup.value))
 const chosen = computed(() => attempts.value.find(({ name }) => name === choice.value))
 const story = computed<Story>(() => {
   if (change.value) return nameChangeStory(change.value)
-  if (!lookup.value) return standingStory(props.server, isPast.value)
+  if (!lookup.value) return standingStory(props.server)
   const whole = lookupStory(lookup.value)
   return chosen.value ? { ...whole, text: `${code(chosen.value.name)}: ${attemptText(chosen.value)}` } : whole
 })

@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import type { DnsAttempt, DnsLookup, DnsServer } from '../../../preload/contract/topics/node-network.ts'
 import { withheldLookup } from '../../shared/bridge/withheld/node.ts'
 import { lookupStory, standingRecords, standingStory } from './dns-story.ts'
+import { viewAt } from '../../shared/bridge/past.ts'
 
 const server: DnsServer = {
   pod: 'kube-system/coredns',
@@ -38,9 +39,11 @@ it.each<[string, Partial<DnsAttempt>]>([
 })
 
 it('says which names CoreDNS answers', () => {
-  expect(standingStory(server, false).text).toBe('CoreDNS answers the name `db.shop` with `10.96.0.7`.')
+  expect(standingStory(server).text).toBe('CoreDNS answers the name `db.shop` with `10.96.0.7`.')
   const services = [...server.services, { namespace: 'default', name: 'web', data: 'None' }]
-  expect(standingStory({ ...server, services, serviceCount: 2 }, true).text).toBe(
+  viewAt(1)
+  onTestFinished(() => viewAt(undefined))
+  expect(standingStory({ ...server, services, serviceCount: 2 }).text).toBe(
     'CoreDNS knew the names of your 2 Services.',
   )
 })

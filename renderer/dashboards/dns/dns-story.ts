@@ -17,6 +17,7 @@ import type {
 } from '../../../preload/contract/topics/node-network.ts'
 import { code } from '../../../main/text/marked-text.ts'
 import { isSystemService, withCode, type Story } from '../node/story.ts'
+import { tense } from '../picture/tense.ts'
 
 export const isSystemRecord = ({ namespace, name }: DnsServiceRecord): boolean =>
   isSystemService(`${namespace}/${name}`)
@@ -69,9 +70,9 @@ export function nameChangeStory({ namespace, name, isLearned }: NameChange): Sto
   return { mark: 'completed', text, steps: [] }
 }
 
-function namesText({ services, serviceCount }: DnsServer, isPast: boolean): string {
+function namesText({ services, serviceCount }: DnsServer): string {
   const own = services.filter((each) => !isSystemRecord(each))
-  const [knows, answers] = isPast ? ['knew', 'answered'] : ['knows', 'answers']
+  const [knows, answers] = tense(['knows', 'answers'], ['knew', 'answered'])
   if (serviceCount > services.length) return `CoreDNS ${knows} the names of ${serviceCount} Services.`
   if (own.length > 1) return `CoreDNS ${knows} the names of your ${own.length} Services.`
   const [only] = own
@@ -80,15 +81,15 @@ function namesText({ services, serviceCount }: DnsServer, isPast: boolean): stri
   return `CoreDNS ${answers} the name ${name} with ${only.data === 'None' ? 'the IPs of its pods' : code(only.data)}.`
 }
 
-export function standingStory(server: DnsServer | undefined, isPast: boolean): Story {
+export function standingStory(server: DnsServer | undefined): Story {
   if (!server?.running) {
-    const text = isPast ? 'No CoreDNS was running.' : 'No CoreDNS is running, so pods cannot look up names.'
+    const text = tense('No CoreDNS is running, so pods cannot look up names.', 'No CoreDNS was running.')
     return { mark: 'failed', text, steps: [] }
   }
   if (!server.synced) return { mark: 'pending', text: 'CoreDNS has not read the Services yet.', steps: [] }
   if (server.serviceCount === 0)
-    return { mark: 'pending', text: `CoreDNS ${isPast ? 'knew' : 'knows'} the name of no Service.`, steps: [] }
-  return { mark: 'running', text: namesText(server, isPast), steps: [] }
+    return { mark: 'pending', text: `CoreDNS ${tense('knows', 'knew')} the name of no Service.`, steps: [] }
+  return { mark: 'running', text: namesText(server), steps: [] }
 }
 
 const marks = { answered: 'running', failed: 'failed', 'left the lab': 'unknown' } as const

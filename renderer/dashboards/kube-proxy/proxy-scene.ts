@@ -63,7 +63,7 @@ export function recordScene(record: ProxyRecord, { port, pod, inForce }: SceneOp
 export function standingScene(
   { mode, rules, total }: NodeRulesView,
   port: string | undefined,
-  standing: Standing,
+  { upkeep, hasAllRules }: Pick<Standing, 'upkeep'> & { readonly hasAllRules: boolean },
 ): Scene {
   const rule =
     rules.find((each) => keyOfRule(each) === port) ??
@@ -71,6 +71,6 @@ export function standingScene(
     rules.findLast(({ name }) => !isSystemService(name)) ??
     rules.find(({ endpointCount }) => endpointCount > 1) ??
     rules[0]
-  const areSystems = !standing.isPast && total === rules.length && rules.every(({ name }) => isSystemService(name))
-  return { story: standingStory(rule, mode, { ...standing, areSystems }), mode, rule }
+  const areSystems = hasAllRules && total === rules.length && rules.every(({ name }) => isSystemService(name))
+  return { story: standingStory(rule, mode, { upkeep, areSystems }), mode, rule }
 }

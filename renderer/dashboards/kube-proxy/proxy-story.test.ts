@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import type { ServiceConnection, ServiceRule } from '../../../preload/contract/topics/node-network.ts'
 import { withheldConnection } from '../../shared/bridge/withheld/node.ts'
 import { recordScene } from './proxy-scene.ts'
 import { connectionStory, standingStory, type ProxyRecord } from './proxy-story.ts'
+import { viewAt } from '../../shared/bridge/past.ts'
 
 const endpoint = { text: '10.244.1.2:80' }
 const rule: ServiceRule = {
@@ -54,7 +55,6 @@ const refusing: ServiceRule = { ...rule, endpointCount: 0, endpoints: [] }
 
 test.each([
   [served, {}, 'Service `web` leads to 1 pod.'],
-  [served, { isPast: true }, 'Service `web` led to 1 pod.'],
   [refusing, {}, 'Service `web` has no ready pod, so a connection to it is refused.'],
   [
     { ...rule, endpointCount: 2 },
@@ -74,4 +74,10 @@ test('draws the rule in force in place of a refusal that has ended, except for a
     story: { text: 'kube-proxy wrote the rules of Service `web`, which now leads to 1 pod.' },
   })
   expect(recordScene(record, {}).story.text).toMatch(/refuse connections to Service `web`, which had no ready pod/)
+})
+
+test('tells the rule of an earlier time in the past tense', () => {
+  viewAt(1)
+  onTestFinished(() => viewAt(undefined))
+  expect(standingStory(served, 'iptables').text).toBe('Service `web` led to 1 pod.')
 })

@@ -17,6 +17,7 @@ import type {
 import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { withCode, type Story } from '../node/story.ts'
+import { tense } from '../picture/tense.ts'
 
 export type ProxyRecord = HistoryRecord<'rule-change'> | HistoryRecord<'connection'>
 
@@ -132,18 +133,18 @@ export interface Standing {
   readonly upkeep?: 'stale' | 'off' | undefined
   /** All of the node's rules are for the system's Services. */
   readonly areSystems?: boolean
-  readonly isPast?: boolean
 }
 
 /** Tells the rules as they stand. */
 export function standingStory(rule: ServiceRule | undefined, mode: string, standing: Standing = {}): Story {
-  const { upkeep, areSystems, isPast } = standing
-  const [is, has, leads] = isPast ? ['was', 'had', 'led'] : ['is', 'has', 'leads']
+  const { upkeep, areSystems } = standing
+  const [is, has, leads] = tense(['is', 'has', 'leads'], ['was', 'had', 'led'])
   if (upkeep === 'off') return { mark: 'failed', text: `This node ${is} off, so no rule ${is} in force.`, steps: [] }
   if (!rule) {
-    const text = isPast
-      ? 'The history has no Service rules of this node.'
-      : 'This node has no Service rules, so no cluster IP works from here.'
+    const text = tense(
+      'This node has no Service rules, so no cluster IP works from here.',
+      'The history has no Service rules of this node.',
+    )
     return { mark: 'unknown', text, steps: [] }
   }
   const service = serviceText(rule.name)
@@ -152,7 +153,7 @@ export function standingStory(rule: ServiceRule | undefined, mode: string, stand
   if (upkeep === 'stale')
     return {
       mark: 'failed',
-      text: `The rules ${isPast ? 'got' : 'get'} no updates, so ${service} still ${leads} to ${targets}.`,
+      text: `The rules ${tense('get', 'got')} no updates, so ${service} still ${leads} to ${targets}.`,
       steps,
     }
   if (rule.endpointCount > 0) {

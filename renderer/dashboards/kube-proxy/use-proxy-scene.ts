@@ -3,7 +3,6 @@ import { targetId } from '../../../preload/contract/debugger.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
-import { isPast } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -106,7 +105,7 @@ export function useProxyScene(): ProxyScene {
     const drawn = record.value && recordScene(record.value, { port: port.value, pod, inForce })
     const isOtherRule = port.value !== undefined && port.value !== (drawn?.rule && keyOfRule(drawn.rule))
     if (!drawn || isOtherRule)
-      return standingScene(view.value, port.value, { upkeep: upkeep.value, isPast: isPast.value })
+      return standingScene(view.value, port.value, { upkeep: upkeep.value, hasAllRules: isLive.value })
     // One connection has several steps. Where the sentence would not tell the current one, it takes that step's words.
     const step = !chosen.value && !drawn.connection?.withheld && ownStep.value
     const isUntold = step && !step.failed && drawn.connection?.obstacle

@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
-import StoryText from './StoryText.vue'
+import { useSubject } from '../../shared/stores/subject.ts'
+import MarkedText from '../picture/MarkedText.vue'
 
 /** Why the drawn work failed. It waits for a learner's prediction, as the sentence does. */
 defineProps<{ text: string }>()
-const diagnosis = useDiagnosisVisibility()
+const subject = useSubject()
 </script>
 
 <template>
-  <p v-if="!diagnosis.awaitsPrediction" class="cause selectable"><StoryText :text="text" /></p>
+  <p v-if="!subject.offered.isWithheld" class="cause selectable"><MarkedText :text="text" /></p>
 </template>
 
 <style scoped>

@@ -8,7 +8,7 @@ import type { Playback } from '../picture/use-playback.ts'
 import type { Wire } from '../picture/wire.ts'
 import CauseNote from './CauseNote.vue'
 import type { Story } from './story.ts'
-import StoryText from './StoryText.vue'
+import MarkedText from '../picture/MarkedText.vue'
 
 /** A picture that a story captions. */
 defineProps<{
@@ -32,7 +32,7 @@ defineProps<{
     :wires="wires"
     :playback="playback"
   >
-    <template #caption><StoryText :text="story.text" /></template>
+    <template #caption><MarkedText :text="story.text" /></template>
     <template #default="size"><slot :width="size.width" :height="size.height" /></template>
     <template v-if="target" #debugger><HoldControls :target="target" /></template>
     <template #footer>

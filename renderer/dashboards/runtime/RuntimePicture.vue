@@ -6,7 +6,6 @@ import MoreItems from '../../shared/design/MoreItems.vue'
 import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
-import { isPast } from '../../shared/bridge/past.ts'
 import type { Part } from '../../shared/stores/part.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import ComponentTile from '../node/ComponentTile.vue'
@@ -54,7 +53,7 @@ const story = computed((): Story => {
     return plainStory(
       props.view ? 'This node has no sandboxes, so no pod runs on it.' : 'No sandbox of this node is recorded.',
     )
-  const whole = drawn.record ? runtimeStory(pod.value) : plainStory(sandboxText(pod.value, isPast.value || props.down))
+  const whole = drawn.record ? runtimeStory(pod.value) : plainStory(sandboxText(pod.value, !props.view || props.down))
   const call = chosenCall.value
   if (!call) return whole
   const took = call.pending ? 'had begun' : `took ${durationText(call.durationMs)}`

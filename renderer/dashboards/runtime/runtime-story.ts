@@ -170,13 +170,13 @@ function words(record: CriRecord): Words {
   }
 }
 
-/** Says how a pod's sandbox stands. */
-export function sandboxText(record: CriRecord, isPast: boolean): string {
+/** Says how a pod's sandbox stands, or how it stood if the record is recalled from the history. */
+export function sandboxText(record: CriRecord, isRecalled: boolean): string {
   const pod = podOf(record)
-  if (record.sandbox?.state !== 'ready') return `The sandbox of ${pod} ${isPast ? 'was' : 'is'} stopped.`
+  if (record.sandbox?.state !== 'ready') return `The sandbox of ${pod} ${isRecalled ? 'was' : 'is'} stopped.`
   const { length } = record.containers.filter(({ state }) => state === 'running')
   const running = length > 0 ? counted(length, 'running container') : 'no running container'
-  return `${capitalized(pod)} ${isPast ? 'had' : 'has'} a sandbox with ${running}.`
+  return `${capitalized(pod)} ${isRecalled ? 'had' : 'has'} a sandbox with ${running}.`
 }
 
 /** Each step is a call. */

@@ -2,7 +2,7 @@ import { computed, reactive } from 'vue'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { CriRecord, CriView } from '../../../preload/contract/topics/node.ts'
-import { isPast } from '../../shared/bridge/past.ts'
+import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useRecords, type Part, type RecordOf } from '../../shared/stores/part.ts'
 import { useChoice } from '../node/use-choice.ts'
 import { useNodeRecords } from '../node/use-node-records.ts'
@@ -28,8 +28,9 @@ export function useSandbox(
   const record = computed(() =>
     chosen.value === undefined ? own.shown : own.records.findLast(({ facts }) => facts.pod === chosen.value),
   )
+  const isLive = computed(() => isAvailable('observe.topic'))
   const past = useRecords(() =>
-    isPast.value && !record.value ? { kinds: ['cri-call' as const], machine: machine(), limit: 60 } : undefined,
+    !isLive.value && !record.value ? { kinds: ['cri-call' as const], machine: machine(), limit: 60 } : undefined,
   )
 
   /** In the past, each pod stands as its last record left it. */
@@ -47,6 +48,6 @@ export function useSandbox(
     if (!present) return pastPod()
     return presentRecord(present, chosen.value ?? own.pod) ?? presentRecord(present, sandboxesOf(present)[0]?.pod)
   })
-  const isLoading = computed(() => own.isLoading || (isPast.value && !record.value && past.isLoading))
+  const isLoading = computed(() => own.isLoading || (!isLive.value && !record.value && past.isLoading))
   return reactive({ record, pod, isLoading, chosen }) as DrawnSandbox
 }

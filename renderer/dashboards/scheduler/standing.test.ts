@@ -18,7 +18,7 @@ test('a waiting pod’s reasons are the filters’ results, without those of pre
 test('the present says that no node fits only if that holds for every waiting pod', () => {
   expect([[], [stuck], [stuck, fresh]].map(standingSentence)).toEqual([
     'No pod is waiting for a node.',
-    'Pod `web-…-ncl59` is waiting, because no node fits it.',
+    'Pod `web-7887448d46-ncl59` is waiting, because no node fits it.',
     '2 pods are waiting for a node.',
   ])
 })

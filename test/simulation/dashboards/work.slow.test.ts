@@ -129,6 +129,10 @@ test('an idle component names the last command that it worked for', async () => 
   const { id } = lastCommand(lab)
   await run('kubectl create configmap settings')
   expect(work('scheduler')).toMatchObject({ groups: [], idleReason: 'created no pod', last: { follow: id } })
+  await run('kubectl create service externalname far --external-name=example.com')
+  const learned = lastCommand(lab)
+  await run('kubectl get services')
+  expect(work('dns').last).toMatchObject({ follow: learned.id })
 })
 
 test('a failure names no cause', async () => {

@@ -57,8 +57,8 @@ export class Stories {
   }
 
   /** Newest first. */
-  ofComponent(component: ComponentName): Command[] {
-    return [...this.#commands.values()].filter(({ components }) => components.has(component)).reverse()
+  ofComponents(names: readonly ComponentName[]): Command[] {
+    return [...this.#commands.values()].filter(({ components }) => names.some((name) => components.has(name))).reverse()
   }
 
   /** Newest first. */

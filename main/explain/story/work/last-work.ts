@@ -2,7 +2,7 @@ import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { LastWork } from '../../../../preload/contract/work.ts'
 import type { History } from '../../observer/history/history.ts'
 import type { StoredRecord } from '../../observer/history/record-store.ts'
-import { deedsOf, workKinds } from './deeds.ts'
+import { deedsOf, isWorkKind, workKinds } from './deeds.ts'
 
 /** Finds the last command that a component worked for. If there is none, finds the last object that it worked on. */
 export function lastWorkOf(
@@ -12,7 +12,9 @@ export function lastWorkOf(
 ): LastWork | undefined {
   const isWork = (record: StoredRecord): boolean =>
     record.time <= at && deedsOf(component, record).some(({ title }) => title !== undefined)
-  for (const command of commands.ofComponent(component)) {
+  // Some work, such as a name that DNS learns, is known only from the API server's record of a request.
+  const recorders: ComponentName[] = isWorkKind(component, 'request') ? [component, 'api-server'] : [component]
+  for (const command of commands.ofComponents(recorders)) {
     const record = [...store.ofCommand(command)].findLast(isWork)
     if (record) return { follow: command.id, time: record.time }
   }

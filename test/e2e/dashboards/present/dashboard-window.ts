@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core'
+import type { KubeObject } from '../../../../main/api/machinery/object.ts'
 import type { Bridge } from '../../../../preload/contract/bridge.ts'
 import { connectBridge } from '../../support/bridge-client.ts'
 import { launchBrowser } from '../../support/browser.ts'
@@ -8,7 +9,7 @@ import { showView } from '../../support/settled.ts'
 /** Reads the lab's API, as the window's user. */
 export interface ClusterReader {
   /** The items of a list, such as `/api/v1/pods`. */
-  list(path: string): Promise<any[]>
+  list(path: string): Promise<KubeObject[]>
 }
 
 export interface DashboardWindow {

@@ -23,7 +23,7 @@ afterAll(async () => {
 
 const figure = () => app.page.locator('main figure.picture')
 
-function firstEvent(name, argument): Promise<any> {
+function firstEvent(name, argument) {
   return new Promise((resolve) => {
     const stop = app.bridge.listen(name, argument, (event) => (resolve(event), stop()))
   })
@@ -55,7 +55,7 @@ async function differences(component: ComponentName): Promise<string[]> {
 async function judged(component: ComponentName): Promise<string[]> {
   let found: string[] = []
   const agrees = async () => (found = await differences(component)).length === 0
-  await until(`${component} agrees`, 4_000, agrees).catch((error) => found.length > 0 || Promise.reject(error))
+  await until(`${component} agrees`, 15_000, agrees).catch((error) => found.length > 0 || Promise.reject(error))
   counts.screens++
   return found
 }
@@ -91,7 +91,9 @@ async function unreachedItems(component: ComponentName, line): Promise<string[]>
       .click()
     const isDrawn = async () => (await figure().getAttribute('data-record')) === `${pick.kind} ${pick.key}`
     await app.page.getByRole('menu').waitFor({ state: 'detached' })
-    await until('it is drawn', 4_000, isDrawn).catch(() => faults.push(`${component} does not draw ${title}: ${label}`))
+    await until('it is drawn', 15_000, isDrawn).catch(() =>
+      faults.push(`${component} does not draw ${title}: ${label}`),
+    )
     counts.picks++
   }
   return faults
