@@ -13,7 +13,7 @@ import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
 import { outdated, unpublished } from '../frame/sources.ts'
-import { requestsOf } from './fill.ts'
+import { requestsOf } from '../../../shared/api/node-fill.ts'
 import { rankReason } from './verdicts.ts'
 
 type Row = Pick<RankedPod, 'namespace' | 'name' | 'qosClass' | 'priority' | 'requested'> & Partial<RankedPod>

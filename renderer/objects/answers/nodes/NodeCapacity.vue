@@ -6,7 +6,7 @@ import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { fillOf, requestsOf, type NodeFill } from './fill.ts'
+import { fillOf, requestsOf, type NodeFill } from '../../../shared/api/node-fill.ts'
 import NodeCard from './NodeCard.vue'
 import { capacityVerdict } from './verdicts.ts'
 

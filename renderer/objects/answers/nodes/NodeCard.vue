@@ -5,7 +5,7 @@ import NodeName from '../../../dashboards/picture/NodeName.vue'
 import { isSystemNamespace } from '../../../../main/explain/objects/workloads.ts'
 import { workloadColour, workloadOfPod } from '../../../shared/design/workload-colour.ts'
 import { useTopic } from '../../../shared/stores/topic.ts'
-import { percentText, requestsOf, sum, type Amounts, type NodeFill } from './fill.ts'
+import { percentText, requestsOf, sum, type Amounts, type NodeFill } from '../../../shared/api/node-fill.ts'
 
 /** A node's requests by workload. `wanted` is what a waiting pod would add. */
 const props = defineProps<{ fill: NodeFill; wanted: Amounts | undefined }>()

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Node, Pod } from '../../../../main/api/generated/types.ts'
 import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
 import { objectOf } from '../../../testing/object-reader.ts'
-import { fillOf, type NodeFill } from './fill.ts'
+import { fillOf, type NodeFill } from '../../../shared/api/node-fill.ts'
 import { capacityVerdict, rankReason } from './verdicts.ts'
 
 function filled(name: string, ...requests: string[]): NodeFill {

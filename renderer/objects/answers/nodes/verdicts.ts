@@ -3,7 +3,7 @@ import type { RankedPod } from '../../../../preload/contract/topics/eviction.ts'
 import { groupBy } from '../../../../main/explain/objects/group-by.ts'
 import { counted } from '../../../../main/text/number.ts'
 import { cpuText, memoryText } from '../../../shared/format/resources.ts'
-import { percentText, requestsOf, sum, type Amounts, type NodeFill } from './fill.ts'
+import { percentText, requestsOf, sum, type Amounts, type NodeFill } from '../../../shared/api/node-fill.ts'
 
 type Resource = 'cpu' | 'memory'
 

@@ -1,7 +1,7 @@
-import type { Node, Pod } from '../../../../main/api/generated/types.ts'
-import { isPodTerminal } from '../../../../main/api/machinery/pod.ts'
-import { podRequests } from '../../../../main/api/machinery/pod-resources.ts'
-import { bytesOf, cpuMillis, type ResourceList } from '../../../../main/api/machinery/quantity.ts'
+import type { Node, Pod } from '../../../main/api/generated/types.ts'
+import { isPodTerminal } from '../../../main/api/machinery/pod.ts'
+import { podRequests } from '../../../main/api/machinery/pod-resources.ts'
+import { bytesOf, cpuMillis, type ResourceList } from '../../../main/api/machinery/quantity.ts'
 
 /** Millicores, bytes and pods. */
 export type Amounts = Record<'cpu' | 'memory' | 'pods', number>
