@@ -25,8 +25,9 @@ const purpose = computed(() => (health.value.mark === 'running' && !isOff.value 
 
 <template>
   <div class="object-lead">
-    <template v-if="!finding">
-      <p v-if="isOff" class="state">
+    <!-- A finding need not say that the object is being deleted. -->
+    <template v-if="!finding || health.mark === 'terminating'">
+      <p v-if="isOff && !finding" class="state">
         <StateMark mark="failed" :size="12" /><span
           >Its machine is powered off. Until the node controller notices, the API server shows the last reported
           status.</span

@@ -116,6 +116,7 @@ it('keeps verdicts back while a lesson hides diagnoses', async () => {
   await expect
     .poll(() => unfoldFacts(inspector).then(() => inspector.text()), soon)
     .toMatch(/No Node matches disk=none.*absent not found/s)
+  expect(inspector.get('.object-lead .state').text()).toMatch(/Terminating/)
   visibility.setMode('on-request')
   await flushPromises()
   expect(inspector.text()).not.toMatch(/No Node matches|not found/)
