@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import { useLab } from './lab.ts'
-import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
 import { useNavigation } from './navigation.ts'
 import { useToasts } from './toasts.ts'
 import { call } from '../bridge/bridge.ts'
@@ -40,10 +39,9 @@ export const useFaults = defineStore('faults', () => {
     return [...off, ...partitions]
   })
 
-  /** Under the map, the caption tells the story of the fault. */
+  /** Confirms a kill, except on the map, which shows the fault itself. */
   function confirmKill(processId: string): void {
-    const hasCaption = useNavigation().place.view === 'map' && useDiagnosisVisibility().visible
-    if (!hasCaption) toasts.note('Killed', processId)
+    if (useNavigation().place.view !== 'map') toasts.note('Killed', processId)
   }
 
   return {
