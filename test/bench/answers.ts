@@ -3,7 +3,7 @@ import type { NetworkPolicy, Node, Pod } from '../../main/api/generated/types.ts
 import { group, role, roleBinding, rule, user } from '../../main/api/kinds/rbac/policy-rule.ts'
 import { changeVerbs, grantsFrom, readVerbs, requestFor, whoCan } from '../../renderer/objects/answers/access/access.ts'
 import { PermissionGrid } from '../../renderer/objects/answers/access/permission-grid.ts'
-import { fillOf } from '../../renderer/objects/answers/nodes/fill.ts'
+import { fillOf } from '../../renderer/shared/api/node-fill.ts'
 import { Peers } from '../../renderer/objects/answers/reachability/peers.ts'
 import { sideOf } from '../../renderer/objects/answers/reachability/sides.ts'
 import { median } from './median.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Leads } from '../../../preload/contract/story.ts'
-import { showField } from '../../objects/parts/shown-field.ts'
+import { showField } from '../../shared/stores/shown-field.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 
 /** The field that a hop read, and the command that shows the same. */

@@ -28,7 +28,7 @@ import ObjectLead from './ObjectLead.vue'
 import { useAnswer } from './use-answer.ts'
 import ObjectOverview from './overview/ObjectOverview.vue'
 import TabRow from '../../shared/design/TabRow.vue'
-import { wantedField } from '../parts/shown-field.ts'
+import { wantedField } from '../../shared/stores/shown-field.ts'
 
 /** The inspector for one object. When the object is deleted, it shows the last state with a notice. */
 const props = defineProps<{ reference: ObjectReference }>()

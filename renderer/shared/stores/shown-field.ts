@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useNavigation } from './navigation.ts'
 
 /** Waits here until that object's inspector takes it. */
 export const wantedField = shallowRef<{ readonly reference: ObjectReference; readonly field: string }>()
