@@ -83,7 +83,6 @@ const modes = [
       'objects/pictures/files/FilesPicture.vue',
       'objects/pictures/frame/ObjectPicture.vue',
       'shared/stores/commands.ts',
-      'shared/stores/faults.ts',
       'shared/stores/lessons.ts',
       'shared/stores/story.ts',
       'shell/app/PictureCaptions.vue',

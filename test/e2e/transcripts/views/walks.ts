@@ -1,6 +1,6 @@
 /** Walks through the parts of the window that several labs are read for. */
 import type { ViewReader } from './view-reader.ts'
-import { click, dismiss, go, has, page, textsOf } from './window.ts'
+import { click, dismiss, go, has, textsOf } from './window.ts'
 
 const caption = '[data-part=following]'
 

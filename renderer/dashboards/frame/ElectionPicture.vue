@@ -7,9 +7,9 @@ import { useRecords } from '../../shared/stores/part.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
-import NodeName from './NodeName.vue'
-import PictureCard from './PictureCard.vue'
-import type { Wire } from './wire.ts'
+import NodeName from '../picture/NodeName.vue'
+import PictureCard from '../picture/PictureCard.vue'
+import type { Wire } from '../picture/wire.ts'
 
 /** How one instance of a component became its leader, by taking a Lease. The item's label is its machine. */
 const props = defineProps<{ election: WorkItem; target?: TargetId }>()
