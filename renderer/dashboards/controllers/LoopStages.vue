@@ -82,7 +82,7 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
     </div>
     <div class="stage" data-part="queue">
       <h3 class="heading">
-        <i class="step">2</i>Queue <small v-if="depth || (view && taken)">{{ depth || 'empty' }} now</small>
+        <i class="step">2</i>Queue <small v-if="depth || (view && taken)">{{ depth || 'none' }} waiting</small>
       </h3>
       <QueueTray
         class="body"

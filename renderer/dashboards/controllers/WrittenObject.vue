@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { objectOf } from '../../shared/stores/story.ts'
-import PodChip from '../picture/PodChip.vue'
+import WorkedPod from '../picture/WorkedPod.vue'
 import ShortName from '../picture/ShortName.vue'
 
 /** An object that a reconcile wrote. */
@@ -13,7 +13,7 @@ const reference = computed(() => ({ ...objectOf(props.object), group: props.grou
 </script>
 
 <template>
-  <PodChip
+  <WorkedPod
     v-if="reference.kind === 'Pod'"
     :pod="`${reference.namespace}/${reference.name}`"
     :mark="deleted ? 'terminating' : undefined"

@@ -44,7 +44,7 @@ const hidden = computed(
 <template>
   <div class="records" role="group" aria-label="Services" data-part="services">
     <button class="heading" @click="navigation.adjust({ tab: 'records' })">
-      Services{{ isThen ? ' then' : '' }} <small>{{ hidden > 0 ? `+${hidden} more` : '' }}</small>
+      Services{{ isThen ? ' at that time' : '' }} <small>{{ hidden > 0 ? `+${hidden} more` : '' }}</small>
     </button>
     <DependencyFault component="api-server" />
     <div ref="list" class="groups">

@@ -4,7 +4,7 @@ import { partyName } from '../../../preload/contract/network-wording.ts'
 import type { NetworkClient } from '../../../preload/contract/topics/node-network.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import NodeName from '../picture/NodeName.vue'
-import PodChip from '../picture/PodChip.vue'
+import WorkedPod from '../picture/WorkedPod.vue'
 
 /** One end of a connection: a pod, a node, or a machine outside the cluster. */
 defineProps<{ client: NetworkClient; lit?: boolean }>()
@@ -12,7 +12,7 @@ const cluster = useCluster()
 </script>
 
 <template>
-  <PodChip v-if="client.pod" :pod="client.pod" :lit="lit" />
+  <WorkedPod v-if="client.pod" :pod="client.pod" :lit="lit" />
   <NodeName v-else-if="cluster.nodes.some(({ metadata }) => metadata.name === client.machine)" :name="client.machine" />
   <span v-else class="tile clip">{{ capitalized(partyName(client)) }}</span>
 </template>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lineTitle } from './line-title.ts'
 
-const typed = (title, failed = false) => ({ title, failed, argv: title.split(' ') })
+const typed = (title, failed = false) => ({ title, failed, notable: !title.includes('get'), argv: title.split(' ') })
 const shown = (...line) => lineTitle(line).map(({ words, failed }) => `${words}${failed ? '!' : ''}`)
 
 test('a line names its program once, and a repeated command once', () => {
@@ -14,6 +14,11 @@ test('a command that failed is always named', () => {
   expect(shown(typed('curl', true), typed('curl'))).toEqual(['curl!', 'curl'])
   const line = [typed('kubectl create'), typed('kubectl expose'), typed('kubectl scale', true)]
   expect(shown(...line)).toEqual(['kubectl create', 'scale!', '…'])
+})
+
+test('a read is named only if the line did nothing else', () => {
+  expect(shown(typed('kubectl scale'), typed('kubectl get'))).toEqual(['kubectl scale'])
+  expect(shown(typed('kubectl get'))).toEqual(['kubectl get'])
 })
 
 test('a fault keeps its whole title', () => {

@@ -12,7 +12,12 @@ const shortTitle = ({ title, argv }: CommandSummary): string => (argv ? title.sp
 
 /** Names a typed line briefly, as in `kubectl create; expose`. A command that failed is never among those left out. */
 export function lineTitle(line: readonly CommandSummary[]): TitlePart[] {
-  const all = line.map((command) => ({ words: shortTitle(command), failed: command.failed }))
+  // Beside a change or a failure, a command that only looks at the result is no news.
+  const notable = line.filter((command) => command.notable)
+  const all = (notable.length > 0 ? notable : line).map((command) => ({
+    words: shortTitle(command),
+    failed: command.failed,
+  }))
   const distinct = [...new Map(all.map((part) => [JSON.stringify(part), part])).values()]
   const kept = distinct.toSorted((a, b) => Number(b.failed) - Number(a.failed)).slice(0, partsMax)
   const named = distinct.filter((part) => kept.includes(part))

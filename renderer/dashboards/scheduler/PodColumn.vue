@@ -8,6 +8,7 @@ import { useSubject } from '../../shared/stores/subject.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import PodChip from '../picture/PodChip.vue'
+import WorkedPod from '../picture/WorkedPod.vue'
 import QueueTray from '../picture/QueueTray.vue'
 import { tense } from '../picture/tense.ts'
 import type { PlacedPod } from './use-decision.ts'
@@ -95,14 +96,14 @@ function choose(pod: string): void {
       </template>
     </QueueTray>
     <h2 v-if="placedShown.length > 0" class="heading placed">{{ placedTitle }}</h2>
-    <PodChip
+    <WorkedPod
       v-for="each in placedShown"
       :key="each.item.pick.key"
       :pod="each.pod"
       :lit="each.pod === chosen"
       :data-anchor="each.pod === chosen ? 'source' : undefined"
       @choose="pick(each)"
-      ><span class="node second">→ {{ each.node }}</span></PodChip
+      ><span class="node second">→ {{ each.node }}</span></WorkedPod
     >
     <MoreItems
       v-slot="{ close }"
@@ -110,8 +111,8 @@ function choose(pod: string): void {
       label="Other placed pods"
       :text="placedShown.length > 0 ? undefined : placedTitle"
     >
-      <PodChip v-for="each in placedRest" :key="each.item.pick.key" :pod="each.pod" @choose="(pick(each), close())"
-        ><span class="node second">→ {{ each.node }}</span></PodChip
+      <WorkedPod v-for="each in placedRest" :key="each.item.pick.key" :pod="each.pod" @choose="(pick(each), close())"
+        ><span class="node second">→ {{ each.node }}</span></WorkedPod
       >
       <span v-if="placedCount > placed.length" class="second"
         >Objects lists the other {{ countText(placedCount - placed.length) }}.</span

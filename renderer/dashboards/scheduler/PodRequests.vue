@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { memoryText } from '../../shared/format/resources.ts'
-import PodChip from '../picture/PodChip.vue'
+import WorkedPod from '../picture/WorkedPod.vue'
 import { millicoreText } from './node-rows.ts'
 
 /** A pod as the scheduler sees it. The slot says more about it. */
@@ -9,7 +9,7 @@ defineProps<{ pod: string; milliCpu: number; memory: number }>()
 
 <template>
   <div class="tile pod" data-anchor="pod" data-part="pod">
-    <PodChip :pod="pod" />
+    <WorkedPod :pod="pod" />
     <span class="second">Requests</span>
     <dl>
       <dt>CPU</dt>

@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useCluster } from '../../shared/stores/cluster.ts'
+import { useWork } from '../../shared/stores/work.ts'
+import PodChip from './PodChip.vue'
+
+/** A pod that a record of work names. It may have been deleted since, and must then not look as if it existed. */
+const props = defineProps<{
+  /** `namespace/name`. */
+  pod: string
+}>()
+const cluster = useCluster()
+const work = useWork()
+const isGone = computed(() => {
+  if (work.isEarlier || cluster.podsState !== 'live') return false
+  const [namespace, name] = props.pod.split('/')
+  return !cluster.pods.some(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
+})
+</script>
+
+<template>
+  <PodChip :pod="pod" :class="{ gone: isGone }"
+    ><span v-if="isGone" class="second">deleted</span><slot v-else
+  /></PodChip>
+</template>
+
+<style scoped>
+.pod-chip.gone {
+  border-style: dashed;
+  background: none;
+  box-shadow: none;
+}
+</style>
