@@ -19,6 +19,8 @@ const earlierTime = computed(() => {
   return pictureState(props.record) === 'earlier' ? props.record.time : undefined
 })
 const namesSubject = computed(() => props.record !== undefined && isOfSubject(props.record))
+/** The sentence does not tell another component's step. */
+const step = computed(() => (player.step?.component === subject.component ? player.step : undefined))
 const commands = computed(() => lineTitle(subject.line))
 const wholeLine = computed(() => subject.line.map(commandText).join('; '))
 </script>
@@ -28,7 +30,7 @@ const wholeLine = computed(() => subject.line.map(commandText).join('; '))
     <span v-if="earlierTime !== undefined" class="badge"><History :size="12" />At {{ clockText(earlierTime) }}</span>
     <span v-else-if="isLastKnown && !record" class="badge"><History :size="12" />Last known</span>
     <b v-else-if="!record">Now</b>
-    {{ ' ' }}<b v-if="player.step">{{ player.step.title }}.</b>
+    {{ ' ' }}<b v-if="step">{{ step.title }}.</b>
     <b v-else-if="namesSubject && subject.object">{{ subject.text }}</b>
     <span v-else-if="namesSubject" class="commands" :class="{ fact: subject.command?.argv }" :title="wholeLine">
       <template v-for="({ words, failed }, index) in commands" :key="index"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Pause, Play, X } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, onMounted, useTemplateRef } from 'vue'
 import { usePlayer } from '../../shared/stores/player.ts'
 import StepArrows from './StepArrows.vue'
 
@@ -9,14 +9,28 @@ const player = usePlayer()
 const isInStages = computed(() => player.stage !== undefined)
 const position = computed(() => {
   if (player.stage !== undefined) return `${player.stage + 1} of ${player.stages.length}`
+  if (!player.step) return 'End'
   return player.isAside ? 'Also' : `${player.index + 1} of ${player.chapters.length}`
 })
 const playText = computed(() => (player.playing ? 'Pause the story' : 'Play the story'))
 const closeText = computed(() => (isInStages.value ? 'Back to the whole picture' : 'Close the story'))
+
+const root = useTemplateRef('root')
+// The control that had the focus went with the previous picture, which left the focus on something around this one.
+onMounted(() => document.activeElement?.contains(root.value) && root.value?.focus())
 </script>
 
 <template>
-  <span class="controls" role="group" aria-label="Player" data-part="following">
+  <span
+    ref="root"
+    class="controls"
+    role="group"
+    tabindex="-1"
+    aria-label="Player"
+    data-part="following"
+    @keydown.home.prevent="isInStages || player.go(player.chapters[0])"
+    @keydown.end.prevent="isInStages || player.go()"
+  >
     <StepArrows
       :position="position"
       :noun="isInStages ? 'stage' : 'chapter'"

@@ -5,7 +5,7 @@ import { useSubject } from '../../shared/stores/subject.ts'
 /** Elsewhere the vertical arrows scroll. */
 const isOnStory = (): boolean =>
   document.activeElement?.matches(
-    'body, main, main > figure, [data-part=following] *, .story-panel, .story-panel .controls *, .picture-switch *, [data-chapter], [data-also], [data-number], [data-part=replay]',
+    'body, main, main > figure, [data-part=following], [data-part=following] *, .story-panel, .story-panel .controls *, .picture-switch *, [data-chapter], [data-also], [data-number], [data-part=replay]',
   ) ?? true
 
 export function storyCommands(): CommandHandlers {
