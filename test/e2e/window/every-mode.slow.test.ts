@@ -69,7 +69,7 @@ const diagnoses: Readonly<Record<string, RegExp>> = {
   image: /its tag is wrong/,
   reference: /names Secret keys, which does not exist/,
   link: /Secret keys, Not found/,
-  pull: /for pod typo \(PullImage\)\. (?!The reason is hidden)/,
+  pull: /could not pull image \S+ for pod typo\.(?!.*The reason is hidden)/,
   policy: /NetworkPolicy “closed” restricted/,
   lookup: /Use db\.kube-public/,
 }

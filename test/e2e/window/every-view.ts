@@ -26,7 +26,7 @@ async function read(page: Page): Promise<Omit<Screen, 'place'>> {
   }, shownParts)
 }
 
-/** Opens every declared view with its tabs and menus, then the `routes`, then the inspector of each of `objects`. */
+/** Opens every declared view with its tabs and menus, then the `routes`, then each of `objects` with what it folds. */
 export async function visitEveryView(
   page: Page,
   routes: readonly string[],
@@ -65,6 +65,11 @@ export async function visitEveryView(
     await main.locator('[role=rowgroup] [role=row]', { hasText: name }).first().click()
     await record(`${resource} ${name}`)
     await recordMenus(`${resource} ${name}`, '[aria-label=Inspector]')
+    // The picture comes last, because it takes the place of the entries.
+    for (const entry of ['facts', 'picture']) {
+      const folded = page.locator(`[data-entry=${entry}]`)
+      if (await folded.isVisible()) await folded.click().then(() => record(`${resource} ${name}, ${entry}`))
+    }
     await page.getByRole('button', { name: 'Close the inspector' }).click()
   }
   return screens

@@ -7,7 +7,16 @@ import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab } from '../support/lab-process.ts'
-import { currentChapter, goToChapter, goToOutcome, openSteps, storyLine, storyPanel, walkStory } from './walk-story.ts'
+import {
+  currentChapter,
+  goToChapter,
+  goToOutcome,
+  openSteps,
+  storyControls,
+  storyLine,
+  storyPanel,
+  walkStory,
+} from './walk-story.ts'
 import { openTimeline, openView, shownSide } from '../support/frame.ts'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
 
@@ -20,6 +29,11 @@ const patience = { timeout: 60_000 }
 const textOf = (locator) => locator.evaluate((element) => element.textContent.replace(/\s+/g, ' '))
 const subjectText = () => textOf(storyLine(page).getByRole('button').first())
 const caption = () => textOf(page.locator('main figcaption').first())
+const sentence = () => textOf(page.locator('main figcaption .sentence').first())
+const changedKeys = () => textOf(page.getByRole('group', { name: 'Changed keys' }))
+/** The sentence begins with an object's name, or with a shortened command whose tooltip has all of it. */
+const drawnSubject = () =>
+  page.locator('main figcaption .lead > :last-child').evaluate(({ title, textContent }) => title || textContent)
 const open = (title) => openView(page, viewDeclarations.find((view) => view.title === title).name)
 
 async function podsOf(app) {
@@ -28,33 +42,40 @@ async function podsOf(app) {
 }
 
 /**
- * Visits every picture. Each that took part names the pod or its owner, and none of those names another's. The others
- * say that they had no part in a chosen command, and show their own work while a pod is only selected.
+ * Visits every picture. Each that took part names the subject, and the pod or its owner, and none of those names
+ * another's. The others show the present. They say that they did nothing for a chosen command, and speak of the last
+ * command while a pod is only selected.
  */
 async function expectEverywhere(subject, { metadata, spec }, strangers) {
   const app = metadata.labels.app
+  const pod = `${app}-…${metadata.name.slice(-6)}`
   const idle =
-    subject === second ? /no part|No name was looked up/ : /^(?!.*(no part|No name was looked up|Loading)).{20}/
+    subject === second ? /^ ?Now .*It did nothing for “kubectl create deployment”/ : /^ ?Now .*our last command/
   const expected = {
     'API server': app,
     etcd: app,
-    Scheduler: new RegExp(`${metadata.name}.*${spec.nodeName}`),
+    Scheduler: new RegExp(`${pod}.*${spec.nodeName}`),
     Controllers: app,
     Cloud: idle,
-    kubelet: metadata.name,
+    kubelet: pod,
     'kube-proxy': app,
-    Runtime: metadata.name,
+    Runtime: pod,
     DNS: idle,
   }
   expect(Object.keys(componentDeclarations)).toHaveLength(views.length)
   for (const view of views) {
     await open(view)
     await page.getByRole('heading', { level: 1, name: new RegExp(view, 'i') }).waitFor()
-    await expect.poll(caption, patience).toMatch(expected[view])
-    if (expected[view] !== idle || subject === second) expect(await caption(), view).not.toMatch(strangers)
-    expect(await subjectText(), view).toContain(subject)
+    const isIdle = expected[view] === idle
+    // etcd's sentence only counts the keys that its picture lists.
+    const told = view === 'etcd' ? changedKeys : sentence
+    await expect.poll(isIdle ? caption : told, { ...patience, message: view }).toMatch(expected[view])
+    expect(await page.locator('main figure').first().getAttribute('data-state'), view).toBe(isIdle ? 'now' : 'earlier')
+    if (isIdle) continue
+    expect(`${await caption()} ${await told()}`, view).not.toMatch(strangers)
+    expect(await drawnSubject(), view).toBe(subject)
     if (view === 'kubelet' || view === 'Runtime')
-      expect(await textOf(page.locator('main header')), view).toContain(spec.nodeName)
+      expect(await page.getByRole('combobox', { name: 'Instance' }).inputValue(), view).toBe(spec.nodeName)
   }
 }
 
@@ -90,6 +111,7 @@ afterAll(async () => {
 })
 
 async function chooseSecond() {
+  await openView(page, 'map')
   await storyLine(page)
     .getByRole('button', { name: /^Story of/ })
     .click()
@@ -106,7 +128,7 @@ async function followPod() {
   const pod = pods[97]
   await runInPalette(page, pod.metadata.name)
   await button(page, 'Close the inspector').click()
-  const others = pods.filter((each) => each !== pod).map(({ metadata }) => metadata.name)
+  const others = pods.filter((each) => each !== pod).map(({ metadata }) => metadata.name.slice(-6))
   await expectEverywhere(`Pod ${pod.metadata.name}`, pod, new RegExp(['shop', 'settings', ...others].join('|')))
 }
 
@@ -131,8 +153,10 @@ test('follows the last change, and then a command from the scrollback', { timeou
   await page.locator('main').getByTitle(second).waitFor()
   await goToOutcome(page)
   await expectEverywhere(second, (await podsOf('shop'))[0], /crowd|settings/)
+  await open('Scheduler')
   await page.reload()
-  await expect.poll(subjectText, patience).toContain(second)
+  await expect.poll(drawnSubject, patience).toBe(second)
+  await storyControls(page).getByText('End', { exact: true }).waitFor()
 })
 
 test(
@@ -176,7 +200,9 @@ test('a change of view keeps the time', { timeout: 300_000 }, async () => {
   const viewed = () => page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuetext')
   const then = await viewed()
   await open('Scheduler')
-  await expect.poll(caption, patience).toMatch(/no part|no record/)
+  await expect
+    .poll(caption, patience)
+    .toMatch(/^ ?At \d.*(did nothing|no record of its work) for “kubectl create deployment”/)
   await open('kubelet')
   expect([then !== 'Now', await viewed()]).toEqual([true, then])
   await button(page, 'Back to now').click()

@@ -21,6 +21,7 @@ import {
   openSteps,
   openStory,
   showPicture,
+  storyControls,
   storyLine,
   storyPanel,
 } from './walk-story.ts'
@@ -117,11 +118,25 @@ test('the switch keeps the chapter, and the way back from a component leads to t
     await expect.poll(() => illegibleTexts(page), soon).toEqual([])
     await button('Look closer').click()
     await page.getByRole('heading', { level: 1, name: 'Scheduler' }).waitFor()
-    await page.getByRole('listbox', { name: 'Story' }).and(page.locator(':focus')).waitFor()
+    await storyControls(page).and(page.locator(':focus')).waitFor()
     await button('Back to the story').click()
     await part.waitFor()
     await caption(chapters.binding)
   }
+})
+
+test('the keys walk the story in the dashboards, and the focus goes along', async () => {
+  const focusedControls = storyControls(page).and(page.locator(':focus'))
+  await button('Look closer').click()
+  await focusedControls.getByText(/^4 of \d/).waitFor()
+  await page.keyboard.press('Home')
+  await page.getByRole('heading', { level: 1, name: 'API server' }).waitFor()
+  await focusedControls.getByText(/^1 of \d/).waitFor()
+  await page.keyboard.press('ArrowRight')
+  await page.getByRole('heading', { level: 1, name: 'Controllers' }).waitFor()
+  await focusedControls.getByText(/^2 of \d/).waitFor()
+  await page.keyboard.press('End')
+  await caption('2 of 2')
 })
 
 test('✕, Esc and a new command each close the story', async () => {
@@ -195,17 +210,18 @@ test('wording: opens a command that failed before it sent anything, with its hin
   await caption('kubectl apply failed')
 })
 
-test('wording: a dashboard shows its own last work, and has had no part only in a chosen story', async () => {
+test('wording: a dashboard that did nothing for a command shows the present, and leads to its last work', async () => {
   const picture = page.locator('main figcaption')
   await type('clear; kubectl run Bad_Name --image=nginx')
   await storyLine(page).filter({ hasText: 'Bad_Name' }).locator('.outcome.failed').waitFor()
   await go('scheduler')
-  await picture.filter({ hasText: /web-\S+\s+was bound to worker/ }).waitFor()
-  await button(/^Story of/).click()
-  await page.getByRole('menuitem', { name: 'Bad_Name' }).click()
-  await picture.filter({ hasText: 'has had no part in kubectl run' }).waitFor()
-  await button('Back to the newest story').click()
-  await picture.filter({ hasText: 'was bound to worker' }).waitFor()
+  const present = /^ ?Now No pod is waiting for a node\. Your last command /
+  await textOf(picture).toMatch(present)
+  expect(await storyLine(page).count()).toBe(0)
+  await button(/^Last work/).click()
+  await textOf(picture).toMatch(/^ ?At \d.*bound web-\S+ to worker/)
+  await button('Back to now').click()
+  await textOf(picture).toMatch(present)
   await go('map')
 })
 
@@ -278,7 +294,7 @@ test('a blocked drain tells the budget, and the other pods are under Also, also 
   await page.reload()
   await aside.locator('[aria-current=step]').waitFor()
   await button('Look closer').click()
-  await line('Also: ')
+  await storyControls(page).getByText('Also', { exact: true }).waitFor()
   await button('Back to the story').click()
   await openSteps(page)
   await storyPanel(page).getByRole('list', { name: 'Steps' }).waitFor()

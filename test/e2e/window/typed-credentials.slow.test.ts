@@ -7,6 +7,8 @@ import { mask } from '../../../preload/contract/secret-values.ts'
 import { leakIn, plantedCommands, plantingScene } from '../../support/planted-secrets.ts'
 import { chooseInMenu, soon, terminalOf } from '../desktop/window-controls.ts'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
+import { openView } from '../support/frame.ts'
+import { settled } from '../support/settled.ts'
 import { goToOutcome, storyLine, storyPanel } from './walk-story.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
@@ -45,6 +47,16 @@ describe.runIf(hasDesktop)('credentials that the user types', () => {
     await goToOutcome(app.page)
   }
 
+  /** A dashboard names its subject, and its menu lists the work. */
+  async function expectNoneOnDashboard(place: string): Promise<void> {
+    await settled(app.page)
+    await app.page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click()
+    await app.page.getByRole('menu').waitFor()
+    expect(leaksIn(await windowSource()), place).toEqual([])
+    await app.page.keyboard.press('Escape')
+    await app.page.getByRole('menu').waitFor({ state: 'detached' })
+  }
+
   beforeAll(async () => {
     app = await launchApp(['--spec', 'single', '--speed', '5'])
     await app.page.getByRole('button', { name: 'Explore freely' }).click()
@@ -68,11 +80,21 @@ describe.runIf(hasDesktop)('credentials that the user types', () => {
     for (const text of ['Bearer', 'access_token=', 'http://jane:', 'version?token=', 'API_TOKEN=', 'DB_PASSWORD=']) {
       await open(text)
       expect(leaksIn(await windowSource()), text).toEqual([])
+      for (const view of ['api-server', 'runtime'] as const) {
+        await openView(app.page, view)
+        await expectNoneOnDashboard(`${view}, ${text}`)
+      }
     }
+    const lead = app.page.locator('main figcaption')
+    await go('api-server')
+    await lead.getByTitle(`password=${mask}`).waitFor()
+    await expectNoneOnDashboard('api-server')
+    await go('runtime')
+    await lead.getByRole('button', { name: 'Last work' }).click()
+    await lead.getByTitle(mask).waitFor()
+    await expectNoneOnDashboard('runtime')
     for (const [route, hasText] of [
-      ['api-server', `password=${mask}`],
       ['api-server?tab=requests', 'kubernetes-admin'],
-      ['runtime', `password=${mask}`],
       ['etcd', `password: ${mask}`],
       ['problems', `refused ${mask}`],
     ] as const) {

@@ -1,8 +1,11 @@
 import type { Locator, Page } from 'playwright-core'
 
-/** The line under the picture. */
+/** The line under the map. */
 export const storyLine = (page: Page): Locator => page.locator('[data-part=following]')
 export const storyPanel = (page: Page): Locator => page.getByRole('region', { name: 'Story', exact: true })
+/** The controls beside a dashboard's sentence, while a story is open in it. */
+export const storyControls = (page: Page): Locator =>
+  page.locator('main figcaption').getByRole('group', { name: 'Player' })
 export const currentChapter = (page: Page): Locator => page.getByRole('status', { name: 'Current chapter' })
 
 /** Waits until the line offers the story of a fault, or of a typed line that has this command. */
@@ -49,7 +52,7 @@ export const goToStep = (page: Page, hasText: string | RegExp): Promise<void> =>
 
 /** Walks the story through the components' pictures with the right-arrow key, and calls `at` in each chapter. */
 export async function walkStory(page: Page, at: () => Promise<void>): Promise<void> {
-  await page.getByRole('listbox', { name: 'Story' }).or(storyPanel(page)).press('Home')
+  await storyControls(page).or(storyPanel(page)).press('Home')
   await storyPanel(page)
     .or(page.getByRole('button', { name: 'Back to the story' }))
     .waitFor()
