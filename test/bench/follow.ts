@@ -7,19 +7,23 @@ import { median } from './median.ts'
 const views = ['api-server', 'etcd', 'controllers', 'scheduler', 'nodes', 'runtime', 'kube-proxy']
 const repeats = 6
 
-/** From the change until the frame in which the picture has another caption, in ms. */
+/** From the change until the frame in which the picture draws another record, or none, in ms. */
 async function redrawMs(page: Page, change: { hash: string } | { timeline: number }): Promise<number> {
   await page.waitForTimeout(400)
   return page.evaluate(async (wanted) => {
-    const caption = (): string => document.querySelector('main figcaption')?.textContent ?? ''
-    const [before, start] = [caption(), performance.now()]
+    // The sentence names a new subject before its record has arrived. A picture that is loading has no state.
+    const drawn = (): string | undefined => {
+      const picture = document.querySelector<HTMLElement>('main figure[data-state]')
+      return picture ? (picture.dataset['record'] ?? 'no record') : undefined
+    }
+    const [before, start] = [drawn(), performance.now()]
     const slider = document.querySelector<HTMLInputElement>('input[aria-label=Timeline]')
     if ('hash' in wanted) location.hash = wanted.hash
     else if (slider) {
       slider.valueAsNumber = wanted.timeline
       slider.dispatchEvent(new Event('input'))
     }
-    while (caption() === before || /^\s*(Loading|$)/.test(caption())) {
+    while ([before, undefined].includes(drawn())) {
       if (performance.now() - start > 10_000) throw new Error(`no redraw after ${JSON.stringify(wanted)}: ${before}`)
       await new Promise((resolve) => setTimeout(resolve))
     }
