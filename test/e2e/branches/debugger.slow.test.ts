@@ -138,7 +138,7 @@ test('a delayed watch gives a stale read and a conflict', async () => {
   await page.keyboard.press('F10')
   await shows('Read', /stale/)
   await shows('Wrote', /conflict.*409/s)
-  await page.getByText('but failed to correct it').waitFor()
+  await page.locator('main figcaption', { hasText: /deployment-controller.*failed.*nginx-deployment/s }).waitFor()
   await look('conflict')
   await button(page, 'Release all').click()
   await group('Holds').waitFor({ state: 'detached' })

@@ -1,7 +1,9 @@
 import { join } from 'node:path'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { clockText } from '../../../main/text/time.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { typeCommand } from '../branches/branch-story.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -95,41 +97,51 @@ test.each([
   await expectAccessible(page)
 })
 
-const caption = (hasText: RegExp) => page.locator('main figure').filter({ hasText }).waitFor()
+const pictureIn = (state: 'work' | 'now' | 'earlier') => page.locator(`main figure[data-state=${state}]`)
+const shows = (part: Locator, text: RegExp) =>
+  expect.poll(async () => (await part.allInnerTexts()).join(), { timeout: 30_000 }).toMatch(text)
+const caption = (text: RegExp) => shows(pictureIn('work').locator('figcaption'), text)
 
 test.each([
   [
     'api-server',
     [
-      /create pods hello.*was stored/s,
-      /list secrets.*Authorization refused it with 403/s,
-      /Validation refused it with 422/,
+      /kubectl run.*create Pod hello.*stored/s,
+      /kubectl get.*list secrets.*Authorization.*403/s,
+      /kubectl create.*ConfigMap.*Validation.*422/s,
     ],
   ],
-  ['etcd', [/created the key \S+greeting/, /updated the key \S+greeting/, /deleted the key \S+greeting/]],
+  [
+    'etcd',
+    [
+      /kubectl create.*greeting\s+created/s,
+      /kubectl label.*greeting\s+updated/s,
+      /kubectl delete.*greeting\s+deleted/s,
+    ],
+  ],
   [
     'controllers',
     [
-      /wanted 3 pods.*found 0.*created 3 Pods/,
-      /wanted 5 pods.*found 3.*created 2 Pods/,
-      /created 5 Pods for.*kubectl delete|found 0.*created 5 Pods.*kubectl delete/s,
+      /kubectl create.*wanted 3 pods.*found 0.*created 3 pods/s,
+      /kubectl scale.*wanted 5 pods.*found 3.*created 2 pods/s,
+      /kubectl delete.*created 5 pods/s,
     ],
   ],
-  ['scheduler', [/spread-\S+\s+was bound to worker/, /spread-\S+\s+fit nowhere.*requests 64000m of CPU/]],
-])('the picture of %s shows each command that it offers', async (view, captions) => {
+  ['scheduler', [/kubectl create.*3 pods.*spread-\S+ to worker/s, /kubectl set.*No node fit pod spread-/s]],
+])('the picture of %s shows each command that it offers', async (view, texts) => {
   await go(view)
   await page
     .locator('.dashboard header')
     .getByRole('heading', { name: view.replace('-', ' ') })
     .waitFor()
-  await named('button', 'Try it').click()
+  await named('button', 'More').click()
   await page.getByRole('menu').waitFor()
   const commands = await page.getByRole('menuitem').locator('code').allInnerTexts()
   await page.keyboard.press('Escape')
-  expect(commands).toHaveLength(captions.length)
+  expect(commands).toHaveLength(texts.length)
   for (const [index, command] of commands.entries()) {
     await kubectl(...command.split(' ').slice(1))
-    await caption(captions[index]!)
+    await shows(pictureIn('work'), texts[index]!)
   }
   expect(await layoutFaults(page)).toEqual([])
   await expectAccessible(page)
@@ -137,10 +149,10 @@ test.each([
 
 test('with reduced motion, Look closer goes one stage further for each key press', async () => {
   await named('button', 'Look closer').press('Enter')
-  await caption(/1 of 3.*from its queue/s)
+  await caption(/from its queue.*1 of 3/s)
   expect(await named('group', 'Node worker-1').innerText()).not.toContain('Insufficient cpu')
   await page.keyboard.press('ArrowRight')
-  await caption(/2 of 3.*requests, not usage/s)
+  await caption(/requests, not usage.*2 of 3/s)
   expect(await named('group', 'Node worker-1').innerText()).toContain('Insufficient cpu')
 })
 
@@ -148,4 +160,45 @@ test('a changed key opens its value', async () => {
   await go('etcd')
   await named('group', 'Changed keys').getByTitle('/registry/deployments/default/spread').press('Enter')
   await named('region', 'Value').filter({ hasText: 'spread' }).waitFor()
+})
+
+test('by keyboard, the arrows step through a line’s work, Last work shows it later, and Back to now returns', async () => {
+  const focused = (role: 'button' | 'group', name: string | RegExp) =>
+    named(role, name).and(page.locator(':focus')).waitFor()
+  await go('scheduler')
+  await typeCommand(page, 'kubectl run left --image=nginx; kubectl run right --image=nginx', 'pod/right created')
+  await caption(/\b[12] of 2/)
+  const [start, other] = (await pictureIn('work').locator('figcaption').innerText()).includes('1 of 2')
+    ? [/left.*1 of 2/s, /right.*2 of 2/s]
+    : [/right.*2 of 2/s, /left.*1 of 2/s]
+  await named('button', 'Next item of work').press('Enter')
+  await caption(other)
+  await page.keyboard.press('Enter')
+  await caption(start)
+  await page.keyboard.press('Shift+Tab')
+  await page.keyboard.press('Enter')
+  await caption(other)
+  await focused('button', 'Previous item of work')
+
+  await typeCommand(page, 'kubectl create configmap idle', 'configmap/idle created')
+  await pictureIn('now').waitFor()
+  expect(await pictureIn('now').getAttribute('data-record')).toBeNull()
+  await named('button', /^Last work/).press('Enter')
+  const earlier = pictureIn('earlier')
+    .locator('figcaption')
+    .filter({ hasText: /kubectl run.*of 2/s })
+  const [, clock, pod] = /^At (\S+).*\b(left|right)\b/s.exec(await earlier.innerText()) ?? []
+  const scheduledAt = '{.status.conditions[?(@.type=="PodScheduled")].lastTransitionTime}'
+  const boundAt = Date.parse((await kubectl('get', 'pod', pod!, '-o', `jsonpath=${scheduledAt}`)).stdout)
+  // The decision can fall into the second before its binding.
+  expect([clockText(boundAt - 1000), clockText(boundAt)]).toContain(clock)
+  await focused('group', 'Overview')
+  expect(await layoutFaults(page)).toEqual([])
+  await expectAccessible(page)
+
+  await named('button', 'Back to now').press('Enter')
+  await pictureIn('now').waitFor()
+  await page.keyboard.press('Tab')
+  await focused('button', /^Last work/)
+  await expectAccessible(page)
 })
