@@ -8,7 +8,7 @@ import { useRecords, type Part, type RecordOf } from '../../shared/stores/part.t
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useWork } from '../../shared/stores/work.ts'
-import type { DrawnRecord } from '../picture/drawn-record.ts'
+import { steppedRecord, type DrawnRecord } from '../picture/drawn-record.ts'
 import { mainReconcile, pickedReconcile, seriesOf, stepReconcile } from './choose-reconcile.ts'
 import type { Series } from './reconcile-text.ts'
 
@@ -84,7 +84,7 @@ export function useReconcile(part: Part<'reconcile'>): ShownReconcile {
     name: computed(() => pinned.value ?? record.value?.facts.controller ?? 'replicaset-controller'),
     isPinned: computed(() => pinned.value !== undefined),
     reconcile: computed(() => record.value?.facts),
-    record,
+    record: computed(() => (record.value && hold.value ? steppedRecord(record.value, part.records) : record.value)),
     series: computed(() => {
       if (!record.value || hold.value || showsStory.value) return undefined
       const { records, total } = subject.object ? ofCommand : part

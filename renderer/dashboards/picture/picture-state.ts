@@ -5,7 +5,8 @@ import type { DrawnRecord } from './drawn-record.ts'
 export type PictureState = 'work' | 'now' | 'earlier'
 
 /** Tells whether a record is part of the work for the subject. The debugger can also step through older work. */
-export const isOfSubject = (record: DrawnRecord): boolean => !record.isRouted && !useWork().isIdle
+export const isOfSubject = (record: DrawnRecord): boolean =>
+  !record.isRouted && !record.isForOtherSubject && !useWork().isIdle
 
 export function pictureState(record: DrawnRecord | undefined): PictureState {
   if (isPast.value) return 'earlier'

@@ -9,7 +9,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useWork } from '../../shared/stores/work.ts'
-import type { DrawnRecord } from '../picture/drawn-record.ts'
+import { steppedRecord, type DrawnRecord } from '../picture/drawn-record.ts'
 
 export interface PlacedPod {
   /** `namespace/name`. */
@@ -95,7 +95,8 @@ export function useDecision(part: Part<'decision'>, logged: () => readonly Decis
   return reactive({
     decision,
     record: computed((): DrawnRecord | undefined => {
-      if (!routed.value) return record.value
+      const step = stepped.records.at(-1)
+      if (!routed.value) return step && step === record.value ? steppedRecord(step, part.records) : record.value
       return { kind: 'decision', key: String(routed.value.id), time: routed.value.time, isRouted: true }
     }),
     isLoading: computed(() => !decision.value && (part.isLoading || (!!mainItem.value && fetched.isLoading))),

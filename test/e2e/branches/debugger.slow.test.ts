@@ -126,6 +126,25 @@ test('a breakpoint on a field shows the writer, the diff and the causes', async 
   await button(page, 'Close the inspector').click()
 }, 240_000)
 
+test('a step for an earlier command is not credited to the last command', async () => {
+  const lead = (state: string) => page.locator(`main figure[data-state=${state}] figcaption`)
+  await runInPalette(page, 'Hold deployment-controller')
+  await region(page, 'Hold').waitFor()
+  await kubectl('scale deployment nginx-deployment --replicas=5')
+  await kubectl('create job once --image=busybox -- true')
+  await kubectl('wait job/once --for=condition=Complete --timeout=60s')
+  await button(page, 'Step').click()
+  expect(await lead('earlier').filter({ hasText: '4 to 5' }).innerText()).not.toContain('kubectl')
+  await kubectl('create deployment last --image=nginx')
+  await group('Waiting items').getByRole('button', { name: 'last' }).click()
+  await button(page, 'Step').click()
+  await lead('work')
+    .filter({ hasText: /kubectl create.*ReplicaSet last-/s })
+    .waitFor()
+  await button(page, 'Release all').click()
+  await kubectl('rollout status deployment/nginx-deployment')
+}, 240_000)
+
 test('a delayed watch gives a stale read and a conflict', async () => {
   await runInPalette(page, 'Hold deployment-controller')
   await region(page, 'Hold').waitFor()
@@ -138,7 +157,9 @@ test('a delayed watch gives a stale read and a conflict', async () => {
   await page.keyboard.press('F10')
   await shows('Read', /stale/)
   await shows('Wrote', /conflict.*409/s)
-  await page.locator('main figcaption', { hasText: /deployment-controller.*failed.*nginx-deployment/s }).waitFor()
+  const caption = page.locator('main figcaption', { hasText: /deployment-controller.*failed.*nginx-deployment/s })
+  // The step is work for the earlier command.
+  expect(await caption.innerText()).not.toContain('annotate')
   await look('conflict')
   await button(page, 'Release all').click()
   await group('Holds').waitFor({ state: 'detached' })

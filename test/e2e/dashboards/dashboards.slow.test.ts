@@ -115,7 +115,7 @@ test.each([
     'etcd',
     [
       /kubectl create.*greeting\s+created/s,
-      /kubectl label.*greeting\s+updated/s,
+      /kubectl label.*greeting\s+changed seen/s,
       /kubectl delete.*greeting\s+deleted/s,
     ],
   ],
@@ -141,7 +141,7 @@ test.each([
   expect(commands).toHaveLength(texts.length)
   for (const [index, command] of commands.entries()) {
     await kubectl(...command.split(' ').slice(1))
-    await shows(pictureIn('work'), texts[index]!)
+    await shows(pictureIn('work').locator('figcaption, [aria-label="Changed keys"]'), texts[index]!)
   }
   expect(await layoutFaults(page)).toEqual([])
   await expectAccessible(page)
