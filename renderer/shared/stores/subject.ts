@@ -9,7 +9,7 @@ import { latestStory } from '../../../main/explain/story/share/latest-story.ts'
 import { openPartOf } from '../../../main/explain/story/share/typed-line.ts'
 import { useLesson } from './lessons.ts'
 import { useLineParts } from './line.ts'
-import { useNavigation } from './navigation.ts'
+import { placeOf, useNavigation } from './navigation.ts'
 import { usePanel } from './panel.ts'
 import { storyPictureAt } from './story-pictures.ts'
 import { useStory, type FollowedObject } from './story.ts'
@@ -89,9 +89,21 @@ export const useSubject = defineStore('subject', () => {
     const isRead = typed && (!act || (!lesson.state && typed.startedAt > act.startedAt && !isSameLine))
     return isRead ? typed : act
   })
+  /**
+   * A lesson's page describes the work on its dashboard, and may go on with commands that give the component nothing.
+   * They do not replace that work.
+   */
+  const workOfPage = computed(() => {
+    const own = component.value
+    if (!own || placeOf(`#/${lesson.state?.page.view ?? ''}`).view !== navigation.place.view) return undefined
+    const candidates = followsCommands.value ? commands.begun : commands.stories
+    return candidates.find((each) => isOfPage(each) && each.origin !== 'cluster' && each.components.includes(own))
+  })
+  const dismissedId = ref<string>()
+  const keptId = computed(() => (workOfPage.value?.id === dismissedId.value ? undefined : workOfPage.value?.id))
   const shownId = computed(() => {
     if (isChosen.value || !component.value) return offeredId.value
-    return isOffered('observe.story') ? lastCommand.value?.id : undefined
+    return isOffered('observe.story') ? (keptId.value ?? lastCommand.value?.id) : undefined
   })
   const shown = useStory(
     shownId,
@@ -195,6 +207,8 @@ export const useSubject = defineStore('subject', () => {
     showsSecrets: toRef(offered, 'showsSecrets'),
     way: toRef(offered, 'way'),
     isChosen,
+    /** The subject is the work for a lesson's page. */
+    isKept: computed(() => keptId.value !== undefined && keptId.value === shownId.value),
     /** The subject is the user's last line or fault. */
     isLast: computed(() => line.value.some(({ id }) => id === lastCommand.value?.id)),
     /** The picture stays empty until the learner runs a command. */
@@ -204,5 +218,10 @@ export const useSubject = defineStore('subject', () => {
     /** Follows an object without opening the inspector. */
     followObject: (followedObject: FollowedObject): void => choose(keyOf(followedObject)),
     release,
+    /** Returns to the user's last line, from a chosen subject or from the work that a lesson's page has kept. */
+    backToLast(): void {
+      dismissedId.value = workOfPage.value?.id
+      if (chosen.value !== undefined) release()
+    },
   }
 })

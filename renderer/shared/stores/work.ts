@@ -30,7 +30,8 @@ export const useWork = defineStore('work', () => {
   watch(position, (now) => now === choice.value?.position || (choice.value = undefined))
   const picked = computed(() => (choice.value?.position === position.value ? choice.value.item : undefined))
 
-  const isUserChoice = computed(() => (subject.isChosen && !subject.isLast) || picked.value?.isIntermediate === true)
+  const isOtherSubject = computed(() => (subject.isChosen || subject.isKept) && !subject.isLast)
+  const isUserChoice = computed(() => isOtherSubject.value || picked.value?.isIntermediate === true)
 
   function pick(item: WorkItem): void {
     // The record decides the instance and the controller.
@@ -59,7 +60,7 @@ export const useWork = defineStore('work', () => {
     },
     backToNow(): void {
       choice.value = undefined
-      if (subject.canRelease) subject.release()
+      subject.backToLast()
     },
   }
 })

@@ -1,0 +1,63 @@
+import { flushPromises } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import type { ComponentName } from '../../../preload/contract/components.ts'
+import { withLab } from '../../testing/mount.ts'
+import { bridge } from '../bridge/bridge.ts'
+import { placeOf, useNavigation } from './navigation.ts'
+import { useSubject } from './subject.ts'
+import { useWork } from './work.ts'
+
+/** Opens a dashboard, beside a lesson whose pages have `pageView` if that is given. */
+async function open(route: string, pageView?: string) {
+  withLab()
+  const emitters = new Map<string, (value: any) => void>()
+  const { listen } = bridge()
+  vi.spyOn(bridge(), 'listen').mockImplementation((name, argument, emit, end) => {
+    if (name !== 'lesson.state' && !name.startsWith('observe.')) return listen(name, argument, emit, end)
+    emitters.set(name, emit)
+    return () => {}
+  })
+  const [subject, work] = [useSubject(), useWork()]
+  useNavigation().open(placeOf(`#/${route}`))
+  await flushPromises()
+  function send(name: string, value: unknown): Promise<unknown> {
+    emitters.get(name)!(value)
+    return flushPromises()
+  }
+  const turnTo = (pageIndex: number) => send('lesson.state', { kind: 'tour', pageIndex, page: { view: pageView } })
+  let commands: object[] = []
+  function run(id: string, ...components: ComponentName[]): Promise<unknown> {
+    const startedAt = commands.length
+    commands = [{ id, lineId: id, origin: 'command', argv: [id], notable: true, startedAt, components }, ...commands]
+    return send('observe.commands', commands)
+  }
+  await (pageView ? turnTo(0) : send('lesson.state', null))
+  const shown = (): string => `${subject.command?.id}${work.isEarlier ? ', earlier' : ''}`
+  return { run, turnTo, shown, work }
+}
+
+test.each([
+  ['dns', 'dns', 'wget, earlier'],
+  ['dns', 'map', 'label'],
+  ['dns', undefined, 'label'],
+])('after a command that gives it nothing, %s beside a page with the view %s shows %s', async (route, view, last) => {
+  const { run, shown } = await open(route, view)
+  await run('wget', 'dns')
+  expect(shown()).toBe('wget')
+  await run('label', 'api-server')
+  expect(shown()).toBe(last)
+})
+
+test('a page keeps its work until there is new work, the learner goes back to now, or the page ends', async () => {
+  const { run, turnTo, shown, work } = await open('dns', 'dns')
+  await run('wget', 'dns')
+  await run('label', 'api-server')
+  work.backToNow()
+  expect(shown()).toBe('label')
+  await run('dig', 'dns')
+  expect(shown()).toBe('dig')
+  await run('scale', 'api-server')
+  expect(shown()).toBe('dig, earlier')
+  await turnTo(1)
+  expect(shown()).toBe('scale')
+})
