@@ -42,7 +42,7 @@ const lastWorkAge = computed(() => {
 </script>
 
 <template>
-  <span class="controls" data-part="work">
+  <span class="controls" data-part="work chain">
     <template v-if="record">
       <StepArrows v-if="hasOtherSteps" :position="position" noun="item of work" @previous="previous" @next="next" />
       <button v-if="work.isUserChoice || record.isRouted" class="button" @click="backToNow">Back to now</button>
@@ -54,6 +54,10 @@ const lastWorkAge = computed(() => {
 </template>
 
 <style scoped>
+/* A lesson would outline the empty box. */
+span.controls:empty {
+  display: none;
+}
 .last-work {
   display: flex;
   align-items: center;
