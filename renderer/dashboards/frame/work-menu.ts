@@ -9,7 +9,7 @@ const remark = (title: string): MenuAction => ({ title, disabled: true, run: () 
 export function workSections({ groups, partial }: ComponentWork, show: (item: WorkItem) => void): MenuSection[] {
   return groups.map(({ title, items, count }, index) => {
     const actions: MenuAction[] = items.map((item) => ({ title: item.label, note: item.note, run: () => show(item) }))
-    if (count > items.length) actions.push(remark(`${countText(count - items.length)} more are not listed`))
+    if (count > items.length) actions.push(remark(`And ${countText(count - items.length)} more`))
     if (partial && index === groups.length - 1) actions.push(remark('The history has dropped the rest'))
     return { heading: title, actions }
   })

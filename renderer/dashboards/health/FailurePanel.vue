@@ -91,7 +91,7 @@ function powerOn(): void {
         <template v-if="fault.cause">
           <button v-if="isNodeOff && !isPast" class="link" @click="powerOn">Power on {{ instance.machine }}</button>
           <DashboardLink v-else-if="fault.dependency" :to="fault.dependency" />
-          <button v-if="hasDetails" class="link" :aria-expanded="isOpen" @click="isOpen = !isOpen">Details</button>
+          <button v-if="hasDetails" class="link" :aria-expanded="isOpen" @click="isOpen = !isOpen">Look closer</button>
         </template>
       </header>
       <template v-if="fault.cause">

@@ -18,9 +18,9 @@ it('words every served kind as whole sentences, whichever fields it has', () => 
 it.each([
   [
     { selector: { app: 'web' }, ports: [{ port: 80 }] },
-    /connections to `web:80` on to the ready pods that have `app=web`/,
+    /connection to `web:80` goes to one of the ready pods that have `app=web`/,
   ],
-  [{ ports: [{ port: 80 }] }, /on to the addresses in its EndpointSlices/],
+  [{ ports: [{ port: 80 }] }, /one of the addresses in its EndpointSlices/],
   [{ clusterIP: 'None', selector: { app: 'web' } }, /no cluster IP/],
 ])('says where a Service leads: %j', (spec, sentence) => {
   expect(purposeOf(objectOf('Service', 'web', { spec }))).toMatch(sentence)
