@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Database, Radio } from '@lucide/vue'
-import { computed, ref, watch } from 'vue'
+import { computed, provide, ref, watch } from 'vue'
 import type { StageName } from '../../../preload/contract/dashboards.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
@@ -11,6 +11,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
+import { lastKnownKey } from '../picture/last-known.ts'
 import MarkedText from '../picture/MarkedText.vue'
 import { useMenuSection } from '../picture/menu-sections.ts'
 import PictureCard from '../picture/PictureCard.vue'
@@ -135,6 +136,8 @@ const mark = computed(() => {
   if (hasFailed(detail.value) || sender.value?.failed) return 'failed'
   return detail.value.durationMs === undefined ? 'pending' : 'completed'
 })
+// An API server that is down has no clients, so nothing that is drawn is left over from before.
+provide(lastKnownKey, ref(false))
 </script>
 
 <template>

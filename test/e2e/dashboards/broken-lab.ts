@@ -65,7 +65,7 @@ export async function openLab(browser: Browser, options: { ha?: boolean; home?: 
       for (const component of components) {
         await open(component, instance && `?on=${instance}`)
         const explanation = async (): Promise<string> => {
-          const closed = panel.getByRole('button', { name: 'Details', expanded: false })
+          const closed = panel.getByRole('button', { name: 'Look closer', expanded: false })
           await closed.evaluateAll((all) => all.forEach((button) => (button as HTMLElement).click()))
           return (await panel.locator('.cause, .consequence').allTextContents()).join(' ')
         }
