@@ -10,7 +10,7 @@ import { useWork } from './work.ts'
 /** Opens a dashboard, beside a lesson whose pages have `pageView` if that is given. */
 async function open(route: string, pageView?: string) {
   withLab()
-  const emitters = new Map<string, (value: any) => void>()
+  const emitters = new Map<string, (value: never) => void>()
   const { listen } = bridge()
   vi.spyOn(bridge(), 'listen').mockImplementation((name, argument, emit, end) => {
     if (name !== 'lesson.state' && !name.startsWith('observe.')) return listen(name, argument, emit, end)
@@ -21,7 +21,7 @@ async function open(route: string, pageView?: string) {
   useNavigation().open(placeOf(`#/${route}`))
   await flushPromises()
   function send(name: string, value: unknown): Promise<unknown> {
-    emitters.get(name)!(value)
+    emitters.get(name)!(value as never)
     return flushPromises()
   }
   const turnTo = (pageIndex: number) => send('lesson.state', { kind: 'tour', pageIndex, page: { view: pageView } })
