@@ -214,7 +214,7 @@ describe('the views of the window', () => {
         rate: 1,
       })
       await page.getByRole('region', { name: 'Traffic', exact: true }).waitFor()
-      await page.getByTitle('shop/storefront: No matching pods').locator('.mark.failed').waitFor()
+      await page.getByTitle('shop/storefront: No ready endpoints').locator('.mark.failed').waitFor()
       await expect.poll(mapScale).toBeGreaterThan(0.85)
     })
 
@@ -240,7 +240,7 @@ describe('the views of the window', () => {
       await expect
         .poll(() => hint.evaluate((key) => getComputedStyle(key).color), { timeout: 10_000 })
         .toBe('rgb(248, 249, 250)')
-      await page.getByTitle('shop/storefront: No matching pods').click()
+      await page.getByTitle('shop/storefront: No ready endpoints').click()
       await button('Type the command into the terminal').first().click()
       await page.getByText('An editor or a pager is open').waitFor()
       expect(await faultsOf(page, 'lesson editor')).toEqual([])
