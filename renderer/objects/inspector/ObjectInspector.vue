@@ -240,7 +240,8 @@ h1 {
   display: flex;
   flex: 1;
   flex-direction: column;
-  min-height: 0;
+  /* Above a tall terminal, the whole panel scrolls instead. */
+  min-height: 48px;
   overflow: auto;
 }
 .page {
