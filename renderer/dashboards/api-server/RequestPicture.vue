@@ -47,7 +47,12 @@ const sender = computed(
 )
 useMenuSection('This request', () =>
   spanId.value && isAvailable('observe.request')
-    ? [{ title: 'Look closer in Requests', run: () => navigation.adjust({ path: [String(spanId.value)], tab: 'requests' }) }]
+    ? [
+        {
+          title: 'Look closer in Requests',
+          run: () => navigation.adjust({ path: [String(spanId.value)], tab: 'requests' }),
+        },
+      ]
     : [],
 )
 
