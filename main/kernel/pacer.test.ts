@@ -126,6 +126,18 @@ describe('pacer', () => {
     expect(ticks(), 'catches up afterwards').toBe(300)
   })
 
+  test('an input that was stamped while the run was behind does not wait after a resume', async () => {
+    const { kernel, pacer, advanceWall } = lab()
+    const received: string[] = []
+    pacer.resume(30_000)
+    kernel.input('first', null, () => void received.push('first'), pacer.stamp())
+    pacer.pause()
+    pacer.resume()
+    kernel.input('second', null, () => void received.push('second'), pacer.stamp())
+    await advanceWall(0)
+    expect(received).toEqual(['first', 'second'])
+  })
+
   test('queued inputs share an instant, up to 32 of them within 20 ms', () => {
     let wall = 0
     const host = { ...nodeHost, wallNow: () => wall }

@@ -134,7 +134,8 @@ export class Pacer {
    * the kernel's time.
    */
   resume(virtualTarget = this.#kernel.now()): void {
-    this.#virtualBase = virtualTarget
+    // An input may have been stamped while the kernel was behind. Later inputs queue behind it, so it must be due.
+    this.#virtualBase = Math.max(virtualTarget, this.#stamped)
     this.#wallBase = this.#wallSeen = this.#host.wallNow()
     this.#slewMs = 0
     this.#state = 'running'
