@@ -76,7 +76,14 @@ test('Show me runs the answer in a cluster of its own, opens its picture, and re
   await button('Show me').click()
   await expect.poll(() => page.url(), { timeout: 90_000 }).toContain('follow=')
   expect(page.url().includes('#/map/story')).toBe(picture === 'story')
-  await page.locator('main, [data-part=following]').getByText(run.split(' ').slice(0, 4).join(' ')).first().waitFor()
+  // The story is about one command of the line, and a dashboard names it by its subcommand alone.
+  const words = picture === 'api-server' ? 2 : 4
+  const commands = run.split(/; | && |\n/).map((command) => command.split(' ').slice(0, words).join(' '))
+  const namesOne = async () => {
+    const shown = (await page.locator('main, [data-part=following]').allInnerTexts()).join(' ')
+    return commands.some((command) => command !== '' && shown.includes(command))
+  }
+  await expect.poll(namesOne, { timeout: 90_000 }).toBe(true)
   expect(await axeViolations(page, '.demonstration', {})).toEqual([])
   await button('Next question').click()
   await question().getByText('2 of 5').waitFor()
