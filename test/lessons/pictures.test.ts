@@ -26,6 +26,10 @@ const pictures = readdirSync(join(renderer, 'objects/pictures'), { recursive: tr
 const pictureOf = (inspect: string) =>
   pictures.find(({ declaration }) => declaration.includes(`'${inspect.split('/')[0]}'`))
 
+/** A `data-part` is an expression, or a list of names with spaces between them. */
+const hasPart = (source: string, name: string): boolean =>
+  new RegExp(`part(: '|="[^"]*')${name}'|part="([a-z-]+ )*${name}( [a-z-]+)*"`).test(source)
+
 const isOnMap = ({ inspect, view = 'map' }: PagePicture): boolean => !inspect && view.startsWith('map')
 
 test("each highlight and each explained part names a part of its page's picture", () => {
@@ -35,9 +39,7 @@ test("each highlight and each explained part names a part of its page's picture"
     const { id, inspect, highlight, parts } = page
     const source = inspect ? (pictureOf(inspect)?.source ?? '') : everything
     const names = [isOnMap(page) ? [] : (highlight?.split(' ') ?? []), parts?.split(' ') ?? []].flat()
-    return names
-      .filter((name) => !new RegExp(`part(="|: '|="[^"]*')${name}['"]`).test(source))
-      .map((name) => `${id}: ${name}`)
+    return names.filter((name) => !hasPart(source, name)).map((name) => `${id}: ${name}`)
   })
   expect(faults).toEqual([])
 })

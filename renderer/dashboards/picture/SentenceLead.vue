@@ -19,8 +19,12 @@ const earlierTime = computed(() => {
   return pictureState(props.record) === 'earlier' ? props.record.time : undefined
 })
 const namesSubject = computed(() => props.record !== undefined && isOfSubject(props.record))
-/** The sentence does not tell another component's step. */
-const step = computed(() => (player.step?.component === subject.component ? player.step : undefined))
+/** The sentence tells only its own component's step, and a chapter's title may sum up several components' steps. */
+const step = computed(() => {
+  if (player.step?.component !== subject.component) return undefined
+  const own = player.chapter?.steps.filter(({ component }) => component === subject.component) ?? []
+  return player.inner ?? own.find(({ focus }) => focus.time === player.step?.focus.time) ?? player.step
+})
 const commands = computed(() => lineTitle(subject.line))
 const wholeLine = computed(() => subject.line.map(commandText).join('; '))
 </script>

@@ -18,7 +18,7 @@ it('words every served kind as whole sentences, whichever fields it has', () => 
 it.each([
   [
     { selector: { app: 'web' }, ports: [{ port: 80 }] },
-    /connection to `web:80` goes to one of the ready pods that have `app=web`/,
+    /connection for `web:80` to one of the ready pods that have `app=web`/,
   ],
   [{ ports: [{ port: 80 }] }, /one of the addresses in its EndpointSlices/],
   [{ clusterIP: 'None', selector: { app: 'web' } }, /no cluster IP/],

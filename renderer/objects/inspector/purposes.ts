@@ -37,7 +37,7 @@ function service({ metadata, spec }: Service): string | undefined {
   const targets = labels ? `the ready pods that have ${code(labels)}` : 'the addresses in its EndpointSlices'
   if (spec?.clusterIP === 'None') return `It has no cluster IP. A DNS lookup of its name finds ${targets}.`
   const addresses = codeList(spec?.ports?.map(({ port }) => `${metadata.name}:${port}`) ?? [metadata.name])
-  return `A connection to ${addresses} goes to one of ${targets}.`
+  return `It sends each connection for ${addresses} to one of ${targets}.`
 }
 
 function ingress({ spec }: Ingress): string {

@@ -6,7 +6,7 @@ import type { CommandSummary, Subject } from '../../../preload/contract/history.
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { useCommands } from './commands.ts'
 import { latestStory } from '../../../main/explain/story/share/latest-story.ts'
-import { openPartOf } from '../../../main/explain/story/share/typed-line.ts'
+import { lineOf, openPartOf } from '../../../main/explain/story/share/typed-line.ts'
 import { useLesson } from './lessons.ts'
 import { useLineParts } from './line.ts'
 import { placeOf, useNavigation } from './navigation.ts'
@@ -113,8 +113,7 @@ export const useSubject = defineStore('subject', () => {
   const line = computed((): readonly CommandSummary[] => {
     const { command } = shown
     if (!command) return []
-    const isWhole = command.lineId !== undefined && component.value !== undefined && !isOpen.value
-    return isWhole ? commands.begun.filter(({ lineId }) => lineId === command.lineId).reverse() : [command]
+    return component.value !== undefined && !isOpen.value ? lineOf(command, commands.begun) : [command]
   })
   const hasSeveralCommands = computed(() => line.value.length > 1)
   const current = computed((): Subject | undefined =>
