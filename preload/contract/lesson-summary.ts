@@ -1,5 +1,9 @@
 export const lessonKinds = ['tour', 'task', 'repair', 'incident', 'exam'] as const
 
+/** A lesson that teaches shows the findings about the learner's mistakes, and one that tests hides them. */
+export const lessonPurposes = ['teach', 'test'] as const
+export type LessonPurpose = (typeof lessonPurposes)[number]
+
 export const lessonPresentations = ['steps', 'guide'] as const
 /** A question's demonstration is built in code, so `index.json` cannot name that one. */
 export type LessonPresentation = (typeof lessonPresentations)[number] | 'demonstration'

@@ -1,5 +1,5 @@
 import type { ShownFinding } from './finding.ts'
-import type { IncidentScore, LessonPresentation, LessonSummary } from './lesson-summary.ts'
+import type { IncidentScore, LessonPresentation, LessonPurpose, LessonSummary } from './lesson-summary.ts'
 import type { ExamResult, ExamState } from './exam.ts'
 import type { Remark } from './remark.ts'
 import type { Goal, NextLesson, SavedLesson, StudyPlan } from './study.ts'
@@ -80,7 +80,7 @@ export interface PagePicture {
   readonly inspect?: string
   /** The id of the inspector's question about it, whose answer replaces the picture. Or `files`, for a pod. */
   readonly ask?: string
-  /** A tour's page hides diagnoses, as a task does. */
+  /** Hides diagnoses on a page of a tour, or of a lesson that teaches. */
   readonly hideDiagnosis?: boolean
   /** Plain text that says what to see in it. */
   readonly caption?: string
@@ -105,6 +105,7 @@ export interface LessonPage extends PagePicture {
   readonly title?: string
   /** Untrusted Markdown, like the hints. */
   readonly text: string
+  /** The opened hints come first. Hints about work that is done are left out. */
   readonly hints: readonly string[]
   readonly explanations?: readonly Explanation[]
   readonly solution?: string
@@ -128,6 +129,7 @@ export interface LessonState {
   readonly id: string
   readonly title: string
   readonly kind?: LessonSummary['kind']
+  readonly purpose?: LessonPurpose
   /** The subject that it was opened for. */
   readonly subject?: string
   /** Default: `steps`. */
@@ -160,10 +162,14 @@ export interface LessonState {
 
 /** Whether the diagnosis would give away the answer to the open page. */
 export function hidesDiagnosis(lesson: LessonState | null | undefined): boolean {
+  if (!lesson || lesson.completed) return false
+  const { kind, purpose, page } = lesson
+  if (purpose === 'teach' && (kind === undefined || kind === 'tour' || kind === 'task'))
+    return page.hideDiagnosis === true
   // An object's picture, a summary's picture and Problems are opened to be read.
-  const opensDiagnosis = lesson?.page.inspect ?? lesson?.page.pictures ?? lesson?.page.view === 'problems'
-  const isTask = lesson?.kind !== 'tour' || lesson.page.hideDiagnosis === true
-  return !!lesson && isTask && !lesson.completed && !opensDiagnosis
+  const opensDiagnosis = Boolean(page.inspect ?? page.pictures ?? page.view === 'problems')
+  if (purpose) return !(opensDiagnosis && lesson.pageIndex === lesson.pageCount - 1)
+  return (kind !== 'tour' || page.hideDiagnosis === true) && !opensDiagnosis
 }
 
 /** Whether the open page waits for the learner's prediction. */

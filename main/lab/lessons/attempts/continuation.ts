@@ -48,9 +48,9 @@ export interface Continuation {
 
 /** Keeps a lesson's pages beside its cluster, so that the attempt outlives a change of the lesson. */
 export function storeLesson(folder: string, fingerprint: string, lesson: Lesson): void {
-  const { title, description, kind, topics, notes, intro, finish } = lesson
+  const { title, description, kind, purpose, topics, notes, intro, finish } = lesson
   const steps = lesson.steps.map((step) => ({ ...step, wrong: undefined, alternative: undefined }))
-  const pages = { title, description, kind, topics, notes, intro, steps, finish }
+  const pages = { title, description, kind, purpose, topics, notes, intro, steps, finish }
   writePrivate(join(folder, fileName), `${JSON.stringify({ fingerprint, lesson: pages })}\n`, true)
 }
 
@@ -59,7 +59,8 @@ export function continuationOf(saved: SavedAttempt, current: Lesson): Continuati
   const fitting = (lesson: Lesson, note: string): Continuation => ({ lesson: { ...lesson, assets: [] }, saved, note })
   const stored = storedLesson(saved)
   if (saved.fingerprint === fingerprintOf(current)) return fitting(withEarlierChecks(current, stored), notes.same)
-  if (stored) return fitting({ ...current, intro: undefined, finish: undefined, ...stored }, notes.earlier)
+  if (stored)
+    return fitting({ ...current, purpose: undefined, intro: undefined, finish: undefined, ...stored }, notes.earlier)
 
   // Release 0.3.0 stored no lesson, and its seeds drew from fewer repairs.
   const seed = /^drills\/(\d+)$/.exec(saved.id)?.[1]

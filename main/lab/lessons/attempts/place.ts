@@ -13,6 +13,8 @@ export interface PageState {
   setup?: LessonPage['setup']
   result?: LessonPage['result']
   hintsShown?: number
+  /** The indexes of those hints. Without it, they are the step's first hints. */
+  openedHints?: readonly number[]
   solutionShown?: boolean
   /** The first choice in the page's prediction. */
   choice?: string

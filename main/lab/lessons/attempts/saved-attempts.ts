@@ -39,6 +39,7 @@ const page = v.object({
     }),
   ),
   hintsShown: v.optional(count),
+  openedHints: v.optional(v.array(count)),
   solutionShown: v.optional(v.boolean()),
   choice: v.optional(v.string()),
 })

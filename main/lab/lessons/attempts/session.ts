@@ -11,6 +11,7 @@ import { incidentState } from '../runner/incident.ts'
 import { pagePicture, type Lesson, type Step } from '../format/lesson.ts'
 import { readPicture } from '../format/pictures.ts'
 import { explanationsOf } from '../format/subjects.ts'
+import { hintState, withNextHint } from './hints.ts'
 import { atPlace, followedPlace, type PageState, type Place, type SessionSnapshot } from './place.ts'
 import { countPredictions, isExplained, predictionState } from './prediction.ts'
 import type { AttemptRecord } from '../progress/progress-file.ts'
@@ -88,12 +89,13 @@ export class LessonSession {
   }
 
   get state(): LessonState {
-    const { id, kind } = this.lesson
-    const { label, title, text, hints = [], hintsShown, solution, open, result, setup, verify, live } = this.#page
+    const { id, kind, purpose } = this.lesson
+    const { label, title, text, solution, open, result, setup, verify, live } = this.#page
     const check = !verify ? 'none' : (live ?? kind !== undefined) ? 'live' : 'manual'
     return {
       id,
       kind,
+      purpose,
       title: this.lesson.title,
       subject: this.lesson.subject,
       presentation: this.lesson.presentation,
@@ -109,8 +111,7 @@ export class LessonSession {
         label,
         title,
         text,
-        hints,
-        hintsShown,
+        ...hintState(this.#page),
         explanations: this.#page.explanations,
         solution,
         prediction: predictionState(this.#page),
@@ -238,7 +239,7 @@ export class LessonSession {
   reveal(help: 'hint' | 'solution'): void {
     this.#checkReady()
     const page = this.#page
-    if (help === 'hint') page.hintsShown = Math.min((page.hintsShown ?? 0) + 1, page.hints?.length ?? 0)
+    if (help === 'hint') Object.assign(page, withNextHint(page))
     else if (page.solution && !page.result?.passed) page.solutionShown = true
     this.save()
     this.#listener.onChange()
@@ -358,10 +359,11 @@ export class LessonSession {
       seconds: Math.round(this.#seconds),
       failedChecks: this.#failedChecks,
       pageIndex: this.#index,
-      pages: this.#pages.map(({ setup, result, hintsShown, solutionShown, choice }) => ({
+      pages: this.#pages.map(({ setup, result, hintsShown, openedHints, solutionShown, choice }) => ({
         setup,
         result,
         hintsShown,
+        openedHints,
         solutionShown,
         choice,
       })),

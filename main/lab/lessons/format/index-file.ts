@@ -4,6 +4,7 @@ import {
   lessonLevels,
   lessonNeeds,
   lessonPresentations,
+  lessonPurposes,
 } from '../../../../preload/contract/lesson-summary.ts'
 import { lessonViews, viewOfRoute } from '../../../../preload/contract/views.ts'
 import { concepts } from '../curriculum/concepts.ts'
@@ -93,6 +94,10 @@ const prediction = v.pipe(
     ['answer'],
   ),
 )
+const hint = v.union(
+  [string, v.object({ until: v.optional(filled), text: string })],
+  'must be a string, or an object with "until" and "text"',
+)
 const step = v.object({
   ...page.entries,
   prediction: v.optional(prediction),
@@ -110,7 +115,7 @@ const step = v.object({
     ),
     [],
   ),
-  hints: list(string),
+  hints: list(hint),
 })
 const asset = v.object({ file: string, target: string, chmod: optionalString })
 const imageid = v.pipe(
@@ -126,6 +131,8 @@ const index = v.object({
   title: filled,
   description: v.optional(string, ''),
   kind: v.optional(oneOf(lessonKinds)),
+  // Earlier releases ignored this key too.
+  purpose: v.fallback(v.optional(oneOf(lessonPurposes)), undefined),
   topics: list(oneOf(Object.keys(topicTitles) as Topic[])),
   level: v.optional(oneOf(lessonLevels)),
   minutes: wholeNumber(600),
@@ -161,6 +168,7 @@ const index = v.object({
 export type IndexFile = v.InferOutput<typeof index>
 export type IndexTraffic = v.InferOutput<typeof traffic>
 export type IndexPrediction = v.InferOutput<typeof prediction>
+export type IndexHint = v.InferOutput<typeof hint>
 export type IndexPage = v.InferOutput<typeof page>
 
 /** Reads and validates `index.json`. */

@@ -3,6 +3,7 @@ import type {
   lessonLevels,
   LessonNeed,
   LessonPresentation,
+  LessonPurpose,
 } from '../../../../preload/contract/lesson-summary.ts'
 import type { PagePicture } from '../../../../preload/contract/lessons.ts'
 import type { TrafficRequest } from '../../../../preload/contract/traffic.ts'
@@ -64,6 +65,8 @@ export interface Step extends Page {
   readonly wrong?: readonly { readonly file: string; readonly script: string }[]
   /** Markdown. */
   readonly hints?: readonly string[]
+  /** By a hint's index, the text of the check that withdraws the hint while it passes. */
+  readonly hintsUntil?: Readonly<Record<number, string>>
 }
 
 export interface Asset {
@@ -85,6 +88,7 @@ export interface Lesson extends Partial<LessonConcepts> {
   readonly title: string
   readonly description: string
   readonly kind?: (typeof lessonKinds)[number]
+  readonly purpose?: LessonPurpose
   readonly topics: readonly Topic[]
   readonly level?: (typeof lessonLevels)[number]
   readonly minutes?: number

@@ -8,7 +8,14 @@ import { checkRequest } from '../../../cluster/live-traffic/inputs.ts'
 import { productFolder } from '../../host/paths.ts'
 import { addonAsset } from './addon-assets.ts'
 import { atLevel } from './exam-levels.ts'
-import { readIndex, type IndexFile, type IndexPage, type IndexPrediction, type IndexTraffic } from './index-file.ts'
+import {
+  readIndex,
+  type IndexFile,
+  type IndexHint,
+  type IndexPage,
+  type IndexPrediction,
+  type IndexTraffic,
+} from './index-file.ts'
 import { LessonFolder } from './lesson-folder.ts'
 import { lessonSpec, pagePicture, type Asset, type Lesson, type Page, type Step, type StepTraffic } from './lesson.ts'
 import { variantsOf } from './parameters.ts'
@@ -46,7 +53,7 @@ export function loadLesson(path: string, id: string = resolve(path)): Lesson {
       ...(prediction && folder.inField(`details.${field}.text`, () => withPrediction(page.text, prediction))),
       reset: read(step, field, 'reset'),
       traffic: traffic && folder.inField(`details.${field}.traffic`, () => trafficOf(traffic)),
-      hints: step.hints,
+      ...hintsOf(step.hints),
       live: step.live,
       verify: read(step, field, 'verify'),
       solution: read(step, field, 'solution'),
@@ -95,6 +102,12 @@ function withPrediction(markdown: string, prediction: IndexPrediction): Pick<Ste
   const [text = '', experiment = '', ...more] = markdown.split(/^\{\{prediction\}\}[ \t]*$/m)
   if (more.length > 0) throw new Error('has more than one {{prediction}} line')
   return { text, prediction: { ...prediction, experiment } }
+}
+
+function hintsOf(entries: readonly IndexHint[]): Pick<Step, 'hints' | 'hintsUntil'> {
+  const hints = entries.map((entry) => (typeof entry === 'string' ? { text: entry, until: undefined } : entry))
+  const until = hints.flatMap(({ until }, index) => (until ? [[index, until] as const] : []))
+  return { hints: hints.map(({ text }) => text), ...(until.length > 0 && { hintsUntil: Object.fromEntries(until) }) }
 }
 
 function trafficOf({ hold = 30, reference, expect, ...request }: IndexTraffic): StepTraffic {
