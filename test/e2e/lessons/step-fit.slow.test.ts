@@ -13,6 +13,7 @@ import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
+import { hiddenPx } from './hidden-pixels.ts'
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 180_000 })
 
@@ -87,21 +88,6 @@ async function show(state: LessonState): Promise<void> {
 
 const panelWidth = (): Promise<number> => page.locator('aside.lesson').evaluate((panel) => panel.clientWidth)
 
-/** How many pixels of these parts of the panel are scrolled out of sight, or under the More strip. */
-function hiddenPx(selector: string): Promise<number> {
-  return page.locator('aside.lesson').evaluate((panel, selector) => {
-    const parts = [...panel.querySelectorAll(selector)].filter((part) => part.checkVisibility())
-    if (parts.length === 0) throw new Error(`The panel has no ${selector}`)
-    return parts.reduce((sum, part) => {
-      const column = part.closest('.body, .checks')!
-      const { top, bottom } = column.getBoundingClientRect()
-      const end = Math.min(column.querySelector('.more')?.getBoundingClientRect().top ?? bottom, innerHeight)
-      const box = part.getBoundingClientRect()
-      return sum + Math.floor(Math.max(0, top - box.top) + Math.max(0, box.bottom - end))
-    }, 0)
-  }, selector)
-}
-
 test.each(lessons)('$id: each task is in sight with its explanation and its first check', async (lesson) => {
   for (const step of lesson.steps) {
     const progress = { setup: { output: '' }, result: step.verify ? failedResult(step) : undefined }
@@ -112,11 +98,11 @@ test.each(lessons)('$id: each task is in sight with its explanation and its firs
     const width = await panelWidth()
     await show(stateOf(lesson, step, progress))
     expect.soft(await panelWidth(), `${name}, its width`).toBe(width)
-    expect.soft(await hiddenPx('.body .text, .choices, .checks li:first-child'), name).toBe(0)
+    expect.soft(await hiddenPx(page, '.body .text, .choices, .checks li:first-child'), name).toBe(0)
     if (!step.prediction) continue
     // The introduction may scroll away once the learner has chosen.
     await show(stateOf(lesson, step, { ...progress, choice: step.prediction.answer }))
-    expect.soft(await hiddenPx('.prediction .text, .checks li:first-child'), `${name}, its experiment`).toBe(0)
+    expect.soft(await hiddenPx(page, '.prediction .text, .checks li:first-child'), `${name}, its experiment`).toBe(0)
     expect.soft(await panelWidth(), `${name}, its experiment's width`).toBe(width)
   }
 })
