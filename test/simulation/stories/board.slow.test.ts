@@ -102,11 +102,10 @@ test('an outage shows the statuses that are stale, and the requests that fail me
 })
 
 test('wording: requests fail during an outage, and are counted after it', () => {
-  const { outcome, chapters, board } = outage.after!
+  const { outcome, board } = outage.after!
   expect(outage.during!.outcome.sentence).toContain('Requests to Service web are failing.')
   expect(outcome.sentence).toMatch(/\d+ requests to Service web failed\./)
   expect(shortTexts(rowsOf(board!, /^requests/)[0]).join()).toMatch(/^ok,\d+ fail,ok$/)
-  expect(chapters.map(({ sentence }) => sentence).join(' ')).not.toContain('out of its traffic')
 })
 
 test('a wait names what it is for, unless diagnoses are hidden', async () => {

@@ -16,6 +16,8 @@ export interface FieldProblem {
   readonly field: string
   /** Such as `Required value`. */
   readonly problem: string
+  /** Why the field could not be decoded. A field that failed validation has none. */
+  readonly decoding?: 'unknown' | 'duplicate' | 'mistyped'
 }
 
 /** What a request's error says, in bounded size. */
@@ -23,6 +25,7 @@ export interface RequestFailure {
   readonly reason: string
   /** The resource or kind, and the name, of the object that the error is about. It need not be the request's own. */
   readonly kind: string
+  readonly group: string
   readonly name: string
   readonly fields: readonly FieldProblem[]
   /** The request was based on an old resourceVersion. */
@@ -35,7 +38,7 @@ export interface RequestFailure {
 
 export function requestFailure(error: unknown, contentType: string): RequestFailure {
   const { reason = '', message = '', details } = statusOf(error)
-  const causes = (details?.causes ?? []).flatMap(({ field, message: problem = '' }) =>
+  const causes: FieldProblem[] = (details?.causes ?? []).flatMap(({ field, message: problem = '' }) =>
     field ? { field, problem } : [],
   )
   const decoding = decodingProblems(message)
@@ -45,10 +48,11 @@ export function requestFailure(error: unknown, contentType: string): RequestFail
   return {
     reason,
     kind: shortText(details?.kind ?? '', textMax),
+    group: shortText(details?.group ?? '', textMax),
     name: shortText(details?.name ?? '', textMax),
     fields: (decoding.length > 0 ? decoding : causes)
       .slice(0, fieldsMax)
-      .map(({ field, problem }) => ({ field: shortText(field, textMax), problem: shortText(problem, textMax) })),
+      .map((each) => ({ ...each, field: shortText(each.field, textMax), problem: shortText(each.problem, textMax) })),
     isStale: message.endsWith(optimisticLockText),
     isEtcdUnavailable: error instanceof EtcdError && error.code === 'unavailable',
     budget: name ? { name, needs: Number(needs), has: Number(has) } : undefined,
@@ -60,8 +64,13 @@ export function requestFailure(error: unknown, contentType: string): RequestFail
 function decodingProblems(message: string): FieldProblem[] {
   const [, strict = ''] = message.split('strict decoding error: ')
   const named = [...strict.matchAll(/(unknown field|duplicate field) "([^"]*)"/g)]
-  if (named.length > 0) return named.map(([, problem = '', field = '']) => ({ field, problem }))
+  if (named.length > 0)
+    return named.map(([, problem = '', field = '']) => ({
+      field,
+      problem,
+      decoding: problem === 'unknown field' ? 'unknown' : 'duplicate',
+    }))
   const [, given, field, type] =
     /cannot unmarshal (\w+) .*?Go struct field \w*\.(\S+) of type (\S+)/.exec(message) ?? []
-  return field ? [{ field, problem: `needs the type ${type}, not ${given}` }] : []
+  return field ? [{ field, problem: `needs the type ${type}, not ${given}`, decoding: 'mistyped' }] : []
 }

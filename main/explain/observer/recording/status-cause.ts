@@ -82,19 +82,20 @@ const placeText = ({ namespace, resource }: Attributes): string =>
   namespace && resource !== 'namespaces' ? ` in namespace ${namespace}` : ''
 
 /** Names an object by its kind. A Status gives only its resource, which has to do for a custom one. */
-const objectText = (resource: string | undefined, name: string | undefined): string =>
-  `${builtInKinds.find(({ plural }) => plural === resource)?.kind ?? resource} "${name}"`
+const objectText = ({ kind: resource, group, name }: RequestFailure): string =>
+  `${builtInKinds.find((each) => each.plural === resource && each.group === group)?.kind ?? resource} "${name}"`
 
-function missingCause({ kind, name }: RequestFailure, attributes: Attributes): Cause | undefined {
+function missingCause(failure: RequestFailure, attributes: Attributes): Cause | undefined {
+  const { kind, name } = failure
   if (!name) return undefined
   if (kind === 'namespaces') return { type: 'missing-namespace', cause: `the namespace ${name} does not exist` }
   if (kind !== attributes.resource)
-    return { type: 'other', cause: `it depends on ${objectText(kind, name)}, which does not exist` }
-  return { type: 'missing-object', cause: `${objectText(kind, name)} does not exist${placeText(attributes)}` }
+    return { type: 'other', cause: `it depends on ${objectText(failure)}, which does not exist` }
+  return { type: 'missing-object', cause: `${objectText(failure)} does not exist${placeText(attributes)}` }
 }
 
 function conflictCause(failure: RequestFailure, attributes: Attributes, message: string): Cause {
-  const object = objectText(failure.kind, failure.name)
+  const object = objectText(failure)
   if (failure.reason === 'AlreadyExists')
     return { type: 'exists', cause: `${object} already exists${placeText(attributes)}` }
   if (failure.isStale)
@@ -106,14 +107,14 @@ function conflictCause(failure: RequestFailure, attributes: Attributes, message:
 
 /** Words the fields that could not be decoded. Their problems are not the API server's words, so a story must not quote them. */
 function decodingFault({ fields }: RequestFailure): string | undefined {
-  const unknown = fields.filter(({ problem }) => problem === 'unknown field').map(({ field }) => `"${field}"`)
+  const unknown = fields.filter(({ decoding }) => decoding === 'unknown').map(({ field }) => `"${field}"`)
   if (unknown.length > 0) {
     const shown = unknown.slice(0, fieldsShown).join(', ') + (unknown.length > fieldsShown ? ' and more' : '')
     return `it has the unknown ${unknown.length > 1 ? 'fields' : 'field'} ${shown}`
   }
-  const repeated = fields.find(({ problem }) => problem === 'duplicate field')
+  const repeated = fields.find(({ decoding }) => decoding === 'duplicate')
   if (repeated) return `it has the field "${repeated.field}" twice`
-  const mistyped = fields.find(({ problem }) => problem.startsWith('needs the type '))
+  const mistyped = fields.find(({ decoding }) => decoding === 'mistyped')
   return mistyped && `the field "${mistyped.field}" ${mistyped.problem}`
 }
 

@@ -8,38 +8,42 @@ import type { Finding } from '../../outcome/findings.ts'
 import { firstResult, isOneOf, type StoryRule } from '../../outcome/rule.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import { joined } from './heading.ts'
-import { inPastTense } from './past-tense.ts'
 
 interface Problem {
   readonly kind: string
   /** The object with its kind. */
   readonly name: string
   readonly code: Finding['diagnosis']['code']
+  readonly hasEnded: boolean
 }
 
-function unreachableService({ kind, name, code }: Problem): string | undefined {
+const cannot = (hasEnded: boolean): string => (hasEnded ? 'could not' : 'cannot')
+
+function unreachableService({ kind, name, code, hasEnded }: Problem): string | undefined {
   const failsRequests = isOneOf(code, 'no-endpoints', 'no-matching-pods', 'scaled-to-zero', 'wrong-port')
-  return kind === 'Service' && failsRequests ? `clients cannot reach ${name}` : undefined
+  return kind === 'Service' && failsRequests ? `clients ${cannot(hasEnded)} reach ${name}` : undefined
 }
 
-function brokenRoute({ kind, name }: Problem): string | undefined {
-  return isOneOf(kind, 'Ingress', 'HTTPRoute', 'GRPCRoute') ? `${name} cannot route all of its requests` : undefined
+function brokenRoute({ kind, name, hasEnded }: Problem): string | undefined {
+  return isOneOf(kind, 'Ingress', 'HTTPRoute', 'GRPCRoute')
+    ? `${name} ${cannot(hasEnded)} route all of its requests`
+    : undefined
 }
 
-function blockingWebhook({ kind, name }: Problem): string | undefined {
-  return kind.endsWith('WebhookConfiguration') ? `${name} rejects API requests` : undefined
+function blockingWebhook({ kind, name, hasEnded }: Problem): string | undefined {
+  return kind.endsWith('WebhookConfiguration') ? `${name} ${hasEnded ? 'rejected' : 'rejects'} API requests` : undefined
 }
 
 function endedPod({ kind, name, code }: Problem): string | undefined {
   return kind === 'Pod' && code === 'ended-by-kubelet' ? `${name} was stopped by the kubelet` : undefined
 }
 
-function failedLookup({ name, code }: Problem): string | undefined {
-  return code === 'unknown-host' ? `${name} cannot resolve a DNS name` : undefined
+function failedLookup({ name, code, hasEnded }: Problem): string | undefined {
+  return code === 'unknown-host' ? `${name} ${cannot(hasEnded)} resolve a DNS name` : undefined
 }
 
-function otherError({ name }: Problem): string {
-  return `${name} is not working correctly`
+function otherError({ name, hasEnded }: Problem): string {
+  return `${name} ${hasEnded ? 'was' : 'is'} not working correctly`
 }
 
 export const problemRules: readonly StoryRule<Problem, string>[] = [
@@ -70,8 +74,12 @@ export function problemHeading(finding: Finding, achieved: string | undefined, o
   const family = outcome.familyOf(object)
   const name = objectsText([family])
   if (diagnosis.warning) return warningHeading(name, achieved)
-  const present = firstResult(problemRules, { kind: kindOfKey(family), name, code: diagnosis.code })!
-  const effect = hasEnded ? inPastTense(present) : present
+  const effect = firstResult(problemRules, {
+    kind: kindOfKey(family),
+    name,
+    code: diagnosis.code,
+    hasEnded: !!hasEnded,
+  })!
   // It is no surprise that something stops working after a deletion, or without replicas.
   const isExpected =
     diagnosis.code === 'scaled-to-zero' || outcome.edits.some(({ effect }) => effect.type === 'deleted')
