@@ -4,7 +4,7 @@ import { admitDirective, classOf, entriesOf } from '../directive-table.ts'
 import { isListed, missingCommand } from '../missing-command.ts'
 import { problemOf, setDirective, type Configuration } from './configuration.ts'
 import { redisDirectives } from './directives.ts'
-import { error, status, type Reply } from './resp.ts'
+import { aggregate, error, status, type Reply } from './resp.ts'
 
 const onlyInFiles = 'include rename-command loadmodule user sentinel'
 const immutable = 'daemonize databases logfile pidfile unixsocket aclfile cluster-enabled io-threads replicaof slaveof'
@@ -24,9 +24,10 @@ export function configCommand(context: ProcessContext, configuration: Configurat
 function get(configuration: Configuration, patterns: readonly string[]): Reply {
   const all = new Map<string, string>(['requirepass', 'masterauth', 'replicaof', 'slaveof'].map((name) => [name, '']))
   for (const [name, { values }] of entriesOf(redisDirectives)) if (values[0] !== undefined) all.set(name, values[0])
-  return [...new Map([...all, ...configuration])]
-    .filter(([name]) => !isListed(onlyInFiles, name) && patterns.some((each) => matchGlob(each.toLowerCase(), name)))
-    .flat()
+  const found = [...new Map([...all, ...configuration])].filter(
+    ([name]) => !isListed(onlyInFiles, name) && patterns.some((each) => matchGlob(each.toLowerCase(), name)),
+  )
+  return aggregate('map', found.flat())
 }
 
 function set(context: ProcessContext, configuration: Configuration, words: readonly string[]): Reply {

@@ -1,5 +1,5 @@
 import { matchGlob } from '../../shell/expansion/glob.ts'
-import { error, status, type Reply } from './resp.ts'
+import { aggregate, double, error, status, type Reply } from './resp.ts'
 
 type Value = string | string[] | Set<string> | Map<string, string> | SortedSet
 
@@ -471,7 +471,7 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
         key,
         isSet,
         () => new Set<string>(),
-        (set) => [...set],
+        (set) => aggregate('set', [...set]),
       ),
   },
   SISMEMBER: {
@@ -556,7 +556,7 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
         key,
         isHash,
         () => new Map<string, string>(),
-        (hash) => [...hash].flat(),
+        (hash) => aggregate('map', [...hash].flat()),
       ),
   },
   HKEYS: {
@@ -664,8 +664,11 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
         (set) => {
           const upper = options.map((word) => word.toUpperCase())
           const all = upper.includes('REV') ? set.sorted().reverse() : set.sorted()
-          return slice(all, from, to).flatMap(([member, score]) =>
-            upper.includes('WITHSCORES') ? [member, String(score)] : [member],
+          const range = slice(all, from, to)
+          if (!upper.includes('WITHSCORES')) return range.map(([member]) => member)
+          return aggregate(
+            'pairs',
+            range.flatMap(([member, score]) => [member, double(score)]),
           )
         },
       ),
@@ -681,7 +684,7 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
         () => new SortedSet(),
         (set) => {
           const score = set.scores.get(member)
-          return score === undefined ? null : String(score)
+          return score === undefined ? null : double(score)
         },
       ),
   },
@@ -721,7 +724,7 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
           const next = (set.scores.get(member) ?? 0) + Number(by)
           set.scores.set(member, next)
           keys.set(key, set)
-          return String(next)
+          return double(next)
         },
       ),
   },

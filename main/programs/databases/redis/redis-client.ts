@@ -6,7 +6,7 @@ import { readOptions } from '../../lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { linesOf } from '../../lib/text-input.ts'
 import { endOfInput, lineCancelled, LineEditor } from '../../shell/interactive/line-editor.ts'
-import { encodeCommand, RespParser, splitWords, type Reply } from './resp.ts'
+import { encodeCommand, pairsOf, RespParser, splitWords, type Reply } from './resp.ts'
 import { refusal } from '../../lib/option-scan.ts'
 import { productOf } from './product.ts'
 import { redisCliOptions } from './options.ts'
@@ -56,6 +56,10 @@ export const redisCli: Program = async (context) => {
       )
     const reply = await ask(['AUTH', ...(user ? [user] : []), password])
     if (isError(reply)) await context.stderr.write(`AUTH failed: ${reply.text}\n`)
+  }
+  if (options.flags.has('3')) {
+    const reply = await ask(['HELLO', '3'])
+    if (isError(reply)) await context.stderr.write(`HELLO 3 failed: ${reply.text}\n`)
   }
   const pretty =
     options.flags.has('no-raw') || (context.descriptors[1]?.terminal !== undefined && !options.flags.has('raw'))
@@ -169,17 +173,22 @@ function render(reply: Reply, pretty: boolean, indent = ''): string {
   if (reply === null) return pretty ? '(nil)\n' : '\n'
   if (typeof reply === 'number') return pretty ? `(integer) ${reply}\n` : `${reply}\n`
   if (typeof reply === 'string') return pretty ? `${JSON.stringify(reply)}\n` : `${reply}\n`
-  if (Array.isArray(reply)) {
-    if (reply.length === 0) return pretty ? '(empty array)\n' : '\n'
-    const width = String(reply.length).length
-    return reply
-      .map((each: Reply, index: number) =>
-        pretty
-          ? `${index === 0 ? '' : indent}${String(index + 1).padStart(width)}) ${render(each, pretty, `${indent}${' '.repeat(width + 2)}`)}`
-          : render(each, pretty),
-      )
-      .join('')
-  }
-  const simple = reply as { readonly type: 'status' | 'error'; readonly text: string }
-  return simple.type === 'error' ? (pretty ? `(error) ${simple.text}\n` : `${simple.text}\n\n`) : `${simple.text}\n`
+  if (!('type' in reply)) return renderItems('array', reply, pretty, indent)
+  if ('items' in reply) return renderItems(reply.type, reply.items, pretty, indent)
+  if (reply.type === 'error') return pretty ? `(error) ${reply.text}\n` : `${reply.text}\n\n`
+  return `${pretty && reply.type === 'double' ? '(double) ' : ''}${reply.text}\n`
+}
+
+function renderItems(type: string, items: readonly Reply[], pretty: boolean, indent: string): string {
+  if (items.length === 0) return pretty ? `(empty ${type === 'map' ? 'hash' : type})\n` : '\n'
+  const rows = type === 'map' ? pairsOf(items) : items.map((item) => [item])
+  const width = String(rows.length).length
+  const mark = type === 'map' ? '#' : type === 'set' ? '~' : ')'
+  return rows
+    .map((row, index) => {
+      const cells = row.map((each) => render(each, pretty, indent + ' '.repeat(width + 2)).slice(0, -1))
+      const label = `${index === 0 ? '' : indent}${String(index + 1).padStart(width)}${mark} `
+      return pretty ? `${label}${cells.join(' => ')}\n` : `${cells.join(' ')}\n`
+    })
+    .join('')
 }

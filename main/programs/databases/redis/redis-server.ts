@@ -7,7 +7,17 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
 import { monthNames } from '../../lib/date-text.ts'
 import { Keyspace, writingCommands } from './keyspace.ts'
-import { encodeCommand, encodeReply, error, isError, RespParser, status, type Reply } from './resp.ts'
+import {
+  aggregate,
+  encodeCommand,
+  encodeReply,
+  error,
+  isError,
+  RespParser,
+  status,
+  type Protocol,
+  type Reply,
+} from './resp.ts'
 import { DataMeter } from '../data-meter.ts'
 import { bindAll, isWildcard } from '../../network/bind.ts'
 import { ifReadable } from '../../../node/runtime/files/config-file.ts'
@@ -24,6 +34,9 @@ const baseBytes = 8 * 1_048_576
 const protectedModeText =
   'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the ' +
   'default user. In this mode connections are only accepted from the loopback interface.'
+const helloNeedsLoginText =
+  'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> ' +
+  'option can be used to authenticate the client and select the RESP protocol version at the same time'
 
 /**
  * redis-server: strings, lists, sets, hashes, sorted sets, expiry, publish/subscribe, transactions, AUTH, snapshots and
@@ -80,7 +93,10 @@ function unknownCommand([name, ...rest]: readonly string[]): Reply {
 }
 
 interface Client {
+  readonly id: number
   readonly stream: ByteStream
+  protocol: Protocol
+  name?: string
   authenticated: boolean
   wasRefused?: boolean
   queue: string[][] | undefined
@@ -88,6 +104,10 @@ interface Client {
   isAborted?: boolean
   readonly channels: Set<string>
   isReplica: boolean
+}
+
+function push(client: Client, ...items: Reply[]): void {
+  client.stream.write(encodeReply(aggregate('push', items), client.protocol))
 }
 
 class RedisServer {
@@ -102,6 +122,7 @@ class RedisServer {
   #leader: { readonly host: string; readonly port: number } | undefined
   #leaderUp = false
   #commands = 0
+  #connections = 0
   #startedAt = 0
   /** SHUTDOWN has already saved, or was told not to. */
   #isShutDown = false
@@ -231,14 +252,16 @@ class RedisServer {
       return stream.close()
     }
     const client: Client = {
+      id: ++this.#connections,
       stream,
+      protocol: 2,
       authenticated: !this.#configuration.has('requirepass'),
       queue: undefined,
       channels: new Set(),
       isReplica: false,
     }
     this.#clients.add(client)
-    const parser = new RespParser()
+    const parser = new RespParser('server')
     for (;;) {
       const bytes = await stream.read()
       if (!bytes) break
@@ -250,7 +273,7 @@ class RedisServer {
         this.#commands++
         const name = this.#originalName(words[0]!)
         const reply = name === undefined ? unknownCommand(words) : this.#execute(client, [name, ...words.slice(1)])
-        if (reply !== undefined) stream.write(encodeReply(reply))
+        if (reply !== undefined) stream.write(encodeReply(reply, client.protocol))
         if (words[0]!.toUpperCase() === 'QUIT') stream.close()
       }
     }
@@ -268,23 +291,65 @@ class RedisServer {
     return error(`ERR ${missingCommand(this.#context, `the Redis command ${command}`)}`)
   }
 
+  #logIn(client: Client, user: string, password: string): Reply {
+    const required = this.#configuration.get('requirepass')
+    if (user !== 'default' || (required !== undefined && password !== required)) {
+      client.wasRefused = true
+      client.stream.reportLogin(user === 'default' ? 'wrong-password' : 'unknown-user', user)
+      return error('WRONGPASS invalid username-password pair or user is disabled.')
+    }
+    client.stream.reportLogin('accepted')
+    client.authenticated = true
+    return status('OK')
+  }
+
+  /** Runs HELLO, which chooses the connection's protocol, and may log in. */
+  #hello(client: Client, [version = String(client.protocol), ...options]: readonly string[]): Reply {
+    if (!/^-?\d+$/.test(version)) return error('ERR Protocol version is not an integer or out of range')
+    if (version !== '2' && version !== '3') return error('NOPROTO unsupported protocol version')
+    let login: string[] | undefined
+    let clientName = client.name
+    while (options.length > 0) {
+      const option = options.shift()!
+      if (/^auth$/i.test(option) && options.length >= 2) login = options.splice(0, 2)
+      else if (/^setname$/i.test(option) && options.length >= 1) clientName = options.shift()
+      else return error(`ERR Syntax error in HELLO option '${option}'`)
+    }
+    const outcome = login ? this.#logIn(client, login[0]!, login[1]!) : null
+    if (isError(outcome)) return outcome
+    if (!client.authenticated) {
+      if (!client.wasRefused) client.stream.reportLogin('no-password')
+      return error(helloNeedsLoginText)
+    }
+    client.name = clientName
+    client.protocol = version === '3' ? 3 : 2
+    const { name: server, version: release } = this.#product
+    const role = this.#leader ? 'replica' : 'master'
+    const facts = { server, version: release, proto: client.protocol, id: client.id, mode: 'standalone', role }
+    return aggregate('map', [...Object.entries(facts).flat(), 'modules', []])
+  }
+
+  #clientCommand(client: Client, [action = '', value]: readonly string[]): Reply {
+    const name = action.toUpperCase()
+    if (name === 'ID') return client.id
+    if (name === 'GETNAME') return client.name || null
+    if (name === 'SETNAME') client.name = value
+    return name === 'SETNAME' || name === 'SETINFO' ? status('OK') : this.#missing(`CLIENT ${name}`)
+  }
+
   #execute(client: Client, words: readonly string[]): Reply | undefined {
     const name = words[0]!.toUpperCase()
     if (name === 'QUIT') return status('OK')
+    if (name === 'HELLO') return this.#product.major < 6 ? unknownCommand(words) : this.#hello(client, words.slice(1))
+    // Clients try this command of Redis Enterprise when they connect.
+    if (name === 'CLIENT' && /^maint_notifications$/i.test(words[1] ?? ''))
+      return error(`ERR unknown subcommand '${words[1]}'. Try CLIENT HELP.`)
     if (name === 'AUTH') {
-      if (!this.#configuration.has('requirepass'))
+      if (words.length <= 2 && !this.#configuration.has('requirepass'))
         return error(
           'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
         )
-      const user = words.length > 2 ? words[1] : 'default'
-      if (words.at(-1) !== this.#configuration.get('requirepass') || user !== 'default') {
-        client.wasRefused = true
-        client.stream.reportLogin(user === 'default' ? 'wrong-password' : 'unknown-user', user)
-        return error('WRONGPASS invalid username-password pair or user is disabled.')
-      }
-      client.stream.reportLogin('accepted')
-      client.authenticated = true
-      return status('OK')
+      return this.#logIn(client, words.length > 2 ? words[1]! : 'default', words.at(-1)!)
     }
     if (!client.authenticated) {
       if (!client.wasRefused) client.stream.reportLogin('no-password')
@@ -301,21 +366,16 @@ class RedisServer {
     }
     switch (name) {
       case 'PING':
+        if (client.protocol === 2 && client.channels.size > 0) return ['pong', words[1] ?? '']
         return words[1] ?? status('PONG')
       case 'ECHO':
         return words[1] ?? error("ERR wrong number of arguments for 'echo' command")
-      case 'HELLO':
-        // Clients fall back to RESP2 on this error.
-        this.#missing(name)
-        return error('NOPROTO unsupported protocol version')
       case 'SELECT':
         if (words[1] !== '0')
           this.#context.notSimulated('a Redis database other than 0', 'all numbers share its keys', serversManual)
         return status('OK')
       case 'CLIENT':
-        return /^set(?:name|info)$/i.test(words[1] ?? '')
-          ? status('OK')
-          : this.#missing(`CLIENT ${words[1]?.toUpperCase() ?? ''}`)
+        return this.#clientCommand(client, words.slice(1))
       case 'READONLY':
         return status('OK')
       case 'COMMAND':
@@ -325,7 +385,7 @@ class RedisServer {
       case 'TIME':
         return [String(Math.floor(this.#context.clock.now() / 1000)), '0']
       case 'INFO':
-        return this.#info(words.slice(1))
+        return { type: 'verbatim', text: this.#info(words.slice(1)) }
       case 'ROLE':
         return this.#leader
           ? ['slave', this.#leader.host, this.#leader.port, this.#leaderUp ? 'connected' : 'connect', 0]
@@ -372,14 +432,21 @@ class RedisServer {
       case 'SUBSCRIBE':
         for (const channel of words.slice(1)) {
           client.channels.add(channel)
-          client.stream.write(encodeReply(['subscribe', channel, client.channels.size]))
+          push(client, 'subscribe', channel, client.channels.size)
+        }
+        return undefined
+      case 'UNSUBSCRIBE':
+        if (words.length === 1 && client.channels.size === 0) push(client, 'unsubscribe', null, 0)
+        for (const channel of words.length > 1 ? words.slice(1) : [...client.channels]) {
+          client.channels.delete(channel)
+          push(client, 'unsubscribe', channel, client.channels.size)
         }
         return undefined
       case 'PUBLISH': {
         let count = 0
         for (const other of this.#clients) {
           if (!other.channels.has(words[1] ?? '')) continue
-          other.stream.write(encodeReply(['message', words[1]!, words[2] ?? '']))
+          push(other, 'message', words[1]!, words[2] ?? '')
           count++
         }
         return count
