@@ -119,6 +119,8 @@ const bc = lazyProgram(async () => (await import('./languages/calculator/bc.ts')
 const dc = lazyProgram(async () => (await import('./languages/calculator/dc.ts')).dc)
 const node = lazyProgram(async () => (await import('./languages/javascript/node.ts')).node)
 const perl = lazyProgram(async () => (await import('./languages/perl.ts')).perl)
+const flask = lazyProgram(async () => (await import('./languages/python/flask.ts')).flask)
+const gunicorn = lazyProgram(async () => (await import('./languages/python/gunicorn.ts')).gunicorn)
 const python = lazyProgram(async () => (await import('./languages/python/python.ts')).python)
 const sed = lazyProgram(async () => (await import('./languages/sed.ts')).sed)
 const curl = lazyProgram(async () => (await import('./network/curl.ts')).curl)
@@ -293,6 +295,8 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['mongosh', mongosh],
   ['pip', pip],
   ['python', python],
+  ['flask', flask],
+  ['gunicorn', gunicorn],
   ['rabbitmq-entrypoint', rabbitmqEntrypoint],
   ['rabbitmq-plugins', rabbitmqPlugins],
   ['rabbitmq-server', rabbitmqServer],

@@ -21,6 +21,22 @@ export const httpServerOptions: OptionTable = {
     `server.py: error: ${problem === 'missing-value' ? `argument ${name}: expected one argument` : `unrecognized arguments: ${name}`}\n`,
 }
 
+export const flaskOptions: OptionTable = {
+  simulated: '-A,--app= --debug --no-debug',
+  notSimulated: '-e,--env-file= --version',
+  exitCode: 2,
+  exact: true,
+  error: (problem, name) =>
+    `Error: ${problem === 'missing-value' ? `Option '${name}' requires an argument` : `No such option '${name}'`}.\n`,
+}
+
+export const flaskRunOptions: OptionTable = {
+  ...flaskOptions,
+  simulated: '-h,--host= -p,--port= --debug --no-debug --reload --debugger',
+  noEffect: '--no-reload --no-debugger --with-threads --without-threads --extra-files= --exclude-patterns=',
+  notSimulated: '--cert= --key=',
+}
+
 export const perlOptions: OptionTable = {
   simulated: '-e= -E= -l -d -M,-m= -v,--version',
   noEffect: '-w -W -X -f -I= -t -T -U',

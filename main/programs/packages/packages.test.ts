@@ -95,6 +95,15 @@ describe('pip', () => {
     ["printf '\\377\\376r\\0e\\0d\\0i\\0s\\0' >r; pip install -r r; pip freeze | grep redis", 0, []],
     ['pip wheel .', 1, ['pip wheel']],
   ])('%s', async (script, code, notes) => expect(await inImage('python', script)).toMatchObject({ code, notes }))
+
+  test('names the line of a requirement that it lacks', async () => {
+    const node = new NodeUnderTest()
+    const { containerId } = await node.run('python', { command: ['sleep', '1d'] })
+    await node.exec(containerId, 'sh', '-c', "printf 'flask\\r\\n\\r\\nnumpy==2' >needs; pip install -r needs")
+    expect(node.kernel.notes.list().entries).toMatchObject([
+      { feature: 'the package numpy', instead: expect.stringContaining('line 3 of needs') },
+    ])
+  })
 })
 
 test.each([

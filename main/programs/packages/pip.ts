@@ -4,7 +4,7 @@ import { FileError } from '../../node/file-error.ts'
 import { ProgramExit, type ProcessContext, type Program } from '../../node/runtime/processes/program.ts'
 import { builtInPackages, locationOf, userPrefix } from '../languages/python/site-packages.ts'
 import { readOptions, type ParsedOptions } from '../lib/options.ts'
-import { unsimulatedCommand } from './installed.ts'
+import { FileInode } from '../../node/runtime/files/inode.ts'
 import { manual, missingPackage, noteOtherVersion } from './notes.ts'
 import { otherPipCommands, pipCommandOptions, pipOptions } from './pip-options.ts'
 import { isAtLeast, releaseOf } from './release.ts'
@@ -15,9 +15,9 @@ const installMs = 1200
 
 /** Build tools, and the real packages' dependencies, which `pip freeze` puts in requirements files. */
 const unneeded = `setuptools wheel blinker click itsdangerous jinja2 markupsafe werkzeug certifi chardet
-  charset-normalizer idna urllib3 async-timeout importlib-metadata zipp`.split(/\s+/)
+  charset-normalizer idna urllib3 async-timeout importlib-metadata zipp packaging colorama`.split(/\s+/)
 
-/** pip, which can install only flask, requests and redis. */
+/** pip, which can install only flask, gunicorn, requests and redis. */
 export const pip: Program = async (context) => {
   const global = await readOptions(context, pipOptions, { stop: true })
   const [command = 'help', ...words] = global.operands
@@ -50,25 +50,34 @@ async function fail(context: ProcessContext, message: string): Promise<never> {
   throw new ProgramExit(1)
 }
 
-function pythonVersion(context: ProcessContext): string {
+function pythonSettings(context: ProcessContext): { readonly version?: string } | undefined {
   const inode = context.files.find(context.which('python3') ?? '/usr/local/bin/python3')
-  const settings = inode?.kind === 'file' ? (inode.settings as { readonly version?: string } | undefined) : undefined
-  return (settings?.version ?? '3.13').split('.', 2).join('.')
+  return inode?.kind === 'file' ? (inode.settings as { readonly version?: string } | undefined) : undefined
 }
+
+const pythonVersion = (context: ProcessContext): string =>
+  (pythonSettings(context)?.version ?? '3.13').split('.', 2).join('.')
 
 const siteOf = (context: ProcessContext, prefix: string): string =>
   `${prefix}/lib/python${pythonVersion(context)}/site-packages`
 
-async function requirementsIn(context: ProcessContext, file: string): Promise<string[]> {
+interface Requirement {
+  readonly requirement: string
+  /** Such as `line 3 of requirements.txt`. */
+  readonly place?: string
+}
+
+async function requirementsIn(context: ProcessContext, file: string): Promise<Requirement[]> {
   if (context.files.findNeeded(context.path(file))?.kind !== 'file')
     await fail(context, `Could not open requirements file: [Errno 2] No such file or directory: '${file}'`)
   const lines = decodeText(context.files.read(context.path(file)))
-    .split(/[\r\n]/)
-    .map((line) => line.replace(/#.*/, '').trim())
-    .filter((line) => line !== '' && !/^(?:-i|--(?:extra-)?index-url|--trusted-host)\b/.test(line))
-  const option = lines.find((line) => line.startsWith('-'))?.split(/[ =]/)[0]
-  if (option) throw new NotSimulatedError(`${option} in a requirements file`, 'nothing is installed', { manual })
-  return lines
+    .split(/\r\n?|\n/)
+    .map((line, at) => ({ requirement: line.replace(/#.*/, '').trim(), place: `line ${at + 1} of ${file}` }))
+    .filter(({ requirement }) => !/^(?:$|(?:-i|--(?:extra-)?index-url|--trusted-host)\b)/.test(requirement))
+  const option = lines.find(({ requirement }) => requirement.startsWith('-'))
+  if (!option) return lines
+  const feature = `${option.requirement.split(/[ =]/)[0]} in a requirements file`
+  throw new NotSimulatedError(feature, `nothing is installed; it is on ${option.place}`, { manual })
 }
 
 /** Whether a version meets a constraint such as `>=2,<4`. */
@@ -98,7 +107,7 @@ async function install(context: ProcessContext, options: ParsedOptions, quiet: b
   const { flags, values } = options
   const { files } = context
   const print = async (text: string): Promise<void> => (quiet ? undefined : context.stdout.write(text))
-  const requirements = [...options.operands]
+  const requirements: Requirement[] = options.operands.map((requirement) => ({ requirement }))
   for (const file of options.all.get('r') ?? []) requirements.push(...(await requirementsIn(context, file)))
   if (requirements.length === 0 && !flags.has('r'))
     await fail(context, 'You must give at least one requirement to install (see "pip help install")')
@@ -109,11 +118,12 @@ async function install(context: ProcessContext, options: ParsedOptions, quiet: b
     )
     return 1
   }
-  const requests = requirements.map((requirement) => {
+  const requests = requirements.map(({ requirement, place }) => {
     const [, given, constraint = ''] = /^(\w[\w.-]*)(?:\[[^\]]*\])?\s*([<>=!~][^;]*)?(?:;.*)?$/.exec(requirement) ?? []
     const name = given?.toLowerCase().replaceAll('_', '-') ?? requirement
     if (name === 'pip' || builtInPackages.has(name) || unneeded.includes(name)) return { requirement, name, constraint }
-    throw missingPackage(name, `pip has only ${[...builtInPackages.keys()].join(', ')}`, 1)
+    const available = `pip has only ${[...builtInPackages.keys()].join(', ')}`
+    throw missingPackage(name, place ? `it is on ${place}, and ${available}` : available, 1)
   })
   const defaultsToUser = !hasOwnTarget && !flags.has('user') && context.userId !== 0
   if (defaultsToUser) await print('Defaulting to user installation because normal site-packages is not writeable\n')
@@ -140,9 +150,9 @@ async function install(context: ProcessContext, options: ParsedOptions, quiet: b
     try {
       files.makeDirectory(`${site}/${name}`, { parents: true })
       files.write(`${site}/${name}/__init__.py`, source)
-      if (name === 'flask' && !flags.has('t')) {
+      if (['flask', 'gunicorn'].includes(name) && !flags.has('t')) {
         files.makeDirectory(`${prefix}/bin`, { parents: true })
-        files.place(`${prefix}/bin/flask`, unsimulatedCommand())
+        files.place(`${prefix}/bin/${name}`, new FileInode('', { program: name, settings: pythonSettings(context) }))
       }
     } catch (error) {
       if (!(error instanceof FileError)) throw error

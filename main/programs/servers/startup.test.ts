@@ -60,6 +60,12 @@ const servers: Readonly<Record<string, Server>> = {
     ready: 'Running on',
     unavailable: `[Errno 99] ${unassignable}`,
   },
+  gunicorn: {
+    image: 'python:3.12',
+    start: `pip install -q flask gunicorn; echo 'import flask; app = flask.Flask("a")' >a.py; exec gunicorn -b HOST:PORT a:app`,
+    ready: 'Booting worker',
+    unavailable: `[Errno 99] ${unassignable}`,
+  },
   Node: {
     image: 'node',
     start: `exec node -e 'require("http").createServer().listen(PORT, "HOST", () => console.log("up"))'`,

@@ -314,7 +314,7 @@ function* remove(machine: Machine, target: Expression, scope: Scope): Steps<void
   } else yield* machine.call(yield* machine.attribute(from, '__delitem__'), [index])
 }
 
-function* load(machine: Machine, name: string): Steps<Module> {
+export function* load(machine: Machine, name: string): Steps<Module> {
   const known = machine.modules.get(name)
   if (known) return known
   const dot = name.lastIndexOf('.')

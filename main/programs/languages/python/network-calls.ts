@@ -108,8 +108,8 @@ export function networkCalls(context: ProcessContext): Readonly<Record<string, N
           bindAddress(context, String(address), Number(port)),
         ),
       )
-      return new Native('stop', () => {
-        stop()
+      return new Native('stop', (_, [isGraceful]) => {
+        stop(isGraceful === true)
         return null
       })
     },

@@ -310,3 +310,17 @@ test('pip installs flask, requests and redis, and they work together', async () 
   expect((await node.exec(app.containerId, 'pip', 'install', 'numpy')).code).toBe(1)
   expect((await node.exec(app.containerId, 'pip', 'freeze')).out).toBe('flask==3.1.2\nrequests==2.32.5\nredis==7.0.1\n')
 })
+
+test.each([
+  ['flask run', 5000, false],
+  ['python -m flask run --host=0.0.0.0', 5000, true],
+  ['gunicorn -w 2 app:app', 8000, false],
+  ['env PORT=81 python -m gunicorn app:app', 81, true],
+])('`%s` listens on port %i, for other pods too: %s', async (command, port, isReachable) => {
+  const node = new NodeUnderTest()
+  const script = `pip install flask gunicorn; echo 'import flask; app = flask.Flask("a")' >app.py; exec ${command}`
+  const app = await node.run('python:3.13', { command: ['sh', '-c', script] })
+  await node.kernel.runFor(10_000)
+  const codeAt = async (host: string) => (await node.exec(app.containerId, 'curl', `${host}:${port}`)).code
+  expect([await codeAt('127.0.0.1'), await codeAt(app.ip)]).toEqual([0, isReachable ? 0 : 7])
+})

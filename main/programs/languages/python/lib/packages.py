@@ -8,6 +8,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer, _Headers, _reasons
 from urllib.parse import parse_qsl, unquote
 
 _requests = {}
+_from_cli = False
 _explained = {404: 'The requested URL was not found on the server. If you entered the URL manually please check your spelling and try again.', 405: 'The method is not allowed for the requested URL.', 500: 'The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.'}
 
 
@@ -175,8 +176,8 @@ class Flask:
         finally:
             _requests.pop(_host.thread_id())
 
-    def run(self, host=None, port=None, debug=False, **about):
-        host, port, app = host or '127.0.0.1', int(port or 5000), self
+    def _listen(self, host, port, software=None, log=None):
+        app = self
 
         class Handler(BaseHTTPRequestHandler):
             server_version = 'Werkzeug/3.1.3'
@@ -185,12 +186,30 @@ class Flask:
                 self.command, self.path = about[0], about[1]
                 self.client_address, self.requestline = client_address, f'{about[0]} {about[1]} HTTP/1.1'
                 response = app._answer(*about, client_address)
-                self._status, self._sent = response.status_code, {'Server': self.version_string(), 'Date': self.date_time_string(), **response.headers}
+                self._status, self._sent = response.status_code, {'Server': software or self.version_string(), 'Date': self.date_time_string(), **response.headers}
                 self.wfile = _Body(response.data)
-                self.log_request(self._status)
+                if log is None:
+                    self.log_request(self._status)
+                else:
+                    log(client_address[0], self.requestline, self._status, len(response.data), about[2].get('referer', '-'), about[2].get('user-agent', '-'))
 
-        print(f" * Serving Flask app '{os.path.splitext(os.path.basename(sys.argv[0]))[0]}'\n * Debug mode: {'on' if debug else 'off'}", flush=True)
-        server = HTTPServer((host, port), Handler)
+        return HTTPServer((host, port), Handler)
+
+    def _drain(self, server):
+        server._stop(True)
+        for _ in range(300):
+            if _requests:
+                _host.sleep(0.1)
+        _host.sleep(0.01)
+
+    def run(self, host=None, port=None, debug=False, **about):
+        if _from_cli:
+            return print(" * Ignoring a call to 'app.run()' that would block the current 'flask' CLI command.\n   Only call 'app.run()' in an 'if __name__ == \"__main__\"' guard.", flush=True)
+        self._develop(os.path.splitext(os.path.basename(sys.argv[0]))[0], host or '127.0.0.1', int(port or 5000), debug)
+
+    def _develop(self, name, host, port, debug):
+        print((f" * Serving Flask app '{name}'\n" if name else '') + f" * Debug mode: {'on' if debug else 'off'}", flush=True)
+        server = self._listen(host, port)
         sys.stderr.write('WARNING: This is a development server. Do not use it in a production deployment. Use a production WSGI server instead.\n')
         if host == '0.0.0.0':
             sys.stderr.write(f" * Running on all addresses (0.0.0.0)\n * Running on http://127.0.0.1:{port}\n * Running on http://{_host.facts()['address']}:{port}\n")
@@ -206,6 +225,8 @@ class _Body:
 
     def getvalue(self):
         return self._data
+### gunicorn 23.0.0
+__version__ = '23.0.0'
 ### requests 2.32.5
 import json as _json
 import _host
