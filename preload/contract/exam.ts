@@ -52,6 +52,8 @@ export interface ExamPoint {
   readonly guard?: boolean
   /** What a missed point's check found instead. */
   readonly found?: string
+  /** The same, with backticks around names and values. Absent in older results. */
+  readonly marked?: string
   /** The call or the container because of which it was missed, if that is known. */
   readonly picture?: PointPicture
   /** The ids of what it asks for. Absent in an exam that began before 0.10.0. */

@@ -36,6 +36,8 @@ export interface CheckLine {
   readonly finding?: CheckFinding
   /** With `finding`: what the check itself found, which is `found` without that sentence. */
   readonly observed?: string
+  /** What the check itself found, as the window shows it: backticks mark names and values, and no tool's error is quoted. */
+  readonly marked?: string
 }
 
 export interface CheckResult {

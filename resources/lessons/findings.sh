@@ -1,6 +1,6 @@
 # Says what a failed line of the checklist found. lesson.sh loads this in a subshell, and only after a failure. Each
 # function prints what is there, and leaves the cause to the diagnosis. Only those for exams add what was expected, which
-# would give a repair away. Nothing here changes the cluster.
+# would give a repair away. Nothing here changes the cluster. Backticks mark names, which the window shows as code.
 
 # _explain COMMAND...: prints the " # found: …" part of the failed command's line.
 _explain() {
@@ -13,8 +13,9 @@ _explain() {
   else sentence=$(_failed "$@"); fi
   sentence=${sentence//[$'\n\r']/ }
   sentence=${sentence//' # '/' '}
+  [ -n "${_show_expected-}" ] || sentence=${sentence/; expected /. The check expects }
   [[ -z $sentence || $sentence == *[.?!] ]] || sentence+=.
-  [ -z "$sentence" ] || printf ' # found: %s' "${sentence:0:400}"
+  [ -z "$sentence" ] || printf ' # found: %s' "${sentence:0:500}"
   [[ -z $sentence || -z ${ORRERY_DIAGNOSE-} ]] || _api_problem >/dev/null || eval "_about $note"
 }
 
@@ -23,6 +24,9 @@ _about() {
   case $1 in
     _not_ready | _not_rolled_out) printf ' # about: %s/%s' "$(_namespace "${@:3}")" "$2" ;;
     _no_endpoints | _no_response) printf ' # about: %s/service/%s' "$(_namespace "${@:3}")" "$2" ;;
+    _unsatisfied) [[ $2 != */* || $3 != *.status* ]] || _about _not_ready "$2" "${@:4}" ;;
+    _has_value) [[ $3 != */* || $4 != .status* ]] || _about _not_ready "$3" "${@:5}" ;;
+    _reworded) eval "_about $3" ;;
   esac
 }
 
@@ -41,6 +45,8 @@ _mark_failure() {
 
 _say() { printf '%s\n' "$1"; }
 _unwanted_call() { _say "$1"; }
+# Work that is still to do is missing "yet". What a guard or an exam's review misses is not expected any more.
+_yet() { [ -n "${_is_guard-}${_show_expected-}" ] || echo ' yet'; }
 _get() { kubectl get --request-timeout=1s "$@"; }
 
 # _quote TEXT: its start on one line, an HTTP status line, or the heading of a web page.
@@ -49,11 +55,14 @@ _quote() {
   if [[ $text == HTTP/* ]]; then text=${text%%[$'\r\n']*}
   elif [[ $text =~ $heading ]]; then text=${BASH_REMATCH[2]}; fi
   text=${text//[$'\n\r\t']/ }
+  text=${text//\`/\'}
+  text=${text#"${text%%[! ]*}"}
+  text=${text%"${text##*[! ]}"}
   ((${#text} <= 100)) || text="${text:0:100}…"
   printf '"%s"' "$text"
 }
 
-# _name KIND/NAME: such as "Deployment web".
+# _name KIND/NAME: such as "Deployment `web`".
 _name() {
   local kind=${1%%/*}
   kind=${kind%.apps}
@@ -75,6 +84,10 @@ _name() {
     quota | resourcequota) kind=ResourceQuota ;;
     csr) kind=CertificateSigningRequest ;;
     httproute) kind=HTTPRoute ;;
+    netpol) kind=NetworkPolicy ;;
+    sts) kind=StatefulSet ;;
+    ds) kind=DaemonSet ;;
+    sc) kind=StorageClass ;;
     volumesnapshot) kind=VolumeSnapshot ;;
     *.*) ;;
     *)
@@ -83,7 +96,7 @@ _name() {
       kind=${kind^}
       ;;
   esac
-  if [[ $1 == */* ]]; then echo "$kind ${1#*/}"; else echo "The list of $1"; fi
+  if [[ $1 == */* ]]; then echo "$kind \`${1#*/}\`"; else echo "The list of $1"; fi
 }
 
 # _namespace KUBECTL FLAGS
@@ -105,7 +118,7 @@ _api_problem() {
   esac
 }
 
-# Fails unless the check's errors name something that does not exist.
+# _absent [ENDING]: fails unless the check's errors name something that does not exist.
 _absent() {
   local object='\(NotFound\): ([a-z0-9.]+) "([^"]+)" not found' type='have a resource type "([^"]+)"'
   local file="([^ :'\"]+)['\"]?: [Nn]o such file" kind
@@ -113,9 +126,9 @@ _absent() {
     local name=${BASH_REMATCH[2]}
     kind=${BASH_REMATCH[1]%%.*}
     case $kind in *ies) kind=${kind%ies}y ;; *sses) kind=${kind%es} ;; *) kind=${kind%s} ;; esac
-    echo "There is no $(_name "$kind/$name")"
-  elif [[ $errors =~ $type ]]; then echo "The cluster has no resource type ${BASH_REMATCH[1]}"
-  elif [[ $errors =~ $file ]]; then echo "The file ${BASH_REMATCH[1]} does not exist"
+    echo "There is no $(_name "$kind/$name")${1-$(_yet)}"
+  elif [[ $errors =~ $type ]]; then echo "The cluster has no resource type \`${BASH_REMATCH[1]}\`${1-$(_yet)}"
+  elif [[ $errors =~ $file ]]; then echo "The file \`${BASH_REMATCH[1]}\` does not exist${1-$(_yet)}"
   else return 1; fi
 }
 
@@ -123,10 +136,12 @@ _absent() {
 _request_problem() {
   local status='(returned error: |HTTP/1\.[01] )([45][0-9][0-9])'
   case $2 in
-    *'curl: (6)'* | *'bad address'* | *'Resolving timed out'*) echo "$1 fails: the name does not resolve" ;;
+    *'curl: (6)'* | *'bad address'* | *'Resolving timed out'*) echo "$1 fails, because the name does not resolve" ;;
     *'curl: (7)'* | *'Connection refused'*) echo "$1 is refused" ;;
     *'curl: (28)'* | *'download timed out'*) echo "$1 times out" ;;
-    *'curl: (60)'*) echo "$1 fails: the server's certificate is not accepted" ;;
+    *'curl: (60)'*) echo "$1 fails, because the client does not accept the server's certificate" ;;
+    *'curl: (35)'*) echo "$1 fails in the TLS handshake" ;;
+    *'curl: (52)'* | *'curl: (56)'*) echo "$1 connects, but gets no response" ;;
     *) [[ $2 =~ $status ]] && echo "$1 gets the HTTP status ${BASH_REMATCH[2]}" ;;
   esac
 }
@@ -141,23 +156,27 @@ _error() {
     *'container not found'* | *'does not have a host assigned'* | *'is waiting to start'*)
       echo 'The container is not running' ;;
     *'executable file not found'*) echo 'The container lacks the program that the check runs in it' ;;
-    *' is forbidden: '*) echo "The API server refuses it: ${line#* is forbidden: }" ;;
+    *' denied request: '*) echo "An admission policy refuses it. The message is “${line#* denied request: }”" ;;
+    *' is forbidden: '*) echo "The API server refuses it. The message is “${line#* is forbidden: }”" ;;
+    *'Read-only file system'*) echo 'The file system is read-only' ;;
+    *': Permission denied'*) echo 'The user does not have permission' ;;
+    *'Operation not permitted'*) echo 'The kernel does not permit the operation' ;;
     *) echo "The check got this error: ${line#[Ee]rror: }" ;;
   esac
 }
 
 _file() {
-  if [ -d "$1" ]; then echo "$1 is a directory"
-  elif [ ! -e "$1" ]; then echo "The file $1 does not exist"
-  elif [ ! -s "$1" ]; then echo "The file $1 is empty"
-  else echo "The file $1 holds $(_quote "$(head -c 200 "$1")")"; fi
+  if [ -d "$1" ]; then echo "\`$1\` is a directory"
+  elif [ ! -e "$1" ]; then echo "The file \`$1\` does not exist$(_yet)"
+  elif [ ! -s "$1" ]; then echo "The file \`$1\` is empty"
+  else echo "The file \`$1\` holds $(_quote "$(head -c 200 "$1")")"; fi
 }
 
 # _failed COMMAND...: for a command that is no helper.
 _failed() {
   case "$1 $2" in
     'test -'[efsrx] | '[ -'[efsrx]) _file "$3" ;;
-    'test -d' | '[ -d') echo "There is no directory $3" ;;
+    'test -d' | '[ -d') echo "There is no directory \`$3\`$(_yet)" ;;
     'grep '*) if (($# > 2)) && [ -f "${*: -1}" ]; then _file "${*: -1}"; else _error; fi ;;
     *) _error || { [[ " $* " == *' auth can-i '* ]] && echo 'The API server says that this is not allowed'; } ;;
   esac
@@ -167,7 +186,7 @@ _failed() {
 _unreadable() {
   [[ $1 == */* && $errors == *'(NotFound)'* ]] || { _error; return; }
   _get "${1%%/*}" -A --no-headers -o custom-columns=:.metadata.namespace,:.metadata.name |
-    awk -v what="$(_name "$1")" -v name="${1#*/}" -v namespace="$(_namespace "${@:2}")" '
+    awk -v what="$(_name "$1")" -v name="${1#*/}" -v namespace="$(_namespace "${@:2}")" -v yet="$(_yet)" '
       function distance(a, b,  i, j, d, best) {
         for (i = 0; i <= length(a); i++) for (j = 0; j <= length(b); j++) {
           if (i == 0 || j == 0) { d[i, j] = i + j; continue }
@@ -186,8 +205,8 @@ _unreadable() {
       index($2, name "-") == 1 { similar = $2 }
       (length($2) - length(name)) ^ 2 <= limit ^ 2 && distance($2, name) <= limit { similar = $2 }
       END {
-        place = elsewhere || namespace != "default" ? " in the namespace " namespace : ""
-        other = elsewhere ? ", but there is one in " elsewhere : similar ? ", but there is one named " similar : ""
+        place = elsewhere || namespace != "default" ? " in the namespace `" namespace "`" : ""
+        other = elsewhere ? ", but there is one in `" elsewhere "`" : similar ? ", but there is one named `" similar "`" : yet
         print "There is no " what place other
       }'
 }
@@ -198,15 +217,33 @@ _fields() {
     s/[^ ]*\.//g; s/ /, /g; s/(.*), /\1 and /; s/\x01/./g' <<< "$1"
 }
 
-# _has_value VALUE OBJECT JSONPATH [KUBECTL FLAGS]
+# _label JSONPATH: the name of one field. A key that says little by itself keeps the key before it.
+_label() {
+  local vague='(^|\.)([A-Za-z]+)(\[[^]]*\])?\.(name|cpu|memory|storage|path|port)$'
+  if [[ $1 =~ $vague && ' spec metadata status ports ' != *" ${BASH_REMATCH[2]} "* ]]; then
+    echo "${BASH_REMATCH[2]}.${BASH_REMATCH[4]}"
+  else _fields "$1"; fi
+}
+
+# _has_value VALUE OBJECT JSONPATH [KUBECTL FLAGS]: gives each field of the path its own value.
 _has_value() {
-  local name fields
-  name=$(_name "$2") fields=$(_fields "$3")
+  local name paths=$3 path value=$1 text=''
+  name=$(_name "$2")
   if [[ $2 != */* ]]; then
-    if [ -z "${1// /}" ]; then echo "The check found no such $2"; else echo "The check found $(_quote "$1")"; fi
-  elif [ -z "${1// /}" ]; then echo "${name^} has no value for $fields"
-  elif [[ $name == Secret* && $3 == .data* ]]; then echo "$name holds something else"
-  else echo "${name^} has $fields $(_quote "$1")"; fi
+    if [ -z "${1// /}" ]; then echo "There are no such $2$(_yet)"
+    else echo "The $2 here have $(_quote "$1") in \`$(_fields "$3")\`"; fi
+    return
+  fi
+  [[ $name != Secret* || $3 != .data* || -z ${1// /} ]] || { echo "$name holds another value in \`$(_fields "$3")\`"; return; }
+  while [ -n "$paths" ]; do
+    path=${paths%%'} {'*}
+    [ "$path" = "$3" ] || value=$(field "$2" "$path" "${@:4}")
+    if [ "$path" = "$paths" ]; then paths=''; else paths=${paths#*'} {'}; fi
+    if [ -z "$text" ]; then :; elif [ -n "$paths" ]; then text+=', '; else text+=' and '; fi
+    value=$(_quote "$value") && value=${value:1:-1}
+    if [ -z "$value" ]; then text+="no \`$(_label "$path")\`"; else text+="\`$(_label "$path"): $value\`"; fi
+  done
+  echo "${name^} has $text"
 }
 
 # _changed OBJECT JSONPATH [KUBECTL FLAGS]
@@ -214,40 +251,51 @@ _changed() {
   local name
   name=$(_name "$1")
   if [ "$2" = .metadata.uid ]; then echo "${name^} was deleted and created again"
-  else echo "${name^} has changed since the start, in $(_fields "$2")"; fi
+  else echo "${name^} has changed since the start, in \`$(_fields "$2")\`"; fi
 }
 
-# _unsatisfied OBJECT FILTER [KUBECTL FLAGS]: shows the first values that the filter names.
+# _unsatisfied OBJECT FILTER [KUBECTL FLAGS]: shows the values that the filter names. A field that it needs and the object
+# lacks would give a repair away, so only a page that shows diagnoses names it.
 _unsatisfied() {
   local name
   name=$(_name "$1")
-  _get "$1" -o json "${@:3}" | jq -r --arg name "${name^}" --arg kind "$1" --arg filter "$2" '
-    ([$filter | scan("\\.\"?([A-Za-z]\\w*)")[0]] - ["name", "type", "status", "key", "kind", "namespace"]) as $keys
-    | if .items == [] then "There are no \($kind) here" else
+  _get "$1" -o json "${@:3}" | jq -r --arg name "${name^}" --arg kind "$1" --arg filter "$2" --arg yet "$(_yet)" \
+    --arg names_missing "${ORRERY_DIAGNOSE-}" '
+    def listed: if length > 1 then (.[:-1] | join(", ")) + " and " + last else first end;
+    ["name", "type", "status", "key", "kind", "namespace"] as $vague
+    | ([$filter | scan("\\.\"?([A-Za-z]\\w*)")[0]] - $vague) as $keys
+    | (if .items then ["The \($kind) here", "have", "do"] else [$name, "has", "does"] end) as [$subject, $has, $does]
+    | if .items == [] then "There are no \($kind) here\($yet)" else
         [(.items[]? // .) | select(.kind != "Secret") | del(.metadata.managedFields, .metadata.annotations)
           | if $filter | contains(".status") then . else del(.status) end
-          | .. | objects | to_entries[] | select(.key | IN($keys[]))
-          | select(.value | type != "object" and (type != "array" or all(type == "string")))
-          | "\(.key): \(.value | tostring | .[:60])"] | unique
-        | if length == 0 or length > 5 then "\($name) exists, but does not meet this yet"
-          else "\($name) has \(join(", "))" end
-      end' | sed -E 's/^The list of ([^ ]+) exists, but does not/The \1 here do not/; s/^The list of ([^ ]+) has/The \1 here have/'
+          | .. | objects | to_entries[] | select(.key | IN($keys[]))] as $fields
+        | ([$fields[] | select(.value | type != "object" and (type != "array" or all(type == "string")))
+          | "`\(.key): \(.value | if type == "array" then "[\(join(", "))]" else tostring end | .[:60] | gsub("`"; ""))`"]
+          | unique | if length > 5 then [] end) as $values
+        | (if $names_missing == "" or .items or .kind == "Secret" or ($filter | test("null|//|\\b(not|or|annotations|def)\\b"))
+          then [] else [$filter | gsub("\"[^\"]*\""; "") | scan("\\.([A-Za-z]\\w*)")[0]] - $vague - [.. | objects | keys[]] end) as $missing
+        | $values + [$missing[:1][] | "no `\(.)`"]
+        | if length == 0 then "\($subject) \($does) not have what this check asks for\($yet)" else "\($subject) \($has) \(listed)" end
+      end'
 }
 
-# What the status of a pod that is not ready says, as the end of a sentence.
-_pod_status='
+# For jq. `because` turns a message into the end of a sentence, and `status` does so with the status of a pod.
+_because='
+  def because: (capture("^(?<kind>configmap|secret) \"(?<name>[^\"]+)\" not found$")
+      | ", because there is no \({configmap: "ConfigMap", secret: "Secret"}[.kind]) `\(.name)`") // ". The message is “\(.)”";'
+_pod_status=$_because'
   def ended: if .reason == "OOMKilled" then "was killed for using too much memory"
     elif .reason == "StartError" then "cannot start its command" else "ended with exit code \(.exitCode)" end;
   def container($init): (.state.waiting.reason // "") as $reason | (.state.terminated // .lastState.terminated) as $last
-    | if .state.running then (if $init then "is waiting for its init container \(.name)" else "is running, but is not ready" end)
-      elif $reason | test("Image") then "uses the image \(.image), which cannot be pulled"
-      elif $reason | test("^CreateContainer") then "cannot start: \(.state.waiting.message | sub(" \\(pod: .*"; ""))"
-      elif $last then (if $init then "has an init container, \(.name), that " else "" end) + ($last | ended)
+    | if .state.running then (if $init then "is waiting for its init container `\(.name)`" else "is running, but is not ready" end)
+      elif $reason | test("Image") then "uses the image `\(.image)`, which cannot be pulled"
+      elif $reason | test("^CreateContainer") then "cannot start" + (.state.waiting.message | sub(" \\(pod: .*"; "") | because)
+      elif $last then (if $init then "has an init container, `\(.name)`, that " else "" end) + ($last | ended)
       else empty end;
   def status: if .metadata.deletionTimestamp then "is being deleted"
     elif .spec.nodeName == null then "has not been given a node"
       + (first(.status.conditions[]? | select(.type == "PodScheduled") | .message) // ""
-        | sub("\\.? (preemption:|no new claims|still not schedulable|not found$).*"; "") | if . == "" then . else ": " + . end)
+        | sub("\\.? (preemption:|no new claims|still not schedulable|not found$).*"; "") | if . == "" then . else because end)
     elif .status.reason then "has stopped (\(.status.reason))"
     else first((.status.initContainerStatuses[]? | select(.ready | not) | container(true)),
       (.status.containerStatuses[]? | select(.ready | not) | container(false)),
@@ -264,7 +312,13 @@ _pods_status() {
   [ -n "$pod" ] || return 0
   # Only an event tells of a volume that cannot be mounted.
   [ -n "$status" ] || status=$(_get events -n "$2" --field-selector "involvedObject.name=$pod,reason=FailedMount" \
-    -o json | jq -r '.items[-1].message // empty | "cannot mount a volume: " + sub("^MountVolume[^:]*: "; "")')
+    -o json | jq -r "$_because"'.items[-1].message // empty | "cannot mount a volume" + (sub("^MountVolume[^:]*: "; "") | because)')
+  # The message stays until the kubelet tries again.
+  local missing='there is no (ConfigMap|Secret) `(.+)`$'
+  if [[ $status =~ $missing ]]; then
+    local kind=${BASH_REMATCH[1]} name=${BASH_REMATCH[2]}
+    ! _get "${kind,,}/$name" -n "$2" >/dev/null || status="is waiting for the kubelet to try again. $kind \`$name\` exists now"
+  fi
   echo "$1 ${status:-is still starting}"
 }
 
@@ -273,34 +327,50 @@ _not_ready() {
   local name
   name=$(_name "$1")
   if [[ $name == 'pod '* ]]; then
-    _pods_status "${1#*/}" "$(_namespace "${@:2}")" "$1" | grep . || echo "${name^} was not ready a moment ago"
+    _pods_status "${name^}" "$(_namespace "${@:2}")" "$1" | grep . || echo "${name^} was not ready a moment ago"
   else
     _get "$1" -o json "${@:2}" | jq -r --arg name "${name^}" '
       (first(.status.conditions[]? | select(.type == "Ready")) // {}) as $ready
       | if .kind == "Node" and $ready.status == "Unknown" then "\($name) has stopped reporting its status"
-        else "\($name) is not ready" + if $ready.message then ": \($ready.message)" else "" end end'
+        else "\($name) is not ready" + if $ready.message then ". The message is “\($ready.message)”" else "" end end'
   fi
 }
 
 # _not_rolled_out OBJECT COUNT [KUBECTL FLAGS]
 _not_rolled_out() {
-  local selector summary
-  { read -r selector && read -r summary; } <<< "$(_get "$1" -o json "${@:3}" | jq -r --arg count "$2" \
+  local selector summary refusal
+  { read -r selector && read -r summary && read -r refusal; } <<< "$(_get "$1" -o json "${@:3}" | jq -r --arg count "$2" \
     --arg expected "${_show_expected:+; expected $2}" '
     def replicas: "\(.) replica\(if . == 1 then "" else "s" end)";
-    .spec.replicas as $wanted | (.status.readyReplicas // 0) as $ready | "\(.kind) \(.metadata.name)" as $name
+    .spec.replicas as $wanted | (.status.readyReplicas // 0) as $ready | "\(.kind) `\(.metadata.name)`" as $name
     | (.spec.selector.matchLabels // {} | to_entries | map("\(.key)=\(.value)") | join(",")),
       if "\($wanted)" != $count then "\($name) is set to \($wanted | replicas)\($expected)."
       elif .status.observedGeneration != .metadata.generation then "Nothing has acted on the latest change to \($name)."
       elif .spec.paused then "The rollout of \($name) is paused."
       elif $ready >= $wanted then "The rollout of \($name) has not finished."
-      else "\($name) has \($ready) of \($wanted | replicas) ready." end
-      + (first(.status.conditions[]? | select(.type == "ReplicaFailure")
-        | " New pods are refused: \(.message | sub("^pods \"[^\"]*\" is forbidden: "; ""))") // "")')"
+      else "\($name) has \($ready) of \($wanted | replicas) ready." end,
+      first(.status.conditions[]? | select(.type == "ReplicaFailure") | .message)')"
   local status=''
-  [[ -z $selector || $summary == *refused:* ]] ||
-    status=$(_pods_status "A pod of ${1#*/}" "$(_namespace "${@:3}")" pods -l "$selector")
+  if [ -n "$refusal" ]; then status=$(_refusal_now "$refusal" "$1" "${@:3}")
+  elif [ -n "$selector" ]; then status=$(_pods_status 'One of its pods' "$(_namespace "${@:3}")" pods -l "$selector"); fi
   echo "$summary${status:+ $status}"
+}
+
+# _refusal_now MESSAGE OBJECT [KUBECTL FLAGS]: a workload's condition keeps the last refusal until its controller tries
+# again, which can take minutes. So a dry run asks the API server about a pod of the present template.
+_refusal_now() {
+  local answer
+  # The dry run has other rights than the controller.
+  if [[ $1 == *' cannot create resource '* ]]; then answer=$1
+  elif answer=$(_get "$2" -o json "${@:3}" | jq '{apiVersion: "v1", kind: "Pod", spec: .spec.template.spec,
+      metadata: (.spec.template.metadata + {namespace: .metadata.namespace, generateName: "\(.metadata.name)-"})}' |
+    kubectl create --dry-run=server --request-timeout=1s -f - 2>&1); then
+    echo 'The API server now accepts its pods, but the controller has not tried again since they were refused.'
+    return
+  fi
+  [[ $answer == *' is forbidden: '* || $answer == *' denied '* ]] || answer=$1
+  answer=${answer#* is forbidden: }
+  echo "The API server refuses its new pods. The message is “${answer#*'"STDIN": '}”"
 }
 
 # _no_endpoints SERVICE [KUBECTL FLAGS]: fails if it has a ready one.
@@ -315,8 +385,8 @@ _no_endpoints() {
     -o 'jsonpath={.items[*].endpoints[*].conditions.ready}')
   case $states in
     *true*) return 1 ;;
-    *false*) echo "Service $1 has no ready endpoints: none of its pods is ready" ;;
-    *) echo "Service $1 has no endpoints, so no pod gets its requests" ;;
+    *false*) echo "Service \`$1\` has no ready endpoints, because none of its pods is ready" ;;
+    *) echo "Service \`$1\` has no endpoints, so no pod gets its requests" ;;
   esac
 }
 
@@ -324,22 +394,43 @@ _no_endpoints() {
 _no_response() {
   local port=${2%%/*} ports request=$errors
   ports=$(_get "service/$1" -o 'jsonpath={.spec.ports[*].port}' "${@:3}")
-  if [[ -n $ports && " $ports " != *" $port "* ]]; then echo "Service $1 has no port $port, only ${ports// /, }"
+  if [[ -n $ports && " $ports " != *" $port "* ]]; then echo "Service \`$1\` has no port $port, only ${ports// /, }"
   else
-    _no_endpoints "$1" "${@:3}" || _request_problem "A request to port $port of Service $1" "$request" ||
-      echo "Service $1 does not answer on port $port"
+    _no_endpoints "$1" "${@:3}" || _request_problem "A request to port $port of Service \`$1\`" "$request" ||
+      echo "Service \`$1\` does not answer on port $port"
   fi
+}
+
+# _result SUBJECT OUTPUT: what a command printed. A request may print only its status, and where that redirects to.
+_result() {
+  local status='^ *([0-9]{3})( +(https?://[^ ]+))? *$'
+  if [[ $1 != *[Rr]equest* ]]; then echo "$1 gives $(_quote "$2")"
+  elif [[ ! $2 =~ $status ]]; then echo "$1 gets the response $(_quote "$2")"
+  elif [ "${BASH_REMATCH[1]}" = 000 ]; then _request_problem "$1" "$errors" || echo "$1 gets no response"
+  else echo "$1 gets the HTTP status ${BASH_REMATCH[1]}${BASH_REMATCH[3]:+, which redirects to \`${BASH_REMATCH[3]}\`}"; fi
+}
+
+# _subject COMMAND...: names a command that has no sentence of its own.
+_subject() {
+  local url='https?://[^ ]+'
+  case " $* " in
+    *' curl '* | *' wget '*) if [[ $* =~ $url ]]; then echo "A request for \`${BASH_REMATCH[0]}\`"; else echo 'The request'; fi ;;
+    ' kubectl logs '*) echo 'Reading the log' ;;
+    ' kubectl exec '*' -- '*) local line=$* && echo "In the container, \`${line#* -- }\`" ;;
+    ' kubectl '* | ' helm '*) echo "\`$1 $2\`" ;;
+    *) echo 'The command that checks this' ;;
+  esac
 }
 
 # _printed COMMAND...: its output did not match.
 _printed() {
   case $1 in
     field) _has_value "$output" "${@:2}" ;;
-    responds) echo "Service $2 answers with $(_quote "$output")" ;;
+    responds) echo "Service \`$2\` answers with $(_quote "$output")" ;;
     *)
       if [[ $1 == cat && $# == 2 ]]; then _file "$2"
-      elif [ -z "$output" ]; then _error || echo 'The check got an empty result'
-      else _request_problem 'The request' "$output" || echo "The check got $(_quote "$output")"; fi
+      elif [ -z "$output" ]; then _error || echo "$(_subject "$@") gives nothing$(_yet)"
+      else _request_problem 'The request' "$output" || _result "$(_subject "$@")" "$output"; fi
       ;;
   esac
 }
@@ -350,13 +441,13 @@ _unwanted() {
   case "$1 $2" in
     'equals '*) _has_value "${@:2}" ;;
     'satisfies '*) _unsatisfied "${@:2}" ;;
-    'prints '*) echo "The check found $(_quote "$(grep -Eo -m1 -- "$2" <<< "$output" | head -1)")" ;;
-    'responds '*) echo "Service $2 answers on port ${3%%/*}" ;;
+    'prints '*) echo "$(_subject "${@:3}") still gives $(_quote "$(grep -Eo -m1 -- "$2" <<< "$output" | head -1)")" ;;
+    'responds '*) echo "Service \`$2\` answers on port ${3%%/*}" ;;
     'ready '*) name=$(_name "$2") && echo "${name^} is ready" ;;
     'happened '*) echo "The cluster's history shows that this was done" ;;
     'field '*/*) name=$(_name "$2") && echo "${name^} exists" ;;
     'kubectl get') [[ $3 == [a-z]*/* ]] && name=$(_name "$3") && echo "${name^} exists" ;;
-    'test -'[efsd]) echo "$3 exists" ;;
+    'test -'[efsd]) echo "\`$3\` exists" ;;
     *) [[ " $* " == *' auth can-i '* ]] && echo 'The API server says that this is allowed' ;;
   esac
 }
@@ -388,7 +479,7 @@ _reworded() {
     if [ -n "$note" ]; then eval "$note"; else _error; fi
 }
 
-_quantity() { if [ -n "$1" ]; then echo "The value is $1"; else echo 'No value is set'; fi; }
+_quantity() { if [ -n "$1" ]; then echo "The value is \`$1\`"; else echo 'No value is set'; fi; }
 
 # _not_in_history LINES REGEX: the pattern is not among the lines after these.
 _not_in_history() {
@@ -411,11 +502,11 @@ _weak_probe() {
 
 # _more_rights RIGHTS REGEX USER NAMESPACE
 _more_rights() {
-  local extra who=$3
-  [[ $who == system:serviceaccount:* ]] && who="ServiceAccount ${who##*:}"
+  local extra who=$3 kind=user
+  [[ $who == system:serviceaccount:* ]] && who=${who##*:} kind=ServiceAccount
   extra=$(grep -Ev -- "^($2)\$" <<< "$1" | sort -u |
-    awk 'NR <= 3 { printf "%s%s", (NR > 1 ? ", " : ""), $0 } END { if (NR > 3) printf " and %d more", NR - 3 }')
-  echo "In the namespace $4, $who has rights that it should not: $extra"
+    awk 'NR <= 3 { printf "%s`%s`", (NR > 1 ? ", " : ""), $0 } END { if (NR > 3) printf " and %d more", NR - 3 }')
+  echo "In the namespace \`$4\`, $kind \`$who\` has more rights than it should. It may also $extra"
 }
 
 # _with_expected NOTE...: after `show_expected`. Notes that could only guess at the condition give no sentence.
@@ -433,7 +524,7 @@ _nonconforming() {
   local name='The cluster' fault=$1 part='^(has .*) in ((the|a) [a-zA-Z]+ [^;]+)(; expected .*)'
   if [[ $2 == */* ]]; then name=$(_name "$2")
   elif [[ $1 =~ $part ]]; then name=${BASH_REMATCH[2]} fault=${BASH_REMATCH[1]}${BASH_REMATCH[4]} # An item of the list.
-  elif [[ " ${*:3} " == *' -n '* ]]; then name="The namespace $(_namespace "${@:3}")"; fi
+  elif [[ " ${*:3} " == *' -n '* ]]; then name="The namespace \`$(_namespace "${@:3}")\`"; fi
   echo "${name^} $fault"
 }
 
@@ -481,14 +572,15 @@ _why_failed() {
   case $errors in
     *'name may not be empty'* | *'or --filename must be specified'*) reason='there is no such pod' ;;
     *'is not valid for pod'*) reason='the pod has no such container' ;;
-    *'(NotFound)'* | *'o such file'*) reason=$(_absent) ;;
+    *'(NotFound)'* | *'o such file'*) reason=$(_absent '') ;;
   esac
   [ -n "$reason" ] || reason=$(_error) || return
-  reason=${reason#The check got this error: }
-  [[ $reason != The* ]] || reason=${reason,}
-  reason=${reason#*' denied request: '}
-  ((${#reason} <= 150)) || reason="${reason:0:150}…"
-  echo "$1 fails (${reason%.})"
+  ((${#reason} <= 220)) || reason="${reason:0:220}…”"
+  case $reason in
+    'The check got this error: '*) echo "$1 fails. $reason" ;;
+    The* | An*) echo "$1 fails, because ${reason,}" ;;
+    *) echo "$1 fails, because $reason" ;;
+  esac
 }
 
 _tool_error='^(wget|curl|[Ee]rror)[: ]'
@@ -497,7 +589,7 @@ _tool_error='^(wget|curl|[Ee]rror)[: ]'
 _outcome() {
   local result
   [[ ! $3 =~ $_tool_error ]] || errors+=$3
-  if [[ -n $3 && $errors != *"$3" ]]; then result="$1 gives $(_quote "$3")"
+  if [[ -n $3 && $errors != *"$3" ]]; then result=$(_result "$1" "$3")
   else result=$(_why_failed "$1") || result="$1 gives nothing"; fi
   echo "$result; expected $2"
 }
@@ -505,11 +597,11 @@ _outcome() {
 # _failure SUBJECT OUTPUT
 _failure() {
   [[ ! $2 =~ $_tool_error ]] || errors+=$2
-  echo "$(_why_failed "$1" || echo "$1 fails"); expected it to succeed"
+  echo "$(_why_failed "$1" || echo "$1 fails")${_show_expected:+; expected it to succeed}"
 }
 
 # _untried SUBJECT
-_untried() { _why_failed "$1" | sed 's/ fails (/ could not be tried (/' | grep . || echo "$1 could not be tried"; }
+_untried() { _why_failed "$1" | sed -E 's/ fails([,.])/ could not be tried\1/' | grep . || echo "$1 could not be tried"; }
 
 # _served SUBJECT OUTPUT
 _served() { echo "$1 gets $(_quote "$2")${_show_expected:+; expected it not to be served}"; }
@@ -528,26 +620,26 @@ _other_text() {
 
 # _other_content FILE EXPECTED TEXT
 _other_content() {
-  if [[ -f $1 && -s $1 ]]; then _other_text "The file $1" "$2" "${3:-$(< "$1")}" holds
+  if [[ -f $1 && -s $1 ]]; then _other_text "The file \`$1\`" "$2" "${3:-$(< "$1")}" holds
   else echo "$(_file "$1"); expected it to hold $(_quote "$2")"; fi
 }
 
 # _access 'may [not]' EXPECTED USER VERB RESOURCE [FLAGS]
 _access() {
-  local who="The user $3" what="$4 $5" group='--as-group=([^ ]+)' part='--subresource=([^ ]+)'
+  local who="The user \`$3\`" what="$4 $5" group='--as-group=([^ ]+)' part='--subresource=([^ ]+)'
   _api_problem && return
-  [[ $3 != system:serviceaccount:* ]] || who="ServiceAccount ${3##*:}"
-  [[ ! $* =~ $group ]] || who="The group ${BASH_REMATCH[1]}"
+  [[ $3 != system:serviceaccount:* ]] || who="ServiceAccount \`${3##*:}\`"
+  [[ ! $* =~ $group ]] || who="The group \`${BASH_REMATCH[1]}\`"
   [[ ! $* =~ $part ]] || what+="/${BASH_REMATCH[1]}"
   case " ${*:6} " in
     *' -A '*) what+=' in all namespaces' ;;
-    *' -n '*) what+=" in the namespace $(_namespace "${@:6}")" ;;
+    *' -n '*) what+=" in the namespace \`$(_namespace "${@:6}")\`" ;;
   esac
-  echo "$who $1 $what; expected that to be $2"
+  echo "$who $1 $what${_show_expected:+; expected that to be $2}"
 }
 
 _present() {
   local name
   name=$(_name "$1")
-  echo "${name^} exists; expected it not to"
+  echo "${name^} exists${_show_expected:+; expected it not to}"
 }

@@ -10,7 +10,7 @@ check() {
 
 # guard TEXT COMMAND...: something that holds from the start and must stay so. Listed only when broken.
 guard() {
-  local text=$1 _finding='' _remarks=''
+  local text=$1 _finding='' _remarks='' _is_guard=1
   shift
   _attempt "$@" || echo "not ok - $text$_finding # guard"
   printf %s "$_remarks"
@@ -19,7 +19,7 @@ guard() {
 # remark SENTENCE COMMAND: within a check or guard, mentions a harmless change and the command that undoes it.
 remark() { _remarks+="remark - $1 # undo: $2"$'\n'; }
 
-# found SENTENCE: fails, and shows the sentence under the line that is being checked.
+# found SENTENCE: fails, and shows the sentence under the line that is being checked. Backticks mark names as code.
 found() {
   _note _say "$*"
   return 1
@@ -249,7 +249,7 @@ is_applied() {
     kubectl get -o json "$@" | jq -e "$list" > /run/orrery-later.json &&
     wanted=$(jq -eS "$parts" /run/orrery-earlier.json) &&
     live=$(orrery-grade restore /run/orrery-{earlier,later}.json '' | jq -eS "$parts") && [ "$wanted" = "$live" ] ||
-    _unexpected "kubectl diff $* fails, or shows a difference" none
+    _unexpected "The cluster does not match the manifests. \`kubectl diff $*\` shows why" none
 }
 
 remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
@@ -270,14 +270,14 @@ while_drained() {
     $4 == "nodes" && $5 == ENVIRON["node"] && / spec\.unschedulable=/ { cordoned = / spec\.unschedulable=true/ }
     cordoned && $4 ~ /^pods(\/eviction)?$/ && $6 == "spec.nodeName=" ENVIRON["node"] { evicted = 1 }
     cordoned && evicted && $0 ~ ENVIRON["pattern"] { found = 1 }
-    END { exit !found }' /opt/orrery/history || _note _say "This has not happened while $1 was drained"
+    END { exit !found }' /opt/orrery/history || _note _say "This has not happened while \`$1\` was drained"
 }
 
 # kubelet_files_exist NODE: the files that its running kubelet was started with are still there for the next start.
 kubelet_files_exist() {
   local file
   for file in $(timeout 10 ssh "$1" ps -eo args | grep '/kubelet ' | grep -Eo -- ' --(config|kubeconfig)[= ][^ ]+' | sed 's/.*[= ]//'); do
-    timeout 10 ssh "$1" test -s "$file" || _unexpected "The kubelet of $1 could not start again without $file" 'that file' || return
+    timeout 10 ssh "$1" test -s "$file" || _unexpected "The kubelet of \`$1\` could not start again without \`$file\`" 'that file' || return
   done
 }
 
@@ -293,7 +293,7 @@ backs() {
   [ -n "$pods" ] || _note _no_endpoints "${@:2}" || return 1
   owners=$(kubectl get $pods --no-headers -o 'custom-columns=:.metadata.ownerReferences[0].name' "${@:3}") &&
     not grep -Evq -- "^$1-[a-z0-9]+\$" <<< "$owners" ||
-    _note _say "Service $2 sends requests to something other than the pods of Deployment $1"
+    _note _say "Service \`$2\` sends requests to something other than the pods of Deployment \`$1\`"
 }
 
 # serves REGEX SERVICE PORT[/PATH] DEPLOYMENT [KUBECTL FLAGS]: the response matches, and comes from that Deployment.
@@ -314,7 +314,7 @@ mounted_claim() {
   json=$(field "$2" .spec.template.spec "${@:3}") && jq -er --arg path "${1%/}" '
     first(.containers[0].volumeMounts[]? | select(.mountPath | rtrimstr("/") == $path) | .name) as $name
     | .volumes[] | select(.name == $name) | .persistentVolumeClaim.claimName // empty' <<< "$json" ||
-    _or_note _say "No PersistentVolumeClaim is mounted at $1"
+    _or_note _say "No PersistentVolumeClaim is mounted at \`$1\`"
 }
 
 # probes_server PROBE SECONDS OBJECT [KUBECTL FLAGS]: a workload has one container, whose PROBE connects to it and
@@ -344,7 +344,7 @@ _fails_without_server() {
 
 # probe_passes PROBE POD [KUBECTL FLAGS]: runs that probe of the pod's first container once, as the kubelet would.
 probe_passes() {
-  local json probe subject="The ${1%Probe} probe of pod $2"
+  local json probe subject="The ${1%Probe} probe of pod \`$2\`"
   json=$(kubectl get "pod/$2" -o json --request-timeout=3s "${@:3}") || _note _unreadable "pod/$2" "${@:3}" || return
   probe=$(jq -er --arg probe "$1" '.status.podIP as $address | .spec.containers[0] | . as $container | .[$probe] | values
     | def target: "\(.host // $address):\(.port as $port | first($container.ports[]? | select(.name == $port).containerPort) // $port)";
@@ -352,7 +352,7 @@ probe_passes() {
     elif .httpGet then .httpGet | ["curl", "-fksS", "-m", "1", "-o", "/dev/null", (.httpHeaders[]? | "-H", "\(.name): \(.value)"),
       "\(.scheme | ascii_downcase)://\(target)/\(.path // "" | ltrimstr("/"))"]
     else ["nc", "-z", "-w", "1", (.tcpSocket // .grpc | target | split(":")[])] end | @sh' <<< "$json") ||
-    _unexpected "Pod $2 has no ${1%Probe} probe" one || return
+    _unexpected "Pod \`$2\` has no ${1%Probe} probe" one || return
   eval "probe=($probe)"
   [ "${probe[0]}" != -c ] || probe=(kubectl exec "$2" "${@:3}" "${probe[@]}")
   _forget_all
@@ -497,7 +497,7 @@ intact() {
   while read -r _file; do
     _original=$(remembered_file "$_file")
     _was=$(_meaning "$_file" "$_original") && _is=$(_meaning "$_file" "$_file") && [ "$_was" = "$_is" ] ||
-      found "The file $_file was changed or removed; expected no change" || return
+      found "The file \`$_file\` was changed or removed; expected no change" || return
     remark "The comments or layout of $_file have changed." "cat $_original > $(printf %q "$(realpath "$_file")")"
   done <<< "$(sed -n 's/: FAILED.*//p' <<< "$_report")"
 }
@@ -577,7 +577,7 @@ not_resolved() {
   for server in $servers; do
     for name in "$@"; do
       answer=$(dig +short +time=1 +tries=1 "@$server" "$name" | grep -Em1 '^[0-9.]+$') || continue
-      _got_through "$name resolves to $answer" 'no address'
+      _got_through "\`$name\` resolves to $answer" 'no address'
       return
     done
   done
@@ -589,7 +589,7 @@ no_other_names() { not_resolved $(similar_names "$1"); }
 # served_certificate ADDRESS:PORT HOST: prints the certificate that the server presents for HOST.
 served_certificate() {
   timeout 2 openssl s_client -connect "$1" -servername "$2" < /dev/null 2>/dev/null | openssl x509 2>/dev/null ||
-    _unexpected "Port ${1##*:} presents no certificate for $2" one
+    _unexpected "Port ${1##*:} presents no certificate for \`$2\`" one
 }
 
 # certificate_only_for 'NAME...' PEM: the certificate has no other subject alternative name, and no wildcard.
@@ -597,7 +597,7 @@ certificate_only_for() {
   local text name
   text=$(openssl x509 -noout -text <<< "$2") || _unexpected 'The certificate is missing or cannot be read' one || return
   while read -r name; do
-    [[ -z $name || " $1 " == *" $name "* ]] || _unexpected "The certificate is also valid for $name" "only ${1// /, }" || return
+    [[ -z $name || " $1 " == *" $name "* ]] || _unexpected "The certificate is also valid for \`$name\`" "only ${1// /, }" || return
   done <<< "$(grep -Eo '(DNS|IP Address):[^, ]+' <<< "$text" | cut -d: -f2-)"
 }
 
@@ -613,7 +613,7 @@ only_accounts() {
       .data // {} | if $type == "auth-map" then keys[] else .auth // "" | @base64d | split("\n")[]
         | select(test("^[^#].*:")) | split(":")[0] end')
     for user in $users; do
-      [[ " $1 " == *" $user "* ]] || _unexpected "The user $user can log in too" "only ${1// /, }" || return
+      [[ " $1 " == *" $user "* ]] || _unexpected "The user \`$user\` can log in too" "only ${1// /, }" || return
     done
   done <<< "$(jq -r '.items[].metadata.annotations // {} | with_entries(.key |= ltrimstr("nginx.ingress.kubernetes.io/"))
     | select(."auth-type" and ."auth-secret") | "\(."auth-secret") \(."auth-secret-type" // "")"' <<< "$json")"
@@ -650,9 +650,9 @@ only_ports() {
   local ports port
   ports=$(field "service/$2" '.spec.ports[*].port}/{.spec.ports[*].nodePort' "${@:3}") || return
   for port in ${ports%/*}; do
-    [[ " $1 " == *" $port "* ]] || _unexpected "Service $2 also has port $port" "only ${1// /, }" || return
+    [[ " $1 " == *" $port "* ]] || _unexpected "Service \`$2\` also has port $port" "only ${1// /, }" || return
   done
   for port in ${ports#*/}; do
-    [[ " $1 " == *" $port "* || $1 == *nodePort* ]] || _unexpected "Service $2 is open on port $port of every node" 'that port to be closed' || return
+    [[ " $1 " == *" $port "* || $1 == *nodePort* ]] || _unexpected "Service \`$2\` is open on port $port of every node" 'that port to be closed' || return
   done
 }

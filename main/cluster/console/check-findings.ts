@@ -1,7 +1,8 @@
 /** Adds the diagnosis' findings to the result of a lesson's check. */
 import type { CheckFinding } from '../../../preload/contract/lessons.ts'
-import { findingId, shownFinding } from '../../explain/diagnosis/brief.ts'
+import { errorsFirst, findingId, shownFinding } from '../../explain/diagnosis/brief.ts'
 import { findingsOf } from '../../explain/diagnosis/findings.ts'
+import type { Finding } from '../../explain/diagnosis/diagnosis.ts'
 import type { Cluster } from '../cluster.ts'
 import { labSnapshot } from '../lab-snapshot.ts'
 import type { CommandResult } from './run-command.ts'
@@ -9,9 +10,11 @@ import type { CommandResult } from './run-command.ts'
 /** What `_about` in findings.sh prints. */
 const aboutPattern = / # about: (([^\s/]+)\/([^\s/]+)\/(\S+))/g
 
+const checkFinding = (finding: Finding): CheckFinding => ({ ...shownFinding(finding), id: findingId(finding) })
+
 export function withFindings(cluster: Cluster, result: CommandResult): CommandResult {
   const snapshot = labSnapshot(cluster)
-  const { findingFor } = findingsOf(snapshot)
+  const { findingFor, listedFindings } = findingsOf(snapshot)
   const findings: Record<string, CheckFinding> = {}
   for (const [, about = '', namespace = '', type = '', name = ''] of result.output.matchAll(aboutPattern)) {
     const [word = ''] = type.toLowerCase().split('.')
@@ -21,7 +24,8 @@ export function withFindings(cluster: Cluster, result: CommandResult): CommandRe
     if (!served) continue
     const { group, kind, namespaced } = served
     const finding = findingFor(snapshot.find({ group, kind, namespace: namespaced ? namespace : '', name }))
-    if (finding) findings[about] = { ...shownFinding(finding), id: findingId(finding) }
+    if (finding) findings[about] = checkFinding(finding)
   }
-  return { ...result, findings }
+  const problems = listedFindings().filter(({ isUnused }) => !isUnused)
+  return { ...result, findings, problems: problems.toSorted(errorsFirst).map(checkFinding) }
 }

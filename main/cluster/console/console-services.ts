@@ -53,7 +53,7 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
     )
   const run = (command: NodeCommand): Promise<CommandResult> => {
     if (command.wantsFindings)
-      return runPlain(command).then((result) => (result.output.includes(' # about: ') ? diagnosed(result) : result))
+      return runPlain(command).then((result) => (result.output.includes('not ok - ') ? diagnosed(result) : result))
     return command.wantsPictures
       ? import('./check-pictures.ts').then(
           ({ withPictures }) => withPictures(cluster, runPlain)(command),

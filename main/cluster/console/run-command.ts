@@ -23,6 +23,8 @@ export interface CommandResult {
   readonly pictures?: readonly { readonly text: string; readonly picture: PointPicture }[]
   /** By the `NAMESPACE/TYPE/NAME` that a failed line is about. They bypass the node too. */
   readonly findings?: Readonly<Record<string, CheckFinding>>
+  /** With `findings`: all that is wrong in the cluster, errors first. */
+  readonly problems?: readonly CheckFinding[]
 }
 
 export type RunCommand = (command: NodeCommand) => Promise<CommandResult>

@@ -13,6 +13,8 @@ import type { Snapshot } from './snapshot.ts'
 
 /** The findings are masked. There is none while a lesson hides diagnoses. */
 export interface Findings {
+  /** The findings of the entries that Problems lists. */
+  readonly listedFindings: () => readonly Diagnosis[]
   /** Why an object does not work, or else what it breaks as a culprit. */
   readonly findingFor: (object: ApiObject | null | undefined) => Diagnosis | undefined
   /** Why a call failed. Problems waits until a call keeps failing, and this answers after one attempt. */
@@ -69,6 +71,7 @@ export function findingsOf(
   }
 
   return {
+    listedFindings: () => knownProblems().map(({ diagnosis }) => diagnosis),
     findingFor(object) {
       if (!object) return undefined
       const listed = isWhole() ? findingAmong(knownProblems(), object) : undefined

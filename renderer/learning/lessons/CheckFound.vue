@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { literal } from '../../../main/text/marked-text.ts'
 import type { CheckLine } from '../../../preload/contract/lessons.ts'
+import CauseText from '../../objects/diagnosis/CauseText.vue'
 import { useNotice } from '../../shared/stores/notices.ts'
 
 /** What a failed check found. The cause follows, unless another place or one of the `earlier` lines gives it. */
@@ -8,14 +10,15 @@ const props = defineProps<{ line: CheckLine; earlier: readonly CheckLine[] }>()
 const isRepeat = useNotice('check', () => (props.line.found ? [{ findingId: props.line.finding?.id }] : []))
 
 const text = computed(() => {
-  const { found, observed, finding } = props.line
+  const { found, observed, marked, finding } = props.line
   // One missing object fails several lines in a row for the same reason.
   if (found === props.earlier.at(-1)?.found) return ''
   const isTold = isRepeat.value || props.earlier.some((each) => each.found && each.finding?.id === finding?.id)
-  return observed && isTold ? observed : found
+  const own = marked ?? literal((finding ? observed : found) ?? '')
+  return !finding || (own && isTold) ? own : `${own} ${finding.sentence}`.trim()
 })
 </script>
 
 <template>
-  <p aria-live="off" class="found second selectable">{{ text }}</p>
+  <p aria-live="off" class="found second selectable"><CauseText :text="text" /></p>
 </template>

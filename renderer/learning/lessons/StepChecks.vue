@@ -137,7 +137,8 @@ poll()
 .checks {
   position: relative;
   flex: none;
-  max-height: 30%;
+  /* The first line that fails is always whole. */
+  max-height: max(30%, var(--least));
   padding: 0 var(--space-4) var(--space-2);
   /* A line that is scrolled into view clears the heading. */
   scroll-padding: 34px 0 var(--space-2);
@@ -148,7 +149,7 @@ poll()
 .yields {
   /* It shrinks before the text does. */
   flex-shrink: 100000;
-  min-height: min(30%, var(--least));
+  min-height: var(--least);
 }
 li {
   display: flex;

@@ -52,7 +52,8 @@ async function expectFinding(command: string, found: string | undefined): Promis
   const { checks, output } = await runner.verify(`. /opt/orrery/lesson.sh
 edge=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
 check a ${command}`)
-  expect({ checks, output }).toEqual({ checks: [{ text: 'a', passed: !found, found }], output: '' })
+  expect(checks.map((line) => [line.passed, line.found])).toEqual([[!found, found]])
+  expect(output).toBe('')
 }
 
 test.each([
@@ -65,7 +66,7 @@ test.each([
   ['no_other_hosts Welcome $edge www.plain.example', 'A request for other-www.plain.example gets "Welcome to nginx!".'],
   [
     "not_served 'A request' Welcome kubectl exec absent -- wget -qO- web",
-    'A request could not be tried (there is no pod absent).',
+    'A request could not be tried, because there is no pod absent.',
   ],
   ['no_other_names web.default.svc.cluster.local', undefined],
   ['no_other_names wide.example', 'other.wide.example resolves to 192.0.2.25.'],
@@ -76,15 +77,9 @@ test.each([
   ["only_accounts 'ada bob' default", undefined],
   ['only_accounts ada default', 'The user bob can log in too.'],
   ['others_forbidden default delete pods', undefined],
-  [
-    'others_forbidden default get pods',
-    'ServiceAccount another-account may get pods in the namespace default; expected that to be forbidden.',
-  ],
+  ['others_forbidden default get pods', 'ServiceAccount another-account may get pods in the namespace default.'],
   ['forbidden_elsewhere ada get pods', undefined],
-  [
-    'forbidden_elsewhere bob get pods',
-    'The user bob may get pods in the namespace another-namespace; expected that to be forbidden.',
-  ],
+  ['forbidden_elsewhere bob get pods', 'The user bob may get pods in the namespace another-namespace.'],
   ["no_connection 'A request' kubectl exec client -- wget -qO- -T 1 web:81", undefined],
   ["no_connection 'A request' kubectl exec client -- wget -qO- -T 1 web/absent", 'A request connects.'],
   ["no_connection 'A request' kubectl exec client -- nc -z -w 1 web 80", 'A request connects.'],

@@ -31,6 +31,7 @@ const page = v.object({
           text: v.string(),
           guard: v.optional(v.literal(true)),
           found: v.optional(v.string()),
+          marked: v.optional(v.string()),
         }),
       ),
       remarks: v.optional(v.array(v.object({ text: v.string(), undo: v.string() }))),

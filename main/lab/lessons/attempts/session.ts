@@ -11,6 +11,7 @@ import { incidentState } from '../runner/incident.ts'
 import { pagePicture, type Lesson, type Step } from '../format/lesson.ts'
 import { readPicture } from '../format/pictures.ts'
 import { explanationsOf } from '../format/subjects.ts'
+import { withNewProblem, withoutRawOutput } from './coaching.ts'
 import { hintState, withNextHint } from './hints.ts'
 import { atPlace, followedPlace, type PageState, type Place, type SessionSnapshot } from './place.ts'
 import { countPredictions, isExplained, predictionState } from './prediction.ts'
@@ -26,6 +27,8 @@ interface SessionPage extends Step, PageState {
   readonly label: string
   readonly explanations?: readonly Explanation[]
   checking?: Promise<void>
+  /** The ids of the problems that the cluster had at the page's first check. */
+  earlierProblems?: ReadonlySet<string>
   /** It had passed when the lesson was left. */
   passedEarlier?: boolean
 }
@@ -216,7 +219,7 @@ export class LessonSession {
     const page = this.#page
     if (!page.verify || this.#isSettled) return
     const { setup } = page
-    page.checking ??= this.#verify(page.verify, page.earlierVerify, asked)
+    page.checking ??= this.#verify(page, page.verify, asked)
       .then((result) => {
         // The next page's setup, or starting over, may have changed what the script saw.
         if (page !== this.#page || page.setup !== setup || this.#isSettled) return
@@ -305,12 +308,17 @@ export class LessonSession {
     return isSpent ? 'needed' : 'possible'
   }
 
-  async #verify(script: string, earlier: string | undefined, fast: boolean): Promise<CheckResult> {
+  async #verify(page: SessionPage, script: string, fast: boolean): Promise<CheckResult> {
     const { state } = this
     const isHidden = hidesDiagnosis(state) || awaitsPrediction(state)
-    const result = await this.runner.verify(script, fast, isHidden || 'diagnosis')
-    if (result.passed || !earlier) return result
-    const asBegun = await this.runner.verify(earlier, fast, false)
+    const { problems, ...checked } = await this.runner.verify(script, fast, isHidden || 'diagnosis')
+    let result = withoutRawOutput(checked, this.lesson)
+    if (problems && state.purpose === 'teach') {
+      page.earlierProblems ??= new Set(problems.map(({ id }) => id))
+      result = withNewProblem(result, problems, page.earlierProblems)
+    }
+    if (result.passed || !page.earlierVerify) return result
+    const asBegun = await this.runner.verify(page.earlierVerify, fast, false)
     return asBegun.passed ? asBegun : result
   }
 

@@ -24,6 +24,7 @@ const checks = list(
     passed: v.boolean(),
     guard: v.optional(v.boolean()),
     found: v.optional(v.string()),
+    marked: v.optional(v.string()),
     picture: v.optional(pictureSchema),
     subjects: v.optional(list(v.string())),
   }),

@@ -34,3 +34,12 @@ test('a remark does not fail the check', () => {
     output: 'more',
   })
 })
+
+test.each([
+  ['Pod `web` has image "a:1".', 'Pod web has image "a:1".', 'Pod `web` has image `a:1`.'],
+  ['It holds "{"a":1}".', 'It holds "{"a":1}".', undefined],
+  ['It fails. The check got this error: E12.', 'It fails. The check got this error: E12.', 'It fails.'],
+])('the window gets %s with its names marked, and without a tool’s error', (sentence, found, marked) => {
+  const [line] = parseCheckOutput(0, `not ok - a # found: ${sentence}`).checks
+  expect([line.found, line.marked]).toEqual([found, marked])
+})

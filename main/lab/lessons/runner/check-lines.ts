@@ -1,9 +1,11 @@
-import type { CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
+import type { CheckFinding, CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
 import type { CommandResult } from '../../../cluster/console/run-command.ts'
-import { unmarked } from '../../../text/marked-text.ts'
-import { withoutToolError } from './tool-errors.ts'
+import { code, markedParts, unmarked } from '../../../text/marked-text.ts'
+import { withoutToolError, withoutUnknownError } from './tool-errors.ts'
 
 export const foundLengthMax = 300
+/** Leaves room for the marks. */
+const markedLengthMax = 340
 const linePattern = /^(not )?ok - (.*?)(?: # found: (.*?))?(?: # about: (\S+))?( # guard)?$\n?/gm
 const remarkPattern = /^remark - (.*?) # undo: (.*)$\n?/gm
 
@@ -18,16 +20,17 @@ export function parseCheckOutput(
 ): CheckResult {
   const checks = [...output.matchAll(linePattern)].map(([, not, text, sentence = '', about = '', guard]): CheckLine => {
     const finding = Object.hasOwn(findings, about) ? findings[about] : undefined
-    const observed = withoutToolError(oneLine(sentence))
-    const found = not && shortened(oneLine(`${observed} ${unmarked(finding?.sentence ?? '')}`))
-    return {
+    const said = not ? withoutToolError(oneLine(sentence)) : ''
+    const found = shortened(unmarked(said))
+    const marked = shortened(withQuotesAsCode(withoutUnknownError(said)), markedLengthMax)
+    const line: CheckLine = {
       passed: !not,
       text: text!,
       ...(guard && { guard: true }),
       ...(found && { found }),
-      ...(finding && { finding }),
-      ...(finding && found && observed && { observed: shortened(observed) }),
+      ...(marked !== shortened(unmarked(said), markedLengthMax) && { marked }),
     }
+    return finding && not ? withFinding(line, finding) : line
   })
   const passed = exitCode === 0 && checks.every((check) => check.passed)
   const remarks = [...output.matchAll(remarkPattern)].map(([, text = '', undo = '']) => ({ text, undo }))
@@ -35,12 +38,26 @@ export function parseCheckOutput(
   return { passed, checks, ...(remarks.length > 0 && { remarks }), output: rest }
 }
 
+/** Adds the diagnosis' reason to a failed line. */
+export function withFinding(line: CheckLine, finding: CheckFinding): CheckLine {
+  const found = shortened(oneLine(`${line.found ?? ''} ${unmarked(finding.sentence)}`))
+  return { ...line, found, finding, ...(line.found && { observed: line.found }) }
+}
+
+/** Marks a quoted value as code. A value that has quotes of its own stays as it is. */
+function withQuotesAsCode(sentence: string): string {
+  const quoted = /(?<=^|[ (])"([^"]+)"(?=$|[ .,;:)])/g
+  return markedParts(sentence)
+    .map(({ source, isCode }) => (isCode ? source : source.replace(quoted, (_, value: string) => code(value))))
+    .join('')
+}
+
 /** For transcripts. */
 export function formatCheckLine({ passed, text, found }: Pick<CheckLine, 'passed' | 'text' | 'found'>): string {
   return `${passed ? 'ok' : 'not ok'} - ${text}${found ? `\n    ${found}` : ''}`
 }
 
-function shortened(text: string): string {
+function shortened(text: string, lengthMax: number = foundLengthMax): string {
   const characters = [...text]
-  return characters.length > foundLengthMax ? `${characters.slice(0, foundLengthMax - 1).join('')}…` : text
+  return characters.length > lengthMax ? `${characters.slice(0, lengthMax - 1).join('')}…` : text
 }

@@ -28,7 +28,7 @@ const noTraffic: ScoreTraffic = () => Promise.reject(new Error('this cluster can
 
 /** Whether failed lines say what they found. `diagnosis` also says why, and `pictures` collects an exam's review. */
 type Explain = boolean | 'diagnosis' | 'pictures'
-type Checked = CheckResult & Pick<CommandResult, 'pictures'>
+type Checked = CheckResult & Pick<CommandResult, 'pictures' | 'problems'>
 
 /** Whether a script's output says that it did not reach its end. */
 export const wasCutShort = (output: string): boolean => output.includes(timedOutNote) || output.includes(killedNote)
@@ -122,10 +122,10 @@ export class LessonRunner {
   }
 
   /** Checks after each wait. Returns the first result that passes, or the last one, which says what it found. */
-  async poll(script: string, [wait, ...rest]: readonly number[]): Promise<CheckResult> {
+  async poll(script: string, [wait, ...rest]: readonly number[], explain: Explain = true): Promise<CheckResult> {
     if (wait) await this.skip(wait)
-    const result = await this.verify(script, true, rest.length === 0)
-    return result.passed || rest.length === 0 ? result : this.poll(script, rest)
+    const result = await this.verify(script, true, rest.length === 0 && explain)
+    return result.passed || rest.length === 0 ? result : this.poll(script, rest, explain)
   }
 
   /** Runs a step's `reset` script. */
@@ -198,8 +198,12 @@ export class LessonRunner {
     const variables = explain ? ['ORRERY_EXPLAIN=1'] : []
     if (explain === 'pictures') variables.push(picturesVariable)
     if (explain === 'diagnosis') variables.push(diagnoseVariable)
-    const { exitCode, output, pictures, findings } = await this.script(script, verifyLimit, fast, variables)
-    const result: Checked = { ...parseCheckOutput(exitCode, output, findings), ...(pictures && { pictures }) }
+    const { exitCode, output, pictures, findings, problems } = await this.script(script, verifyLimit, fast, variables)
+    const result: Checked = {
+      ...parseCheckOutput(exitCode, output, findings),
+      ...(pictures && { pictures }),
+      ...(problems && { problems }),
+    }
     // One mistake must not cost two exam points.
     if (result.checks.some(({ guard }) => guard)) return result
     const graded = await this.#grade(result.passed ? ['check', '--passed'] : ['check'], fast)

@@ -199,6 +199,7 @@ class ClusterTest {
     const result = await this.#runner.poll(
       step.verify!,
       step.traffic ? [...waits.wrong, 15, step.traffic.hold] : waits.wrong,
+      this.#lesson.purpose === 'teach' && !step.hideDiagnosis ? 'diagnosis' : true,
     )
     if (result.passed) {
       const accepted = new Error(`${field}.verify: passes after the wrong answer ${file}\n${output}`)
