@@ -139,6 +139,7 @@ test('the end gives partial credit, and only then titles, checks and solutions',
     passed: false,
     guard: true,
     found: 'There is no Secret keep.',
+    marked: 'There is no Secret `keep`.',
   })
   expect(review).toMatchObject({ percent: 40, passed: false, notes: 'task 1: the file' })
   expect((await lessonState())?.exam?.result?.percent).toBe(40)
