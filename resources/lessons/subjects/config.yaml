@@ -42,8 +42,9 @@ tasks/dynamic-volume/step2/task.md:
 tasks/volume-snapshot/step1/task.md:
   volume-snapshot: Take a VolumeSnapshot of a claim
 tasks/namespace-quota/task.md:
-  limit-range-defaults: Set defaults and maximums with a LimitRange
   resource-quota-keys: Cap resources, objects and storage by quota
+tasks/namespace-quota/defaults/task.md:
+  limit-range-defaults: Set defaults and maximums with a LimitRange
 repairs/quota/task.md:
   fit-into-quota: Fit a workload into a quota and a LimitRange
 repairs/memory-limit/task.md:
@@ -58,4 +59,5 @@ tasks/resize-pod/step1/task.md:
   resize-in-place: Resize a running pod
 tasks/resize-pod/step2/task.md:
   resize-policy: Choose which resizes restart a container
+tasks/resize-pod/stale/task.md:
   downward-api-resources: Put a container's limit in a variable

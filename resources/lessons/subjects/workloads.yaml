@@ -13,20 +13,23 @@ repairs/image-tag/task.md:
   progress-deadline: Set a rollout's progress deadline
   stalled-rollout-causes: Find out why a rollout has stalled
 tasks/canary-release/step1/task.md:
-  copy-deployment: Copy a Deployment for a new version
   canary-by-replicas: Split traffic by replica counts
+tasks/canary-release/ratio/task.md:
+  copy-deployment: Copy a Deployment for a new version
 tasks/canary-release/step2/task.md:
   service-per-version: Give each version its own Service
   blue-green-switch: Switch a Service from blue to green
 tasks/autoscale/task.md:
   hpa-metric-targets: Autoscale on CPU and memory
   hpa-scaling-rate: Limit how fast an autoscaler scales
+tasks/autoscale/request/task.md:
   hpa-needs-requests: Give an autoscaler the requests it needs
 tasks/health-probes/step1/task.md:
-  liveness-probe: Restart a container with a liveness probe
   readiness-thresholds: Control traffic with a readiness probe
-  probe-dependencies: Test a dependency for readiness only
   exec-probe: Probe with a command
+tasks/health-probes/liveness/task.md:
+  probe-dependencies: Test a dependency for readiness only
+  liveness-probe: Restart a container with a liveness probe
 tasks/health-probes/step2/task.md:
   poststart-hook: Run a command at each container start
 repairs/readiness-probe/task.md:
@@ -45,24 +48,28 @@ tasks/log-sidecar/task.md:
   adapter-container: Convert output with an adapter container
 tasks/scheduled-job/task.md:
   cron-schedule-time-zone: Write a schedule with a time zone
-  cronjob-concurrency-history: Overlapping runs and history limits
+tasks/scheduled-job/trial/task.md:
   job-from-cronjob: Run a CronJob once, now
+tasks/scheduled-job/overlap/task.md:
+  cronjob-concurrency-history: Overlapping runs and history limits
 tasks/job-failures/step1/task.md:
   job-pod-failure-policy: Handle exit codes and disruptions in a Job
   replace-job: Replace a Job to change its template
 tasks/job-failures/step2/task.md:
   job-deadline-retries: Limit a Job's time and retries
-  job-time-to-live: Delete finished Jobs automatically
   job-with-sidecar: Let a Job with a sidecar complete
+tasks/job-failures/clean-up/task.md:
+  job-time-to-live: Delete finished Jobs automatically
 tasks/indexed-job/step1/task.md:
   job-completion-index: Number the pods of a Job
+tasks/indexed-job/per-index/task.md:
   job-backoff-per-index: Limit the retries of each index
 tasks/indexed-job/step2/task.md:
   job-suspend-resume: Suspend and resume a Job
-tasks/workload-kinds/agent.md:
-  daemonset-every-node: Run a pod on every node
+tasks/workload-kinds/taint.md:
   daemonset-rolling-update: Update a DaemonSet without a gap
-tasks/workload-kinds/store.md:
+  daemonset-every-node: Run a pod on every node
+tasks/workload-kinds/names.md:
   statefulset-stable-names: Give pods stable names with a StatefulSet
 questions/deployment-or-statefulset/text.md:
   statefulset-pod-labels: Use a StatefulSet pod's name and ordinal

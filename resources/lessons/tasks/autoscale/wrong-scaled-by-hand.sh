@@ -1,7 +1,6 @@
 # The autoscaler may never add a replica.
 set -e
 . /opt/orrery/lesson.sh
-kubectl set resources deployment encoder --requests=cpu=100m
 kubectl scale deployment encoder --replicas=3
 kubectl autoscale deployment encoder --min=1 --max=3 --cpu=60%
 kubectl patch hpa encoder -p '{"spec":{"behavior":{"scaleUp":{"selectPolicy":"Disabled"}}}}'

@@ -1,19 +1,11 @@
-# restartPolicy: Always makes an init container a sidecar. tail -F waits for the file, which does not exist yet.
-# Both containers mount the volume: each has a file system of its own.
-kubectl patch deployment legacy -p '
-spec:
-  template:
-    spec:
-      volumes:
-        - {name: logs, emptyDir: {}}
+# restartPolicy: Always makes an init container a sidecar. Use your own name for the volume.
+cat >> legacy.yaml <<'EOF'
       initContainers:
-        - name: logs
-          image: busybox
-          restartPolicy: Always
-          command: [tail, -F, /var/log/app/app.log]
-          volumeMounts:
-            - {name: logs, mountPath: /var/log/app}
-      containers:
-        - name: busybox
-          volumeMounts:
-            - {name: logs, mountPath: /var/log/app}'
+      - name: logs
+        image: busybox
+        restartPolicy: Always
+        command: [tail, -F, /var/log/app/app.log]
+        volumeMounts:
+        - {name: logs, mountPath: /var/log/app}
+EOF
+kubectl apply -f legacy.yaml

@@ -1,3 +1,2 @@
 kubectl create deployment agent --image=busybox:1.36 --dry-run=client -o json -- sleep infinity |
-  jq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy, .status)
-    | .spec.template.spec.tolerations = [{operator: "Exists"}]' | kubectl create -f -
+  jq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy, .status)' | kubectl create -f -

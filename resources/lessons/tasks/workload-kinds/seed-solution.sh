@@ -1,15 +1,6 @@
-kubectl apply -f - <<'EOF'
-apiVersion: batch/v1
-kind: Job
-metadata: {name: seed}
-spec:
-  backoffLimit: 2
-  template:
-    spec:
-      # Each retry is a new pod, so the logs of failed attempts stay.
+# With Never, each retry is a new pod, so the logs of failed attempts stay.
+cat >> seed.yaml <<'EOF'
       restartPolicy: Never
-      containers:
-      - name: seed
-        image: redis:7
-        command: [redis-cli, -h, store-0.store, set, schema, '1']
+  backoffLimit: 2
 EOF
+kubectl apply -f seed.yaml

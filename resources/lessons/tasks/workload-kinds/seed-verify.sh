@@ -1,18 +1,13 @@
-. /opt/orrery/lesson.sh
-# The helpers would name the kind, which is the learner's to choose.
-of_kind() { field job/seed .kind || found 'There is no seed of such a kind' || return; "$@"; }
-redis=$(kubectl get statefulset store -o json --request-timeout=3s 2>/dev/null |
-  jq -r 'first(.spec.template.spec.containers[] | select(.image | test("(^|/)redis:")).name)')
-check 'seed is of a kind that runs to completion, and has completed' of_kind \
-  saying 'The Job seed has not completed. Failed pods: \(.status.failed // 0)' \
-  equals True job/seed '.status.conditions[?(@.type=="Complete")].status'
-check 'It is retried, at most 2 times' of_kind prints '^[12]$' field job/seed .spec.backoffLimit
-check 'It succeeds only once' of_kind saying 'It has \(.status.succeeded // 0) successful pods' \
-  equals 1 job/seed .status.succeeded
-check 'It runs the redis-cli command in redis:7, and fails if that does' of_kind \
-  saying 'It runs: \(.spec.template.spec.containers[0] | [.image, (.command + .args // [] | join(" "))] | words)' \
-  satisfies job/seed 'any(.spec.template.spec.containers[]; (.image | test("(^|/)redis:7($|@)"))
-    and (.command + .args // [] | join(" ") | test("redis-cli.* schema") and (test("(\\|\\||;) *(true|:|exit 0)") | not)))'
-check 'store-0 has the record' \
-  saying 'store-0 has \(if . == "" then "no key schema" else "schema: \(.)" end)' \
-  prints '^1$' kubectl exec store-0 ${redis:+-c "$redis"} -- redis-cli get schema
+. /opt/orrery/workloads.sh
+seed() { created Job seed && conforms job/seed "$1"; }
+recorded() {
+  seed 'must(any(pod.containers[]; (.image | test("(^|/)redis:7($|@)"))
+        and (.command + .args // [] | join(" ") | test("redis-cli.* schema") and (test("(\\|\\||;) *(true|:|exit 0)") | not)));
+      main | "runs \(.command + .args // [] | join(" ") | tojson) in \(.image). It must run the redis-cli command in redis:7, and fail if that fails"),
+    must(any(.status.conditions[]?; .type == "Complete" and .status == "True"); "has not completed, and has \(.status.failed // 0) failed pods"),
+    must(.status.succeeded == 1; "has \(.status.succeeded) successful pods. It must succeed only once")' &&
+    saying 'Pod store-0 has \(if . == "" then "no key schema" else "schema: \(.)" end)' prints '^1$' in_redis store-0 get schema
+}
+check 'Job seed is retried, at most 2 times' seed 'must(IN(.spec.backoffLimit; 1, 2);
+  "has backoffLimit: \(.spec.backoffLimit). Set it to 2 in the file, and apply the file again")'
+check 'It has completed, and store-0 has the record' recorded

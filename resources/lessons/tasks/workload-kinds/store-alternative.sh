@@ -1,4 +1,3 @@
-kubectl create service clusterip store --clusterip=None --tcp=6379
 kubectl create deployment store --image=redis:7 --replicas=2 --dry-run=client -o json |
   jq '.kind = "StatefulSet" | del(.spec.strategy, .status)
     | .spec += {serviceName: "store", podManagementPolicy: "Parallel", volumeClaimTemplates: [{metadata: {name: "disk"},

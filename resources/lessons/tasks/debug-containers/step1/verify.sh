@@ -1,5 +1,11 @@
 . /opt/orrery/lesson.sh
-check 'An ephemeral container targets server' conforms pod/api \
-  'must(any(.spec.ephemeralContainers[]?; .targetContainerName == "server"); "has no ephemeral container with that target")'
-check "build.txt has the file's content" saying '/root/build.txt is missing, or has something else' \
-  grep -q "$(echo api | md5sum | cut -c1-12)" /root/build.txt
+targeting='[.spec.ephemeralContainers[]? | select(.targetContainerName == "server").name]'
+check 'An ephemeral container targets server' conforms pod/api '
+  must(.spec.ephemeralContainers; "has no ephemeral container yet"),
+  must('"$targeting"' != []; .spec.ephemeralContainers[-1]
+    | "has the ephemeral container \(.name), whose target is \(.targetContainerName // "not set"). It cannot change, so add one with a new name")'
+check 'It is running' conforms pod/api "$targeting"' as $names | must($names != []; "has no ephemeral container that targets server"),
+  ([.status.ephemeralContainerStatuses[]? | select(.name | IN($names[]))] | must(any(.state.running);
+    if length > 0 and all(.state.terminated)
+    then "has the container \(last.name), which has ended. Add one with a new name, and end the command with -- sleep 3600"
+    else "has not started container \($names | last): \(last.state.waiting.reason // "it is waiting")" end))'

@@ -1,7 +1,3 @@
-sed -i 's/backoffLimit: 0/maxFailedIndexes: 2/' convert.yaml
-cat >> convert.yaml <<'EOF'
-  completionMode: Indexed
-  parallelism: 2
-  backoffLimitPerIndex: 0
-EOF
-kubectl replace --force -f convert.yaml
+sed -i 's/^spec:/spec:\n  completionMode: Indexed\n  parallelism: 2/' convert.yaml
+kubectl delete job convert
+kubectl apply -f convert.yaml

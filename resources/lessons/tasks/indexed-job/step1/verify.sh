@@ -1,4 +1,3 @@
-. /opt/orrery/lesson.sh
-check 'convert runs 2 indexes at a time' conforms job/convert '.spec | want(.completionMode; "Indexed"), want(.parallelism; 2)'
-check 'Index 1 failed without a retry' conforms job/convert 'want(.spec.backoffLimitPerIndex; 0), want(.status.failedIndexes; "1")'
-check 'The other indexes completed' conforms job/convert 'want(.status.completedIndexes; "0,2-4")'
+. /opt/orrery/convert.sh
+check 'convert gives each pod an index' indexed
+check 'It runs 2 pods at a time' two_at_a_time

@@ -1,2 +1,1 @@
-kubectl patch job crawl -p 'spec: {suspend: true}'
-kubectl patch job report -p 'spec: {suspend: null, parallelism: 3}'
+kubectl patch job crawl --type=json -p '[{"op": "replace", "path": "/spec/suspend", "value": true}]'

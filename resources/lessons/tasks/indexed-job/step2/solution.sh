@@ -1,2 +1,1 @@
 kubectl patch job crawl -p 'spec: {suspend: true}'
-kubectl patch job report -p 'spec: {suspend: false, parallelism: 3}'

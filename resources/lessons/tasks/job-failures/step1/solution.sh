@@ -1,10 +1,6 @@
-sed -i 's/OnFailure/Never/' parse.yaml
 cat >> parse.yaml <<'EOF'
-  backoffLimit: 2
   podFailurePolicy:
     rules:
-    - action: Ignore
-      onPodConditions: [{type: DisruptionTarget}]
     - action: FailJob
       onExitCodes: {operator: In, values: [65]}
 EOF

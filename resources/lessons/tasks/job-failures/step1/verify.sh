@@ -1,9 +1,5 @@
-. /opt/orrery/lesson.sh
-check 'The policy failed parse' conforms job/parse \
-  'must(any(.status.conditions[]?; .type == "Failed" and .reason == "PodFailurePolicy"); "has not failed with the reason PodFailurePolicy")'
-check 'Other failures get 2 retries' conforms job/parse '.spec | want(.backoffLimit; 2),
-  must(all(.podFailurePolicy.rules[]? | select(.action == "FailJob").onExitCodes; .operator == "In" and .values == [65]);
-    "fails at once for something other than code 65")'
-check 'Disruptions do not count' conforms job/parse '
-  must(any(.spec.podFailurePolicy.rules[]?; .action == "Ignore" and any(.onPodConditions[]?; .type == "DisruptionTarget"));
-    "has no rule that ignores DisruptionTarget")'
+. /opt/orrery/jobs.sh
+failed_at_once() { fails_for_65 && failed_for parse PodFailurePolicy; }
+check 'A rule fails parse for code 65' fails_for_65
+check 'The policy has failed parse' failed_at_once
+guard 'Other failures get 2 retries' retried_twice

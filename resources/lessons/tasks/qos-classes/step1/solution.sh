@@ -1,8 +1,2 @@
-kubectl patch deployment ledger -p '
-spec:
-  template:
-    spec:
-      initContainers:
-      - {name: migrate, resources: {limits: {cpu: 100m, memory: 64Mi}}}
-      containers:
-      - {name: ledger, resources: {requests: {cpu: 100m, memory: 64Mi}}}'
+# The requests default to these limits.
+kubectl set resources deployment ledger -c migrate --limits=cpu=100m,memory=64Mi

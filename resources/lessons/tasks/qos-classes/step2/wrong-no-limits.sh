@@ -1,2 +1,2 @@
-sed -i 's/{.*10Mi}/{}/' pack.yaml
+sed -i 's/{.*0Mi}/{}/' pack.yaml
 kubectl replace --force -f pack.yaml

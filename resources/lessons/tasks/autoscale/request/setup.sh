@@ -1,0 +1,5 @@
+set -e
+kubectl create deployment encoder --image=polinux/stress --replicas=0 -- stress --cpu 1
+kubectl set resources deployment encoder --limits=cpu=200m
+kubectl scale deployment encoder --replicas=1
+kubectl rollout status deployment/encoder

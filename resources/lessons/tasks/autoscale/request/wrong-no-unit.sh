@@ -1,0 +1,1 @@
+kubectl set resources deployment encoder --requests=cpu=100 || true

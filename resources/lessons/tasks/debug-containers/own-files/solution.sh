@@ -1,0 +1,2 @@
+# Without -it, the output is in the container's log.
+kubectl debug api --image=busybox --target=server -- ls /data

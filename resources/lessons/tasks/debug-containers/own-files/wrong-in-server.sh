@@ -1,0 +1,1 @@
+kubectl exec api -- ls /data || true

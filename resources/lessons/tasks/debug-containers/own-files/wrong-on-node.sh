@@ -1,0 +1,1 @@
+ls /data || true

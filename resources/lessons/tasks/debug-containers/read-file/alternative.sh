@@ -1,0 +1,3 @@
+kubectl debug api --image=busybox -c reader --target=server -- cat /proc/1/root/data/build
+sleep 10
+kubectl logs api -c reader > build.txt

@@ -1,0 +1,1 @@
+kubectl exec api -c tools -- cat /data/build > /root/build.txt || true

@@ -1,0 +1,1 @@
+kubectl debug api --image=busybox -c tools --target=server -- ps

@@ -1,0 +1,1 @@
+kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html

@@ -1,0 +1,1 @@
+kubectl exec deployment/web -- rm /ready || true

@@ -1,0 +1,2 @@
+sed -i 's/backoffLimit:/backoffLimitPerIndex:/' convert.yaml
+kubectl replace --force -f convert.yaml

@@ -1,0 +1,2 @@
+sed -i 's/backoffLimit: 0/backoffLimitPerIndex: 1/' convert.yaml
+kubectl replace --force -f convert.yaml

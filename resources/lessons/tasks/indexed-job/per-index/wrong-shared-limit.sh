@@ -1,0 +1,2 @@
+echo '  backoffLimitPerIndex: 0' >> convert.yaml
+kubectl replace --force -f convert.yaml

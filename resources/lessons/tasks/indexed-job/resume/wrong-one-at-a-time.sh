@@ -1,0 +1,1 @@
+kubectl patch job report -p 'spec: {suspend: false}'

@@ -1,0 +1,2 @@
+echo '  completionMode: Indexed' >> convert.yaml
+kubectl replace --force -f convert.yaml

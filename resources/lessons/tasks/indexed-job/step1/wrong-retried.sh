@@ -1,7 +1,0 @@
-sed -i '/backoffLimit:/d' convert.yaml
-cat >> convert.yaml <<'EOF'
-  completionMode: Indexed
-  parallelism: 2
-  backoffLimitPerIndex: 1
-EOF
-kubectl replace --force -f convert.yaml

@@ -1,0 +1,1 @@
+kubectl patch job crawl -p 'spec: {parallelism: 0}'

@@ -1,0 +1,1 @@
+kubectl patch cronjob fetch -p 'spec: {jobTemplate: {spec: {ttlSecondsAfterFinished: 3600}}}'

@@ -1,0 +1,1 @@
+kubectl patch job trial -p 'spec: {ttlSecondsAfterFinished: 3600}'

@@ -1,0 +1,5 @@
+cat >> parse.yaml <<'EOF'
+    - action: Ignore
+      onPodConditions: [{type: DisruptionTarget}]
+EOF
+kubectl replace --force -f parse.yaml

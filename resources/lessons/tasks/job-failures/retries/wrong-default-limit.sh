@@ -1,0 +1,2 @@
+sed -i 's/OnFailure/Never/' parse.yaml
+kubectl replace --force -f parse.yaml

@@ -1,2 +1,0 @@
-kubectl patch cronjob fetch -p 'spec: {jobTemplate: {spec: {activeDeadlineSeconds: 20, backoffLimit: 1, ttlSecondsAfterFinished: 60}}}'
-kubectl create job trial --from=cronjob/fetch

@@ -1,0 +1,1 @@
+kubectl create job trial --from=cronjob/fetch

@@ -1,0 +1,1 @@
+kubectl create job test --from=cronjob/fetch

@@ -1,0 +1,1 @@
+kubectl create job trial --image=busybox -- sleep 86400

@@ -1,0 +1,2 @@
+echo '    default: {memory: 128Mi}' >> defaults.yaml
+kubectl apply -f defaults.yaml

@@ -1,0 +1,1 @@
+kubectl -n sandbox create deployment extra --image=nginx

@@ -1,0 +1,1 @@
+kubectl create deployment extra --image=nginx

@@ -1,0 +1,1 @@
+kubectl -n sandbox run extra --image=nginx || true

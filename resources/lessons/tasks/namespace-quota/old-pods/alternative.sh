@@ -1,0 +1,1 @@
+kubectl -n sandbox delete pods -l app=web

@@ -1,0 +1,1 @@
+kubectl -n sandbox create quota budget --hard=requests.memory=512M

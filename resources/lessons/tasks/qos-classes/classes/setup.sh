@@ -1,0 +1,11 @@
+set -e
+cat > cache.yaml <<'EOF'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: cache
+spec:
+  containers:
+  - name: cache
+    image: redis:7
+EOF

@@ -1,0 +1,2 @@
+sed -i '/sizeLimit/s/10Mi/50Mi/' pack.yaml
+kubectl apply -f pack.yaml || true

@@ -1,0 +1,5 @@
+kubectl patch pod render --subresource=resize -p '
+spec:
+  containers:
+  - {name: main, resources: {limits: {cpu: 200m}}}
+' 2>&1 | tee reply.txt

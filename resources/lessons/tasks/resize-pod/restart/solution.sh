@@ -1,0 +1,1 @@
+kubectl patch pod heap --subresource=resize -p 'spec: {containers: [{name: main, resources: {limits: {memory: 128Mi}}}]}'

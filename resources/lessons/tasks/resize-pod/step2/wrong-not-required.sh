@@ -1,0 +1,2 @@
+echo '    resizePolicy: [{resourceName: memory, restartPolicy: NotRequired}]' >> heap.yaml
+kubectl replace --force -f heap.yaml

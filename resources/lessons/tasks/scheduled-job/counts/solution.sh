@@ -1,0 +1,4 @@
+kubectl patch cronjob report -p '
+spec:
+  jobTemplate:
+    spec: {completions: 3, parallelism: 2}'

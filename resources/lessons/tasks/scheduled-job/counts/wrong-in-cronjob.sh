@@ -1,0 +1,1 @@
+kubectl patch cronjob report -p 'spec: {completions: 3, parallelism: 2}' || true

@@ -1,0 +1,1 @@
+kubectl create job trail --from=cronjob/report

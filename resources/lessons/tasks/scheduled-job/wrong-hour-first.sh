@@ -1,0 +1,1 @@
+kubectl create cronjob report --image=busybox --schedule='2 3 * * *' -- echo report sent

@@ -1,0 +1,1 @@
+kubectl create cronjob report --image=busybox --schedule='30 2 * * *' -- 'echo report sent'

@@ -1,0 +1,1 @@
+kubectl create service clusterip store --tcp=6379
