@@ -1,12 +1,12 @@
 . /opt/orrery/lesson.sh
-autoscaler() { field hpa/encoder .kind || found 'There is no HorizontalPodAutoscaler encoder yet' || return; conforms hpa/encoder "$1"; }
+autoscaler() { field hpa/encoder .kind || found 'There is no HorizontalPodAutoscaler `encoder` yet' || return; conforms hpa/encoder "$1"; }
 configured() {
   autoscaler '.spec | [.metrics[] | .resource // .containerResource] as $metrics
     | (must([.scaleTargetRef | .kind, .name] == ["Deployment", "encoder"]; "scales \(.scaleTargetRef | "\(.kind) \(.name)")"),
       must([.minReplicas, .maxReplicas] == [1, 3]; "keeps \(.minReplicas) to \(.maxReplicas) replicas"),
       must($metrics | map([.name, .target.averageUtilization]) == [["cpu", 60]];
         "targets " + ($metrics | map("\(.target | .averageValue // "\(.averageUtilization)%") of \(.name)") | join(" and "))))
-    + ". Remove it with kubectl delete hpa encoder, and create it again"'
+    + ". Remove it with `kubectl delete hpa encoder`, and create it again"'
 }
 scaled() {
   autoscaler '.status | must(any(.conditions[]?; .type == "ScalingActive" and .status == "True");

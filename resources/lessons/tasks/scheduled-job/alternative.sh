@@ -7,6 +7,7 @@ spec:
   jobTemplate:
     spec:
       completionMode: Indexed
+      completions: 1
       template:
         spec:
           restartPolicy: Never

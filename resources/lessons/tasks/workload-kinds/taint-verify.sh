@@ -7,5 +7,5 @@ check 'agent tolerates the taint of controlplane' agent 'pod.tolerations
 check 'Each of the 3 nodes has one ready pod of it' agent_runs_on controlplane node01 node02
 guard 'It runs sleep infinity in busybox' agent_sleeps
 guard 'No rule would keep it off a new node' agent_follows_nodes
-guard 'controlplane keeps its taint' saying "It has lost the taint. Put it back with kubectl taint node controlplane $taint:NoSchedule" \
+guard 'controlplane keeps its taint' saying "It has lost the taint. Put it back with \`kubectl taint node controlplane $taint:NoSchedule\`" \
   prints control-plane field node/controlplane '.spec.taints[*].key'

@@ -5,14 +5,14 @@ behind() {
   local count
   rolled_out "deployment/$1" "$2" || return
   count=$(pods_of "$1" | grep -cFx "$endpoints")
-  [ "$count" = "$2" ] || saying "Service shop has the selector \\(.spec.selector | words), which gives it $count of the $2 pods of $1" \
+  [ "$count" = "$2" ] || saying "Service \`shop\` has the selector \\(.spec.selector | words), which gives it $count of the $2 pods of $1" \
     satisfies service/shop false
 }
 only_those() {
   local other
   other=$(grep -vFx "$(pods_of blue; pods_of green)" <<< "$endpoints" | head -1)
-  [ -z "$other" ] || found "Service shop also selects pod $other, which belongs to neither Deployment" || return
-  [ "$(wc -w <<< "$endpoints")" = 4 ] || found "Service shop has $(wc -w <<< "$endpoints") ready endpoints" || return
+  [ -z "$other" ] || found "Service \`shop\` also selects pod \`$other\`, which belongs to neither Deployment" || return
+  [ "$(wc -w <<< "$endpoints")" = 4 ] || found "Service \`shop\` has $(wc -w <<< "$endpoints") ready endpoints" || return
   responds shop 80
 }
 check 'The pod of green is behind the Service' behind green 1

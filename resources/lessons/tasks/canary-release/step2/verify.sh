@@ -5,7 +5,7 @@ switched() {
   local green
   green=$(pods_of green | grep -cFx "$endpoints")
   [ "$endpoints" = "$(pods_of green)" ] ||
-    saying "Service shop has the selector \\(.spec.selector | words). Of its $(wc -w <<< "$endpoints") ready endpoints, green has $green" \
+    saying "Service \`shop\` has the selector \\(.spec.selector | words). Of its $(wc -w <<< "$endpoints") ready endpoints, green has $green" \
       satisfies service/shop false || return
   prints 'It works' responds shop 80
 }

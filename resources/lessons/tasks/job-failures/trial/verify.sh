@@ -1,6 +1,6 @@
 . /opt/orrery/jobs.sh
 timed_out() {
-  field job/trial .kind || found 'There is no Job trial yet' || return
+  field job/trial .kind || found 'There is no Job `trial` yet' || return
   conforms job/trial 'must(.spec.activeDeadlineSeconds; "has no activeDeadlineSeconds. Delete it, and create it from the CronJob")' &&
     failed_for trial DeadlineExceeded
 }

@@ -1,7 +1,7 @@
 . /opt/orrery/sandbox.sh
 have_defaults() {
   local pod pods
-  pods=$(pods_of web -n sandbox) && [ -n "$pods" ] || found 'Deployment web has no pods' || return
+  pods=$(pods_of web -n sandbox) && [ -n "$pods" ] || found 'Deployment `web` has no pods' || return
   for pod in $pods; do
     conforms "pod/$pod" '.spec.containers[0].resources | amount("a memory request of"; .requests.memory; "64Mi"; "64Mi"),
       amount("a memory limit of"; .limits.memory; "128Mi"; "128Mi")' -n sandbox || return

@@ -1,6 +1,6 @@
 . /opt/orrery/guaranteed.sh
 replaced() {
-  rolled_out deployment/ledger 1 && saying 'Pod \(.metadata.name) has the QoS class \(.status.qosClass)' \
+  rolled_out deployment/ledger 1 && saying 'Pod `\(.metadata.name)` has the QoS class \(.status.qosClass)' \
     equals Guaranteed "pod/$(pods_of ledger | head -1)" .status.qosClass
 }
 check 'Each container has limits, and equal requests' guaranteed deployment/ledger pod

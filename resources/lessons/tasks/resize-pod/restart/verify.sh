@@ -6,6 +6,6 @@ resized() {
     must(.status.containerStatuses[0].restartCount > 0; "has not restarted its container yet")' && happened ' pods/resize default/heap'
 }
 check 'heap was resized in place, and main restarted' resized
-check 'HEAP_MB is 128' saying 'In pod heap, HEAP_MB \(if . == "" then "cannot be read now" else "is \(.)" end)' \
+check 'HEAP_MB is 128' saying 'In pod `heap`, HEAP_MB \(if . == "" then "cannot be read now" else "is \(.)" end)' \
   prints '^128$' kubectl exec heap -- printenv HEAP_MB
 guard 'Only a resize of memory restarts main' restarts_for_memory

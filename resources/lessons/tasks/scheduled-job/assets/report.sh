@@ -1,7 +1,7 @@
 . /opt/orrery/lesson.sh
 
 # report CONDITIONS
-report() { field cronjob/report .kind || found 'There is no CronJob report yet' || return; conforms cronjob/report "$1"; }
+report() { field cronjob/report .kind || found 'There is no CronJob `report` yet' || return; conforms cronjob/report "$1"; }
 
 daily() {
   report '.spec | must(.schedule | test("^ *30 +0?2 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$"; "i");

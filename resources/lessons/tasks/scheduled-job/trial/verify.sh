@@ -1,7 +1,7 @@
 . /opt/orrery/report.sh
 job='[.completions, .parallelism, .template.spec.containers]'
 template=$(kubectl get cronjob report -o json 2>/dev/null | jq -c ".spec.jobTemplate.spec | $job")
-trial() { field job/trial .kind || found 'There is no Job trial yet' || return; conforms job/trial "$1"; }
+trial() { field job/trial .kind || found 'There is no Job `trial` yet' || return; conforms job/trial "$1"; }
 printed() {
   trial 'must(.status.succeeded == 3; "has \(.status.succeeded // 0) of 3 successful pods, and \(.status.failed // 0) that failed")' || return
   [ "$(kubectl logs -l job-name=trial | grep -c 'report sent')" -ge 3 ] ||

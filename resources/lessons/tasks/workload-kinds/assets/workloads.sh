@@ -3,8 +3,8 @@
 # created KIND NAME: the workload exists, and is of that kind.
 created() {
   field "${1,,}/$2" .kind && return
-  if field "deployment/$2" .kind; then found "$2 is a Deployment, and not a $1. Remove it with kubectl delete deployment $2"
-  else found "There is no $1 $2 yet. Save the file, and run kubectl apply -f $2.yaml"; fi
+  if field "deployment/$2" .kind; then found "$2 is a Deployment, and not a $1. Remove it with \`kubectl delete deployment $2\`"
+  else found "There is no $1 \`$2\` yet. Save the file, and run \`kubectl apply -f $2.yaml\`"; fi
 }
 
 agent() { created DaemonSet agent && conforms daemonset/agent "$1"; }
@@ -28,7 +28,7 @@ agent_runs_on() {
     | select(.status.containerStatuses[0].ready).spec.nodeName')
   for node in "$@"; do
     count=$(grep -cx "$node" <<< "$nodes")
-    [ "$count" = 1 ] || found "Node $node has $count ready pods of DaemonSet agent" || return
+    [ "$count" = 1 ] || found "Node \`$node\` has $count ready pods of DaemonSet \`agent\`" || return
   done
 }
 
@@ -45,7 +45,7 @@ store_has_claims() {
       must($claim; "mounts \($mounts[0]) at /data, but has no entry of that name in volumeClaimTemplates"),
       must($claim.resources.requests.storage | same("100Mi"); "claims \($claim.resources.requests.storage) for each pod, and not 100Mi"),
       must($claim.storageClassName | IN(null, "'"$class"'"); "has storageClassName \($claim.storageClassName | tojson). Leave that field out"))
-    + ". Correct the file, and run kubectl replace --force -f store.yaml"'
+    + ". Correct the file, and run `kubectl replace --force -f store.yaml`"'
 }
 
 # A check may not replace a pod, so this reads what its containers run at the start.
@@ -53,7 +53,7 @@ store_keeps_data() {
   store '[.spec.volumeClaimTemplates[]?.metadata.name] as $claims | pod | (.initContainers + .containers)[]
     | (.command + .args // [] | join(" ")) as $command | must(all(.volumeMounts[]? | select(.name | IN($claims[]));
       (.mountPath | rtrimstr("/")) as $path | $command | test("\\brm (-\\S+ )*\($path)(/\\*?)?($|[ ;&])") | not);
-      "has the container \(.name), which empties the volume each time that it starts")'
+      "has the container `\(.name)`, which empties the volume each time that it starts")'
 }
 
 # in_redis POD ARGS...: runs redis-cli in that pod of the StatefulSet.
