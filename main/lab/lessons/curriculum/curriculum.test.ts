@@ -30,11 +30,11 @@ const practice: Readonly<Record<Exclude<Topic, `cks/${string}`>, Readonly<Record
   'cka/autoscaling': { 'tasks/autoscale': /kubectl autoscale/ },
   'cka/self-healing': {
     'tasks/health-probes': /livenessProbe/,
-    'tasks/workload-kinds': /kind: StatefulSet/,
+    'tasks/workload-kinds': /volumeClaimTemplates/,
     'tasks/disruption-budget': /create poddisruptionbudget/,
   },
   'cka/scheduling': {
-    'tasks/namespace-quota': /kind: LimitRange/,
+    'tasks/namespace-quota': /defaultRequest/,
     'tasks/dedicated-node': /tolerations/,
     'tasks/affinity': /podAntiAffinity/,
     'tasks/topology-spread': /maxSkew/,
@@ -79,7 +79,7 @@ const practice: Readonly<Record<Exclude<Topic, `cks/${string}`>, Readonly<Record
   'cka/debug-network': { 'repairs/target-port': /targetPort/, 'repairs/coredns': /configmap coredns/ },
   'ckad/images': { 'tasks/build-image': /docker build/, 'tasks/private-registry': /docker login/ },
   'ckad/workloads': {
-    'tasks/workload-kinds': /DaemonSet.*StatefulSet.*Job/s,
+    'tasks/workload-kinds': /DaemonSet.*volumeClaimTemplates.*backoffLimit/s,
     'tasks/scheduled-job': /create cronjob/,
     'tasks/job-failures': /podFailurePolicy/,
     'tasks/indexed-job': /Indexed/,
@@ -109,7 +109,7 @@ const practice: Readonly<Record<Exclude<Topic, `cks/${string}`>, Readonly<Record
     'tasks/crd-versions': /deprecated/,
   },
   'ckad/access': { 'tasks/user-access': /certificate approve.*create role/s, 'tasks/restricted-pod': /pod-security/ },
-  'ckad/quotas': { 'tasks/namespace-quota': /create quota.*LimitRange/s },
+  'ckad/quotas': { 'tasks/namespace-quota': /create quota.*defaultRequest/s },
   'ckad/resources': {
     'repairs/cpu-requests': /--requests/,
     'repairs/memory-limit': /--limits/,
