@@ -53,7 +53,9 @@ tasks/node-pressure/step2/task.md:
   node-allocatable: Reserved resources and eviction thresholds
 tasks/dedicated-node/task.md:
   node-taints: Label, taint and untaint a node
+tasks/dedicated-node/tolerate.md:
   tolerations: Tolerate the taints of nodes
+tasks/dedicated-node/select.md:
   node-rejects-pods: Find why a Ready node gets no pods
 tasks/topology-spread/spread.md:
   zone-spread: Spread replicas strictly across zones

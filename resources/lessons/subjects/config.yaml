@@ -18,7 +18,9 @@ repairs/read-only-root/task.md:
 tasks/static-volume/task.md:
   local-storage-class: Define a StorageClass for local disks
   local-persistent-volume: Define a local PersistentVolume
+tasks/static-volume/claim.md:
   claim-volume-name: Bind a claim to a particular volume
+tasks/static-volume/pod.md:
   subpath-of-claim: Mount one directory of a claim, read-only
   subpath-per-pod: Give each pod its own directory of a volume
 repairs/storage-class/task.md:

@@ -36,8 +36,9 @@ tour/08-kube-proxy/step5/text.md:
 tasks/isolate-pods/task.md:
   policy-ingress: Admit some clients with a NetworkPolicy
 tasks/default-deny/step1/task.md:
-  policy-default-deny: Isolate pods with policyTypes
   policy-allow-dns: Allow DNS in an egress policy
+tasks/default-deny/deny/task.md:
+  policy-default-deny: Isolate pods with policyTypes
 tasks/default-deny/step2/task.md:
   policy-egress: Allow a connection at both of its ends
   policy-ranges: Address and port ranges in a NetworkPolicy
@@ -54,6 +55,7 @@ repairs/ingress/task.md:
   ingress-default-class: The default IngressClass
 tasks/edge-tls/task.md:
   ingress-tls: Serve a certificate from an Ingress
+tasks/edge-tls/redirect.md:
   ingress-https-redirect: Redirect HTTP to HTTPS at an Ingress
 tasks/ingress-protect/step1/task.md:
   ingress-basic-auth: Ask for a password on one path
@@ -63,15 +65,19 @@ tasks/gateway-routes/gateway.md:
   gateway-listeners: A Gateway's listeners and allowed routes
 tasks/gateway-routes/route.md:
   httproute-matches: Match paths, headers and query parameters
+tasks/gateway-routes/weights.md:
   httproute-weights: Split traffic by weight in an HTTPRoute
 tasks/migrate-to-gateway/route.md:
-  ingress-to-httproute: Translate an Ingress into an HTTPRoute
   httproute-url-rewrite: Rewrite the path or host in an HTTPRoute
+tasks/migrate-to-gateway/storefront.md:
+  ingress-to-httproute: Translate an Ingress into an HTTPRoute
 tasks/gateway-https/step1/task.md:
   gateway-https-listener: A certificate for each host of a Gateway
 tasks/gateway-https/step2/task.md:
-  httproute-section-name: Attach a route to one listener
   httproute-redirect: Redirect HTTP to HTTPS at a Gateway
+tasks/gateway-https/section/task.md:
+  httproute-section-name: Attach a route to one listener
+tasks/gateway-https/header/task.md:
   httproute-response-header: Set a response header in an HTTPRoute
 tasks/reference-grant/step1/task.md:
   reference-grant-service: Route to a Service in another namespace

@@ -1,4 +1,4 @@
-kubectl get deployment cache -o json | jq 'del(.metadata.resourceVersion)' | jq '.spec.strategy.rollingUpdate.maxUnavailable = "50%"
-  | .spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution = [{
+kubectl get deployment cache -o json | jq 'del(.metadata.resourceVersion)' | jq '
+  .spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution = [{
       labelSelector: {matchExpressions: [{key: "app", operator: "In", values: ["cache"]}]},
       topologyKey: "kubernetes.io/hostname"}]' | kubectl replace -f -

@@ -1,16 +1,13 @@
-. /opt/orrery/lesson.sh
+. /opt/orrery/placement.sh
 follows() {
   local selector
-  selector=$(saying 'web has no required pod affinity by host name' \
-    selector_of deployment/web '.spec.template.spec.affinity.podAffinity
-    .requiredDuringSchedulingIgnoredDuringExecution
-      | map(select(.topologyKey == "kubernetes.io/hostname"))[0].labelSelector') &&
-    saying 'The rule does not select exactly the pods of cache' \
-      equals "$(field pods '.items[*].metadata.name' -l app=cache)" pods '.items[*].metadata.name' -l "$selector"
+  selector=$(selector_of deployment/web '.spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution
+    | map(select(.topologyKey == "kubernetes.io/hostname"))[0].labelSelector') || why_no_term web podAffinity || return
+  selects_cache "$selector"
 }
 check 'web requires a pod of cache on its node' follows
-check 'Each of its pods has one' saying 'A pod of web has no node, or one without a pod of cache' \
-  satisfies pods '[.items[] | {app: .metadata.labels.app, node: .spec.nodeName}]
-  | map(select(.app == "web").node) - map(select(.app == "cache").node) == []'
+check 'Each of its pods has one' conforms pods '[.items[] | {app: .metadata.labels.app, node: .spec.nodeName}]
+  | map(select(.app == "web").node) - map(select(.app == "cache").node)
+  | must(. == []; if .[0] then "has a pod of web on \(.[0]), where no pod of cache runs" else "has a pod of web without a node" end)'
 check 'It has 4 ready, up-to-date replicas' rolled_out deployment/web 4
 guard 'cache still has 2 replicas' rolled_out deployment/cache 2

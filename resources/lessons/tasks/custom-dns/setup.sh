@@ -1,2 +1,3 @@
 set -e
 kubectl run client --image=busybox -- sleep infinity
+kubectl wait --for=condition=Ready pod/client

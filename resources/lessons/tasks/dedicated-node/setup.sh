@@ -1,5 +1,5 @@
 set -e
-kubectl create deployment reports --image=nginx --replicas=2
+kubectl apply -f reports.yaml
 # web starts on the node that it has to leave.
 kubectl rollout status deployment/reports
 kubectl cordon controlplane node01

@@ -15,3 +15,4 @@ kubectl create ingress shop --class=nginx --rule='shop.example/*=shop:5678,tls=s
   --annotation=nginx.ingress.kubernetes.io/ssl-redirect=false
 kubectl -n ingress-nginx rollout status deployment/ingress-nginx-controller
 eventually curl -f -m 1 -H Host:shop.example "$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)"
+echo "$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx) shop.example" >> /etc/hosts

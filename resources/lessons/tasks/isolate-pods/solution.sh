@@ -1,4 +1,3 @@
-# podSelector chooses the pod to protect; an empty one would isolate "status" too.
 # Both selectors are in one entry of "from", so a client must match both.
 kubectl -n backend apply -f - <<EOF
 apiVersion: networking.k8s.io/v1
@@ -13,6 +12,4 @@ spec:
             matchLabels: {kubernetes.io/metadata.name: shop}
           podSelector:
             matchLabels: {role: frontend}
-      ports:
-        - port: 80
 EOF

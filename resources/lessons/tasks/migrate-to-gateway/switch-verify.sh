@@ -1,16 +1,11 @@
-. /opt/orrery/lesson.sh
-address=$(field gateway/shop '.status.addresses[0].value')
-log=$(kubectl logs customers --request-timeout=3s)
-moved() {
-  for n in 1 2 3; do
-    [ "$(grep "^customer $n uses" <<< "$log" | tail -1)" = "customer $n uses $address" ] ||
-      found "Customer $n does not use the address of the Gateway" || return
-  done
+. /opt/orrery/migration.sh
+switched() {
+  local service
+  moved && return
+  service=$(field services '.items[0].metadata.name' -n gateway-system -l gateway.networking.k8s.io/gateway-name=shop)
+  conforms service/shop-dns '.spec.externalName | must(rtrimstr(".") == "'"$service"'.gateway-system.svc.cluster.local";
+    "has externalName \(.). The Gateway has the Service '"$service"' in gateway-system")' && moved
 }
-check 'All three customers use the Gateway' moved
-check 'No Ingress is left' saying 'Still there: \([.items[].metadata.name] | words)' \
-  satisfies ingresses '.items == []'
-since=$(sed 's/^/--since-time=/' /opt/orrery/continued-at 2>/dev/null)
-guard 'No customer has lost a request' saying 'The log of the pod customers has a line with LOST' \
-  not prints LOST kubectl logs customers $since --request-timeout=3s
+check 'All three customers use the Gateway' switched
+guard 'No customer has lost a request' nothing_lost
 guard 'The pod customers has not been replaced' unchanged pod/customers .metadata.uid

@@ -1,9 +1,2 @@
-kubectl apply -f - <<'EOF'
-apiVersion: scheduling.k8s.io/v1
-kind: PriorityClass
-metadata: {name: critical}
-value: 100000
-preemptionPolicy: PreemptLowerPriority
-EOF
 kubectl get deployment checkout -o json | jq '.spec.template.spec.priorityClassName = "critical"' |
   kubectl replace --force -f -

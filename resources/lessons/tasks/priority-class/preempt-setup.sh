@@ -1,11 +1,8 @@
 set -e
 . /opt/orrery/lesson.sh
-deploy() {
-  kubectl create deployment "$1" --image=nginx --replicas="$2" --dry-run=client -o json |
-    jq '.spec.template.spec.containers[0].resources.requests.cpu = "1100m"' | kubectl create -f -
-}
-deploy batch 3
+kubectl create deployment batch --image=nginx --replicas=3 --dry-run=client -o json |
+  jq '.spec.template.spec.containers[0].resources.requests.cpu = "1100m"' | kubectl create -f -
 kubectl rollout status deployment/batch
-deploy checkout 1
+kubectl apply -f checkout.yaml
 remember deployment/batch '.metadata.uid} {.spec'
 remember nodes '.items[*].spec.taints} {.items[*].status.allocatable.cpu'

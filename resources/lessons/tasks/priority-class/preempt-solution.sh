@@ -1,3 +1,2 @@
-kubectl create priorityclass critical --value=100000
 # The new pod does not fit either, so the scheduler deletes one of lower priority.
 kubectl patch deployment checkout -p '{"spec": {"template": {"spec": {"priorityClassName": "critical"}}}}'

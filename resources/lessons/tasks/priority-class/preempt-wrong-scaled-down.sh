@@ -1,4 +1,3 @@
-kubectl create priorityclass critical --value=100000
 kubectl scale deployment batch --replicas=2
 sleep 10
 kubectl patch deployment checkout -p '{"spec": {"template": {"spec": {"priorityClassName": "critical"}}}}'

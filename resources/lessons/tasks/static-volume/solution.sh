@@ -1,5 +1,4 @@
 # The volume's node affinity makes the scheduler put the pod where the data is.
-# The empty class name keeps the default StorageClass from provisioning a new volume.
 kubectl apply -f - <<EOF
 apiVersion: v1
 kind: PersistentVolume
@@ -14,25 +13,4 @@ spec:
       nodeSelectorTerms:
         - matchExpressions:
             - {key: kubernetes.io/hostname, operator: In, values: [node01]}
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: archive}
-spec:
-  storageClassName: ""
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests: {storage: 1Gi}
----
-apiVersion: v1
-kind: Pod
-metadata: {name: archive}
-spec:
-  volumes:
-    - {name: data, persistentVolumeClaim: {claimName: archive}}
-  containers:
-    - name: nginx
-      image: nginx
-      volumeMounts:
-        - {name: data, mountPath: /usr/share/nginx/html}
 EOF

@@ -1,19 +1,14 @@
-. /opt/orrery/lesson.sh
+. /opt/orrery/zones.sh
 constrained() {
-  local selector
-  selector=$(saying 'web has no constraint on zones with a selector, maxSkew 1 and DoNotSchedule' \
-    selector_of deployment/web '.spec.template.spec.topologySpreadConstraints | map(select(.maxSkew == 1
-    and .topologyKey == "topology.kubernetes.io/zone" and .whenUnsatisfiable == "DoNotSchedule"))[0]
-    | select(.labelSelector) | .labelSelector * if any(.matchLabelKeys[]?; . == "app") then {matchLabels: {app: "web"}} else {} end') &&
-    saying 'The constraint does not count the pods of web' \
-      prints . field pods '.items[*].metadata.name' -l "app=web,$selector"
+  strict_constraint && saying "The constraint counts the pods with $selector. The pods of web have app=web" \
+    prints . field pods '.items[*].metadata.name' -l "app=web,$selector"
 }
-check 'web has 6 ready, up-to-date replicas' rolled_out deployment/web 6
-check 'Zones a and b have 3 each' \
-  saying '\([.items[].spec.nodeName // "" | {node01: "a", node02: "a", node03: "b", node04: "c"}[.] // "no zone"]
-    | "The pods: \(group_by(.) | map("\(length) in \(.[0])") | words)")' satisfies pods \
-  '[.items[].spec.nodeName | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort
-    | add == "aaabbb"' -l app=web
+all_run() {
+  rolled_out deployment/web 6 || { conforms deployment/web 'pod | must(.affinity or any(.topologySpreadConstraints[]?; .nodeTaintsPolicy == "Honor");
+    "has nodeTaintsPolicy \(.topologySpreadConstraints[0].nodeTaintsPolicy // "Ignore"), so the closed zone still counts")' && rolled_out deployment/web 6; }
+}
+check 'web has 6 ready, up-to-date replicas' all_run
+check 'Zones a and b have 3 each' spread aaabbb
 guard 'web still enforces a skew of at most 1 between zones' constrained
 guard 'The nodes are unchanged' saying 'The labels or settings of a node have changed' \
   unchanged nodes '.items[*].metadata.labels} {.items[*].spec.unschedulable'

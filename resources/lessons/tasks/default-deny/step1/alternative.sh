@@ -1,4 +1,4 @@
-kubectl -n shop create -f - <<'EOF'
+kubectl -n shop apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: no-ingress}

@@ -1,4 +1,3 @@
-kubectl label namespace partner trusted=yes
 kubectl -n shop apply -f - <<'EOF'
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -7,10 +7,4 @@ metadata:
   annotations: {storageclass.kubernetes.io/is-default-class: "true"}
 provisioner: disk.csi.orrery
 reclaimPolicy: Retain
-allowVolumeExpansion: true
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: data}
-spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1024Mi}}}
 EOF

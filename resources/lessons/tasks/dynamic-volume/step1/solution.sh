@@ -7,14 +7,4 @@ metadata: {name: durable}
 provisioner: disk.csi.orrery
 reclaimPolicy: Retain
 volumeBindingMode: WaitForFirstConsumer
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: data}
-spec:
-  storageClassName: durable
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests: {storage: 1Gi}
 EOF
-kubectl wait --for=condition=Ready pod/store --timeout=90s

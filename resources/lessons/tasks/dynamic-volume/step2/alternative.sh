@@ -1,2 +1,1 @@
-kubectl get storageclass durable -o yaml | yq '.allowVolumeExpansion = true' | kubectl replace --force -f -
 kubectl get pvc data -o json | jq 'del(.metadata.resourceVersion)' | jq '.spec.resources.requests.storage = "3221225472"' | kubectl replace -f -

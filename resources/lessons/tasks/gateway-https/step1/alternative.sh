@@ -1,4 +1,3 @@
-kubectl create secret tls certificate --cert=wiki.crt --key=wiki.key
 kubectl patch gateway edge --type=json -p '
 - op: add
   path: /spec/listeners/0

@@ -12,22 +12,8 @@ apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
 metadata: {name: orrery}
 spec: {controllerName: orrery.example/gateway-controller}
----
-apiVersion: gateway.networking.k8s.io/v1
-kind: Gateway
-metadata: {name: edge}
-spec:
-  gatewayClassName: orrery
-  listeners: [{name: http, protocol: HTTP, port: 80}]
----
-apiVersion: gateway.networking.k8s.io/v1
-kind: HTTPRoute
-metadata: {name: wiki}
-spec:
-  parentRefs: [{name: edge}]
-  hostnames: [wiki.example]
-  rules: [{backendRefs: [{name: wiki, port: 80}]}]
 EOF
+kubectl apply -f gateway.yaml -f route.yaml
 eventually prints . field gateway/edge '.status.addresses[0].value'
 echo "$(field gateway/edge '.status.addresses[0].value') wiki.example" >> /etc/hosts
 eventually prints wiki-page curl -s -m 1 http://wiki.example

@@ -10,12 +10,3 @@ spec:
     - type: RequestRedirect
       requestRedirect: {scheme: https, statusCode: 301}
 EOF
-kubectl patch httproute wiki --type=merge -p '
-spec:
-  parentRefs: [{name: edge, sectionName: wiki}]
-  rules:
-  - backendRefs: [{name: wiki, port: 80}]
-    filters:
-    - type: ResponseHeaderModifier
-      responseHeaderModifier:
-        set: [{name: Strict-Transport-Security, value: max-age=3600}]'

@@ -1,7 +1,1 @@
-echo "ada:$(openssl passwd -apr1 practice)" > auth
-kubectl create secret generic admins --from-file=auth
-# The path moves to an Ingress of its own. While both have it, the older one wins.
-kubectl patch ingress shop --type=json -p '[{"op":"remove","path":"/spec/rules/0/http/paths/1"}]'
-kubectl create ingress admin --class=nginx --rule='shop.example/admin*=admin:5678' \
-  --annotation=nginx.ingress.kubernetes.io/auth-type=basic \
-  --annotation=nginx.ingress.kubernetes.io/auth-secret=admins
+kubectl annotate ingress admin nginx.ingress.kubernetes.io/auth-type=basic nginx.ingress.kubernetes.io/auth-secret=admins

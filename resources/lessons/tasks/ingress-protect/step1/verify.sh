@@ -1,12 +1,16 @@
-. /opt/orrery/lesson.sh
-address=$(field service/ingress-nginx-controller .spec.clusterIP -n ingress-nginx)
-get() { curl -si -m 1 -H 'Host: shop.example' "${@:2}" "http://$address$1"; }
-challenges() {
-  prints '^HTTP.* 401' get /admin &&
-    saying 'A wrong password for /admin/users does not get a 401' prints '^HTTP.* 401' get /admin/users -u ada:guess
+. /opt/orrery/admin.sh
+annotated() {
+  conforms ingress/admin "$setting"' must(setting("auth-type"); "has no annotation nginx.ingress.kubernetes.io/auth-type yet. Its annotations are: \(settings)"),
+    must(setting("auth-type") == "basic"; "has auth-type \(setting("auth-type")). Set it to basic"),
+    must(setting("auth-secret") | IN("admins", "default/admins"); "has auth-secret \(setting("auth-secret") | shown). Your Secret is admins")'
 }
-admits() { challenges && prints 'admin page' get /admin -u ada:practice && prints 'admin page' get /admin/users -u ada:practice; }
-public() { prints 'shop page' get / && prints 'shop page' get /cart && prints 'shop page' get /administrators; }
+challenged() { gets 401 'A request for /admin' get /admin && gets 401 'A wrong password for /admin/users' get /admin/users -u ada:guess; }
+challenges() { challenged || { annotated && challenged; }; }
+admits() {
+  challenged || found 'Nothing asks for her password yet' || return
+  prints 'admin page' get /admin -u ada:practice && prints 'admin page' get /admin/users -u ada:practice ||
+    found 'ada does not get the page with the password practice. The Secret admins needs her line under the key auth'
+}
 check '/admin answers 401 without the password' challenges
 check 'ada reaches the admin page' admits
 guard 'No other user has a password' only_accounts ada default

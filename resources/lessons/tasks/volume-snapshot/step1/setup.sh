@@ -15,18 +15,6 @@ spec:
   resources: {requests: {storage: 1Gi}}
 EOF
 kubectl apply -f claim.yaml
-kubectl apply -f - <<'EOF'
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: notes}
-spec:
-  strategy: {type: Recreate}
-  selector: {matchLabels: {app: notes}}
-  template:
-    metadata: {labels: {app: notes}}
-    spec:
-      volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}]
-      containers: [{name: app, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]
-EOF
+kubectl apply -f notes.yaml
 kubectl rollout status deployment/notes
 kubectl exec deploy/notes -- sh -c 'echo a year of work > /data/notes'

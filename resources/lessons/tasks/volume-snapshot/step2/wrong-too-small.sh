@@ -1,4 +1,3 @@
 sed 's/name: notes/name: restored/; s/1Gi/100Mi/' claim.yaml > restored.yaml
 echo '  dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: before}' >> restored.yaml
 kubectl apply -f restored.yaml
-kubectl patch deployment notes -p 'spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: restored}}]}}}'

@@ -1,0 +1,1 @@
+kubectl patch deployment cache -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 50%}}}'

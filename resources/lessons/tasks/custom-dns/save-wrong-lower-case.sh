@@ -1,0 +1,1 @@
+kubectl -n kube-system get configmap coredns -o 'jsonpath={.data.corefile}' > Corefile

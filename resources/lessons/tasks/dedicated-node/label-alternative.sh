@@ -1,0 +1,1 @@
+kubectl patch node node02 -p 'metadata: {labels: {team: data}}'

@@ -1,0 +1,1 @@
+kubectl label nodes --all team=data

@@ -1,0 +1,1 @@
+kubectl scale deployment web --replicas=0

@@ -1,0 +1,9 @@
+kubectl patch deployment reports -p '
+spec:
+  template:
+    spec:
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions: [{key: team, operator: In, values: [data]}]'

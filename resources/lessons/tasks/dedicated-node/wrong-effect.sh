@@ -1,0 +1,1 @@
+kubectl taint node node02 team=data:PreferNoSchedule

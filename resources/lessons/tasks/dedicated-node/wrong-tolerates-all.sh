@@ -1,5 +1,0 @@
-kubectl label node node02 team=data
-kubectl taint node node02 team=data:NoSchedule
-kubectl patch deployment reports -p '
-spec: {template: {spec: {nodeSelector: {team: data}, tolerations: [{operator: Exists}]}}}'
-kubectl rollout restart deployment/web

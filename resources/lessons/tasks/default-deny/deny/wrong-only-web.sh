@@ -1,0 +1,6 @@
+kubectl -n shop apply -f - <<'EOF'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: default-deny}
+spec: {podSelector: {matchLabels: {run: web}}, policyTypes: [Ingress, Egress]}
+EOF

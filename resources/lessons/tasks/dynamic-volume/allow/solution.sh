@@ -1,0 +1,2 @@
+# Without this, the API server refuses a larger request.
+kubectl patch storageclass durable -p '{"allowVolumeExpansion":true}'

@@ -1,0 +1,1 @@
+echo 'allowVolumeExpansion: true' >> class.yaml

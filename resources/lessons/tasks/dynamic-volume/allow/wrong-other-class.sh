@@ -1,0 +1,1 @@
+kubectl patch storageclass disk -p '{"allowVolumeExpansion":true}'

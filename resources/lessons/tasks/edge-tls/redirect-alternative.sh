@@ -1,0 +1,1 @@
+kubectl annotate ingress edge --overwrite nginx.ingress.kubernetes.io/ssl-redirect=true

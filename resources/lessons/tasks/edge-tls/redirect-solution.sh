@@ -1,0 +1,1 @@
+kubectl annotate ingress shop nginx.ingress.kubernetes.io/ssl-redirect-

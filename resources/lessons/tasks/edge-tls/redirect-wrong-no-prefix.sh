@@ -1,0 +1,1 @@
+kubectl annotate ingress shop ssl-redirect-

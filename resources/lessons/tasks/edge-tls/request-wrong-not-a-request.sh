@@ -1,0 +1,2 @@
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop.example -addext subjectAltName=DNS:shop.example \
+  -keyout shop.key -out shop.csr

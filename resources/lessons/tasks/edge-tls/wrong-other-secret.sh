@@ -1,0 +1,1 @@
+kubectl create secret tls shop --cert=shop.crt --key=shop.key

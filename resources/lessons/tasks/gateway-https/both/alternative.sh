@@ -1,0 +1,1 @@
+curl -k https://wiki.example/secure wiki.example/plain

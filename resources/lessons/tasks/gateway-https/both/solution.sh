@@ -1,0 +1,2 @@
+curl http://wiki.example/plain
+curl --cacert wiki.crt https://wiki.example/secure

@@ -1,0 +1,1 @@
+curl --cacert wiki.crt https://wiki.example/secure

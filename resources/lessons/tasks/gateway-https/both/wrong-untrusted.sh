@@ -1,0 +1,2 @@
+curl http://wiki.example/plain
+curl https://wiki.example/secure || true

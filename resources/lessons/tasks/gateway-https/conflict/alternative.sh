@@ -1,0 +1,1 @@
+wget -qO- wiki.example/who-wins

@@ -1,0 +1,1 @@
+curl -i -H 'Host: blog.example' http://wiki.example/who-wins

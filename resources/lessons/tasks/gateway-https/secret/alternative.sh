@@ -1,0 +1,1 @@
+kubectl create secret tls certificate --cert=wiki.crt --key=wiki.key

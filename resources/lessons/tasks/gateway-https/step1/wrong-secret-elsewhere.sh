@@ -1,5 +1,0 @@
-kubectl -n gateway-system create secret tls wiki-tls --cert=wiki.crt --key=wiki.key
-kubectl patch gateway edge --type=json -p '
-- op: add
-  path: /spec/listeners/-
-  value: {name: wiki, protocol: HTTPS, port: 443, hostname: wiki.example, tls: {certificateRefs: [{name: wiki-tls}]}}'

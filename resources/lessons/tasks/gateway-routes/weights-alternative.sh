@@ -1,0 +1,10 @@
+kubectl apply -f - <<EOF
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: everyone}
+spec:
+  parentRefs: [{name: shop}]
+  hostnames: [shop.example.com]
+  rules:
+    - backendRefs: [{name: canary, port: 80}, {name: stable, port: 80, weight: 4}]
+EOF

@@ -1,0 +1,1 @@
+kubectl annotate ingress shop --overwrite nginx.ingress.kubernetes.io/canary-weight=50

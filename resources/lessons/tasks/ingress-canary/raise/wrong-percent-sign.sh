@@ -1,0 +1,1 @@
+kubectl annotate ingress shop-canary --overwrite nginx.ingress.kubernetes.io/canary-weight=50%

@@ -1,0 +1,1 @@
+kubectl create ingress admin --class=nginx --rule='shop.example/admin*=admin:5678'

@@ -1,0 +1,2 @@
+echo ada:practice > auth
+kubectl create secret generic admins --from-file=auth

@@ -1,0 +1,1 @@
+kubectl create secret generic shop-tls --from-file=shop.crt --from-file=shop.key

@@ -1,0 +1,1 @@
+kubectl create ingress docs --class=nginx --rule='docs.example/=docs:8080'

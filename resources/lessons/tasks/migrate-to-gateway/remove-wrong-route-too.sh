@@ -1,0 +1,2 @@
+kubectl delete ingresses,httproutes --all
+sleep 5

@@ -1,0 +1,1 @@
+kubectl create priorityclass critical --value=100000

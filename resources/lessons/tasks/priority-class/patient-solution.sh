@@ -1,0 +1,1 @@
+kubectl create priorityclass next-in-line --value=1000 --preemption-policy=Never

@@ -1,0 +1,1 @@
+kubectl patch deployment reports -p '{"spec": {"template": {"spec": {"priorityClassName": "critical"}}}}'

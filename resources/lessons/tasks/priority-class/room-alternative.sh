@@ -1,0 +1,1 @@
+kubectl patch deployment checkout -p '{"spec": {"replicas": 0}}'

@@ -1,0 +1,2 @@
+kubectl apply -f grant.yaml
+curl -i http://maps.example

@@ -1,0 +1,1 @@
+kubectl apply -f grant.yaml --dry-run=server

@@ -1,0 +1,9 @@
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: restored
+spec:
+  storageClassName: disk
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: {storage: 1Gi}

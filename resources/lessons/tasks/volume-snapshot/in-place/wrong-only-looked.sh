@@ -1,0 +1,1 @@
+kubectl get pvc notes > result.txt

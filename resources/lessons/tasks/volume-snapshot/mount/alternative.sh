@@ -1,0 +1,1 @@
+sed 's/claimName: notes/claimName: restored/' notes.yaml | kubectl apply -f -

@@ -1,0 +1,1 @@
+kubectl exec deploy/notes -- sh -c 'echo a year of work > /data/notes'

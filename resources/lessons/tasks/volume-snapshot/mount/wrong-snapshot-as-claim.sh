@@ -1,0 +1,1 @@
+sed 's/claimName: notes/claimName: before/' notes.yaml | kubectl apply -f -
