@@ -30,10 +30,12 @@ tasks/build-image/build.md:
   docker-run: Run an image and publish its port
 tasks/build-image/push.md:
   image-publish: Publish an image and roll it out
+tasks/build-image/run.md:
   container-command: Override an image's command or arguments
 tasks/build-image/release.md:
-  image-archives: Save, load and inspect images
   image-default-arguments: Derive an image with other arguments
+tasks/build-image/archive.md:
+  image-archives: Save, load and inspect images
 tasks/private-registry/pull.md:
   pull-secret: Create and use an image pull Secret
   pull-secret-faults: Repair an image pull Secret

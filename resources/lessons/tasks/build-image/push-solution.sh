@@ -2,4 +2,3 @@ set -e
 # The part before the first slash names the registry.
 docker tag site:1.0 localhost:5000/site:1.0
 docker push localhost:5000/site:1.0
-kubectl create deployment site --image=localhost:5000/site:1.0 --replicas=2

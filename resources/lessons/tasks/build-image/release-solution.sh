@@ -5,5 +5,3 @@ docker build -t localhost:5000/site:1.1 .
 docker push localhost:5000/site:1.1
 # A new image name changes the pod template, which starts a rollout.
 kubectl set image deployment/site '*=localhost:5000/site:1.1'
-# The archive has the layers, the config and the tag. `docker load` reads it.
-docker save -o /root/site-1.1.tar localhost:5000/site:1.1

@@ -1,11 +1,5 @@
-# "replicas" names a Deployment, and "images" an image. The tag is quoted, or YAML would read a number.
 cat > /root/shop/staging/kustomization.yaml <<EOF
-resources: [../base]
+resources:
+- ../base
 namespace: staging
-replicas:
-  - {name: web, count: 2}
-images:
-  - {name: nginx, newTag: "1.27"}
 EOF
-# -k builds the directory and applies the result.
-kubectl apply -k /root/shop/staging

@@ -5,6 +5,3 @@ metadata: {name: default}
 imagePullSecrets:
 - name: registry-login
 EOF
-kubectl -n billing patch job export -p '{"spec": {"suspend": true}}'
-sleep 10
-kubectl -n billing patch job export -p '{"spec": {"suspend": false}}'

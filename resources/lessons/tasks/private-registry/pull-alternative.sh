@@ -1,5 +1,3 @@
 docker login localhost:5001 -u orrery -p orrery-password
 kubectl -n billing create secret generic registry-login --type=kubernetes.io/dockerconfigjson \
   --from-file=.dockerconfigjson=/root/.docker/config.json
-kubectl -n billing get deployment invoices -o json | jq 'del(.metadata.resourceVersion)' |
-  jq '.spec.template.spec.imagePullSecrets = [{name: "registry-login"}]' | kubectl replace -f -

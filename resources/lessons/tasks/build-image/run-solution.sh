@@ -1,0 +1,1 @@
+kubectl create deployment site --image=localhost:5000/site:1.0 --replicas=2

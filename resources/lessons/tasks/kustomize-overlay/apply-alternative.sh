@@ -1,0 +1,2 @@
+cd /root/shop/staging
+kubectl kustomize | kubectl apply --server-side -f -

@@ -1,0 +1,1 @@
+printf 'resources:\n- ../base\n' > /root/shop/staging/kustomization.yaml

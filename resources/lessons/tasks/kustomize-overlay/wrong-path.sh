@@ -1,0 +1,1 @@
+printf 'resources:\n- base\nnamespace: staging\n' > /root/shop/staging/kustomization.yaml

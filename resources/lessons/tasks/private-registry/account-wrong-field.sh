@@ -1,0 +1,1 @@
+kubectl -n billing patch serviceaccount default -p '{"secrets": [{"name": "registry-login"}]}'

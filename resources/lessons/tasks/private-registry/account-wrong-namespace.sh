@@ -1,0 +1,1 @@
+kubectl patch serviceaccount default -p '{"imagePullSecrets": [{"name": "registry-login"}]}'

@@ -1,0 +1,5 @@
+kubectl -n billing patch deployment invoices -p '
+spec:
+  template:
+    spec:
+      imagePullSecrets: [{name: registry-login}]'

@@ -1,0 +1,1 @@
+kubectl -n billing patch deployment invoices -p 'spec: {template: {spec: {imagePullSecrets: [{name: registry-logon}]}}}'
