@@ -31,8 +31,13 @@ export interface DownloadRequest {
   readonly maxBytes?: number
   /** Lowers the gate's time limit for each response, in wall ms. Waiting for consent does not count. */
   readonly timeoutMs?: number
-  /** `sha256:HEX` of the expected body. It is verified, and the cache serves it without a request. */
+  /**
+   * `ALGORITHM:HEX` of the expected body, with sha1, sha256, sha384 or sha512. It is verified, and the cache serves it
+   * without a request.
+   */
   readonly digest?: string
+  /** Waits for its turn when the lab has made too many requests in a minute, instead of being refused. */
+  readonly waitsIfBusy?: boolean
   /** Never cached or served from the cache: for tokens. */
   readonly noStore?: boolean
   /** If false, an origin without consent is refused at once, without a prompt. Default true. */
@@ -86,6 +91,8 @@ export interface DownloadRefusal {
   readonly origin: string
   /** The reason and the remedy, on one line. */
   readonly message: string
+  /** After a digest mismatch, the digest of what arrived. */
+  readonly digest?: string
 }
 
 export type DownloadResult = DownloadResponse | DownloadRefusal

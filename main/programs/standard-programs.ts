@@ -136,6 +136,7 @@ const wget = lazyProgram(async () => (await import('./network/wget/wget.ts')).wg
 const apk = lazyProgram(async () => (await import('./packages/apk.ts')).apk)
 const apt = lazyProgram(async () => (await import('./packages/apt.ts')).apt)
 const dpkg = lazyProgram(async () => (await import('./packages/dpkg.ts')).dpkg)
+const npm = lazyProgram(async () => (await import('./packages/npm/npm.ts')).npm)
 const pip = lazyProgram(async () => (await import('./packages/pip.ts')).pip)
 const smallHttpd = lazyProgram(async () => (await import('./servers/busybox-httpd.ts')).smallHttpd)
 const demoApp = lazyProgram(async () => (await import('./servers/demo-app.ts')).demoApp)
@@ -266,6 +267,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['node', node],
   ['node-hello', servers.nodeHello],
   ['nohup', launch.nohup],
+  ['npm', npm],
   ['nproc', identity.nproc],
   ['nslookup', nslookup],
   ['od', dumps.od],

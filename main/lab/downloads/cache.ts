@@ -11,6 +11,8 @@ export interface StoredResponse {
 export const cacheBytesMax = 512 * 2 ** 20
 /** Small files take a whole block, so this also bounds their number. */
 const entryBytesMin = 16 * 2 ** 10
+/** Reading the folder after each of a project's thousand packages would take longer than downloading them. */
+const recountMs = 5_000
 
 export const sha256 = (data: Uint8Array | string): string => createHash('sha256').update(data).digest('hex')
 
@@ -19,6 +21,8 @@ export const sha256 = (data: Uint8Array | string): string => createHash('sha256'
 export class DownloadCache {
   readonly bytesMax: number
   readonly #folder: string
+  /** The folder's size when it was last read, plus what this process has added since. */
+  #counted = { bytes: 0, at: -Infinity }
 
   constructor(folder: string, bytesMax = cacheBytesMax) {
     this.#folder = folder
@@ -43,7 +47,8 @@ export class DownloadCache {
       await mkdir(this.#folder, { recursive: true, mode: 0o700 })
       await writeFile(temporary, [sha256(content), content], { mode: 0o600 })
       await rename(temporary, join(this.#folder, sha256(key)))
-      await this.#evict()
+      this.#counted.bytes += Math.max(64 + content.length, entryBytesMin)
+      if (this.#counted.bytes > this.bytesMax || performance.now() - this.#counted.at > recountMs) await this.#evict()
     } catch {
       await rm(temporary, { force: true }).catch(() => {})
     }
@@ -63,6 +68,7 @@ export class DownloadCache {
       bytes += Math.max(size, entryBytesMin)
       if (bytes > this.bytesMax) await rm(path, { force: true })
     }
+    this.#counted = { bytes, at: performance.now() }
   }
 
   async #entries(): Promise<{ path: string; size: number; usedAt: number }[]> {

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { DownloadRequest, DownloadResponse } from '../../kernel/downloads.ts'
 import { isPlainlyPrivate } from './addresses.ts'
 import { BackOff, retryAfterMs } from './back-off.ts'
@@ -28,6 +29,7 @@ type Hop = StoredResponse & { readonly cached: boolean }
 const redirectStatuses = [301, 302, 303, 307, 308]
 const gatewayErrors = [502, 503, 504]
 const unreachable = ['offline', 'unknown-host', 'timeout', 'truncated']
+const digestPattern = /^(?:sha1:[0-9a-f]{40}|sha256:[0-9a-f]{64}|sha384:[0-9a-f]{96}|sha512:[0-9a-f]{128})$/
 const urlLengthMax = 8_192
 const uploadPackBytesMax = 64 * 2 ** 10
 const errorBytesMax = 16 * 2 ** 10
@@ -127,8 +129,10 @@ export class Fetcher {
     const isMirror = isMirrorServer || mirror !== undefined
     let response: StoredResponse
     try {
-      response = await this.#slots.run(origin, () =>
-        exchange(this.#transport, { url: target, method, headers, body, signal, origin, isMirror, limits }),
+      response = await this.#slots.run(
+        origin,
+        () => exchange(this.#transport, { url: target, method, headers, body, signal, origin, isMirror, limits }),
+        request.waitsIfBusy ? signal : undefined,
       )
     } catch (error) {
       if (!stored || !(error instanceof Refusal) || !unreachable.includes(error.reason)) throw error
@@ -142,10 +146,10 @@ export class Fetcher {
   }
 
   async #keepVerified(digest: string, response: StoredResponse, origin: string): Promise<void> {
-    const actual = `sha256:${sha256(response.body)}`
+    const actual = digestLike(digest, response.body)
     if (actual !== digest) {
       const message = `${origin} sent content with the digest ${actual} instead of ${digest}; try again later`
-      const refusal = new Refusal('digest-mismatch', origin, message)
+      const refusal = new Refusal('digest-mismatch', origin, message, actual)
       const key = `${origin} ${digest}`
       // Once may be a fault in transit, so the first retry is not delayed.
       this.#damaged.add(key, refusal, this.#damaged.has(key) ? undefined : 0)
@@ -183,7 +187,13 @@ export class Fetcher {
 }
 
 function isLabelledOnly({ headers, body }: StoredResponse, digest: string): boolean {
-  return headers['content-encoding'] !== undefined && digest === `sha256:${sha256(body)}`
+  return headers['content-encoding'] !== undefined && digest === digestLike(digest, body)
+}
+
+/** Hashes a body with the algorithm of another digest. */
+function digestLike(digest: string, body: Uint8Array): string {
+  const [algorithm = ''] = digest.split(':')
+  return `${algorithm}:${createHash(algorithm).update(body).digest('hex')}`
 }
 
 function checkedUrl(text: string, base?: string): URL {
@@ -205,5 +215,5 @@ function checkRequest({ method = 'GET', gitUploadPack, digest }: DownloadRequest
   if (method !== 'GET' && method !== 'HEAD') refuse('only GET and HEAD requests leave a lab')
   if (gitUploadPack && (!pathname.endsWith('/git-upload-pack') || gitUploadPack.length > uploadPackBytesMax))
     refuse("git's upload-pack request is the only POST that leaves a lab")
-  if (digest !== undefined && !/^sha256:[0-9a-f]{64}$/.test(digest)) refuse('only sha256 digests can be verified')
+  if (digest !== undefined && !digestPattern.test(digest)) refuse('only SHA-1 and SHA-2 digests can be verified')
 }

@@ -57,9 +57,9 @@ export class DownloadGate {
       this.#fetcher ??= import('./fetcher.ts').then(({ Fetcher }) => new Fetcher(this.#fetcherOptions))
       return await (await this.#fetcher).fetch(request, { signal, onPrompt })
     } catch (error) {
-      const { reason, origin, message } =
+      const { reason, origin, message, digest } =
         error instanceof Refusal ? error : new Refusal('unsupported', '', `the download failed: ${String(error)}`)
-      return { ok: false, reason, origin, message }
+      return { ok: false, reason, origin, message, ...(digest && { digest }) }
     }
   }
 }

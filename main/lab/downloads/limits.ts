@@ -26,15 +26,17 @@ export class RequestSlots {
     this.#limits = limits
   }
 
-  async run<T>(origin: string, work: () => Promise<T>): Promise<T> {
+  /** With `waitUntil`, a request past the limit of a minute waits for its turn, or for that signal. */
+  async run<T>(origin: string, work: () => Promise<T>, waitUntil?: AbortSignal): Promise<T> {
     const { concurrent, queued, perMinute } = this.#limits
-    const now = performance.now()
-    this.#starts = this.#starts.filter((at) => now - at < 60_000)
-    if (this.#starts.length >= perMinute)
-      throw new Refusal('busy', origin, `a lab makes at most ${perMinute} requests a minute; try again shortly`)
+    while (this.#recentStarts() >= perMinute) {
+      if (!waitUntil || waitUntil.aborted)
+        throw new Refusal('busy', origin, `a lab makes at most ${perMinute} requests a minute; try again shortly`)
+      await new Promise((resolve) => setTimeout(resolve, 250))
+    }
     if (this.#queue.length >= queued)
       throw new Refusal('busy', origin, `${queued} downloads are already queued; try again shortly`)
-    this.#starts.push(now)
+    this.#starts.push(performance.now())
     if (this.#running < concurrent) this.#running++
     else await new Promise<void>((resolve) => this.#queue.push(resolve))
     try {
@@ -44,5 +46,11 @@ export class RequestSlots {
       if (next) next()
       else this.#running--
     }
+  }
+
+  #recentStarts(): number {
+    const now = performance.now()
+    this.#starts = this.#starts.filter((at) => now - at < 60_000)
+    return this.#starts.length
   }
 }

@@ -4,11 +4,13 @@ import type { RefusalReason } from '../../kernel/downloads.ts'
 export class Refusal extends Error {
   readonly reason: RefusalReason
   readonly origin: string
+  readonly digest: string | undefined
 
-  constructor(reason: RefusalReason, origin: string, message: string) {
+  constructor(reason: RefusalReason, origin: string, message: string, digest?: string) {
     super(message)
     this.reason = reason
     this.origin = origin
+    this.digest = digest
   }
 }
 

@@ -1,6 +1,6 @@
 import { internetAddress, isInternetAddress, nameKind } from '../../api/machinery/internet.ts'
 import { joinBytes } from '../../kernel/bytes.ts'
-import type { ContentCoding, DownloadRefusal } from '../../kernel/downloads.ts'
+import type { ContentCoding, DownloadRefusal, DownloadRequest } from '../../kernel/downloads.ts'
 import { HttpClient, HttpTimeout, type HttpResponse, type HttpStream } from '../../kernel/http.ts'
 import { DialError, type Endpoint } from '../../kernel/network/connection.ts'
 import type { Scope } from '../../kernel/scope.ts'
@@ -61,7 +61,7 @@ export interface WebRequest {
   readonly body?: Uint8Array
 }
 
-export interface WebOptions {
+export interface WebOptions extends Pick<DownloadRequest, 'digest' | 'waitsIfBusy'> {
   readonly timeoutMs?: number
   readonly connectTo?: Endpoint
   /** Closing it abandons the request. */
@@ -221,7 +221,7 @@ export async function fetchFollowing(
   context: ProcessContext,
   address: WebAddress,
   headers: WebRequest['headers'],
-  options: Pick<WebOptions, 'decode' | 'isGo'> = {},
+  options: Pick<WebOptions, 'decode' | 'isGo' | 'digest' | 'waitsIfBusy'> = {},
 ): Promise<{ readonly result: WebResult; readonly address: WebAddress; readonly referrer?: string }> {
   let referrer: string | undefined
   for (let redirects = 0; ; redirects++) {

@@ -126,7 +126,7 @@ function download(
   context: ProcessContext,
   address: WebAddress,
   { method, headers, body }: WebRequest,
-  { referrer, downloadTimeoutMs, gitUploadPack, onDownload, decode }: WebOptions,
+  { referrer, downloadTimeoutMs, gitUploadPack, onDownload, decode, digest, waitsIfBusy }: WebOptions,
   prompt: boolean,
 ): Promise<DownloadResult> {
   const { downloads } = context.stack.network
@@ -140,6 +140,8 @@ function download(
       requester: `${program} ${context.stack.parent ? 'in pod' : 'on'} ${context.hostname}`,
       accept: headers.accept,
       decode,
+      digest,
+      waitsIfBusy,
       followRedirects: false,
       command: commands.get(context),
       timeoutMs: downloadTimeoutMs,

@@ -107,7 +107,7 @@ describe('pip', () => {
 })
 
 test.each([
-  ['node', 'npm install', 'npm'],
+  ['node', 'yarn install', 'yarn'],
   ['rockylinux:9', 'dnf install -y jq', 'dnf'],
   ['busybox', 'bzip2 a', 'bzip2'],
   ['python', 'file /', 'file'],

@@ -137,7 +137,7 @@ test.each([
   ['FROM alpine\nONBUILD RUN true', 'ONBUILD'],
   ['FROM alpine\nADD https://example.net/a /', 'ADD from a URL'],
   ['FROM alpine\nRUN gcc main.c', 'the command gcc'],
-  ['FROM node\nRUN npm ci', 'the command npm'],
+  ['FROM node\nRUN yarn install', 'the command yarn'],
 ])('refuses the Dockerfile %j with a note', async (text, feature) => {
   const script = `mkdir -p /srv/bad; cd /srv/bad; ${dockerfile(text)}docker build . 2>&1; echo "exit $?"`
   const { out, err } = await runOnMachine(lab, script, 'controlplane')

@@ -190,7 +190,7 @@ describe('an image that cannot run', () => {
       /needs the module express/,
       () => [...node, copy({ 'app.js': "require('express')" }), command('node', 'app.js')],
     ],
-    npm: [/^npm is a program that/, () => [...node, command('npm', 'start')]],
+    npm: [/^npm failed before/, () => [...node, command('npm', 'start')]],
     lacking: [/base lacks scanelf/, () => [...alpineSteps, command('scanelf')]],
     crowded: [
       /the image has more than 50000 files/,

@@ -6,7 +6,7 @@ import { changesOf } from './file-trees.ts'
 
 const buildTools = new Set(
   (
-    'ant bundle cargo cc clang cmake composer corepack dotnet g++ gcc gem go gradle java javac make mix mvn npm npx ' +
+    'ant bundle cargo cc clang cmake composer corepack dotnet g++ gcc gem go gradle java javac make mix mvn npx ' +
     'pnpm poetry rustc sbt tsc uv yarn'
   ).split(' '),
 )

@@ -49,6 +49,7 @@ export interface Run {
   /** The variables and files that hold a placeholder's answer. */
   tainted?: Map<string, Cause>
   hasListened?: boolean
+  hasRunNpm?: boolean
   /** What the running loop last failed on. */
   awaited?: Cause | undefined
   /** The features that it has had notes for. */

@@ -27,7 +27,7 @@ export interface PulledParts {
 
 /** Programs that the official base has and the built-in one lacks. */
 const unsimulated: Readonly<Record<string, readonly string[]>> = {
-  'docker.io/library/node': ['npm', 'npx', 'yarn', 'corepack'],
+  'docker.io/library/node': ['npx', 'yarn', 'corepack'],
 }
 
 /** Accounts of the official bases, whose /etc/passwd is not downloaded. */
