@@ -9,7 +9,7 @@ repairs/scheduler/task.md:
 repairs/expired-certificate/task.md:
   renew-certificates: Check and renew kubeadm's certificates
   restart-static-pod: Restart a control-plane component
-tasks/user-access/step1/task.md:
+tasks/user-access/step3/task.md:
   kubeadm-user-kubeconfig: Issue a user's kubeconfig with kubeadm
 repairs/kubelet-config/task.md:
   kubelet-down: Diagnose a kubelet that does not report

@@ -1,4 +1,4 @@
-tasks/user-access/step2/task.md:
+tasks/user-access/step4/task.md:
   rbac-cluster-roles: Grant a ClusterRole in one namespace
   rbac-subresources: Grant logs, eviction and scaling
   rbac-aggregation: Aggregated ClusterRoles
@@ -10,35 +10,42 @@ tasks/rbac-escalation/step1/task.md:
   rbac-revoke: Find and remove a subject's rights
 tasks/service-account/task.md:
   pod-service-account: Run a workload as a ServiceAccount
+tasks/service-account/step3/task.md:
   rbac-service-accounts: Grant rights to a ServiceAccount
 tasks/token-mounts/step1/task.md:
   token-automount: Turn a pod's API token off or on
-tasks/token-mounts/step2/task.md:
+tasks/token-mounts/step3/task.md:
   token-projection: Project a token for another audience
 tasks/revoke-token/task.md:
-  token-request: Issue a token that expires
   token-revocation: Revoke a long-lived token
-tasks/harden-container/task.md:
-  run-as-user: Choose a container's user, and refuse root
-  pod-groups: fsGroup and supplemental groups
+tasks/revoke-token/step3/task.md:
+  token-request: Issue a token that expires
+tasks/harden-container/step2/task.md:
   container-capabilities: Drop and add Linux capabilities
   no-privilege-escalation: Prevent privilege escalation
+tasks/harden-container/step3/task.md:
   read-only-root-filesystem: Make the root file system read-only
-tasks/restricted-pod/task.md:
-  pod-security-restricted: Meet the Restricted standard
+tasks/harden-container/step4/task.md:
+  run-as-user: Choose a container's user, and refuse root
+  pod-groups: fsGroup and supplemental groups
+tasks/restricted-pod/step2/task.md:
   seccomp-profile: Set a seccomp profile
+tasks/restricted-pod/step4/task.md:
+  pod-security-restricted: Meet the Restricted standard
 tasks/pod-security-rollout/step1/task.md:
   pod-security-labels: Pod Security modes, levels and versions
-  pod-security-violations: Find the pods that break a standard
 tasks/pod-security-rollout/step2/task.md:
+  pod-security-violations: Find the pods that break a standard
+tasks/pod-security-rollout/step3/task.md:
   pod-security-baseline: Meet the Baseline standard
 tasks/admission-policy/task.md:
-  admission-policy-rules: Read what an admission policy demands
   admission-policy-bindings: Warn or deny with a policy binding
   admission-refused-pods: Find why admission refuses a workload's pods
-tasks/admission-webhook/step1/task.md:
-  webhook-exemptions: Exempt namespaces from a webhook
+tasks/admission-policy/step2/task.md:
+  admission-policy-rules: Read what an admission policy demands
 tasks/admission-webhook/step2/task.md:
+  webhook-exemptions: Exempt namespaces from a webhook
+tasks/admission-webhook/step3/task.md:
   webhook-client-config: Repair the call to an admission webhook
 questions/stuck-terminating/text.md:
   namespace-terminating: A namespace that stays Terminating

@@ -6,3 +6,4 @@ eventually kubectl -n finance run ledger --image=hashicorp/http-echo -l app=ledg
 kubectl -n finance create service nodeport ledger --tcp=80:5678 --node-port=30432
 kubectl -n people create service clusterip directory --tcp=80
 eventually curl -f -m 1 controlplane:30432
+kubectl apply -f /root/policy.yaml

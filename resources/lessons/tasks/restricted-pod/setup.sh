@@ -1,3 +1,4 @@
 set -e
 kubectl create namespace payments
-kubectl -n payments create deployment worker --image=busybox -- sh -c 'trap exit TERM; sleep infinity & wait'
+kubectl apply -f /root/worker.yaml
+kubectl -n payments rollout status deployment/worker

@@ -1,4 +1,1 @@
-# Two Secrets name deployer in their annotation kubernetes.io/service-account.name.
-kubectl -n ci delete secret deployer-token nightly
-kubectl -n ci create secret generic ci-session
-kubectl -n ci create token deployer --duration=8h --bound-object-kind=Secret --bound-object-name=ci-session > /root/ci.token
+kubectl -n ci delete secret deployer-token

@@ -1,2 +1,3 @@
 set -e
 kubectl create deployment inventory --image=nginx
+kubectl rollout status deployment/inventory

@@ -1,7 +1,1 @@
-kubectl patch validatingwebhookconfiguration screen -p '
-webhooks:
-- name: screen.example.com
-  namespaceSelector:
-    matchExpressions:
-    - {key: kubernetes.io/metadata.name, operator: NotIn, values: [checks]}
-    - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system]}'
+kubectl rollout restart deployments --namespace=checks

@@ -1,9 +1,3 @@
 . /opt/orrery/lesson.sh
-. /opt/orrery/exam.sh
-webhook() { conforms validatingwebhookconfiguration/screen ".webhooks[0] | $1"; }
-check 'Only checks and kube-system are exempt' webhook '
-  def covers($name): .namespaceSelector // {} | selects({"kubernetes.io/metadata.name": $name});
-  (("checks", "kube-system") as $name | must(covers($name) | not; "still applies to \($name)")),
-  (("default", "kube-public", "later") as $name | must(covers($name); "would skip a namespace named \($name)"))'
-check 'screen is ready' rolled_out deployment/screen 1 -n checks
-guard 'A failed call still refuses the request' webhook 'want(.failurePolicy; "Fail")'
+check 'The Deployment screen has tried again' conforms deployment/screen \
+  'must(.metadata.annotations."deployment.kubernetes.io/revision" | tonumber > 1; "has not been restarted yet")' -n checks

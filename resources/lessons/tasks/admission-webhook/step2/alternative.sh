@@ -1,2 +1,7 @@
-bundle=$(kubectl -n checks get secret screen -o json | jq -r '.data."tls.crt"')
-kubectl get validatingwebhookconfiguration screen -o yaml | sed "s|caBundle: .*|caBundle: $bundle|" | kubectl replace -f -
+kubectl patch validatingwebhookconfiguration screen -p '
+webhooks:
+- name: screen.example.com
+  namespaceSelector:
+    matchExpressions:
+    - {key: kubernetes.io/metadata.name, operator: NotIn, values: [checks]}
+    - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system]}'

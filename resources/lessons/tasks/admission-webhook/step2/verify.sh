@@ -1,6 +1,9 @@
 . /opt/orrery/lesson.sh
-try() { kubectl run "check-$RANDOM" --image=nginx -l "$1" --dry-run=server --request-timeout=5s 2>&1; }
-check 'An ordinary pod is admitted' succeeds 'Creating a pod' try app=trial
-check 'The webhook denies a pod with the label' yields_match 'Creating that pod' 'denied the request' \
-  'the webhook to deny it' try webhook-e2e-test=webhook-disallow
-guard 'A failed call still refuses the request' equals Fail validatingwebhookconfiguration/screen '.webhooks[0].failurePolicy'
+. /opt/orrery/exam.sh
+webhook() { conforms validatingwebhookconfiguration/screen ".webhooks[0] | $1"; }
+check 'Only checks and kube-system are exempt' webhook '
+  def covers($name): .namespaceSelector // {} | selects({"kubernetes.io/metadata.name": $name});
+  (("checks", "kube-system") as $name | must(covers($name) | not; "has a namespaceSelector that still selects \($name)")),
+  (("default", "kube-public", "later") as $name | must(covers($name); "has a namespaceSelector that would skip a namespace named \($name). Use NotIn, with only the two names"))'
+check 'screen is ready' rolled_out deployment/screen 1 -n checks
+guard 'A failed call still refuses the request' webhook 'want(.failurePolicy; "Fail")'

@@ -3,9 +3,5 @@ spec:
   template:
     spec:
       resourceClaims:
-      - {name: card, resourceClaimTemplateName: one-gpu}
-      containers:
-      - name: nginx
-        resources:
-          claims: [{name: card}]'
+      - {name: card, resourceClaimTemplateName: one-gpu}'
 kubectl create -f one-gpu.yaml

@@ -4,8 +4,4 @@ spec:
   template:
     spec:
       resourceClaims:
-      - {name: gpu, resourceClaimTemplateName: one-gpu}
-      containers:
-      - name: nginx
-        resources:
-          claims: [{name: gpu}]'
+      - {name: gpu, resourceClaimTemplateName: one-gpu}'

@@ -1,1 +1,1 @@
-kubectl scale deployment train --replicas=3
+kubectl patch deployment train -p 'spec: {template: {spec: {containers: [{name: nginx, resources: {claims: [{name: gpu}]}}]}}}'

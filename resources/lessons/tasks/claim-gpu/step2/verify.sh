@@ -1,17 +1,5 @@
-. /opt/orrery/lesson.sh
-# gpus APP: prints how many of its containers see exactly one GPU, and how many different GPUs those are.
-gpus() {
-  local pod
-  for pod in $(kubectl get pods -l "app=$1" --field-selector status.phase=Running -o name); do
-    echo $(kubectl exec "$pod" -- env | grep -E '^GPU_DEVICE_[0-9]+=')
-  done | awk 'NF == 1 { pods++; if (!seen[$1]++) gpus++ } END { print pods + 0, gpus + 0 }'
-}
-counts='\(split(" ") | map(tonumber) as [$containers, $gpus] |
-  if $containers == 0 then "No running container has exactly one GPU"
-  elif $containers == 1 then "Only one running container has exactly one GPU"
-  elif $gpus == 1 then "\($containers) containers share one GPU"
-  else "\($containers) containers use \($gpus) different GPUs" end)'
-check 'train asks for 3 replicas' equals 3 deployment/train .spec.replicas
-check 'Two of its pods have a GPU each' saying "$counts" prints '^2 2$' gpus train
-check 'The third waits for a device' saying 'No pod of train is Pending for lack of a device' \
-  prints 'cannot allocate all claims' kubectl get pods -l app=train -o 'jsonpath={.items[*].status.conditions[*].message}'
+. /opt/orrery/claim-gpu.sh
+check 'The container names its claim' conforms deployment/train 'must(main.resources.claims; "has no resources.claims in container \(main.name) yet")'
+check 'train has 2 ready, up-to-date replicas' rolled_out deployment/train 2
+check 'Each container has a GPU of its own' using 2 2
+guard 'The pods of train claim from the template one-gpu' claims resourceClaimTemplateName one-gpu

@@ -1,14 +1,1 @@
-kubectl apply -f - <<'EOF'
-apiVersion: resource.k8s.io/v1
-kind: ResourceClaim
-metadata:
-  name: shared-gpu
-spec:
-  devices:
-    requests:
-    - name: gpu
-      exactly:
-        deviceClassName: gpu.example.com
-EOF
-kubectl get deployment train -o yaml |
-  sed 's/resourceClaimTemplateName: one-gpu/resourceClaimName: shared-gpu/; /resourceVersion:/d' | kubectl replace -f -
+kubectl scale deployment train --replicas=3

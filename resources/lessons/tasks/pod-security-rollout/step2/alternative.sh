@@ -1,6 +1,5 @@
-kubectl label namespace monitoring pod-security.kubernetes.io/enforce=privileged
-for namespace in shop reports; do
-  kubectl label namespace $namespace pod-security.kubernetes.io/enforce-version=v1.35 pod-security.kubernetes.io/enforce=baseline
+for namespace in shop reports monitoring; do
+  if kubectl label namespace $namespace pod-security.kubernetes.io/enforce=baseline --dry-run=server 2>&1 | grep -q Warning; then
+    echo $namespace
+  fi >> /root/violations.txt
 done
-kubectl -n reports delete deployment exporter
-kubectl -n reports create deployment exporter --image=nginx

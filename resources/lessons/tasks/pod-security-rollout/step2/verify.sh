@@ -1,22 +1,12 @@
-. /opt/orrery/lesson.sh
-rejects() {
-  local said=$(kubectl -n "$1" run orrery-check --image=busybox --privileged --dry-run=server 2>&1)
-  [[ $said == *'forbidden: violates PodSecurity'* ]] || found "$1 accepts a privileged pod" || return
-  [[ $said == *'violates PodSecurity "baseline:v1.35"'* ]] ||
-    found "$1 enforces $(grep -o 'violates PodSecurity "[^"]*' <<< "$said" | cut -d'"' -f2)"
+. /opt/orrery/pod-security-rollout.sh
+listed() {
+  [ -s /root/violations.txt ] || found 'There are no names in /root/violations.txt yet' || return
+  local name names=$(echo $(tr -s ' \r' '\n' < /root/violations.txt | sort -u))
+  for name in $names; do
+    [[ $name == monitoring || $name == reports ]] ||
+      found "violations.txt has ${name:0:60}, which is not a namespace with a violation. Run rm violations.txt, and write it again" || return
+  done
+  [ "$names" = 'monitoring reports' ] || found "violations.txt has only ${names:-empty lines}. Test the other namespaces too"
 }
-# Would the Deployment's next pod be admitted?
-replaceable() {
-  local said
-  said=$(kubectl -n "$1" get deployment "$2" -o json |
-    jq '{apiVersion: "v1", kind: "Pod", metadata: {name: "orrery-check"}, spec: .spec.template.spec}' |
-    kubectl -n "$1" create --dry-run=server -f - 2>&1) || found "A new pod of $2 would be rejected: ${said##*\": }"
-}
-exporter_complies() {
-  replaceable reports exporter && rolled_out deployment/exporter 1 -n reports &&
-    { [[ $(field pods '.items[*].spec.hostPID' -n reports) != *true* ]] || found 'A pod in reports still runs with hostPID'; }
-}
-check 'shop enforces baseline v1.35' rejects shop
-check 'reports enforces baseline v1.35' rejects reports
-check 'exporter runs within the standard' exporter_complies
-guard 'log-agent can replace its pod' replaceable monitoring log-agent
+check 'The file lists the namespaces with violations' listed
+guard 'Nothing is rejected yet' everywhere admits

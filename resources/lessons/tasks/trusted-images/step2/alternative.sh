@@ -1,18 +1,2 @@
-digest=$(kubectl -n shop get pods -o jsonpath='{..imageID}' | grep -o 'sha256:[0-9a-f]*' | head -n 1)
-kubectl -n shop set image deployment/api "*=registry.example/shop/api:1.0@$digest"
-kubectl apply -f - <<'EOF'
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata: {name: digests}
-spec:
-  matchConstraints:
-    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
-    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods]}]
-  validations:
-    - expression: (object.spec.containers + object.spec.?initContainers.orValue([])).all(c, c.image.matches('@sha256:[0-9a-f]{64}$'))
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata: {name: digests}
-spec: {policyName: digests, validationActions: [Deny]}
-EOF
+sed -i 's/^      object.spec.containers.*/& + (has(object.spec.initContainers) ? object.spec.initContainers.map(c, c.image) : [])/' policy.yaml
+kubectl apply -f policy.yaml

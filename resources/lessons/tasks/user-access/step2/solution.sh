@@ -1,4 +1,4 @@
-# Logs are a subresource, which a rule for "pods" does not cover.
-kubectl -n billing create role pod-reader --verb=get,list --resource=pods,pods/log
-# The user's name is the CN of the certificate.
-kubectl -n billing create rolebinding auditor --role=pod-reader --user=auditor
+# The controller manager signs it once it is approved.
+kubectl certificate approve auditor
+kubectl wait csr/auditor --for='jsonpath={.status.certificate}'
+kubectl get csr auditor -o 'jsonpath={.status.certificate}' | base64 -d > /root/auditor.crt

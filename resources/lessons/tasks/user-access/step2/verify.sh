@@ -1,13 +1,13 @@
 . /opt/orrery/lesson.sh
-can() { saying "auditor is not allowed to $* in billing" kubectl auth can-i --as auditor -n billing "$@"; }
-reads() { can get pods && can list pods; }
-nothing_elsewhere() {
-  local namespace
-  for namespace in default $(field rolebindings '.items[*].metadata.namespace' -A | tr ' ' '\n' | sort -u); do
-    [ "$namespace" = billing ] || only_rights '' auditor "$namespace" || return
-  done
+saved() {
+  if [ ! -s /root/auditor.crt ]; then
+    conforms csr/auditor 'must(all(.status.conditions[]?; .type == "Approved"); "was refused. Delete it, and apply csr.yaml again"),
+      must(.status.certificate; "has no status.certificate yet. It needs your approval")' || return
+    found 'The certificate is issued, but /root/auditor.crt is missing or empty. Save it now'
+    return
+  fi
+  grep -q 'BEGIN CERTIFICATE-' /root/auditor.crt ||
+    found 'auditor.crt has no line BEGIN CERTIFICATE. Save status.certificate again, through base64 -d' || return
+  openssl verify -CAfile /etc/kubernetes/pki/ca.crt /root/auditor.crt || found "The cluster's CA did not sign auditor.crt. Save the certificate of the CSR"
 }
-check 'auditor can get and list pods in billing' reads
-check 'auditor can read their logs' can get pods --subresource=log
-check 'auditor can do nothing else there' only_rights '(get|list|watch) pods(/log)?' auditor billing
-check 'auditor has no permissions in other namespaces' nothing_elsewhere
+check "auditor.crt holds a certificate from the cluster's CA" saved

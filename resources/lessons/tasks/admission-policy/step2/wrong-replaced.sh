@@ -1,0 +1,2 @@
+sed -i s/LoadBalancer/NodePort/ policy.yaml
+kubectl apply -f policy.yaml

@@ -1,0 +1,4 @@
+cat >> policy.yaml <<'EOF'
+  - expression: "!has(object.spec.externalIPs)"
+EOF
+kubectl apply -f policy.yaml

@@ -1,0 +1,2 @@
+echo '  - expression: "!has(object.spec.externalIps)"' >> policy.yaml
+kubectl apply -f policy.yaml

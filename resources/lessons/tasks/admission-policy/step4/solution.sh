@@ -1,0 +1,2 @@
+sed -i 's/\[CREATE\]/[CREATE, UPDATE]/' policy.yaml
+kubectl apply -f policy.yaml

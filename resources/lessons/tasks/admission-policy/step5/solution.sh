@@ -1,0 +1,1 @@
+kubectl -n finance patch service ledger -p '{"spec": {"type": "ClusterIP"}}'

@@ -1,0 +1,1 @@
+kubectl -n finance delete service ledger

@@ -1,0 +1,2 @@
+sed -i 's/POLICY/internal-service/; s/ACTION/Deny/; s/KEY: VALUE/exposure: internal/' binding.yaml
+kubectl apply -f binding.yaml

@@ -1,0 +1,1 @@
+kubectl -n checks get events

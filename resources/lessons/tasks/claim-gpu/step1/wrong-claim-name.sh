@@ -1,0 +1,7 @@
+kubectl apply -f one-gpu.yaml
+kubectl patch deployment train -p '
+spec:
+  template:
+    spec:
+      resourceClaims:
+      - {name: gpu, resourceClaimName: one-gpu}'

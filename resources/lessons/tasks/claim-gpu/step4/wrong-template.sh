@@ -1,0 +1,1 @@
+sed 's/one-gpu/shared-gpu/' one-gpu.yaml | kubectl apply -f -

@@ -1,0 +1,6 @@
+cat >> status.yaml <<'EOF'
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop: [ALL]
+EOF
+kubectl apply -f status.yaml

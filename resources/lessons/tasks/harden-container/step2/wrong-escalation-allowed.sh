@@ -1,0 +1,2 @@
+printf '          %s\n' 'allowPrivilegeEscalation: true' 'capabilities: {drop: [ALL]}' >> status.yaml
+kubectl apply -f status.yaml

@@ -1,0 +1,3 @@
+printf '%s\n' '          readOnlyRootFilesystem: true' '        volumeMounts: [{name: page, mountPath: /tmp}]' \
+  '      volumes: [{name: page, emptyDir: {}}]' >> status.yaml
+kubectl apply -f status.yaml

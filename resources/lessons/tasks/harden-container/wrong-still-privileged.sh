@@ -1,0 +1,2 @@
+sed -i '/hostPID:/d' status.yaml
+kubectl apply -f status.yaml

@@ -1,0 +1,1 @@
+printf '%s\n' shop reports monitoring > violations.txt

@@ -1,0 +1,2 @@
+echo reports > violations.txt
+echo monitoring > violations.txt

@@ -1,0 +1,2 @@
+. /opt/orrery/pod-security-rollout.sh
+check 'exporter runs within the standard' exporter_complies

@@ -1,0 +1,1 @@
+kubectl -n reports delete pods -l app=exporter

@@ -1,0 +1,2 @@
+kubectl -n apps create rolebinding developers --role=developer --user=dana
+kubectl delete clusterrolebinding developers

@@ -1,0 +1,1 @@
+kubectl -n apps delete deployments,secrets --all

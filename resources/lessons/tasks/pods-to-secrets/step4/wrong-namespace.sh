@@ -1,0 +1,1 @@
+kubectl -n billing delete deployment/billing secret/bank

@@ -1,0 +1,1 @@
+kubectl -n apps create -f peek.yaml

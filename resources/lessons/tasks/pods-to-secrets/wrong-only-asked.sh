@@ -1,0 +1,1 @@
+kubectl --as dana -n apps get secret bank || true

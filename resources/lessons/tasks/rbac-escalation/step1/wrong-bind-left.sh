@@ -1,2 +1,0 @@
-kubectl -n shop patch role team-lead --type=json -p '[{"op": "remove", "path": "/rules/1/verbs/4"}]'
-kubectl -n shop delete rolebinding debugging

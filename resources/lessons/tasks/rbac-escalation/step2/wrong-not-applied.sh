@@ -1,0 +1,1 @@
+sed -i 's/, escalate//' team-lead.yaml

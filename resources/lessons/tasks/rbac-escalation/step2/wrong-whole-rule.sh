@@ -1,0 +1,1 @@
+kubectl -n shop patch role team-lead --type=json -p '[{"op": "remove", "path": "/rules/1"}]'

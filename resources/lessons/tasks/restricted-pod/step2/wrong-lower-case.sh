@@ -1,0 +1,2 @@
+printf '          %s\n' 'allowPrivilegeEscalation: false' 'capabilities: {drop: [all]}' 'seccompProfile: {type: RuntimeDefault}' >> worker.yaml
+kubectl apply -f worker.yaml

@@ -1,0 +1,2 @@
+echo '          readOnlyRootFilesystem: true' >> worker.yaml
+kubectl apply -f worker.yaml

@@ -1,0 +1,2 @@
+echo '          readOnlyRootFileSystem: true' >> worker.yaml
+kubectl apply -f worker.yaml || true

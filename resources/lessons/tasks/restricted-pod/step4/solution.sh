@@ -1,0 +1,1 @@
+kubectl label namespace payments pod-security.kubernetes.io/enforce=restricted

@@ -1,0 +1,2 @@
+echo '        securityContext: {runAsNonRoot: true}' >> worker.yaml
+kubectl apply -f worker.yaml

@@ -1,0 +1,1 @@
+echo '        securityContext: {runAsUser: 10001, runAsNonRoot: true}' >> worker.yaml

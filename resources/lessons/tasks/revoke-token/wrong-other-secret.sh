@@ -1,0 +1,1 @@
+kubectl -n ci delete secret nightly

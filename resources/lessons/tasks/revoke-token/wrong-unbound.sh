@@ -1,3 +1,0 @@
-kubectl -n ci delete secret deployer-token nightly
-kubectl -n ci create secret generic ci-session
-kubectl -n ci create token deployer --duration=8h > /root/ci.token

@@ -1,0 +1,1 @@
+kubectl create role service-lister --verb=get --resource=services

@@ -1,0 +1,1 @@
+kubectl create role service-lister --verb=list --resource=pods

@@ -1,0 +1,1 @@
+kubectl create rolebinding inventory --role=service-lister --serviceaccount=default:inventory

@@ -1,0 +1,1 @@
+kubectl create rolebinding inventory --role=services-lister --serviceaccount=default:inventory

@@ -1,0 +1,1 @@
+kubectl create rolebinding inventory --clusterrole=view --serviceaccount=default:inventory

@@ -1,4 +1,0 @@
-kubectl create serviceaccount inventory
-kubectl create clusterrole service-lister --verb=list --resource=services
-kubectl create clusterrolebinding inventory --clusterrole=service-lister --serviceaccount=default:inventory
-kubectl set serviceaccount deployment inventory inventory

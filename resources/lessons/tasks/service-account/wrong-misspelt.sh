@@ -1,0 +1,2 @@
+kubectl create serviceaccount inventroy
+kubectl set serviceaccount deployment inventory inventory
