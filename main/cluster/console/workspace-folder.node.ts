@@ -5,7 +5,7 @@ import { FileError, isFileErrorCode } from '../../node/file-error.ts'
 import type { SharedFolder, SharedPath, SharedStat } from '../../node/runtime/files/shared-folder.ts'
 
 const mebibyte = 1_048_576
-export const workspaceLimits = { fileBytes: 16 * mebibyte, totalBytes: 256 * mebibyte, entries: 5_000, depth: 32 }
+export const workspaceLimits = { fileBytes: 16 * mebibyte, totalBytes: 256 * mebibyte, entries: 20_000, depth: 32 }
 
 /** How long the measured size of the folder is cached. The host can change the folder too. */
 const usageValidMs = 2_000

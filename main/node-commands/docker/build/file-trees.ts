@@ -5,7 +5,7 @@ import type { LayerEntry } from '../../../node/runtime/images/layers.ts'
 import { SharedDirectory } from '../../../node/runtime/files/shared-folder.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { batchedWork } from '../../../programs/lib/batched-work.ts'
-import { sizeCounter } from '../images/limits.ts'
+import { contextLimits, sizeCounter } from '../images/limits.ts'
 
 /** Estimates of host time. A context that costs less than `yieldAfterMs` is read in one step. */
 const cost = { entryMs: 0.05, patternCharacterMs: 0.0002, yieldAfterMs: 10 }
@@ -23,7 +23,7 @@ export async function readContext(
   const ignoreFile = ignoreFiles.find((path) => files.exists(path))
   const ignoreText = ignoreFile === undefined ? '' : ignoreFileText(files.read(ignoreFile), ignoreFile)
   const rules = parseDockerignore(ignoreText)
-  const count = sizeCounter('the build context', '; name a smaller directory, or add a .dockerignore')
+  const count = sizeCounter('the build context', contextLimits, '; name a smaller directory, or add a .dockerignore')
   const pace = batchedWork(context, cost.yieldAfterMs)
   const unread: (() => void)[] = []
   const fill = async (copy: DirectoryInode, source: Inode, prefix: string): Promise<DirectoryInode> => {

@@ -110,7 +110,9 @@ const binFolder = /^(?:\/usr(?:\/local(?:\/apache2|\/go)?|\/lib\/postgresql\/\d+
 
 /** Fails with a note, in place of a command that is not simulated. */
 export const unsimulatedProgram: Program = ({ argv }) => {
-  throw new NotSimulatedError(`the command ${baseName(argv[0] ?? '')}`, 'it fails with exit code 127', {
+  const name = baseName(argv[0] ?? '')
+  const advice = /^(?:corepack|npx|yarn|yarnpkg)$/.test(name) ? '; use npm and the scripts of package.json' : ''
+  throw new NotSimulatedError(`the command ${name}`, `it fails with exit code 127${advice}`, {
     manual: 'differences.md#what-programs-lack',
     exitCode: 127,
   })

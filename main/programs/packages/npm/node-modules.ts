@@ -47,6 +47,7 @@ export class NodeModules {
     await this.#download(missing)
     // A lock file of version 1 does not say which platforms a package is for.
     const wanted = this.#wanted()
+    this.#refuseAddons()
     const removed = this.#config.isGlobal ? 0 : this.#removeOthers(new Set(wanted))
     const added = wanted.filter((location) => this.#unpacked.has(location))
     for (const location of added) await this.#write(location)
@@ -173,13 +174,19 @@ export class NodeModules {
     }
   }
 
+  /** A deeper add-on gets only a note, since a package often works without it. */
+  #refuseAddons(): void {
+    for (const { name, dev, optional } of this.#tree.edgesOf('').values())
+      if (!dev && !optional && this.#unpacked.get(childOf('', name))?.isAddon)
+        throw notInstalled(`the native add-on ${name}`, 'use a package that is written only in JavaScript')
+  }
+
   #noteLimits(added: readonly string[]): void {
     const { context } = this.#config
-    const needed = this.#tree.reachable(({ dev, optional }) => !dev && !optional)
+    const needed = this.#tree.reachable(({ dev }) => !dev)
     for (const location of added) {
-      const { manifest, files } = this.#unpacked.get(location)!
+      const { manifest, isAddon } = this.#unpacked.get(location)!
       const name = this.#nameOf(location)
-      const isAddon = [...files.keys()].some((path) => path === 'binding.gyp' || path.endsWith('.node'))
       if (isAddon && needed.has(location))
         context.notSimulated(`the native add-on ${name}`, 'it is installed, but a program that loads it fails', {
           manual,

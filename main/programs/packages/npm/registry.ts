@@ -13,7 +13,10 @@ const publicRegistry =
   /^https?:\/\/(?:registry\.(?:npmjs\.(?:org|com)|yarnpkg\.com|npmmirror\.com|npm\.taobao\.org|nlark\.com)|r\.cnpmjs\.org)(?:\/|$)/
 const abbreviated = 'application/vnd.npm.install-v1+json; q=1.0, application/json; q=0.8, */*'
 const concurrentMax = 6
-const algorithms = ['sha512', 'sha384', 'sha256', 'sha1']
+/** The strongest hash first, each with its length in base64. */
+const integrityPatterns = Object.entries({ sha512: 86, sha384: 64, sha256: 43, sha1: 27 }).map(
+  ([name, length]) => new RegExp(`\\b(${name})-([A-Za-z0-9+/]{${length}})(?![A-Za-z0-9+/])`),
+)
 
 const tarballUrl = (name: string, version: string): string =>
   `${registryUrl}/${name}/-/${name.split('/').at(-1)}-${encodeURIComponent(version)}.tgz`
@@ -87,14 +90,7 @@ export class Registry {
   /** The gate verifies the integrity, and serves a tarball that it has cached without a request. */
   tarball(name: string, manifest: Manifest): Promise<Uint8Array> {
     const { integrity, version = '' } = manifest
-    const [, algorithm, base64] =
-      algorithms
-        .map(
-          (each) =>
-            new RegExp(`(?:^|\\s)(${each})-((?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?)(?![^\\s?])`),
-        )
-        .map((pattern) => pattern.exec(integrity ?? ''))
-        .find(Boolean) ?? []
+    const [, algorithm, base64] = integrityPatterns.map((pattern) => pattern.exec(integrity ?? '')).find(Boolean) ?? []
     if (integrity && !base64) throw new NpmError('EINTEGRITY', `Invalid integrity for ${name}@${version}: ${integrity}`)
     const digest = base64 && `${algorithm}:${hexOf(base64)}`
     return this.#get(this.addressOf(name, manifest), `${name}@${version}`, '*/*', digest)

@@ -19,6 +19,7 @@ export interface Unpacked {
   readonly files: ReadonlyMap<string, PackageFile>
   /** What the files count against a container's quota. */
   readonly size: number
+  readonly isAddon: boolean
 }
 
 const isMachineCode = ([a, b, c, d]: Uint8Array): boolean => a === 0x7f && b === 0x45 && c === 0x4c && d === 0x46
@@ -42,12 +43,21 @@ export function unpack(label: string, tarball: Uint8Array, sizeMax: number): Unp
       if (type !== 'file' || path === '') continue
       const kept = isMachineCode(bytes) ? undefined : bytes.slice()
       files.set(path, { mode: mode & 0o111 ? 0o755 : 0o644, bytes: kept })
-      folders.add(directoryName(`/${path}`))
+      for (let at = `/${path}`; !folders.has((at = directoryName(at)));) folders.add(at)
       size += inodeBytes + (kept?.length ?? 0)
       if (size + folders.size * inodeBytes > sizeMax) return undefined
     }
+    const paths = [...files.keys()]
+    const clash = paths.find((path) => folders.has(`/${path}`))
+    if (clash) throw damaged(`${JSON.stringify(clash)} is both a file and a folder`)
+    const isAddon = paths.some((path) => path === 'binding.gyp' || path.endsWith('.node'))
     const json = files.get('package.json')?.bytes
-    return { manifest: manifestOf(json && JSON.parse(decodeText(json))), files, size: size + folders.size * inodeBytes }
+    return {
+      manifest: manifestOf(json && JSON.parse(decodeText(json))),
+      files,
+      isAddon,
+      size: size + folders.size * inodeBytes,
+    }
   } catch (error) {
     throw error instanceof TarError || error instanceof SyntaxError ? damaged(error.message) : error
   }

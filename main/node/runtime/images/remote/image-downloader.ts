@@ -27,6 +27,15 @@ const pullLimits = {
   bombRatio: 100,
 } as const
 
+type ImageLimits = Readonly<Record<'layerBytes' | 'imageBytes' | 'unpackedBytes', number>>
+
+/** Whatever a lab can build and push, it can also pull. */
+const builtImageLimits: ImageLimits = {
+  layerBytes: 32 * mebibyte,
+  imageBytes: 64 * mebibyte,
+  unpackedBytes: 128 * mebibyte,
+}
+
 /** Pods of one rollout share a lookup, which spares the user's rate limit. */
 const lookupValidMs = 5_000
 const indexDepthMax = 3
@@ -176,6 +185,7 @@ export class ImageDownloader {
     const document = readConfig(bytes)
     const base = recogniseBase(document, manifest.layers.length)
     const layers: ImageLayer[] = manifest.layers.map((layer) => ({ digest: layer.digest, sizeBytes: layer.size }))
+    const imageLimits = base?.exact ? builtImageLimits : pullLimits
     const labRoom = pullLimits.labBytes - this.#heldBytes
     const used = { downloaded: 0, unpacked: 0, entries: 0 }
     let omitted: string | undefined
@@ -183,12 +193,13 @@ export class ImageDownloader {
     for (let index = layers.length - 1; index >= (base?.layers ?? 0); index--) {
       const layer = manifest.layers[index]!
       const limits = {
-        bytes: Math.min(pullLimits.unpackedBytes, labRoom) - used.unpacked,
+        bytes: Math.min(imageLimits.unpackedBytes, labRoom) - used.unpacked,
         entries: pullLimits.entries - used.entries,
       }
-      const skipped = labRoom < used.downloaded + layer.size ? labIsFull : reasonToSkip(layer, used.downloaded)
+      const skipped =
+        labRoom < used.downloaded + layer.size ? labIsFull : reasonToSkip(layer, used.downloaded, imageLimits)
       if (!skipped) used.downloaded += layer.size
-      const read = skipped ?? (await this.#layer(client, reference, layer, limits, blobs))
+      const read = skipped ?? (await this.#layer(client, reference, layer, limits, imageLimits, blobs))
       if (typeof read === 'string') {
         omitted ??= `a layer of ${sizeText(layer.size)} was left out, because ${read}`
         // Unpacking has reached a limit, and could do so again for every layer below.
@@ -218,6 +229,7 @@ export class ImageDownloader {
     reference: ImageReference,
     layer: Descriptor,
     limits: LayerLimits,
+    imageLimits: ImageLimits,
     blobs: Blobs,
   ): Promise<Extract<ReadLayer, { entries: unknown }> | string> {
     const stored = this.#stored.blob(layer.digest)
@@ -231,14 +243,14 @@ export class ImageDownloader {
     if (read.problem === 'digest') {
       if (!stored) throw digestMismatch(layer.digest)
       this.#stored.discard(layer.digest)
-      return this.#layer(client, reference, layer, limits, blobs)
+      return this.#layer(client, reference, layer, limits, imageLimits, blobs)
     }
     if (read.problem === 'too-many-entries') return `the image has more than ${pullLimits.entries} files`
     if (limits.bytes > pullLimits.unpackedBytes / 2 && limits.bytes > layer.size * pullLimits.bombRatio)
       throw failure(`${sizeText(layer.size)} expand to more than ${sizeText(limits.bytes)} (a decompression bomb)`)
-    return pullLimits.labBytes - this.#heldBytes < pullLimits.unpackedBytes
+    return pullLimits.labBytes - this.#heldBytes < imageLimits.unpackedBytes
       ? labIsFull
-      : `the image unpacks to more than ${sizeText(pullLimits.unpackedBytes)}`
+      : `the image unpacks to more than ${sizeText(imageLimits.unpackedBytes)}`
   }
 
   /** Pauses the simulation during host work, so that the result arrives at the same event in every run. */
@@ -250,10 +262,14 @@ export class ImageDownloader {
   }
 }
 
-function reasonToSkip({ mediaType, size }: Descriptor, downloaded: number): string | undefined {
+function reasonToSkip(
+  { mediaType, size }: Descriptor,
+  downloaded: number,
+  { layerBytes, imageBytes }: ImageLimits,
+): string | undefined {
   if (!/tar(?:[+.]gzip)?$/.test(mediaType)) return 'only tar and gzip layers are supported'
-  if (size > pullLimits.layerBytes) return `the limit is ${sizeText(pullLimits.layerBytes)}`
-  if (downloaded + size > pullLimits.imageBytes) return `an image may download ${sizeText(pullLimits.imageBytes)}`
+  if (size > layerBytes) return `the limit is ${sizeText(layerBytes)}`
+  if (downloaded + size > imageBytes) return `an image may download ${sizeText(imageBytes)}`
   return undefined
 }
 
