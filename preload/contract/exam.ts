@@ -67,6 +67,15 @@ export interface SubjectLink {
   readonly lesson: LessonLink
   /** From 1. Absent if the lesson has only one. */
   readonly step?: number
+  /** What the lesson says about the subject, in Markdown. Absent if only the step's own text teaches it. */
+  readonly note?: string
+}
+
+/** A task in the review of a finished exam. */
+export interface ReviewPlace {
+  readonly id: string
+  /** Absent for the list of all tasks. */
+  readonly number?: number
 }
 
 export interface ExamCommand {

@@ -1,6 +1,6 @@
 import type { ShownFinding } from './finding.ts'
 import type { IncidentScore, LessonPresentation, LessonPurpose, LessonSummary } from './lesson-summary.ts'
-import type { ExamResult, ExamState } from './exam.ts'
+import type { ExamResult, ExamState, ReviewPlace } from './exam.ts'
 import type { Remark } from './remark.ts'
 import type { Goal, NextLesson, SavedLesson, StudyPlan } from './study.ts'
 
@@ -42,6 +42,8 @@ export interface CheckLine {
 
 export interface CheckResult {
   readonly passed: boolean
+  /** The experiment of the page's prediction has run, though the step may not have passed. */
+  readonly isAnswered?: boolean
   /** The script's `ok - …` and `not ok - …` lines. */
   readonly checks: readonly CheckLine[]
   /** They do not affect `passed`. */
@@ -152,6 +154,8 @@ export interface LessonState {
   readonly pageCount: number
   readonly page: LessonPage
   readonly exam?: ExamState
+  /** The exam's review from which it was opened. */
+  readonly review?: ReviewPlace
   /** Leaving keeps the cluster, so that the lesson can be continued. */
   readonly saved?: boolean
   readonly incident?: IncidentState
@@ -203,9 +207,11 @@ export interface LessonCalls {
    * Shows the lesson's lab, resuming it if it was saved; the user's lab keeps running. `lesson.state` reports when it
    * is ready. `path` becomes the learner's study path.
    */
-  'lesson.open': Action<({ readonly id: string } | { readonly folder: string }) & { readonly path?: string }>
+  'lesson.open': Action<
+    ({ readonly id: string } | { readonly folder: string }) & { readonly path?: string; readonly review?: ReviewPlace }
+  >
   /** Opens the step that teaches a subject. If steps come before it, they are solved, and no progress is recorded. */
-  'lesson.openSubject': Action<{ readonly subject: string }>
+  'lesson.openSubject': Action<{ readonly subject: string; readonly review?: ReviewPlace }>
   /** Continues a saved lesson, drill or folder. */
   'lesson.continue': Action<{ readonly id: string }>
   /** Deletes a saved lesson's cluster. Its progress stays. */

@@ -15,7 +15,7 @@ _explain() {
   sentence=${sentence//' # '/' '}
   [ -n "${_show_expected-}" ] || sentence=${sentence/; expected /. The check expects }
   [[ -z $sentence || $sentence == *[.?!] ]] || sentence+=.
-  [ -z "$sentence" ] || printf ' # found: %s' "${sentence:0:500}"
+  [ -z "$sentence" ] || printf ' # found: %s' "${sentence:0:2000}"
   [[ -z $sentence || -z ${ORRERY_DIAGNOSE-} ]] || _api_problem >/dev/null || eval "_about $note"
 }
 
@@ -92,7 +92,7 @@ _name() {
     *.*) ;;
     *)
       local word
-      for word in set job class policy role binding range slice; do kind=${kind/$word/${word^}}; done
+      for word in set job class policy role binding range slice webhook configuration admission; do kind=${kind/$word/${word^}}; done
       kind=${kind^}
       ;;
   esac

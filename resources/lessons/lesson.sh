@@ -19,6 +19,9 @@ guard() {
 # remark SENTENCE COMMAND: within a check or guard, mentions a harmless change and the command that undoes it.
 remark() { _remarks+="remark - $1 # undo: $2"$'\n'; }
 
+# answer_when COMMAND...: shows the answer to the step's prediction once the command succeeds, before the step passes.
+answer_when() { if "$@" >/dev/null 2>&1; then echo 'prediction - answered'; fi; }
+
 # found SENTENCE: fails, and shows the sentence under the line that is being checked. Backticks mark names as code.
 found() {
   _note _say "$*"
@@ -33,6 +36,24 @@ saying() {
   _forget_all outer
   "$@" && return
   _note _reworded "$_sentence" "$(_noted)"
+  return 1
+}
+
+# from_file FILE COMMAND...: for a step in which the learner edits and applies FILE. If the command fails, and the file
+# was saved after the last write to the cluster, says why the cluster does not have it.
+from_file() {
+  local _refusal _unknown='unknown field "([^"]+)"'
+  "${@:2}" && return
+  [ "$1" -nt /opt/orrery/history ] || return 1
+  if _refusal=$(kubectl apply --dry-run=server --request-timeout=3s -f "$1" 2>&1); then
+    kubectl diff -f "$1" || found "Your changes to \`$1\` are not in the cluster yet. Run \`kubectl apply -f $1\`"
+  elif [[ $_refusal =~ $_unknown ]]; then
+    found "\`$1\` has the unknown field \`${BASH_REMATCH[1]}\`. Check its spelling and its indentation"
+  elif [[ $_refusal == *'error parsing'* ]]; then
+    found "\`$1\` is not valid YAML. Indent with spaces, and start the fields of one object in the same column"
+  elif [[ $_refusal == *' is invalid'* || $_refusal == *'cannot unmarshal'* ]]; then
+    found "The API server refuses \`$1\`. Run \`kubectl apply -f $1\`, and correct the field that its error names"
+  fi
   return 1
 }
 

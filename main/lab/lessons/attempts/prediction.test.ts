@@ -48,6 +48,18 @@ test('the experiment follows the choice, and the explanation the experiment, whi
   expect(last.record).toMatchObject({ completed: true, predictions: { made: 2, right: 1 } })
 })
 
+test('the answer comes when the experiment has run, and stays while the rest of the step undoes it', async () => {
+  const { session, last, check } = await open()
+  session.predict('1')
+  await check('not ok - repaired')
+  expect(session.state.page.prediction?.outcome).toBeUndefined()
+  await check('prediction - answered\nnot ok - repaired')
+  expect(session.state.page).toMatchObject({ result: { passed: false, output: '' }, prediction: { outcome } })
+  await check('not ok - repaired')
+  expect(session.state.page.prediction?.outcome).toEqual(outcome)
+  expect((await open(undefined, last.snapshot)).session.state.page.prediction?.outcome).toEqual(outcome)
+})
+
 test('a choice after the explanation is not recorded', async () => {
   const { session, last, check } = await open()
   await check('ok - done')

@@ -6,7 +6,8 @@ type PredictedPage = Pick<Step, 'prediction' | 'verify'> & Pick<PageState, 'choi
 
 /** Without a check there is no experiment to wait for. */
 export function isExplained({ verify, result, choice }: PredictedPage): boolean {
-  return verify ? result?.passed === true : choice !== undefined
+  if (result?.passed) return true
+  return choice !== undefined && (!verify || result?.isAnswered === true)
 }
 
 export function predictionState(page: PredictedPage): PredictionState | undefined {

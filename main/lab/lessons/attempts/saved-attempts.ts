@@ -25,6 +25,7 @@ const page = v.object({
   result: v.optional(
     v.object({
       passed: v.boolean(),
+      isAnswered: v.optional(v.boolean()),
       checks: v.array(
         v.object({
           passed: v.boolean(),

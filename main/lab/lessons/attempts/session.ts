@@ -225,9 +225,11 @@ export class LessonSession {
         if (page !== this.#page || page.setup !== setup || this.#isSettled) return
         const changed =
           result.passed !== (page.result?.passed ?? false) ||
+          (result.isAnswered && !page.result?.isAnswered) ||
           failingLines(result).join() !== failingLines(page.result).join()
         const failed = asked && !result.passed
-        page.result = result
+        // The rest of the step may undo what the experiment showed.
+        page.result = page.result?.isAnswered ? { ...result, isAnswered: true } : result
         this.#notePlace()
         if (failed) this.#failedChecks++
         this.#countTime()

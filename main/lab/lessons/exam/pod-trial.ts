@@ -1,6 +1,7 @@
 import type { ExamPoint } from '../../../../preload/contract/exam.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import type { Lesson, Step } from '../format/lesson.ts'
+import { literal } from '../../../text/marked-text.ts'
 import { foundLengthMax } from '../runner/check-lines.ts'
 import type { LessonRunner } from '../runner/runner.ts'
 import { gradeTask, type Grade } from './grade.ts'
@@ -77,13 +78,14 @@ export async function solutionOutlastsPods(runner: LessonRunner, lesson: Lesson)
   )
 }
 
-export function brokenGuardFor({ text, found = '' }: ExamPoint): ExamPoint {
+export function brokenGuardFor({ text, found = '', marked }: ExamPoint): ExamPoint {
   const sentence = `With new pods, “${text}” fails. ${found}`.trim()
   return {
     text: 'The answer holds once its pods are replaced',
     passed: false,
     guard: true,
     found: sentence.length > foundLengthMax ? `${sentence.slice(0, foundLengthMax - 1)}…` : sentence,
+    marked: `With new pods, “${literal(text)}” fails. ${marked ?? literal(found)}`.trim(),
   }
 }
 

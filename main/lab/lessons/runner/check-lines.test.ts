@@ -20,6 +20,11 @@ test('a long finding is cut between characters', () => {
   expect(checks[0].found).toBe(`${'🙂'.repeat(foundLengthMax - 1)}…`)
 })
 
+test('the window gets a long sentence whole', () => {
+  const sentence = `${'Pod web waits. '.repeat(40)}Add a node.`
+  expect(parseCheckOutput(0, `not ok - a # found: ${sentence}`).checks[0].marked).toBe(sentence)
+})
+
 test('what a check found is also kept without the cause', () => {
   const findings = { 'default/pod/web': { id: 'a', sentence: 'Cause.' } } as never
   const { checks } = parseCheckOutput(0, 'not ok - a # found: Seen. # about: default/pod/web', findings)

@@ -4,15 +4,17 @@ import { code, markedParts, unmarked } from '../../../text/marked-text.ts'
 import { withoutToolError, withoutUnknownError } from './tool-errors.ts'
 
 export const foundLengthMax = 300
-/** Leaves room for the marks. */
-const markedLengthMax = 340
+/** The window shows a sentence whole. This only bounds a script that prints a file as its sentence. */
+const markedLengthMax = 2_000
 const linePattern = /^(not )?ok - (.*?)(?: # found: (.*?))?(?: # about: (\S+))?( # guard)?$\n?/gm
 const remarkPattern = /^remark - (.*?) # undo: (.*)$\n?/gm
+const answeredPattern = /^prediction - answered$\n?/gm
 
 const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').trim()
 
 /** Splits a verify script's output into `[not ]ok - TEXT[ # found: SENTENCE][ # about: OBJECT][ # guard]` lines,
- *  `remark - TEXT # undo: COMMAND` lines and the rest. The finding for the object follows the sentence. */
+ *  `remark - TEXT # undo: COMMAND` lines, `prediction - answered` and the rest. The finding for the object follows the
+ *  sentence. */
 export function parseCheckOutput(
   exitCode: number,
   output: string,
@@ -28,14 +30,15 @@ export function parseCheckOutput(
       text: text!,
       ...(guard && { guard: true }),
       ...(found && { found }),
-      ...(marked !== shortened(unmarked(said), markedLengthMax) && { marked }),
+      ...(marked !== found && { marked }),
     }
     return finding && not ? withFinding(line, finding) : line
   })
   const passed = exitCode === 0 && checks.every((check) => check.passed)
   const remarks = [...output.matchAll(remarkPattern)].map(([, text = '', undo = '']) => ({ text, undo }))
-  const rest = output.replace(linePattern, '').replace(remarkPattern, '').trim()
-  return { passed, checks, ...(remarks.length > 0 && { remarks }), output: rest }
+  const rest = output.replace(linePattern, '').replace(remarkPattern, '').replace(answeredPattern, '').trim()
+  const isAnswered = output.search(answeredPattern) >= 0
+  return { passed, checks, ...(remarks.length > 0 && { remarks }), ...(isAnswered && { isAnswered }), output: rest }
 }
 
 /** Adds the diagnosis' reason to a failed line. */
