@@ -49,6 +49,18 @@ test('after other steps or another setup, the attempt goes on with the lesson th
 })
 
 test.each([
+  ['split', ['a', 'b1', 'b2']],
+  ['inserted', ['a', 'new', 'b']],
+  ['divided anew', ['a1', 'a2']],
+  ['reordered', ['b', 'a']],
+])('after steps without a setup were %s, the attempt opens at the step that it was on', (_, files) => {
+  const withFiles = (names) => lessonWith({ steps: names.map((file) => ({ file, text: file, verify: file })) })
+  const { lesson, saved } = continuationOf(attemptAt(withFiles(['a', 'b']), { stored: true }), withFiles(files))
+  expect(lesson.steps.map(({ file }) => file)).toEqual(['a', 'b'])
+  expect(saved.session).toMatchObject({ pageIndex: 1, pages: [passed, open, {}] })
+})
+
+test.each([
   ['ax', 1, [passed, open, {}]],
   ['abc', 1, [passed, open]],
   ['a', 1, [passed]],
@@ -78,7 +90,7 @@ test('a drill of 0.3.0 keeps its faults when its seed now draws others', () => {
   expect(continuationOf(attemptAt(started, { stored: false }), current).lesson.steps).toEqual(started.steps)
 })
 
-test('the lessons of 0.3.0 keep their pages, by whose position its attempts continue', () => {
+test('the lessons of 0.3.0 lose no pages, so that its attempts never continue beyond their place', () => {
   const pagesOf = ({ intro, steps }) => steps.length + (intro ? 1 : 0)
   // A tour's first step to do alone, and any that follow it, came later.
   const addedTo = ({ kind, steps }) => {
@@ -86,5 +98,7 @@ test('the lessons of 0.3.0 keep their pages, by whose position its attempts cont
     return kind === 'tour' && first >= 0 ? steps.length - first : 0
   }
   const lessons = Object.keys(released).map(builtInLesson)
-  expect(Object.fromEntries(lessons.map((it) => [it.id, pagesOf(it) - addedTo(it)]))).toEqual(released)
+  // The steps of tasks were split. Such an attempt continues at or before its place, and says that the lesson has changed.
+  const kept = (it) => (it.kind === 'task' ? Math.min(pagesOf(it), released[it.id]) : pagesOf(it) - addedTo(it))
+  expect(Object.fromEntries(lessons.map((it) => [it.id, kept(it)]))).toEqual(released)
 })

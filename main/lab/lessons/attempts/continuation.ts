@@ -58,7 +58,8 @@ export function storeLesson(folder: string, fingerprint: string, lesson: Lesson)
 export function continuationOf(saved: SavedAttempt, current: Lesson): Continuation {
   const fitting = (lesson: Lesson, note: string): Continuation => ({ lesson: { ...lesson, assets: [] }, saved, note })
   const stored = storedLesson(saved)
-  if (saved.fingerprint === fingerprintOf(current)) return fitting(withEarlierChecks(current, stored), notes.same)
+  if (saved.fingerprint === fingerprintOf(current) && !hasOtherSteps(current, stored))
+    return fitting(withEarlierChecks(current, stored), notes.same)
   if (stored)
     return fitting({ ...current, purpose: undefined, intro: undefined, finish: undefined, ...stored }, notes.earlier)
 
@@ -68,6 +69,11 @@ export function continuationOf(saved: SavedAttempt, current: Lesson): Continuati
   const fingerprint = fingerprintOf(lesson)
   if (saved.fingerprint === fingerprint) return fitting(lesson, notes.same)
   return { lesson, saved: { ...saved, fingerprint, session: onPagesOf(lesson, saved.session) }, note: notes.changed }
+}
+
+/** Finds steps that were divided anew or reordered. The fingerprint misses that, if their number and setups stay. */
+function hasOtherSteps({ steps }: Lesson, stored: Partial<Lesson> | undefined): boolean {
+  return stored?.steps?.some(({ file }, index) => file !== undefined && file !== steps[index]?.file) ?? false
 }
 
 /** An attempt under way may become more lenient, but not stricter. */
