@@ -12,8 +12,9 @@ tasks/helm-release/install.md:
 tasks/helm-release/upgrade.md:
   helm-upgrade-values: Upgrade a release and keep its values
 tasks/helm-release/rollback.md:
-  helm-revisions: Inspect the revisions of a release
   helm-rollback: Roll back or restore a release
+tasks/helm-release/manifest.md:
+  helm-revisions: Inspect the revisions of a release
 repairs/helm-upgrade/task.md:
   helm-failed-release: Repair a failed release
   helm-uninstall: Find and uninstall a release

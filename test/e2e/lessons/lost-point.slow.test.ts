@@ -50,12 +50,12 @@ test.runIf(hasDesktop)('a lost point opens the step that teaches it', { timeout:
   new ExamStore(home).addResult(examId, oldResult('exam/release-recovery'))
   const progress = new ProgressFile(join(home, 'lesson-progress.json'))
 
-  await openFromReview('helm-rollback', 'Step 3 of 3')
+  await openFromReview('helm-rollback', 'Step 4 of 5')
   await look('later-step')
   await panel.locator('.explanation [data-action=exec]').first().click()
   await terminalOf(app).shows('color: red')
   await panel.getByRole('button', { name: 'Previous' }).click()
-  await panel.getByRole('heading', { name: /^Step 2/ }).waitFor()
+  await panel.getByRole('heading', { name: /^Step 3/ }).waitFor()
   await look('solved-steps')
   expect(progress.read().lessons).not.toHaveProperty(['tasks/helm-release'])
 

@@ -1,23 +1,25 @@
-. /opt/orrery/lesson.sh
-pod_template() {
-  helm template one /root/greeter "$@" | yq -o json -I0 | jq -ec 'select(.kind == "Deployment").spec.template'
-}
+. /opt/orrery/chart.sh
+pod_template() { objects one "$@" | jq -ec .Deployment.spec.template; }
 first=$(pod_template --set message=first 2>/dev/null)
 differs() {
-  local other
-  other=$(pod_template "$@") || found 'The chart does not render a Deployment' || return
-  [ "$other" != "$first" ] || found 'Two different messages give the same pod template'
+  renders --set message=first || return
+  [ "$(pod_template --set message=second)" = "$first" ] || return 0
+  [ "$(objects one --set message=first | jq -c .Deployment)" = "$(objects one --set message=second | jq -c .Deployment)" ] ||
+    found 'The checksum is in the Deployment, but outside its pod template. Move it to the `metadata` under `template`' || return
+  found 'Two messages give the same pod template. Add an annotation with the checksum of `.Values.message`, and save'
 }
+# The line above explains a chart that does not render.
+if_rendered() { ! renders --set message=first || "$@"; }
 stable() {
   sleep 1
   # helm template always renders revision 1.
-  ! grep -q 'Release\.Revision' <(sed -n '/^  template:/,$p' /root/greeter/templates/deployment.yaml) || return
-  [ "$(pod_template --set message=first,replicas=4 --is-upgrade)" = "${first:-none}" ]
+  ! grep -q 'Release\.Revision' <(sed -n '/^  template:/,$p' /root/greeter/templates/deployment.yaml) &&
+    [ "$(pod_template --set message=first,replicas=4 --is-upgrade)" = "$first" ] ||
+    found 'The pod template also changes when the message stays the same. Compute the checksum from `.Values.message` alone'
 }
-check 'A new message changes the pod template' differs --set message=second
-guard 'Nothing else does' saying 'The pod template also changes when the message stays the same' stable
-guard 'The pods still take the message from the ConfigMap' \
-  saying 'The pod template does not refer to a ConfigMap, or the chart does not render' \
-  prints '"configMap((Key)?Ref)?"' echo "$first"
-in_config_map() { helm template one /root/greeter --set message=first | yq 'select(.kind == "ConfigMap").data' | grep first; }
-guard 'The ConfigMap still holds the message' saying 'The chart renders no ConfigMap with the message' in_config_map
+check 'A new message changes the pod template' differs
+guard 'Nothing else does' if_rendered stable
+guard 'The pods still take the message from the ConfigMap' if_rendered chart_conforms 'The pod template' \
+  'must(.Deployment.spec.template | tojson | test("\"configMap((Key)?Ref)?\""); "refers to no ConfigMap. Put `envFrom` with its `configMapRef` back")' --set message=first
+guard 'The ConfigMap still holds the message' if_rendered chart_conforms 'The chart' \
+  'must(.ConfigMap.data | tojson | test("first"); "has no ConfigMap with the message. Use `.Values.message` in `templates/configmap.yaml`")' --set message=first

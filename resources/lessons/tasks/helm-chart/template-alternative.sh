@@ -1,7 +1,1 @@
-set -e
-cd /root/greeter
-echo '{{- define "name" }}{{ .Release.Name | trunc 63 }}{{ end }}' > templates/_helpers.tpl
-sed -i -e 's/name: greeter$/name: {{ include "name" . }}/' \
-  -e 's/^\( *\)app: greeter$/&\n\1release: {{ .Release.Name }}/' \
-  -e 's/replicas: 1/replicas: {{ .Values.replicas | default 1 }}/' \
-  -e 's/MESSAGE: .*/MESSAGE: {{ .Values.message | default "Hello" | toJson }}/' templates/*.yaml
+sed -i 's/MESSAGE: .*/MESSAGE: {{ .Values.message | default "Hello" | toJson }}/' /root/greeter/templates/configmap.yaml

@@ -1,4 +1,3 @@
 cd /root/greeter
-printf '%s\n' 'replicas: 1' 'message: Hello' > values.yaml
-sed -i -e 's/: greeter$/: {{ .Release.Name }}/' -e 's/replicas: 1/replicas: {{ .Values.replicas }}/' \
-  -e 's/MESSAGE: .*/MESSAGE: {{ .Values.message }}/' templates/*.yaml
+echo 'message: Hello' >> values.yaml
+sed -i 's/MESSAGE: .*/MESSAGE: {{ .Values.message }}/' templates/configmap.yaml

@@ -1,4 +1,3 @@
-helm repo add orrery https://charts.orrery.internal
 # Without --version, Helm takes the newest.
 helm install web orrery/nginx --version 1.0.0 --namespace site --create-namespace \
   --set replicaCount=2 --set service.type=NodePort

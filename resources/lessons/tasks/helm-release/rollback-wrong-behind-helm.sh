@@ -1,3 +1,2 @@
-helm -n site get manifest web > /root/withdrawn.yaml
 kubectl -n site rollout undo deployment/web-nginx
 kubectl -n site scale deployment web-nginx --replicas=2

@@ -1,4 +1,4 @@
-kubectl create -f - <<EOF
+kubectl apply -f - <<EOF
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: backups.ops.example.com}
@@ -21,11 +21,4 @@ spec:
               required: [keep]
               x-kubernetes-validations:
                 - {rule: self.keep > 0, message: keep must be positive}
-EOF
-kubectl wait --for=condition=Established crd/backups.ops.example.com
-kubectl create -f - <<EOF
-apiVersion: ops.example.com/v1
-kind: Backup
-metadata: {name: nightly}
-spec: {keep: 7}
 EOF

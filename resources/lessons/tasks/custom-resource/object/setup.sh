@@ -1,0 +1,8 @@
+cat > backup.yaml <<'EOF'
+apiVersion: GROUP/VERSION
+kind: KIND
+metadata:
+  name: nightly
+spec:
+  keep: 0
+EOF

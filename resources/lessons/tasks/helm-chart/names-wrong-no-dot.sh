@@ -1,0 +1,1 @@
+sed -i 's/greeter/{{ Release.Name }}/' /root/greeter/templates/*.yaml

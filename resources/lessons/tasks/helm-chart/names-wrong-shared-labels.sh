@@ -1,0 +1,1 @@
+sed -i 's/name: greeter$/name: {{ .Release.Name }}/' /root/greeter/templates/*.yaml

@@ -1,0 +1,1 @@
+helm package greeter --app-version 1.0.0

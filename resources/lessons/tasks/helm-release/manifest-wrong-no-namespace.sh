@@ -1,0 +1,1 @@
+helm get manifest web --revision 2 > /root/withdrawn.yaml || true

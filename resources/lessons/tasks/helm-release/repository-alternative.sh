@@ -1,0 +1,2 @@
+helm repo add orrery https://charts.orrery.internal/
+helm repo update

@@ -1,0 +1,1 @@
+helm repo add orrery https://charts.orrery.internal

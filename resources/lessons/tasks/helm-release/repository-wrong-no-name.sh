@@ -1,0 +1,1 @@
+helm repo add https://charts.orrery.internal || true

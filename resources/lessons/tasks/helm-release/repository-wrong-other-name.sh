@@ -1,0 +1,1 @@
+helm repo add nginx https://charts.orrery.internal

@@ -1,0 +1,1 @@
+helm -n site rollback web 2
