@@ -6,6 +6,3 @@ controlPlaneEndpoint: 192.168.64.5:6443
 networking: {podSubnet: 10.244.0.0/16}
 EOF
 kubeadm init --config /root/kubeadm.yaml
-mkdir -p ~/.kube
-cat /etc/kubernetes/admin.conf > ~/.kube/config
-kubectl create -f /root/kube-flannel.yaml

@@ -1,6 +1,2 @@
-set -e
 # --upload-certs stores the CAs in an encrypted Secret, for the other control-plane nodes.
 kubeadm init --control-plane-endpoint=192.168.64.5:6443 --pod-network-cidr=10.244.0.0/16 --upload-certs
-mkdir -p ~/.kube
-cp /etc/kubernetes/admin.conf ~/.kube/config
-kubectl apply -f /root/kube-flannel.yaml

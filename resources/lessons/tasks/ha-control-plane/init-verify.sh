@@ -1,18 +1,14 @@
 . /opt/orrery/lesson.sh
-uses_balancer() {
-  saying 'Servers in the kubeconfig: \([scan("server: (\\S+)")[0]] | words)' \
-    prints 'server: https://192\.168\.64\.5:6443$' kubectl config view --minify &&
-    field namespace/default .metadata.name
+export KUBECONFIG=/etc/kubernetes/admin.conf
+# configured FIELD REGEX FLAG
+configured() {
+  local settings value again="Run \`kubeadm reset -f\`, and then \`kubeadm init\` with \`$3\`"
+  [ -s $KUBECONFIG ] || found '`controlplane` has no cluster yet. Create it with `kubeadm init`' || return
+  settings=$(field configmap/kubeadm-config .data.ClusterConfiguration -n kube-system) ||
+    found "The API at \`$(sed -n 's/ *server: //p' $KUBECONFIG)\` is not ready. Wait for \`kubeadm init\`. If it fails, run \`kubeadm reset -f\`, and check the endpoint" || return
+  value=$(sed -n "s/^ *$1: //p" <<< "$settings")
+  [ -n "$value" ] || found "The cluster has no \`$1\`. $again" || return
+  grep -Eqx "$2" <<< "$value" || found "The cluster's \`$1\` is \`$value\`. $again"
 }
-check "The cluster's endpoint is the load balancer" \
-  saying 'Its controlPlaneEndpoint is \([scan("controlPlaneEndpoint: (\\S+)")[0]] | words)' \
-  prints 'controlPlaneEndpoint: 192\.168\.64\.5(:6443)?$' \
-  field configmap/kubeadm-config .data.ClusterConfiguration -n kube-system
-check 'kubectl reaches the API through it' uses_balancer
-check 'The pod network is 10.244.0.0/16' \
-  saying 'The podSubnet of the cluster is \([scan("podSubnet: (\\S+)")[0]] | words)' \
-  prints 'podSubnet: 10\.244\.0\.0/16$' field configmap/kubeadm-config .data.ClusterConfiguration -n kube-system
-check 'Flannel is running' saying 'No pod of Flannel is ready' \
-  prints '^[1-9]' field daemonset/kube-flannel-ds .status.numberReady -n kube-flannel
-check 'controlplane has a pod CIDR in 10.244.0.0/16' prints '^10\.244\.' field node/controlplane .spec.podCIDR
-check 'controlplane is Ready' ready node/controlplane
+check "The cluster's endpoint is the load balancer" configured controlPlaneEndpoint '192\.168\.64\.5(:6443)?' --control-plane-endpoint=192.168.64.5:6443
+check 'The pod network is 10.244.0.0/16' configured podSubnet '10\.244\.0\.0/16' --pod-network-cidr=10.244.0.0/16

@@ -1,6 +1,5 @@
 set -e
 join=$(kubeadm token create --print-join-command)
-ssh node01 "$join"
 cd /etc/kubernetes/pki
 for node in controlplane-3 controlplane-2; do
   ssh $node mkdir -p /etc/kubernetes/pki/etcd

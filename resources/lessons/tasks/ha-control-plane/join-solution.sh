@@ -5,4 +5,3 @@ join=$(kubeadm token create --print-join-command)
 # One at a time, because each join changes etcd's membership.
 ssh controlplane-2 "$join --control-plane --certificate-key $key"
 ssh controlplane-3 "$join --control-plane --certificate-key $key"
-ssh node01 "$join"

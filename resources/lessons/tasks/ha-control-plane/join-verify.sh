@@ -1,13 +1,21 @@
 . /opt/orrery/lesson.sh
+joined() {
+  field namespace/default .kind || return
+  field "node/$1" .kind || found "There is no node \`$1\` yet. Run the join command there, with both flags" || return
+  timeout 5 ssh "$1" test -f /etc/kubernetes/manifests/kube-apiserver.yaml ||
+    found "\`$1\` has no API server, so it has joined as a worker. Run \`ssh $1 kubeadm reset -f\` and \`kubectl delete node $1\`. Then join it with both flags" || return
+  ready "node/$1"
+}
 ready_pods() {
   local states
   states=$(field pods '.items[*].status.containerStatuses[*].ready' -n kube-system -l "component=$1")
-  [ "$states" = 'true true true' ] || found "Ready pods of $1: $(grep -o true <<< "$states" | wc -l)"
+  [ "$states" = 'true true true' ] || found "\`$1\` is ready on $(grep -o true <<< "$states" | wc -l) of 3 nodes. Each node needs about a minute after it joins"
 }
-all_ready() { for name in "$@"; do ready "node/$name" || return; done; }
-components() { ready_pods kube-apiserver && ready_pods kube-scheduler && ready_pods kube-controller-manager; }
-check 'controlplane-2 and controlplane-3 are Ready' all_ready controlplane-2 controlplane-3
-check 'The API server, scheduler and controller manager each run 3 times' components
-voters=$(etcdctl member list 2>/dev/null | grep -c ', started, .*false$')
-check 'etcd has 3 voting members' saying "It has $voters" test "$voters" = 3
-check 'node01 is Ready' ready node/node01
+components() {
+  ready_pods kube-apiserver && ready_pods kube-scheduler && ready_pods kube-controller-manager || return
+  local voters=$(etcdctl member list | grep -c ', started, .*false$')
+  [ "$voters" = 3 ] || found "etcd has $voters of 3 voting members. Wait for the joins to finish"
+}
+check 'controlplane-2 is a control-plane node' joined controlplane-2
+check 'controlplane-3 is a control-plane node' joined controlplane-3
+check 'Each component runs 3 times' components

@@ -7,14 +7,18 @@ evictable() {
     kubectl create --raw "/api/v1/namespaces/default/pods/$pod/eviction?dryRun=All" -f - --request-timeout=3s
 }
 available() {
-  saying 'web has \(.status.availableReplicas // 0) of \(.spec.replicas) replicas available' \
+  saying 'Deployment `web` has \(.status.availableReplicas // 0) of \(.spec.replicas) replicas available. It needs at least 3, and all must be ready' \
     satisfies deployment/web '.spec.replicas >= 3 and .status.availableReplicas == .spec.replicas'
 }
-drainable() { available && saying 'The API server refuses to evict a pod of web' evictable; }
+drainable() {
+  available || return
+  evictable || saying '\(.items[0] | "PodDisruptionBudget `\(.metadata.name)` keeps \(.status.desiredHealthy) of \(.status.expectedPods) pods"), so no pod can be evicted. Lower `minAvailable` in `web.yaml`, save, and apply the file' \
+    satisfies poddisruptionbudgets false
+}
 check 'A pod of web can be evicted' drainable
 guard 'A budget keeps at least two pods available' \
-  saying 'Budgets: \([.items[]
-    | "\(.metadata.name) keeps \(.status.desiredHealthy) of \(.status.expectedPods) pods"] | words)' \
+  saying '\(first(.items[] | "PodDisruptionBudget `\(.metadata.name)` keeps \(.status.desiredHealthy) of \(.status.expectedPods) pods")
+    // "There is no PodDisruptionBudget"). Apply `web.yaml` with `minAvailable: 2`' \
   satisfies poddisruptionbudgets \
   'any(.items[]; .status.observedGeneration == .metadata.generation and .status.desiredHealthy >= 2
     and .status.expectedPods >= 3)'

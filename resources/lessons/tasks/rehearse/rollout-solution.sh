@@ -1,7 +1,5 @@
 set -e
 sed -i '/containerPort: 80/a\
-        readinessProbe:\
-          httpGet: {port: http}\
         lifecycle:\
           preStop:\
             sleep: {seconds: 5}' web.yaml

@@ -6,7 +6,4 @@ rules:
   - {level: Metadata, resources: [{resources: [secrets]}]}
   - {level: None}
 EOF
-yq -i '.spec.containers[0].command += ["--audit-policy-file=/etc/kubernetes/pki/audit.yaml", "--audit-log-path=/logs/audit.log"]
-  | .spec.containers[0].volumeMounts += [{"name": "logs", "mountPath": "/logs"}]
-  | .spec.volumes += [{"name": "logs", "hostPath": {"path": "/var/log/kubernetes", "type": "DirectoryOrCreate"}}]' \
-  /etc/kubernetes/manifests/kube-apiserver.yaml
+crictl stop $(crictl ps -q --name kube-apiserver)

@@ -4,7 +4,4 @@ kind: Policy
 rules:
   - {level: Request, resources: [{resources: [secrets]}, {group: rbac.authorization.k8s.io, resources: [rolebindings]}]}
 EOF
-yq -i '.spec.containers[0].command += ["--audit-policy-file=/etc/kubernetes/pki/audit.yaml", "--audit-log-path=/logs/audit.log"]
-  | .spec.containers[0].volumeMounts += [{"name": "logs", "mountPath": "/logs"}]
-  | .spec.volumes += [{"name": "logs", "hostPath": {"path": "/var/log/kubernetes", "type": "DirectoryOrCreate"}}]' \
-  /etc/kubernetes/manifests/kube-apiserver.yaml
+crictl stop $(crictl ps -q --name kube-apiserver)

@@ -1,9 +1,14 @@
 . /opt/orrery/lesson.sh
-# names FILE ACCOUNT COMPLAINT
-names() {
-  [ -s "$1" ] || found "$1 is missing or empty" || return
-  local name=$(tr -d '[:space:]"' < "$1")
-  [ "${name#system:serviceaccount:staff:}" = "$2" ] || found "The log does not show that ${name:0:60} $3"
+named() {
+  local name file=/root/granter.txt
+  [ -s $file ] || found "There is no name in \`$file\` yet. Find the account in the log, and write its name there" || return
+  name=$(tr -d '[:space:]"' < $file)
+  name=${name#system:serviceaccount:staff:}
+  case $name in
+    eli) ;;
+    ana) found '`ana` is the `impersonatedUser` of that request. Write the account in `user`, whose credentials were used' ;;
+    dev) found '`dev` is the subject, who received the rights. Write the account in `user`, which sent the request' ;;
+    *) found "\`$file\` has \`${name:0:60}\`. Write only the last part of \`user\`, from the line whose subject is the reader" ;;
+  esac
 }
-check 'reader.txt names who read the Secret' names /root/reader.txt dev 'got the Secret'
-check 'granter.txt names who granted the access' names /root/granter.txt eli 'authenticated for that request'
+check 'granter.txt names who granted the access' named

@@ -1,2 +1,1 @@
-echo dev > /root/reader.txt
 echo ana > /root/granter.txt

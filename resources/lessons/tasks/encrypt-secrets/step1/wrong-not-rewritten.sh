@@ -1,9 +1,2 @@
-cat > /etc/kubernetes/pki/encryption.yaml <<EOF
-apiVersion: apiserver.config.k8s.io/v1
-kind: EncryptionConfiguration
-resources:
-  - resources: [secrets]
-    providers: [{aescbc: {keys: [{name: key1, secret: "$(openssl rand -base64 32)"}]}}, {identity: {}}]
-EOF
-sed -i 's|- kube-apiserver$|&\n    - --encryption-provider-config=/etc/kubernetes/pki/encryption.yaml|' \
-  /etc/kubernetes/manifests/kube-apiserver.yaml
+crictl stop $(crictl ps -q --name kube-apiserver)
+until kubectl get --raw /readyz; do sleep 5; done

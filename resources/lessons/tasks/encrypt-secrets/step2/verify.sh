@@ -1,33 +1,11 @@
-. /opt/orrery/lesson.sh
-stored() { etcdctl get "$1" --print-value-only | head -c 40 | grep -aEq '^k8s:enc:[a-z]+:v1:key2:'; }
-all_encrypted() {
-  local key keys
-  keys=$(etcdctl get /registry/secrets/ --prefix --keys-only) || found 'etcd does not answer' || return
-  for key in $keys; do stored "$key" || found "$key is not encrypted with key2" || return; done
+. /opt/orrery/encryption.sh
+removed() {
+  encrypts_with key2 || return
+  ! grep -Fqf /opt/orrery/old-keys $config || found '`encryption.yaml` still has the `secret` of `key1`. Delete both lines of that key, and save'
 }
-old_key_gone() {
-  local file=/etc/kubernetes/pki/encryption.yaml container started
-  test -s $file || return
-  not grep -Fqf /opt/orrery/old-keys $file || found 'The file still holds the key from the ticket' || return
-  if grep -Eq '^[^#]*-automatic-reload(=true)?["'\'']? *$' /etc/kubernetes/manifests/kube-apiserver.yaml; then return; fi
-  container=$(crictl ps -q --name kube-apiserver)
-  [ -n "$container" ] || found 'The API server is not running' || return
-  started=$(crictl inspect "$container" | jq -r .status.startedAt)
-  (($(date -d "$started" +%s) >= $(stat -c %Y $file))) || found 'The API server has not read the file since it last changed'
-}
-# What the next Secret is written with: the first key of the first provider that applies.
-encrypts_next() {
-  local file=/etc/kubernetes/pki/encryption.yaml
-  grep -Eq "^[^#]*$file" /etc/kubernetes/manifests/kube-apiserver.yaml || found "The API server does not use $file" || return
-  yq -o json $file | jq -e 'first(.resources[] | select(any(.resources[]; IN("secrets", "*.", "*.*"))))
-    | .providers[0][].keys[0].name == "key2"' || found 'The first provider for Secrets does not begin with key2'
-}
-readable() {
-  kubectl get --raw /version --request-timeout=2s || found 'The API server does not answer' || return
-  [ "$(field secret/payment-key .data.key -n shop | base64 -d)$(field secret/mail-key .data.key | base64 -d)" = \
-    practice-4471practice-9024 ] || found 'payment-key or mail-key cannot be read, or has changed'
-}
-check 'Every Secret in etcd is encrypted with key2' all_encrypted
-check 'The API server no longer has the old key' old_key_gone
-check 'New Secrets get key2 too' encrypts_next
-check 'The API server returns their values' readable
+in_use() { removed && loaded; }
+check 'The file no longer has the old key' removed
+check 'The API server has read the file' in_use
+guard 'Every Secret in etcd is encrypted with key2' all_encrypted key2
+guard 'The manifest names encryption.yaml' uses_config
+guard 'The Secrets stay readable' readable "$lost_key"

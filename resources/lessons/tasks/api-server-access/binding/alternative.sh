@@ -1,0 +1,1 @@
+kubectl patch clusterrolebinding wallboard -p '{"subjects": [{"kind": "User", "name": "wallboard"}]}'

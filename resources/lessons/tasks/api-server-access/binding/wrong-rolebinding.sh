@@ -1,0 +1,1 @@
+kubectl delete rolebinding wallboard || true

@@ -1,0 +1,2 @@
+sed -i 's|- kube-apiserver$|&\n    - --anonymous-auth=false|' \
+  /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -1,0 +1,2 @@
+: > /etc/kubernetes/pki/tokens.csv
+crictl stop $(crictl ps -q --name kube-apiserver)

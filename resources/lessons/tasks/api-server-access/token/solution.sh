@@ -1,0 +1,1 @@
+sed -i '/--token-auth-file=/d' /etc/kubernetes/manifests/kube-apiserver.yaml

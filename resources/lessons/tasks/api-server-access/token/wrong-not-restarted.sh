@@ -1,0 +1,1 @@
+: > /etc/kubernetes/pki/tokens.csv

@@ -1,2 +1,0 @@
-kubectl delete clusterrolebinding wallboard
-sed -i '/--token-auth-file=/d' /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -1,0 +1,2 @@
+yq -i '.spec.containers[0].command += ["--audit-policy-file=/etc/kubernetes/pki/audit.yaml", "--audit-log-path=/logs/audit.log"]' \
+  /etc/kubernetes/manifests/kube-apiserver.yaml

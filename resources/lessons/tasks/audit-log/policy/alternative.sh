@@ -1,0 +1,1 @@
+yq -i '.rules = [{"level": "Metadata", "resources": [{"resources": ["secrets"]}]}, {"level": "None"}]' /etc/kubernetes/pki/audit.yaml

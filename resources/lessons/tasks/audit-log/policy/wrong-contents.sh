@@ -1,0 +1,1 @@
+sed -i 's/LEVEL/Request/; s/RESOURCE/secrets/' /etc/kubernetes/pki/audit.yaml

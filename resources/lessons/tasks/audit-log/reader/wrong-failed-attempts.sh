@@ -1,0 +1,1 @@
+echo ben > /root/reader.txt

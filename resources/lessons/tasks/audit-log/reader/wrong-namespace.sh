@@ -1,0 +1,1 @@
+echo staff > /root/reader.txt

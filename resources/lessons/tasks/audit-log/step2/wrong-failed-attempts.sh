@@ -1,2 +1,0 @@
-echo ben > /root/reader.txt
-echo eli > /root/granter.txt

@@ -1,0 +1,1 @@
+echo dev > /root/granter.txt

@@ -1,0 +1,1 @@
+sed -i 's|KEY|my-password|' /etc/kubernetes/pki/encryption.yaml

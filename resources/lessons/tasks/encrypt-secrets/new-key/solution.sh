@@ -1,0 +1,5 @@
+# The new key goes first. The old key still decrypts.
+key=$(head -c 32 /dev/urandom | base64) yq -i '.resources[0].providers[0].secretbox.keys |=
+  [{"name": "key2", "secret": strenv(key)}] + .' /etc/kubernetes/pki/encryption.yaml
+crictl stop $(crictl ps -q --name kube-apiserver)
+until kubectl get --raw /readyz; do sleep 5; done

@@ -1,0 +1,1 @@
+kubectl annotate secrets,configmaps --all -A --overwrite rewritten=2

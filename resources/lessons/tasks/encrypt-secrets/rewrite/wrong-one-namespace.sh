@@ -1,0 +1,1 @@
+kubectl get secrets -n shop -o json | kubectl replace -f -

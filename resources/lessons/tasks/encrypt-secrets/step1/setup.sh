@@ -1,4 +1,0 @@
-set -e
-kubectl create namespace shop
-kubectl -n shop create secret generic payment-key --from-literal=key=practice-4471
-kubectl create secret generic mail-key --from-literal=key=practice-9024

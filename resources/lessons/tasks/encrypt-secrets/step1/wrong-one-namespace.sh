@@ -1,0 +1,1 @@
+kubectl get secrets -o json | kubectl replace -f -

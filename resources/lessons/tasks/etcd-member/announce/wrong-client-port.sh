@@ -1,0 +1,1 @@
+etcdctl member add controlplane-3 --peer-urls=https://192.168.64.12:2379

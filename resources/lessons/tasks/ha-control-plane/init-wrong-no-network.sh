@@ -1,4 +1,0 @@
-set -e
-kubeadm init --control-plane-endpoint=192.168.64.5:6443 --pod-network-cidr=10.244.0.0/16 --upload-certs
-mkdir -p ~/.kube
-cp /etc/kubernetes/admin.conf ~/.kube/config

@@ -1,0 +1,2 @@
+mkdir -p ~/.kube
+cat /etc/kubernetes/admin.conf > ~/.kube/config

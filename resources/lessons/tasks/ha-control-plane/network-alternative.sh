@@ -1,0 +1,1 @@
+kubectl create -f /root/kube-flannel.yaml

@@ -1,0 +1,1 @@
+kubectl apply -f /root/kube-flannel.yaml --dry-run=client

@@ -1,0 +1,1 @@
+kubeadm token create --print-join-command

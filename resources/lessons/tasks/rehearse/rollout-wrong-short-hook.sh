@@ -1,0 +1,2 @@
+sed -i '/containerPort: 80/a\        lifecycle: {preStop: {sleep: {seconds: 1}}}' web.yaml
+kubectl apply -f web.yaml
