@@ -18,7 +18,7 @@ const all = (names: string, kind: Type = 'any'): Fields =>
 
 const generatorOptions = all('labels annotations disableNameSuffixHash immutable')
 const generator = { ...all('name namespace behavior literals files envs env'), options: generatorOptions }
-const image = all('name newName newTag tagSuffix digest')
+const imageFields = 'name newName newTag tagSuffix digest'
 const selector = all('group version kind name namespace labelSelector annotationSelector')
 const patch: Fields = {
   ...all('path patch'),
@@ -47,15 +47,15 @@ export const transformerFields: Fields = {
   ...all('path patch jsonOp patches setRoleBindingSubjects', 'string'),
   unsetOnly: 'boolean',
   paths: ['string'],
-  imageTag: image,
+  imageTag: all(imageFields),
   replica: all('name count'),
   fieldSpecs: [fieldSpec],
   replacements: [replacementFields],
 }
 
 const kustomizationFields: Fields = {
-  ...all(`apiVersion kind metadata resources bases components namespace namePrefix nameSuffix commonLabels
-    commonAnnotations patchesStrategicMerge`),
+  ...all('apiVersion kind metadata resources bases components commonLabels commonAnnotations patchesStrategicMerge'),
+  ...all('namespace namePrefix nameSuffix', 'string'),
   ...all(
     `generators validators crds openapi helmCharts helmGlobals helmChartInflationGenerator
     buildMetadata imageTags`,
@@ -64,8 +64,8 @@ const kustomizationFields: Fields = {
   labels: { ...all('pairs includeSelectors includeTemplates'), fields: [fieldSpec] },
   ...all('transformers configurations', ['string']),
   replacements: [replacementFields],
-  images: image,
-  replicas: all('name count'),
+  images: all(imageFields, 'string'),
+  replicas: { name: 'string', count: 'number' },
   patches: patch,
   patchesJson6902: patch,
   configMapGenerator: generator,

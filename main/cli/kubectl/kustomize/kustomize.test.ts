@@ -91,3 +91,12 @@ test('sorts output in legacy order, with namespaces first and webhooks last', as
     'ValidatingWebhookConfiguration/x',
   ])
 })
+
+test.each([
+  ['images: [{name: nginx, newTag: 1.20}]', 'images.newTag must be a string'],
+  ['nameSuffix: 2', 'nameSuffix must be a string'],
+  ['replicas: [{name: web, count: "2"}]', 'replicas.count must be a number'],
+])('refuses the wrong type in %s', async (line, message) => {
+  const files = { ...base, '/top/kustomization.yaml': `resources: [../base]\n${line}\n` }
+  await expect(names(files, '/top')).rejects.toThrow(message)
+})
