@@ -1,4 +1,4 @@
 . /opt/orrery/lesson.sh
 check 'Service api responds on controlplane' responds api 80
-guard 'It responds on node01' saying 'A request from node01 gets no answer' \
+guard 'Service api responds on node01' saying 'A request from node01 gets no answer' \
   ssh node01 curl -fsS -m 1 "http://$(field service/api .spec.clusterIP)"

@@ -13,4 +13,4 @@ routes() {
 }
 check "blog.html holds the blog's page" grep 'It works' /root/blog.html
 check 'The controller routes blog.example to blog' routes blog.example 'It works'
-guard 'It routes shop.example to web' routes shop.example 'Welcome to nginx'
+guard 'The controller still routes shop.example to web' routes shop.example 'Welcome to nginx'

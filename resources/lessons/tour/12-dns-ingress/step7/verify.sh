@@ -12,4 +12,4 @@ routes() {
   esac
 }
 check 'The Gateway routes blog.example to blog' routes blog.example 'It works'
-guard 'It routes shop.example to web' routes shop.example 'Welcome to nginx'
+guard 'The Gateway still routes shop.example to web' routes shop.example 'Welcome to nginx'

@@ -9,4 +9,4 @@ own_user() {
 }
 guard 'The controller manager verifies the server' saying 'Its kubeconfig skips the verification' \
   not prints 'insecure-skip-tls-verify: true' kubectl config view --minify --kubeconfig="$kubeconfig"
-guard 'It keeps its own user' own_user
+guard 'The controller manager keeps its own user' own_user

@@ -1,3 +1,3 @@
 . /opt/orrery/assemble.sh
 check 'Pod picky is ready' ready pod/picky
-check 'It still asks for the same kind of node' equals ssd pod/picky .spec.nodeSelector.disk
+check 'Pod picky still asks for the same kind of node' equals ssd pod/picky .spec.nodeSelector.disk
