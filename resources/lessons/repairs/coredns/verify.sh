@@ -9,7 +9,7 @@ resolves() {
 others_resolve() { resolves kubernetes default && resolves kube-dns kube-system && resolves storefront shop; }
 check 'client reaches storefront' saying 'A request from client to http://storefront does not get the page' \
   prints nginx client wget -q -T 1 -O - http://storefront
-check 'It can find other Services too' others_resolve
+check 'client can find other Services too' others_resolve
 # The upstream server knows no such name, and says so. A server that cannot ask it fails instead.
 forwards() {
   local server

@@ -14,7 +14,7 @@ updated() {
     rolled_out deployment/storefront 2 -n shop
 }
 check 'The release is deployed on chart version 1.1.0' deployed
-check 'It has the values from before the pipeline ran' saying 'The release has other values now' \
+check 'The release has the values from before the pipeline ran' saying 'The release has other values now' \
   same_values
 check "Deployment storefront has 2 ready replicas of that chart's image" updated
 check 'Service storefront responds on port 80' prints nginx responds storefront 80 -n shop

@@ -6,5 +6,5 @@ updated() {
     { prints "^$wanted $wanted\$" images || found "Its pods have the images: $(images)."; }
 }
 check 'Deployment storefront has 2 ready, up-to-date replicas' rolled_out deployment/storefront 2 -n shop
-check 'It runs the Alpine build of nginx 1.27' updated
+check 'The Deployment runs the Alpine build of nginx 1.27' updated
 guard 'Service storefront responds on port 80' serves nginx storefront 80 storefront -n shop

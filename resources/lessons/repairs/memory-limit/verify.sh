@@ -6,7 +6,7 @@ container='.spec.template.spec.containers[0]'
 check 'Deployment storefront has 1 ready, up-to-date replica' rolled_out deployment/storefront 1 -n shop
 check 'The pod has stayed up for 10 seconds' saying 'No pod has been running for that long' \
   equals 1 deployment/storefront .status.availableReplicas -n shop
-guard 'It can never use more than 512 MiB' \
+guard 'The pod can never use more than 512 MiB' \
   saying 'It may use \(if . == "" then "all the memory of its node" else . end)' between 1 512Mi "$limit"
 guard 'The command is unchanged' \
   saying 'The container runs: \(.spec.template.spec.containers[0] | .command + .args // [] | join(" ") | words)' \

@@ -15,7 +15,7 @@ no_other_objects() {
   up && { ! as_node auth can-i --list -n vault | grep -E '^(\*|secrets|configmaps|pods|serviceaccounts)[ ./]' ||
     found "The kubelet's credentials reach objects that have nothing to do with its pods"; }
 }
-check 'It reaches no further than its pods' no_other_objects
-check 'It cannot give itself the label' \
+check 'The node has access only to what its pods need' no_other_objects
+check 'The node cannot give itself the label' \
   refused label node controlplane node-restriction.kubernetes.io/orrery-check=true --dry-run=server
 check 'The kubelet can do its work' works

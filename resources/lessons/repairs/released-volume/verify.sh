@@ -9,4 +9,4 @@ on_old_storage() {
 }
 check 'Deployment storefront has 1 ready, up-to-date replica' rolled_out deployment/storefront 1 -n shop
 check 'Service storefront serves the old data' serves '1042 orders' storefront 80 storefront -n shop
-check 'Its claim is bound to the old storage' on_old_storage
+check 'The claim of storefront is bound to the old storage' on_old_storage

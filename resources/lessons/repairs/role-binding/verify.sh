@@ -1,11 +1,11 @@
 . /opt/orrery/lesson.sh
 account=system:serviceaccount:shop:storefront
-check 'It can list pods' saying 'The ServiceAccount gets Forbidden when it lists pods' \
+check 'The ServiceAccount can list pods' saying 'The ServiceAccount gets Forbidden when it lists pods' \
   kubectl auth can-i list pods -n shop --as=$account
-check 'It can get a pod' saying 'The ServiceAccount gets Forbidden when it gets a pod' \
+check 'The ServiceAccount can get a pod' saying 'The ServiceAccount gets Forbidden when it gets a pod' \
   kubectl auth can-i get pods -n shop --as=$account
-guard 'It can do nothing else in the namespace' only_rights '(get|list) pods' $account shop
-guard 'It has no rights in other namespaces' only_rights '' $account default
+guard 'The ServiceAccount can do nothing else in the namespace' only_rights '(get|list) pods' $account shop
+guard 'The ServiceAccount has no rights in other namespaces' only_rights '' $account default
 guard 'Other ServiceAccounts have no rights' only_rights '' system:serviceaccount:shop:default shop
 # The first binding may stay.
 guard 'No other account has been given a role' saying 'A RoleBinding in shop names another account' \
