@@ -11,7 +11,7 @@ both='[.items[] | select(.metadata.deletionTimestamp == null and .metadata.owner
   | select(any(.status.conditions[]?; .type == "Ready" and .status == "True")).spec.nodeName]
   | contains(["node02", "node03"])'
 check 'storefront has 4 ready replicas' rolled_out deployment/storefront 4 -n shop
-check 'They run on node02 and node03' \
+check 'The replicas run on node02 and node03' \
   saying 'Ready pods run on: \([.items[] | select(.metadata.deletionTimestamp == null
     and any(.status.conditions[]?; .type == "Ready" and .status == "True")).spec.nodeName] | unique | words)' \
   satisfies pods "$both" -n shop -l app=storefront
