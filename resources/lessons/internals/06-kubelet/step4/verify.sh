@@ -8,5 +8,5 @@ replaced() {
   ready pod/web
 }
 check 'Pod web runs in a new sandbox' replaced
-guard 'It is the same pod' saying 'It was deleted and created again' \
+guard 'Pod web is still the same pod' saying 'It was deleted and created again' \
   unchanged pod/web .metadata.uid

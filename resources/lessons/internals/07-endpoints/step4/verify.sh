@@ -8,4 +8,4 @@ reaches() {
       -l kubernetes.io/service-name=legacy
 }
 check 'Service legacy leads to blue' reaches
-guard 'It has no selector' saying 'It selects \(.spec.selector | words)' satisfies service/legacy '.spec.selector | length == 0'
+guard 'Service legacy has no selector' saying 'It selects \(.spec.selector | words)' satisfies service/legacy '.spec.selector | length == 0'

@@ -12,4 +12,4 @@ took_over() {
       satisfies lease/kube-controller-manager '.spec.holderIdentity | test("^controlplane.*_")' -n kube-system
 }
 check 'Another controller manager leads' took_over
-guard 'All three are running' running
+guard 'All three controller managers are running' running
