@@ -1,4 +1,4 @@
-goal: Add a user `<user>` to your kubeconfig, who logs in with the token `<value>-<port>`.
+goal: Add a user `<user>` to your kubeconfig. The user logs in with the token `<value>-<port>`.
 command: kubectl config set-credentials
 level: 2
 topics: [ckad/access, cka/rbac]

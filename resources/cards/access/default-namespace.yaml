@@ -7,6 +7,6 @@ view: map
 setup: namespace <elsewhere>
 check: config_conforms '.["current-context"] as $name | want("the namespace"; .contexts | named($name).context.namespace; "<elsewhere>")'
 answer: kubectl config set-context --current --namespace=<elsewhere>
-note: It saves `-n` on every command, until you change it again.
+note: You then do not need `-n` on every command, until you change the default again.
 alternative: kubectl config set-context $(kubectl config current-context) --namespace <elsewhere>
 nearMiss: kubectl config set-context <elsewhere>

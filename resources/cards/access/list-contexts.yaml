@@ -10,6 +10,6 @@ output:
   is:
     the names of the contexts: kubectl config get-contexts -o name --kubeconfig /root/.kube/config
 answer: kubectl config get-contexts -o name
-note: Without `-o name`, a star marks the current one.
+note: Without `-o name`, a star marks the current context.
 alternative: kubectl config view -o jsonpath='{.contexts[*].name}'
 nearMiss: kubectl config get-contexts

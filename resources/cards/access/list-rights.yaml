@@ -13,6 +13,6 @@ output:
     the rights that <name> was given: lines '<secret> configmaps get'
     the rights that every ServiceAccount has: lines /healthz
 answer: kubectl auth can-i --list --as=system:serviceaccount:<namespace>:<name>
-note: The list joins all its bindings, including those of its groups.
+note: The list combines all the account's bindings, including the bindings of its groups.
 alternative: kubectl --as system:serviceaccount:<namespace>:<name> -n <namespace> auth can-i --list --no-headers
 nearMiss: kubectl auth can-i --list --as=<name>

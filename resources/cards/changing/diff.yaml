@@ -1,4 +1,4 @@
-goal: Show the old and the new image that applying `<name>.yaml` would swap, without applying it.
+goal: Applying `<name>.yaml` would change an image. Show the old and the new image, without applying the file.
 command: kubectl diff
 keywords: preview or compare changes
 level: 2

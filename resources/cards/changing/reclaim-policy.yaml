@@ -8,7 +8,7 @@ setup: |
     accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Delete, hostPath: {path: /tmp/<name>}}}' | create
 check: conforms persistentvolume/<name> 'want(.spec.persistentVolumeReclaimPolicy; "Retain")'
 answer: kubectl patch pv <name> -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
-note: The volume and its data then outlast the claim. Only a StorageClass calls this field `reclaimPolicy`.
+note: The volume and its data then stay when the claim is deleted. Only a StorageClass calls this field `reclaimPolicy`.
 alternative: |-
   kubectl get pv <name> -o yaml | sed 's/Policy: Delete/Policy: Retain/' | kubectl replace -f -
 nearMiss: kubectl patch pv <name> -p '{"spec":{"reclaimPolicy":"Retain"}}'

@@ -10,6 +10,6 @@ setup: |-
       clientConfig: {service: {namespace: checks, name: <name>}}}]}' | create
 check: conforms validatingwebhookconfiguration/<name> 'want(.webhooks[0].failurePolicy; "Fail")'
 answer: kubectl patch validatingwebhookconfiguration <name> -p '{"webhooks":[{"name":"check.example.com","failurePolicy":"Fail"}]}'
-note: If such a webhook checks pods, exempt its own namespace, or its pod cannot be replaced while it is down.
+note: If such a webhook checks pods, exempt its own namespace. Otherwise, its pod cannot be replaced while the webhook is down.
 alternative: kubectl get validatingwebhookconfiguration <name> -o yaml | sed 's/Ignore/Fail/' | kubectl replace -f -
 nearMiss: kubectl patch validatingwebhookconfiguration <name> -p '{"webhooks":[{"name":"check.example.com","timeoutSeconds":1}]}'

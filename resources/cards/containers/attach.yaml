@@ -8,6 +8,6 @@ setup: |-
 check: kubectl logs <name> | grep -qx 'got <value>' || found 'The process has not read the line <value>'
 answer: kubectl attach <name> -i
 keys: "<value>\r\x04\x03"
-note: Then type the line. `attach` joins the running process, where `exec` starts a new one.
+note: Then type the line. `attach` joins the running process, while `exec` starts a new process.
 alternative: echo <value> | timeout 3 kubectl attach -i pod/<name>
 nearMiss: echo <value> | kubectl exec -i <name> -- cat

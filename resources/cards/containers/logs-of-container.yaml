@@ -10,6 +10,6 @@ output:
   lacks:
     the log of the other container: lines <secret>
 answer: kubectl logs <name> -c <third>
-note: Without `-c`, kubectl takes the pod's default container, which is usually the first.
+note: Without `-c`, kubectl takes the pod's default container, which is usually the first container.
 alternative: kubectl logs <name> <third>
 nearMiss: kubectl logs <name>

@@ -10,6 +10,6 @@ check: |
   ! grep -q INFO errors.log || found 'errors.log has other lines too'
 answer: kubectl logs deploy/<name> | grep ERROR > errors.log
 note: |-
-  `deploy/NAME` picks one of its pods. `--all-pods` reads them all.
+  `deploy/NAME` picks one pod of the Deployment. `--all-pods` reads the logs of all its pods.
 alternative: kubectl logs -l app=<name> | sed -n /ERROR/p | tee errors.log
 nearMiss: kubectl logs deploy/<name> > errors.log

@@ -12,6 +12,6 @@ output:
   lacks:
     requests, which are not usage: lines requests Requests
 answer: kubectl top pods -n kube-system
-note: Add `--sort-by=cpu` or `--sort-by=memory` to find the busiest, and `--containers` for each container.
+note: Add `--sort-by=cpu` or `--sort-by=memory` to find the busiest pods. `--containers` shows each container.
 alternative: kubectl top pod -A --sort-by=memory --no-headers
 nearMiss: kubectl get pods -n kube-system -o wide

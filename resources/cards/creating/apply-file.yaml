@@ -7,6 +7,6 @@ setup: manifest <name>.yaml create deployment <name>-<secret> --image=<image>
 check: saying 'The Deployment of <name>.yaml does not exist' satisfies deployments 'any(.items[]; .metadata.name == "<name>-<secret>")'
 answer: kubectl apply -f <name>.yaml
 note: |-
-  `apply` also updates the object after you edit the file, which `create` refuses.
+  `apply` also updates the object after you edit the file. `create` refuses to do that.
 alternative: kubectl create -f - < <name>.yaml
 nearMiss: kubectl apply -f <name>.yaml --dry-run=server

@@ -1,4 +1,4 @@
-goal: Apply all manifests in the folder `<name>`, including those in its subfolders.
+goal: Apply all manifests in the folder `<name>`, including the manifests in its subfolders.
 command: kubectl apply
 keywords: several YAML files
 level: 2

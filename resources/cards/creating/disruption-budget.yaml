@@ -7,6 +7,6 @@ setup: deployment <name> --replicas=3
 check: |-
   conforms poddisruptionbudget/<name> '.spec | want(.minAvailable; 2), accept(.selector; selects({app: "<name>"}) and (selects({app: "<other>"}) or selects({}) | not); "app=<name>")'
 answer: kubectl create pdb <name> --selector=app=<name> --min-available=2
-note: It limits evictions, such as those of `drain`. It does not stop `kubectl delete`.
+note: It limits evictions, such as the evictions of `drain`. It does not stop `kubectl delete`.
 alternative: kubectl create poddisruptionbudget <name> --min-available 2 --selector app=<name> --dry-run=client -o yaml | kubectl apply -f -
 nearMiss: kubectl create pdb <name> --selector=app=<name> --max-unavailable=2

@@ -8,6 +8,6 @@ check: |-
   conforms service/<name> 'want(.spec.selector; {app: "<name>"}), forwards("<port>"; "80")'
 answer: kubectl expose deploy <name> --port=<port> --target-port=80
 note: |-
-  `expose` copies the selector. Without `--target-port`, it is the same as `--port`.
+  `expose` copies the selector. Without `--target-port`, the target port is the same as `--port`.
 alternative: kubectl create service clusterip <name> --tcp=<port>:80
 nearMiss: kubectl expose deploy <name> --port=<port>

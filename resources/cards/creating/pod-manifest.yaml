@@ -8,6 +8,6 @@ check: |
   file_conforms pod.yaml 'want(.apiVersion; "v1"), want(.kind; "Pod"), want(.metadata.name; "<name>"), want(.spec.containers[0].image; "<image>")'
   gone pod/<name>
 answer: kubectl run <name> --image=<image> --dry-run=client -o yaml > pod.yaml
-note: This is the quickest start for any manifest that needs a field for which there is no flag.
+note: Start this way when you need a field that has no flag. Then add the field to the file.
 alternative: kubectl run <name> --image=<image> --dry-run=server -o yaml | tee pod.yaml
 nearMiss: kubectl run <name> --image=<image> -o yaml > pod.yaml

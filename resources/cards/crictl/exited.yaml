@@ -1,4 +1,4 @@
-goal: List the containers of this node, including those that have exited.
+goal: List the containers of this node, including containers that have exited.
 command: crictl ps
 level: 2
 topics: [cka/debug-components, ckad/debugging]

@@ -11,6 +11,6 @@ output:
   has:
     the log of the container <name>: kubectl logs <name>
 answer: crictl logs $(crictl ps -q --name '^<name>$')
-note: It takes a container's ID, or the start of one. The files are in `/var/log/pods`.
+note: It takes a container's ID, or the first characters of the ID. The files are in `/var/log/pods`.
 alternative: cat /var/log/pods/<namespace>_<name>_*/<name>/0.log
 nearMiss: crictl logs <name>

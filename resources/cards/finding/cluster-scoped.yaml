@@ -10,6 +10,6 @@ output:
     namespaced types: lines 'configmaps|ConfigMap' 'deployments|Deployment'
 answer: kubectl api-resources --namespaced=false
 note: |-
-  `-n` has no effect on these, and only a ClusterRoleBinding grants access to them.
+  `-n` has no effect on these types, and only a ClusterRoleBinding grants access to them.
 alternative: kubectl api-resources | awk '$(NF-1) == "false" { print $NF }'
 nearMiss: kubectl api-resources --namespaced

@@ -8,6 +8,6 @@ output:
   has:
     the versions of orrery/nginx: helm search repo orrery/nginx --versions -o json | jq -r '.[].version'
 answer: helm search repo orrery/nginx --versions
-note: Without `--versions`, you see only the newest.
+note: Without `--versions`, you see only the newest version.
 alternative: helm search repo nginx -l
 nearMiss: helm search repo orrery/nginx

@@ -8,6 +8,6 @@ setup: |
   helm install <name> orrery/nginx --set owner=<secret>
 check: release_conforms <name> 'want("replicaCount"; .values.replicaCount | tonumber; <count>), must(.values.owner == "<secret>"; "has lost its earlier values")'
 answer: helm upgrade <name> orrery/nginx --reuse-values --set replicaCount=<count>
-note: As soon as you pass any value, an upgrade otherwise forgets the earlier ones.
+note: Without `--reuse-values`, an upgrade that sets any value forgets the earlier values.
 alternative: helm get values <name> -o yaml | helm upgrade <name> orrery/nginx -f - --set replicaCount=<count>
 nearMiss: helm upgrade <name> orrery/nginx --set replicaCount=<count>

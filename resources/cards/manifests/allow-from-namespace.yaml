@@ -1,5 +1,5 @@
 goal: |-
-  Create a NetworkPolicy `<name>`: pods with `app=<name>` accept connections, on any port, only from the pods with `app=<other>` in the namespace `<elsewhere>`. Restrict nothing else.
+  Create a NetworkPolicy `<name>`. Pods with `app=<name>` accept connections, on any port, only from the pods with `app=<other>` in the namespace `<elsewhere>`. Restrict nothing else.
 command: kubectl apply
 level: 3
 minutes: 3
@@ -30,7 +30,7 @@ manifest: |-
         podSelector:
           matchLabels: {app: <other>}
 answer: kubectl apply -f <manifest>
-note: Two selectors in one item must both match. As two items, either is enough.
+note: Two selectors in one item must both match. If they are two items, a match with either is enough.
 alternative: |-
   kubectl label namespace <elsewhere> team=a && sed 's|kubernetes.io/metadata.name: .*|team: a|' <manifest> | kubectl apply -f -
 nearMiss: sed 's/^      podSelector/    - podSelector/' <manifest> | kubectl apply -f -

@@ -1,5 +1,5 @@
 goal: |-
-  Create a NetworkPolicy `<name>`: pods with `app=<name>` accept connections only from this namespace's pods with `app=<other>`, and only on TCP port <port>. Restrict nothing else.
+  Create a NetworkPolicy `<name>`. Pods with `app=<name>` accept connections only from this namespace's pods with `app=<other>`, and only on TCP port <port>. Restrict nothing else.
 command: kubectl apply
 level: 2
 minutes: 3

@@ -1,4 +1,4 @@
-goal: Leave the container `busybox` of Deployment `<name>` only the capability `<capability>`, and forbid privilege escalation.
+goal: The container `busybox` of Deployment `<name>` must keep only the capability `<capability>`. Also forbid privilege escalation.
 command: kubectl patch
 level: 2
 minutes: 2

@@ -1,4 +1,4 @@
-goal: Create a PersistentVolumeClaim `<name>` for `<count>Gi` of the StorageClass `<value>`, which the pods of one node can mount for reading and writing.
+goal: Create a PersistentVolumeClaim `<name>` for `<count>Gi` of the StorageClass `<value>`. The pods of one node must be able to mount it for reading and writing.
 command: kubectl apply
 level: 2
 minutes: 2
@@ -21,6 +21,6 @@ manifest: |-
         storage: <count>Gi
 answer: kubectl apply -f <manifest>
 note: |-
-  `ReadWriteOnce` means one node, and `ReadWriteOncePod` one pod. This class waits for a pod, so the claim stays Pending.
+  `ReadWriteOnce` means one node, and `ReadWriteOncePod` means one pod. This class waits for a pod, so the claim stays Pending.
 alternative: sed "s/<count>Gi/$((<count> << 30))/" <manifest> | kubectl apply -f -
 nearMiss: sed 's/Gi$/G/' <manifest> | kubectl apply -f -

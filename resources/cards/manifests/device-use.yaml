@@ -1,5 +1,5 @@
 goal: |-
-  Let the container `nginx` of Deployment `<name>` use a GPU from the ResourceClaimTemplate `<other>`. This cluster has none, so the new pod will wait.
+  Let the container `nginx` of Deployment `<name>` use a GPU from the ResourceClaimTemplate `<other>`. This cluster has no GPU, so the new pod will wait.
 command: kubectl patch
 keywords: GPU, DRA, dynamic resource allocation
 level: 3

@@ -1,5 +1,5 @@
 goal: |-
-  Create a NetworkPolicy `<name>`: pods with `app=<name>` may connect only to the addresses in `192.0.2.0/24`, except `192.0.2.<count>`. They need no DNS. Restrict nothing else.
+  Create a NetworkPolicy `<name>`. Pods with `app=<name>` may connect only to the addresses in `192.0.2.0/24`, except `192.0.2.<count>`. They need no DNS. Restrict nothing else.
 command: kubectl apply
 level: 3
 minutes: 2
@@ -27,7 +27,7 @@ manifest: |-
           except: [192.0.2.<count>/32]
 answer: kubectl apply -f <manifest>
 note: |-
-  `except` takes ranges, so one address needs `/32`. Policies only allow, so no second rule could take it away.
+  `except` takes ranges, so one address needs `/32`. Policies can only allow traffic, so a second rule could not block that address.
 alternative: |-
   sed 's/matchLabels: {app: <name>}/matchExpressions: [{key: app, operator: In, values: [<name>]}]/' <manifest> | kubectl apply -f -
 nearMiss: sed '/except/d' <manifest> | kubectl apply -f -

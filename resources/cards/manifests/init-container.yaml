@@ -1,4 +1,4 @@
-goal: Give Deployment `<name>` an init container `<other>` that runs `touch /work/ready` in `busybox:1.37`. It has an emptyDir at `/work`, which the container `nginx` has at `/<value>`.
+goal: Give Deployment `<name>` an init container `<other>` that runs `touch /work/ready` in `busybox:1.37`. It has an emptyDir at `/work`, and the container `nginx` has the same volume at `/<value>`.
 command: kubectl patch
 keywords: prepare or copy files before a container starts
 level: 2

@@ -1,5 +1,5 @@
 goal: |-
-  Create a NetworkPolicy `<name>`: pods with `app=<name>` may connect only to TCP port <port> of this namespace's pods with `app=<other>`, and to port 53 for DNS. Restrict nothing else.
+  Create a NetworkPolicy `<name>`. Pods with `app=<name>` may connect only to TCP port <port> of this namespace's pods with `app=<other>`, and to port 53 for DNS. Restrict nothing else.
 command: kubectl apply
 level: 3
 minutes: 3

@@ -21,7 +21,7 @@ manifest: |-
         memory: <memory>
 answer: kubectl apply -f <manifest>
 note: |-
-  `default` is the limit, and `defaultRequest` the request. Only new pods get them.
+  `default` is the limit, and `defaultRequest` is the request. Only new pods get these defaults.
 alternative: |-
   sed 's/cpu: .*/cpu: 0.0<count>/; s/default:/max:/' <manifest> | kubectl apply -f -
 nearMiss: |-

@@ -1,4 +1,4 @@
-goal: Have the container `nginx` of Deployment `<name>` restarted when the command `cat /etc/nginx/nginx.conf` fails <times> times in a row. The first test comes after <count> seconds.
+goal: The container `nginx` of Deployment `<name>` must be restarted when the command `cat /etc/nginx/nginx.conf` fails <times> times in a row. The first test comes after <count> seconds.
 command: kubectl patch
 level: 2
 minutes: 2

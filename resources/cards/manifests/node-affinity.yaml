@@ -1,4 +1,4 @@
-goal: The pods of Deployment `<name>` may be scheduled only on nodes whose label `<key>` is `<value>` or `<otherValue>`, and on either kind.
+goal: The pods of Deployment `<name>` may be scheduled only on nodes whose label `<key>` is `<value>` or `<otherValue>`. Both kinds of node must be allowed.
 command: kubectl patch
 level: 3
 minutes: 3

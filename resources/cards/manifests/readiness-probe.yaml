@@ -1,4 +1,4 @@
-goal: A pod of Deployment `<name>` must get traffic only while an HTTP request for `/index.html` on port 80 succeeds. Have that tested every <count> seconds, in the container `nginx`.
+goal: A pod of Deployment `<name>` must get traffic only while an HTTP request for `/index.html` on port 80 succeeds. Test that every <count> seconds, in the container `nginx`.
 command: kubectl patch
 level: 2
 minutes: 2

@@ -23,7 +23,7 @@ manifest: |-
       - {name: <other>, port: <port>, weight: 20}
       - {name: <third>, port: <port>, weight: 80}
 answer: kubectl apply -f <manifest>
-note: Weights are proportions within one rule. Of two rules that match alike, the first takes every request.
+note: Weights are proportions within one rule. If two rules match equally well, the first rule takes every request.
 alternative: |-
   sed 's/, weight: 20//; s/weight: 80/weight: 4/' <manifest> | kubectl apply -f -
 nearMiss: |-

@@ -17,7 +17,7 @@ manifest: |-
           fsGroup: 2000
 answer: kubectl patch deploy <name> --patch-file <manifest>
 note: |-
-  `fsGroup` exists only for the pod. A container's own `runAsUser` overrides that of the pod.
+  `fsGroup` exists only for the pod. A container's own `runAsUser` overrides the pod's `runAsUser`.
 alternative: |-
   kubectl patch deploy <name> -p '{"spec": {"template": {"spec": {"securityContext": {"fsGroup": 2000}, "containers": [{"name": "busybox", "securityContext": {"runAsUser": <port>, "runAsGroup": <otherPort>}}]}}}}'
 nearMiss: |-

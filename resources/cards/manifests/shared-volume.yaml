@@ -1,4 +1,4 @@
-goal: Add a container `<other>` to Deployment `<name>` that runs `sleep 3600` in `busybox:1.37`. Share an emptyDir, at `/var/log/nginx` in the container `nginx` and at `/logs` in the new one.
+goal: Add a container `<other>` to Deployment `<name>` that runs `sleep 3600` in `busybox:1.37`. Share an emptyDir, at `/var/log/nginx` in the container `nginx` and at `/logs` in the new container.
 command: kubectl patch
 keywords: share storage or files between containers, sidecar
 level: 2

@@ -1,4 +1,4 @@
-goal: Give the container `nginx` of Deployment `<name>` 120 seconds in all to open TCP port 80, before its liveness probe applies. Test the port every 5 seconds.
+goal: Give the container `nginx` of Deployment `<name>` 120 seconds in total to open TCP port 80, before its liveness probe applies. Test the port every 5 seconds.
 command: kubectl patch
 level: 3
 minutes: 2
@@ -20,7 +20,7 @@ manifest: |-
             periodSeconds: 5
             failureThreshold: 24
 answer: kubectl patch deploy <name> --patch-file <manifest>
-note: The limit is `periodSeconds` times `failureThreshold`. The other probes wait until this one has passed.
+note: The limit is `periodSeconds` times `failureThreshold`. The other probes wait until the startup probe has passed.
 alternative: |-
   sed 's/failureThreshold: 24/failureThreshold: 22\n          initialDelaySeconds: 10/' <manifest> > patch.yaml && kubectl patch deploy <name> --patch-file patch.yaml
 nearMiss: |-

@@ -1,4 +1,4 @@
-goal: Create a StorageClass `<name>` for the provisioner `rancher.io/local-path`. Its volumes are created only once a pod needs them, and outlast their claims.
+goal: Create a StorageClass `<name>` for the provisioner `rancher.io/local-path`. Its volumes are created only once a pod needs them, and stay when their claims are deleted.
 command: kubectl apply
 level: 2
 minutes: 2

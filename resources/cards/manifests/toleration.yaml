@@ -20,6 +20,6 @@ manifest: |-
           value: <value>
           effect: NoSchedule
 answer: kubectl patch deploy <name> --patch-file <manifest>
-note: A toleration permits a node, and does not choose it. That takes a node selector or affinity.
+note: A toleration permits a node, but does not choose it. To choose a node, use a node selector or affinity.
 alternative: sed '/operator/d; /effect/d' <manifest> > patch.yaml && kubectl patch deploy <name> --patch-file patch.yaml
 nearMiss: sed '/value:/d; s/Equal/Exists/' <manifest> > patch.yaml && kubectl patch deploy <name> --patch-file patch.yaml

@@ -12,6 +12,6 @@ output:
     several nodes on one line: lines 'node01 node02'
   perLine: true
 answer: kubectl get nodes -o custom-columns='NODE:.metadata.name,TAINTS:.spec.taints[*].key'
-note: For a quick look, `kubectl describe nodes | grep Taints` shows the first taint of each.
+note: For a quick look, `kubectl describe nodes | grep Taints` shows the first taint of each node.
 alternative: kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.spec.taints}{"\n"}{end}'
 nearMiss: kubectl get nodes --show-labels

@@ -1,4 +1,4 @@
-goal: Taint `<node>` with `<key>=<value>`, so that new pods without a toleration are refused and running ones stay.
+goal: Taint `<node>` with `<key>=<value>`, so that new pods without a toleration are refused and running pods stay.
 command: kubectl taint
 level: 1
 topics: [cka/scheduling]

@@ -10,6 +10,6 @@ output:
     the decoded password: lines <secret>
 answer: kubectl get secret <name> -o jsonpath='{.data.password}' | base64 -d
 note: |-
-  Base64 is an encoding and no protection: whoever may get a Secret can read it.
+  Base64 is an encoding and does not protect the value. Anyone who may get a Secret can read it.
 alternative: kubectl get secret <name> -o go-template='{{.data.password | base64decode}}'
 nearMiss: kubectl get secret <name> -o jsonpath='{.data.password}'

@@ -8,6 +8,6 @@ output:
   has:
     the URL of the request for the pods: echo "$(kubectl config view -o 'jsonpath={..server}')/api/v1/namespaces/<namespace>/pods"
 answer: kubectl get pods -v=6
-note: Level 7 adds the headers, and level 8 the bodies.
+note: Level 7 adds the headers, and level 8 adds the bodies.
 alternative: kubectl get pods --v 7
 nearMiss: kubectl get pods -v=2

@@ -11,6 +11,6 @@ output:
   is:
     the name of that Secret: lines db-<secret>
 answer: kubectl get deploy <name> -o jsonpath='{..secretKeyRef.name}'
-note: Two dots search at every depth, which saves the long path to `env`.
+note: Two dots search at every depth, so you do not need the long path to `env`.
 alternative: kubectl get deploy <name> -o json | jq -r '.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name'
 nearMiss: kubectl get secrets -o name

@@ -7,7 +7,7 @@ view: controllers
 setup: deployment <name> --image=<otherImage> --replicas=2
 check: conforms deployment/<name> 'want(main.image; "<image>")'
 answer: kubectl set image deploy/<name> nginx=<image>
-note: Before the `=` stands the container's name, or `*` for all containers.
+note: Before the `=`, write the container's name, or `*` for all containers.
 alternative: |-
   kubectl patch deploy <name> -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "image": "<image>"}]}}}}'
 nearMiss: kubectl set image deploy/<name> <name>=<image>

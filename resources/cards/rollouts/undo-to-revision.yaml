@@ -1,4 +1,4 @@
-goal: Roll Deployment `<name>` back to revision 1 of its 3.
+goal: Roll Deployment `<name>` back to revision 1. It has 3 revisions.
 command: kubectl rollout undo
 level: 2
 topics: [cka/rollouts, ckad/rollouts]

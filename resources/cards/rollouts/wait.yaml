@@ -1,4 +1,4 @@
-goal: Have kubectl wait for pod `<name>` to be Ready, and report that the condition is met.
+goal: Make kubectl wait for pod `<name>` to be Ready, and report that the condition is met.
 command: kubectl wait
 keywords: until ready or complete
 level: 2

@@ -10,6 +10,6 @@ check: |
   ssh <node> systemctl is-enabled kubelet | grep -qx enabled || found 'The kubelet of <node> would not start at boot'
 answer: ssh <node> systemctl enable --now kubelet
 note: |-
-  `enable` alone does not start it, and `start` alone does not outlast a reboot.
+  `enable` alone does not start it, and `start` alone does not start it again after a reboot.
 alternative: ssh <node> 'systemctl start kubelet && systemctl enable kubelet'
 nearMiss: ssh <node> systemctl start kubelet
