@@ -28,8 +28,9 @@ tasks/kubeadm-install/cni.md:
   cni-plugins: CNI plugins and host ports
   calico-install: Install Calico with its operator
   calico-ip-pool: Choose Calico's IP pool
-tasks/kubeadm-install/join.md:
+tasks/kubeadm-install/forwarding.md:
   persistent-sysctl: Set kernel parameters that survive a reboot
+tasks/kubeadm-install/join.md:
   disable-swap: Switch swap off for good
   join-command: Join a worker with a bootstrap token
   revoke-bootstrap-token: Revoke a bootstrap token
@@ -43,9 +44,10 @@ tasks/disruption-budget/drain.md:
   move-bare-pod: Move a pod that has no controller
 tasks/etcd-backup/step1/task.md:
   etcd-snapshot: Save a snapshot of etcd
+tasks/etcd-backup/unpack/task.md:
+  etcd-revisions: Snapshot revisions, and bumping them
 tasks/etcd-backup/step2/task.md:
   etcd-restore: Restore etcd into a new directory
-  etcd-revisions: Snapshot revisions, and bumping them
   etcd-keep-newer-objects: Keep newer objects across a restore
 tasks/node-pressure/step1/task.md:
   disk-pressure: End disk pressure, and delete evicted pods

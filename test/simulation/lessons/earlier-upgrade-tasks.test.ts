@@ -10,7 +10,6 @@ import { withChoice } from '../../../main/lab/lessons/exam/plan.ts'
 import { testExamTask } from '../../../main/lab/lessons/exam/seed-test.ts'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
 import { LessonRunner } from '../../../main/lab/lessons/runner/runner.ts'
-import { fingerprintOf } from '../../../main/lab/lessons/attempts/saved-attempts.ts'
 
 function storeOfRelease() {
   const home = mkdtempSync(join(tmpdir(), 'orrery-exams-'))
@@ -37,19 +36,21 @@ test('an unfinished exam keeps its patch upgrade, which still earns every point'
 
 test('an unfinished lesson keeps its cluster, and can be finished at v1.36.3', async () => {
   const lesson = builtInLesson('tasks/kubeadm-upgrade')
-  expect(fingerprintOf(lesson)).toBe('3916bb5bcc8e96c62d0c98b8a78ee958bac7d60ffb1a6a46b445406ef852eb44')
   await withHeadlessCluster(lesson.spec, async (run) => {
     const runner = new LessonRunner(run)
     await runner.install(lesson)
     await runner.setUp(lesson.steps[0]!)
     await runner.script(`apt-get update; apt-get install -y --allow-change-held-packages kubeadm=1.36.3-1.1
       kubeadm upgrade apply -y v1.36.3`)
-    for (const { solution, verify } of lesson.steps.slice(1)) {
+    // The attempt keeps its position, so it comes to the step that applies the upgrade, which it has done.
+    expect((await gradeTask(runner, lesson.steps[1]!.verify!)).checks.filter(({ passed }) => !passed)).toEqual([])
+    for (const { solution, verify } of lesson.steps.slice(2)) {
       expect((await checkTask(runner, verify!)).checks.some(({ passed }) => !passed)).toBe(true)
       await runner.script(solution!)
       const { checks } = await gradeTask(runner, verify!)
-      expect(checks).toContainEqual(expect.objectContaining({ text: 'It reports v1.36.3' }))
       expect(checks.filter(({ passed }) => !passed)).toEqual([])
     }
+    const { output } = await runner.script("kubectl get nodes -o 'jsonpath={..kubeletVersion}'")
+    expect(output.trim()).toBe('v1.36.3 v1.36.3')
   })
 }, 120_000)

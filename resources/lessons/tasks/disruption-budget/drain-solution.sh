@@ -1,6 +1,5 @@
 set -e
-# Cordon first, so that the second replica starts on the other node.
-kubectl cordon node01
+# node01 is cordoned, so the second replica starts on the other node.
 kubectl scale deployment ledger --replicas=2
-# Retries each refused eviction until a replacement is ready.
+# The drain retries the refused eviction until that replica is ready.
 kubectl drain node01 --ignore-daemonsets --delete-emptydir-data

@@ -5,4 +5,3 @@ networking:
   podSubnet: 10.244.0.0/16
 EOF
 kubeadm init --config kubeadm.yaml
-install -D -m 600 /etc/kubernetes/admin.conf ~/.kube/config

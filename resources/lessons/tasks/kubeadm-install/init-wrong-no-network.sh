@@ -1,4 +1,1 @@
-set -e
 kubeadm init
-mkdir -p ~/.kube
-cp /etc/kubernetes/admin.conf ~/.kube/config

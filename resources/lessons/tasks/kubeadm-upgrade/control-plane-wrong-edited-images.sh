@@ -1,7 +1,4 @@
 set -e
-sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
-apt-get update
-apt-get install -y --allow-change-held-packages kubeadm=1.37.0-1.1
 for object in configmap/kubeadm-config daemonset/kube-proxy; do
   kubectl -n kube-system get $object -o yaml | sed 's/v1.36.2/v1.37.0/; /resourceVersion:/d' | kubectl replace -f -
 done

@@ -1,6 +1,4 @@
 apt-get install -y --allow-change-held-packages kubelet=1.37.0-1.1 kubectl=1.37.0-1.1
-kubectl cordon controlplane
-kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data --disable-eviction
 systemctl stop kubelet
 systemctl daemon-reload
 systemctl start kubelet

@@ -1,7 +1,5 @@
 set -e
 version=$(kubeadm version -o short) # Such as v1.37.0.
-# A drain cordons the node and evicts its pods. DaemonSet pods and static pods stay.
-kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data
 apt-mark unhold kubelet kubectl
 apt-get install -y "kubelet=${version#v}-*" "kubectl=${version#v}-*"
 apt-mark hold kubelet kubectl

@@ -1,4 +1,3 @@
 set -e
-kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data
 apt-get install -y --allow-change-held-packages kubelet=1.37.0-1.1 kubectl=1.37.0-1.1
 kubectl uncordon controlplane

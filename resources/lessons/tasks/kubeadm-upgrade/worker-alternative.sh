@@ -1,5 +1,3 @@
-ssh node01 sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
-ssh node01 'apt update && apt install -y --allow-change-held-packages kubeadm=1.37.0-1.1 && sudo kubeadm upgrade node'
 kubectl drain node01 --ignore-daemonsets --delete-emptydir-data --force
 ssh node01 'apt install -y --allow-change-held-packages kubelet=1.37.0-1.1 && service kubelet restart'
 kubectl uncordon node01

@@ -1,11 +1,14 @@
-. /opt/orrery/lesson.sh
-# The first step's version. An attempt that began in Orrery 0.3 went to v1.36.3.
-version=$(kubeadm version -o short)
-started="^start node01 kubelet $version"
-check "kubeadm on node01 is $version" saying 'It is \(words)' prints $version ssh node01 kubeadm version -o short
-check 'It upgraded the configuration, and the kubelet started after that' \
-  happened '^run node01 apt (upgrade|install .*kubeadm)' '^run node01 kubeadm upgrade node' "$started"
-check 'The new kubelet started while node01 was drained' while_drained node01 "$started"
-check "It reports $version" equals $version node/node01 .status.nodeInfo.kubeletVersion
-check 'node01 is Ready' ready node/node01
-check 'node01 is schedulable' saying 'node01 is cordoned' equals '' node/node01 .spec.unschedulable
+. /opt/orrery/packages.sh
+upgraded() {
+  happened '^run node01 kubeadm upgrade node' "^start node01 kubelet $version" && restarted node01 && return
+  if ! happened '^api .* nodes node01 .*spec\.unschedulable=true' && ! installed node01 kubelet "$version"; then
+    found 'Node `node01` has its old kubelet, and is not drained yet. Start with `kubectl drain` on `controlplane`'
+    return
+  fi
+  restarted node01 && found 'The kubelet of `node01` has not started since `kubeadm upgrade node`. Restart it once more'
+}
+check "The kubelet $version started on the drained node" upgraded
+check 'node01 is Ready, and takes pods' in_service node01
+guard "kubeadm on node01 is $version" installed node01 kubeadm "$version"
+guard "It has upgraded the node's configuration" saying 'Run `kubeadm upgrade node` on `node01`, with the new kubeadm' \
+  happened '^run node01 apt (upgrade|install .*kubeadm)' '^run node01 kubeadm upgrade node'

@@ -1,8 +1,1 @@
-ssh node01 '
-set -e
-sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
-apt-get update
-apt-get install -y --allow-change-held-packages kubeadm=1.37.0-1.1 kubelet=1.37.0-1.1
-kubeadm upgrade node
-systemctl restart kubelet
-'
+ssh node01 'apt-get install -y --allow-change-held-packages kubelet=1.37.0-1.1 && systemctl restart kubelet'

@@ -1,2 +1,2 @@
-echo 'KUBELET_EXTRA_ARGS="--anonymous-auth=false --authorization-mode=Webhook --read-only-port=0"' > /etc/default/kubelet
+echo 'KUBELET_EXTRA_ARGS="--anonymous-auth=false --read-only-port=10255"' > /etc/default/kubelet
 systemctl restart kubelet

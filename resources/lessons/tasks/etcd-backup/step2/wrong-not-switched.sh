@@ -1,1 +1,1 @@
-etcdutl snapshot restore /root/backup.db --data-dir /var/lib/etcd-restored
+systemctl restart kubelet

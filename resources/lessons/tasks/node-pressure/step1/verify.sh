@@ -1,6 +1,12 @@
 . /opt/orrery/lesson.sh
-check 'The disk has room' saying 'A large file still fills the disk of node01' timeout 10 ssh node01 test ! -s /var/tmp/core.dump
-check 'node01 reports no DiskPressure' equals False node/node01 '.status.conditions[?(@.type=="DiskPressure")].status'
+room() {
+  timeout 10 ssh node01 test ! -s /var/tmp/core.dump ||
+    found 'A file of 35 GiB under `/var` still fills the disk of `node01`. Find it with the first command, and remove it on that node'
+}
+relieved() {
+  room && saying 'Node `node01` still reports `DiskPressure`. Run `ssh node01 systemctl restart kubelet`, or wait five minutes' \
+    equals False node/node01 '.status.conditions[?(@.type=="DiskPressure")].status'
+}
+check 'The disk has room' room
+check 'node01 reports no DiskPressure' relieved
 check 'web is ready' rolled_out deployment/web 1
-check 'No evicted pod is left in default' conforms pods \
-  'want("evicted pods"; [.items[] | select(.status.phase == "Succeeded" or .status.phase == "Failed").metadata.name]; [])'

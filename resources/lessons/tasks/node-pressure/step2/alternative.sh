@@ -1,5 +1,6 @@
 ssh node01 'cat >> /var/lib/kubelet/config.yaml' <<'EOF'
-systemReserved: {cpu: 250m, memory: 256Mi}
-evictionHard: {memory.available: 200Mi, nodefs.available: 10%, imagefs.available: 15%, nodefs.inodesFree: 5%, imagefs.inodesFree: 5%}
+systemReserved:
+  cpu: "0.25"
+  memory: 256Mi
 EOF
 ssh node01 systemctl restart kubelet

@@ -1,6 +1,1 @@
-ssh node01 'cat >> /var/lib/kubelet/config.yaml' <<'EOF'
-systemReserved: {cpu: 250m, memory: 256Mi}
-evictionHard: {memory.available: 200Mi}
-mergeDefaultEvictionSettings: true
-EOF
-ssh node01 systemctl restart kubelet
+ssh node01 'echo "systemReserved: {cpu: 250m, memory: 256Mi}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'

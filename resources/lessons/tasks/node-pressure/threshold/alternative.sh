@@ -1,5 +1,5 @@
 ssh node01 'cat >> /var/lib/kubelet/config.yaml' <<'EOF'
-systemReserved: {cpu: 250m, memory: 256Mi}
-evictionHard: {memory.available: 200Mi}
+evictionHard:
+  memory.available: "204800Ki"
 EOF
 ssh node01 systemctl restart kubelet

@@ -1,0 +1,2 @@
+cd /var/lib
+etcdutl --data-dir=etcd-restored snapshot restore ~/backup.db

@@ -1,0 +1,1 @@
+etcdutl snapshot restore /root/backup.db

@@ -1,1 +1,0 @@
-kubeadm init --pod-network-cidr=10.244.0.0/16

@@ -1,0 +1,1 @@
+install -D -m 600 /etc/kubernetes/admin.conf ~/.kube/config

@@ -1,0 +1,2 @@
+mkdir -p ~/.kube
+cp /etc/kubernetes/kubelet.conf ~/.kube/config

@@ -1,0 +1,2 @@
+mkdir -p ~/.kube
+cp /etc/kubernetes/admin.conf ~/.kube/

@@ -1,0 +1,2 @@
+kubectl cordon controlplane
+kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data --disable-eviction

@@ -1,0 +1,1 @@
+kubectl drain controlplane --ignore-daemonsets --delete-emptydir-data

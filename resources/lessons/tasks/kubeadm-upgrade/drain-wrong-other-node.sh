@@ -1,0 +1,1 @@
+kubectl drain node01 --ignore-daemonsets --delete-emptydir-data

@@ -1,0 +1,3 @@
+apt-get update
+apt-mark unhold kubeadm
+apt-get install -y kubeadm

@@ -1,0 +1,2 @@
+yq -i '.authorization.mode = "Webhook"' /var/lib/kubelet/config.yaml
+systemctl restart kubelet

@@ -1,0 +1,1 @@
+yq -i '.authentication.anonymous.enabled = false' /var/lib/kubelet/config.yaml

@@ -1,0 +1,1 @@
+ssh node01 'echo "mergeDefaultEvictionSettings: true" >> /var/lib/kubelet/config.yaml'

@@ -1,0 +1,1 @@
+kubectl delete $(kubectl get pods -o name --field-selector 'status.phase!=Running')

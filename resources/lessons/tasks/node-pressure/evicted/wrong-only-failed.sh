@@ -1,0 +1,1 @@
+kubectl delete pods --field-selector status.phase=Failed

@@ -1,0 +1,2 @@
+echo 'systemReserved: {cpu: 250m, memory: 256Mi}' >> /var/lib/kubelet/config.yaml
+systemctl restart kubelet
