@@ -49,16 +49,19 @@ tasks/admission-webhook/step3/task.md:
   webhook-client-config: Repair the call to an admission webhook
 questions/stuck-terminating/text.md:
   namespace-terminating: A namespace that stays Terminating
-tasks/operator/issue.md:
+tasks/operator/issuer.md:
   custom-resource-discovery: Find a custom kind and its CRD
+tasks/operator/certificate.md:
   custom-object-fields: Write a custom object from its schema
 tasks/crd-versions/step1/task.md:
   crd-schema: Validate and default a CRD's fields
   custom-object-patch: Find and patch custom objects
 tasks/crd-versions/step2/task.md:
   crd-storage-version: Add a version to a CRD
-  crd-printer-columns: Printer columns and short names of a CRD
+tasks/crd-versions/deprecate/task.md:
   crd-deprecated-versions: Find and leave a deprecated CRD version
+tasks/crd-versions/columns/task.md:
+  crd-printer-columns: Printer columns and short names of a CRD
 tasks/removed-apis/task.md:
   removed-api-versions: Move a manifest to a served API version
   migrate-beta-ingress: Migrate a beta Ingress

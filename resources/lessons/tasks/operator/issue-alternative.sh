@@ -1,19 +1,1 @@
 kubectl -n cert-manager create secret tls root --cert=/root/ca.crt --key=/root/ca.key
-kubectl create -f - <<'EOF'
-apiVersion: cert-manager.io/v1
-kind: ClusterIssuer
-metadata: {name: root}
-spec:
-  ca: {secretName: root}
----
-apiVersion: cert-manager.io/v1
-kind: Certificate
-metadata: {name: shop, namespace: shop}
-spec:
-  secretName: shop-tls
-  commonName: shop.example
-  dnsNames: [shop.example]
-  duration: 43200m
-  privateKey: {algorithm: ECDSA}
-  issuerRef: {name: root, kind: ClusterIssuer}
-EOF

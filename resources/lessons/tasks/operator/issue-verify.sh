@@ -1,18 +1,14 @@
-. /opt/orrery/lesson.sh
-certificate() { field secret/shop-tls '.data.tls\.crt' -n shop | base64 -d; }
-signed() {
-  field secret/shop-tls .kind -n shop || return
-  certificate | openssl verify -CAfile /root/ca.crt -verify_hostname shop.example ||
-    found 'The certificate in shop-tls is not for shop.example, or /root/ca.crt did not sign it'
+. /opt/orrery/operator.sh
+stored() {
+  local secrets
+  secrets=$(ca_secrets)
+  # A ClusterIssuer reads its Secret from the namespace cert-manager.
+  grep -Eq '^(shop|cert-manager)/' <<< "$secrets" && return
+  secrets=${secrets%%$'\n'*}
+  [ -z "$secrets" ] || found "Secret \`${secrets#*/}\` is in the namespace \`${secrets%/*}\`. Create it again with \`-n shop\`" || return
+  kubectl get secret/company-ca -n shop || found 'The namespace `shop` has no Secret `company-ca` yet. Create it from the two files' || return
+  conforms secret/company-ca '"Delete it, and create it again with `create secret tls`" as $redo | .data // {}
+    | must(has("tls.crt") and has("tls.key"); "has the keys \(keys | shown), but needs `tls.crt` and `tls.key`. \($redo)"),
+      "does not have the content of `ca.crt` in `tls.crt`. \($redo)"' -n shop
 }
-lifetime() {
-  local dates
-  dates=$(certificate | openssl x509 -noout -dates | cut -d= -f2) &&
-    echo $((($(date -d "$(tail -1 <<< "$dates")" +%s) - $(date -d "$(head -1 <<< "$dates")" +%s)) / 3600))
-}
-check 'The Certificate is Ready, and names shop-tls' \
-  saying 'It names \(.spec.secretName), and reports: \(
-    [.status.conditions[]? | select(.type == "Ready").message] | words)' satisfies certificate/shop \
-  '.spec.secretName == "shop-tls" and any(.status.conditions[]; .type == "Ready" and .status == "True")' -n shop
-check 'shop-tls has a certificate for shop.example from your CA' signed
-check 'It lasts 30 days' saying 'It lasts \(.) hours' prints '^720$' lifetime
+check 'A Secret holds your CA' stored

@@ -1,6 +1,2 @@
-yq -i '(select(.kind == "CronJob") | .apiVersion) = "batch/v1"
-  | (select(.kind == "DaemonSet") | .apiVersion) = "apps/v1"
-  | (select(.kind == "DaemonSet") | .spec.selector.matchExpressions) =
-    [{"key": "app", "operator": "In", "values": ["agent"]}]
-  | (select(.kind == "DaemonSet") | .spec.template.spec.tolerations) = [{"operator": "Exists"}]' agents.yaml
-kubectl create -f agents.yaml
+yq -i '(select(.kind == "CronJob") | .apiVersion) = "batch/v1"' agents.yaml
+yq 'select(.kind == "CronJob")' agents.yaml | kubectl create --save-config -f -

@@ -1,3 +1,3 @@
 . /opt/orrery/restricted-pod.sh
-check 'worker asks for user 10001, and refuses root' not_root
+check 'worker asks for user 10001, and refuses root' from_file worker.yaml not_root
 check 'It runs as user 10001' runs

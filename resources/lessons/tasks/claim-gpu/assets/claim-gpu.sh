@@ -17,6 +17,6 @@ using() {
 }
 # claims FIELD NAME: an entry of the pod template's resourceClaims has this value.
 claims() {
-  conforms deployment/train 'pod.resourceClaims | must(.; "has no resourceClaims in its pod template yet"),
+  conforms deployment/train 'pod.resourceClaims | must(.; "has no `resourceClaims` in its pod template yet"),
     must(any(.[]; .'"$1"' == "'"$2"'"); "has the resourceClaims \(shown). It needs '"$1: $2"'")'
 }

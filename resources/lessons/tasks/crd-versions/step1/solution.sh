@@ -1,3 +1,3 @@
-sed -i 's/type: integer/&, minimum: 1, maximum: 8/; s/type: string/&, default: lru/' crd.yaml
+sed -i 's/type: integer/&, minimum: 1, maximum: 8/' crd.yaml
 echo '            required: [shards]' >> crd.yaml
 kubectl apply -f crd.yaml

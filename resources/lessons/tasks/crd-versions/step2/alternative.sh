@@ -1,4 +1,2 @@
-kubectl get crd caches.example.com -o json | jq '.spec.names.shortNames = ["ch"] | .spec.versions |= [
-  .[0] + {name: "v1", additionalPrinterColumns: [{name: "SHARDS", type: "integer", jsonPath: ".spec.shards"}]},
-  .[0] + {storage: false, deprecated: true}]' | kubectl replace -f -
-kubectl label cache sessions migrated=true
+kubectl get crd caches.example.com -o json |
+  jq '.spec.versions |= [.[0] + {name: "v1", storage: false}, .[0]]' | kubectl replace -f -

@@ -8,7 +8,7 @@ everywhere() {
 # labelled NAMESPACE MODE VALUE
 labelled() {
   conforms "namespace/$1" '"pod-security.kubernetes.io/'"$2"'" as $key | .metadata.labels[$key]
-    | must(.; "has no label \($key) yet"), must(. == "'"$3"'"; "has \($key)=\(.). Set it to '"$3"', with --overwrite")'
+    | must(.; "has no label `\($key)` yet. Add it with `kubectl label`"), must(. == "'"$3"'"; "has \($key)=\(.). Set it to '"$3"', with --overwrite")'
 }
 admits() {
   [[ $(intruder "$1") == *created* ]] ||
@@ -22,7 +22,7 @@ replaceable() {
     kubectl -n "$1" create --dry-run=server -f - 2>&1) || found "A new pod of $2 would be rejected: ${said##*\": }. $3"
 }
 exporter_complies() {
-  conforms deployment/exporter 'must(pod.hostPID | not; "has hostPID true in its pod template")' -n reports &&
+  conforms deployment/exporter 'must(pod.hostPID | not; "has `hostPID: true` in its pod template. Remove that line from the Deployment")' -n reports &&
     replaceable reports exporter 'Remove that setting' && rolled_out deployment/exporter 1 -n reports &&
-    { [[ $(field pods '.items[*].spec.hostPID' -n reports) != *true* ]] || found 'An old pod in reports still runs with hostPID'; }
+    { [[ $(field pods '.items[*].spec.hostPID' -n reports) != *true* ]] || found 'An old pod in `reports` still runs with `hostPID`'; }
 }

@@ -15,18 +15,18 @@ rule() {
 no_secret() {
   local verbs
   if verbs=$(rule sam 'select((.verbs | has_any(["get", "list", "watch"])) and (.resources | has_any(["secrets"]))).verbs | join(", ")'); then
-    found "A role of sam has a rule with $verbs on secrets. sam has these RoleBindings in shop: $(kubectl -n shop get rolebindings -o json |
-      jq -r '[.items[] | select(any(.subjects[]?; .name == "sam")).metadata.name] | join(", ")')"
-  else refused sam get secret payment-key || found 'sam can read Secret payment-key'; fi
+    found "A role of \`sam\` has a rule with $verbs on secrets. \`sam\` has these RoleBindings in shop: $(kubectl -n shop get rolebindings -o json |
+      jq -r '[.items[] | select(any(.subjects[]?; .name == "sam")).metadata.name] | join(", ")'). Delete the binding whose Role has that rule"
+  else refused sam get secret payment-key || found '`sam` can read Secret `payment-key`'; fi
 }
 no_escalation() {
   local verbs
   ! verbs=$(rule sam 'select(.verbs | has_any(["escalate"])).verbs | join(", ")') ||
-    found "In the cluster, a rule of sam has the verbs $verbs. Edit team-lead.yaml, and apply it" || return
-  refused writes_role secrets || found 'sam can write a Role that reads Secrets'
+    found "In the cluster, a rule of \`sam\` has the verbs $verbs. Edit \`team-lead.yaml\`, and apply it" || return
+  refused writes_role secrets || found '`sam` can write a Role that reads Secrets'
 }
-keeps() { "$@" || found "The API server refuses that now. sam needs RoleBinding team-lead, and the other verbs of its Role"; }
-keeps_view() { binds view || found 'sam may not bind view now. RoleBinding team-lead must stay, and its Role needs bind on the ClusterRole view'; }
+keeps() { "$@" || found "\`sam\` may not create Roles now. He needs RoleBinding \`team-lead\`, and the rule for \`roles\` with its other verbs. Put back what you removed, or restart the lesson"; }
+keeps_view() { binds view || found '`sam` may not bind `view` now. RoleBinding `team-lead` must stay, and its Role needs bind on the ClusterRole `view`'; }
 still_manages() {
   guard 'sam can write a Role that reads pods' keeps writes_role pods
   guard 'sam can bind view' keeps_view

@@ -7,11 +7,11 @@ has() {
 }
 not_root() {
   has 'must(setting(.runAsUser) == 10001; "has \(setting(.runAsUser) | if . then "runAsUser \(.)" else "no runAsUser" end) in the cluster. It must be 10001"),
-    must(setting(.runAsNonRoot); "does not set runAsNonRoot to true")'
+    must(setting(.runAsNonRoot); "does not have `runAsNonRoot: true`. Add it below `runAsUser`")'
 }
 runs() {
   rolled_out deployment/worker 1 -n payments &&
     saying '\(if . == "" then "worker has no running container" else "The running container has the user ID \(.)" end)' \
       prints '^10001$' kubectl -n payments exec deployment/worker -- id -u
 }
-read_only() { has 'must(.readOnlyRootFilesystem; "does not set readOnlyRootFilesystem to true for its container")'; }
+read_only() { has 'must(.readOnlyRootFilesystem; "does not have `readOnlyRootFilesystem: true` in its container. Add it to the `securityContext` of the container")'; }

@@ -7,15 +7,15 @@ answers() {
   [ "$code" != 000 ] || found "A request with $3 cannot be sent, or gets no answer" || return
   [ "$code" = "$1" ] || found "A request with $3 gets the HTTP status $code. $4"
 }
-# revoked SECRET: the token that this Secret held at the start no longer authenticates.
+# revoked SECRET SUBJECT: the token that this Secret held at the start no longer authenticates.
 revoked() {
   local advice='The API server remembers a valid token for 10 seconds'
-  ! field "secret/$1" .metadata.name -n ci || advice='Its Secret still exists'
+  ! field "secret/$1" .metadata.name -n ci || advice="Secret \`$1\` still exists. Delete it"
   answers 401 "/opt/orrery/$1.token" "$2" "$advice"
 }
 no_legacy_tokens() {
   conforms secrets '.items[] | must(.metadata.annotations."kubernetes.io/service-account.name" != "deployer";
-    "still has a Secret whose annotation kubernetes.io/service-account.name is deployer")' -n ci &&
+    "still has a Secret whose annotation kubernetes.io/service-account.name is `deployer`. Find it with `kubectl -n ci describe secrets`, and delete it")' -n ci &&
     revoked nightly 'the second token'
 }
 metrics_unharmed() {

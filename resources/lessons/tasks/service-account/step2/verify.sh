@@ -6,6 +6,6 @@ role_fits() {
     | [.rules[]?.verbs[]] as $verbs | [.rules[]?.resources[]?] as $resources
     | must($resources | unique == ["services"]; "has the resources \($resources | shown), and needs only services. \($redo)"),
       must(any($verbs[]; . == "list") and $verbs - ["get", "list", "watch"] == []; "has the verbs \($verbs | shown), and needs only list. \($redo)"),
-      "has the apiGroups \([.rules[].apiGroups[]] | shown), but Services are in the group \"\". \($redo)"'
+      "has the `apiGroups` \([.rules[].apiGroups[]] | shown), but Services are in the group \"\". \($redo)"'
 }
 check 'A Role allows listing Services, and nothing else' role_fits

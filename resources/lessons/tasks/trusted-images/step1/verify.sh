@@ -1,3 +1,3 @@
 . /opt/orrery/trusted-images.sh
-check 'Images from other registries are rejected' no_other
+check 'Images from other registries are rejected' from_file policy.yaml no_other
 not_too_strict

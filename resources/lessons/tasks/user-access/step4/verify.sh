@@ -3,7 +3,7 @@
 can() {
   kubectl auth can-i --as auditor -n billing "${@:2}" && return
   conforms roles,rolebindings '[.items[] | select(any(.subjects[]?; .kind == "User" and .name == "auditor")).roleRef][0] as $role
-    | must($role; "has no RoleBinding for the user auditor yet"),
+    | must($role; "has no RoleBinding for the user `auditor` yet"),
       must($role.kind != "Role" or any(.items[]; .kind == "Role" and .metadata.name == $role.name);
         "binds auditor to Role \($role.name), but has no Role with that name"),
       "binds auditor to \($role.kind) \($role.name), which does not allow '"$1"'. Delete that role, and create it again"' -n billing

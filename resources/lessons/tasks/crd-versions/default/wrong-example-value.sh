@@ -1,0 +1,2 @@
+sed -i 's/type: string/&, default: blue/' crd.yaml
+kubectl apply -f crd.yaml

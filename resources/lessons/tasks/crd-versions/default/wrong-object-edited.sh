@@ -1,0 +1,1 @@
+kubectl patch cache sessions --type=merge -p '{"spec": {"policy": "lru"}}'

@@ -1,0 +1,2 @@
+echo '    deprecated: true' >> crd.yaml
+kubectl apply -f crd.yaml

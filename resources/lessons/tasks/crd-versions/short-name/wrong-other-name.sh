@@ -1,0 +1,2 @@
+sed -i 's/plural: caches/&\n    shortNames: [ca]/' crd.yaml
+kubectl apply -f crd.yaml

@@ -1,0 +1,2 @@
+sed -i 's/type: integer/&, minimum: 1, maximum: 8/' crd.yaml
+echo '            required: [shards]' >> crd.yaml

@@ -1,0 +1,1 @@
+kubectl create secret tls company-ca --cert=ca.crt --key=ca.key

@@ -1,0 +1,7 @@
+kubectl apply -f - <<'EOF'
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata: {name: company}
+spec:
+  ca: {secretName: company-ca}
+EOF

@@ -1,0 +1,3 @@
+sed -i 's,extensions/v1beta1,apps/v1,' agents.yaml
+sed -i 's/^  template:/  selector: {matchLabels: {name: agent}}\n&/' agents.yaml
+kubectl apply -f agents.yaml || true
