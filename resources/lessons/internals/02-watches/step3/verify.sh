@@ -7,6 +7,7 @@ in_time() {
   { orrery-debug held deployment-controller && prints . orrery-debug queue deployment-controller; } ||
     { sleep 1 && conflicted; } || found 'The controller went on too early'
 }
+answer_when conflicted
 check 'A step ended in a conflict' conflicted
 check 'After its release, the controller has caught up' replica_set_wants 4
 guard 'The controller waits for your change' in_time
