@@ -8,6 +8,7 @@ import {
   type SavedLesson,
   type StudyPlan,
 } from '../../../preload/contract/study.ts'
+import type { ReviewPlace } from '../../../preload/contract/exam.ts'
 import type { HostName } from '../../../preload/contract/hosts.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab, LabOptions } from '../lifecycle/lab.ts'
@@ -37,6 +38,7 @@ interface OpenOptions {
   /** Whether the lesson can be loaded again by its id, and so be continued. */
   readonly resumable?: boolean
   readonly path?: string
+  readonly review?: ReviewPlace
   /** The open attempt has stopped, and is continued instead of restarted. */
   readonly keepsAttempt?: boolean
 }
@@ -49,6 +51,7 @@ export class LessonController {
   readonly #progress: ProgressFile
   readonly #store: SavedAttempts
   #labs: AttemptLabs | undefined
+  #review: ReviewPlace | undefined
 
   constructor(current: CurrentLab<Lab>, onChange: () => void) {
     const { home, host } = current.lab.options
@@ -73,7 +76,8 @@ export class LessonController {
   }
 
   get state(): LessonState | undefined {
-    return this.#shown?.state
+    const state = this.#shown?.state
+    return state && this.#review ? { ...state, review: this.#review } : state
   }
 
   list(): LessonCalls['lesson.list']['result'] {
@@ -128,21 +132,21 @@ export class LessonController {
   }
 
   /** A built-in lesson, a drill, or a folder by its absolute path. */
-  openById(id: string, path?: string): Promise<void> {
+  openById(id: string, path?: string, review?: ReviewPlace): Promise<void> {
     const seed = /^drills\/(\d+)$/.exec(id)?.[1]
     if (seed) return this.openDrill(Number(seed))
     if (typeof id === 'string' && isAbsolute(id)) return this.openFolder(id, path)
     if (!builtInIds().includes(id)) throw new LabUsageError(`there is no lesson ${JSON.stringify(id)}`)
-    return this.open(() => builtInLesson(id), { resumable: true, path })
+    return this.open(() => builtInLesson(id), { resumable: true, path, review })
   }
 
-  async openSubject(id: string): Promise<void> {
+  async openSubject(id: string, review?: ReviewPlace): Promise<void> {
     const subject = findSubject(id)
     if (!subject) throw new LabUsageError(`there is no subject ${JSON.stringify(id)}`)
     const lesson = lessonFrom(subject)
     // Opening the lesson that is open would restart it.
     if (this.state?.id === lesson.id) await this.close()
-    await this.open(() => lesson, { resumable: !lesson.solvedSteps, path: planPath })
+    await this.open(() => lesson, { resumable: !lesson.solvedSteps, path: planPath, review })
   }
 
   openFolder(typed: string, path?: string): Promise<void> {
@@ -168,9 +172,10 @@ export class LessonController {
   }
 
   /** Continues the lesson if it was saved, and restarts it if it is open. If `load` throws, nothing changes. */
-  open(load: () => Lesson, { resumable = false, path, keepsAttempt }: OpenOptions = {}): Promise<void> {
+  open(load: () => Lesson, { resumable = false, path, review, keepsAttempt }: OpenOptions = {}): Promise<void> {
     return this.#current.exclusive(async ({ options }) => {
       if (path !== undefined && typeof path !== 'string') throw new LabUsageError('the path must be a string')
+      if (review !== undefined && typeof review?.id !== 'string') throw new LabUsageError('the review must have an id')
       const lesson = load()
       const unavailable = whyUnavailable(this.#host, () => needsOf(lesson))
       if (unavailable) throw new LabUsageError(unavailable)
@@ -190,6 +195,7 @@ export class LessonController {
       const { lab } = attempt.options
       if (!keepsAttempt) this.labs?.leave(this.state?.id === lesson.id)
       const { release } = (this.#labs = new AttemptLabs(this.#current, attempt))
+      this.#review = review
       prepared?.open(path)
       const replaced = prepared ? this.#current.showHeld(lab, release) : this.#current.showTemporary(lab, release)
       if (!prepared) void attempt.begin(this.#current.ready())
@@ -200,7 +206,7 @@ export class LessonController {
 
   restart(): Promise<void> {
     const { load, resumable, path } = this.#attempt().options
-    return this.open(load, { resumable, path })
+    return this.open(load, { resumable, path, review: this.#review })
   }
 
   /** Stops the lesson's lab, and continues from what it has stored. A branch gives way to its original. */
@@ -209,7 +215,7 @@ export class LessonController {
     if (labs?.branch === this.#current.lab) return this.#current.exclusive(() => labs.setBranch(undefined))
     const { load, resumable, path } = this.#attempt().options
     await this.#current.exclusive(async () => labs?.release())
-    await this.open(load, { resumable, path, keepsAttempt: true })
+    await this.open(load, { resumable, path, review: this.#review, keepsAttempt: true })
   }
 
   close(): Promise<void> {

@@ -5,6 +5,8 @@ import { examPool, planExam, withChoice } from './exam/plan.ts'
 import { lessonsOfLostPoints, linkedPoints } from './exam/point-subjects.ts'
 import { scoreExam } from './exam/score.ts'
 import { newTaskState } from './exam/store.ts'
+import { standingIn } from './progress/competencies.ts'
+import { examEvidence } from './progress/evidence.ts'
 import { emptyProgress } from './progress/progress-file.ts'
 import { studyPlan } from './progress/study-plan.ts'
 import { listLessons } from './progress/summaries.ts'
@@ -105,4 +107,28 @@ test('practice in Helm does not make up for a point in Kustomize, and the CKA pa
   expect(today('cka', results)[0]).toBe('tasks/helm-release')
   expect(today('cka', results, { 'tasks/helm-release': examAt + 1 })).toContain('tasks/kustomize-overlay')
   expect(today('cka', results.slice(1), { 'tasks/kustomize-overlay': examAt + 1 })).not.toContain('tasks/helm-chart')
+})
+
+test('one lost point marks one competency of an exam as needing practice', () => {
+  const marked = pool.flatMap((task) => {
+    const points = graded(task.id.replace('exam/', ''), /^$/)
+    return points.checks.map((lost) => {
+      const checks = points.checks.map((point) => ({ ...point, passed: point !== lost }))
+      const result = { ...points, checks, percent: 100 - 100 / checks.length }
+      const tasks = [{ ...result, lessons: lessonsOfLostPoints(result) }]
+      const evidence = examEvidence([{ curriculum: 'cka', finishedAt: examAt, seconds: 60, tasks }], lessons)
+      const curriculum = task.topics[0]!.split('/')[0] as Curriculum
+      const results = { evidence, cards: [], hasTakenExam: true }
+      const { gaps } = standingIn(curriculum, { lessons: [], basics: new Set() }, results, examAt)
+      return { point: lost.text, count: gaps.filter(({ status }) => status === 'weak').length }
+    })
+  })
+  expect(marked.length).toBeGreaterThan(pool.length)
+  expect(marked.filter(({ count }) => count !== 1)).toEqual([])
+})
+
+test('a lost point carries its teaching note, whose commands do not run in the review', () => {
+  const notes = linkedPoints(graded('release-recovery', /./)).flatMap(({ steps = [] }) => steps.map(({ note }) => note))
+  expect(notes.join()).toContain('helm rollback spare 1')
+  expect(notes.join()).not.toContain('{{exec')
 })

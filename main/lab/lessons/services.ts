@@ -67,9 +67,9 @@ export function lessonServices(
       'lesson.next': () => ask((lessons) => lessons.next() ?? null),
       'lesson.open': (from) =>
         act((lessons) =>
-          'id' in from ? lessons.openById(from.id, from.path) : lessons.openFolder(from.folder, from.path),
+          'id' in from ? lessons.openById(from.id, from.path, from.review) : lessons.openFolder(from.folder, from.path),
         ),
-      'lesson.openSubject': ({ subject }) => act((lessons) => lessons.openSubject(subject)),
+      'lesson.openSubject': ({ subject, review }) => act((lessons) => lessons.openSubject(subject, review)),
       'lesson.continue': ({ id }) => act((lessons) => lessons.continue(id)),
       'lesson.discard': ({ id }) => act((lessons) => lessons.discard(id)),
       'lesson.addCourse': ({ folder, movedFrom }) => ask((lessons) => lessons.addCourse(folder, movedFrom) ?? null),

@@ -36,7 +36,7 @@ const discard = (id: string) => exam.discard(id).then(refresh)
 <template>
   <div v-if="reviewed" class="past">
     <a href="#/lessons/exam">← All results</a>
-    <ExamReview :id="reviewed" />
+    <ExamReview :id="reviewed" :task-number="Number(navigation.place.path[2]) || undefined" />
   </div>
   <div v-else class="home">
     <p>

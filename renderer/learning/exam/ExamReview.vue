@@ -11,7 +11,7 @@ import ReviewTask from './ReviewTask.vue'
 import { useExam } from './store.ts'
 
 /** A finished exam: its score, or one of its tasks. */
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ id: string; taskNumber?: number }>()
 const exam = useExam()
 const navigation = useNavigation()
 const root = useTemplateRef('root')
@@ -24,12 +24,12 @@ async function load(): Promise<void> {
   error.value = ''
   try {
     review.value = await call('exam.review', { id: props.id })
-    await show(undefined)
+    await show(review.value.tasks.find(({ number }) => number === props.taskNumber)?.number)
   } catch (failure) {
     error.value = (failure as Error).message
   }
 }
-watch(() => props.id, load, { immediate: true })
+watch([() => props.id, () => props.taskNumber], load, { immediate: true })
 
 /** The window may be remounted when the exam closes, so the route changes first. */
 async function showPlan({ curriculum }: ExamReview): Promise<void> {
@@ -62,7 +62,7 @@ async function show(next: number | undefined): Promise<void> {
         </button>
         <button class="button primary" @click="exam.retry(id, task.number)">Retry this one</button>
       </div>
-      <ReviewTask :key="task.number" :task="task" />
+      <ReviewTask :key="task.number" :exam-id="id" :task="task" />
     </template>
     <ReviewSummary v-else-if="review" :review="review" @open="show" @plan="showPlan(review)" />
   </div>

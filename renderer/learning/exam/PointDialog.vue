@@ -15,6 +15,7 @@ import type { PointPicture } from '../../../preload/contract/point-picture.ts'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import PathBox from '../../objects/pictures/files/PathBox.vue'
 import CallPicture from '../../shared/components/storyboard/CallPicture.vue'
+import PointFound from './PointFound.vue'
 
 /** A lost point's picture. It is a dialog, because a column of the review is too narrow for five parties. */
 defineProps<{ point: ExamPoint; picture: PointPicture }>()
@@ -29,7 +30,7 @@ defineProps<{ point: ExamPoint; picture: PointPicture }>()
         <DialogClose class="icon-button close" aria-label="Close"><X :size="16" /></DialogClose>
         <div class="point">
           <DialogTitle as="h1">{{ point.guard ? 'Broken' : 'Missed' }}: {{ point.text }}</DialogTitle>
-          <DialogDescription class="second">{{ point.found }}</DialogDescription>
+          <DialogDescription class="second"><PointFound :point="point" /></DialogDescription>
         </div>
         <div>
           <h2>{{ picture.title }}</h2>

@@ -62,7 +62,7 @@ const emit = defineEmits<{ open: [number: number]; plan: [] }>()
           </div>
           <p v-if="task.opened && task.lessons.length > 0" class="lessons second">
             {{ task.lessons.length > 1 ? 'Lessons:' : 'Lesson:' }}
-            <LessonButton v-for="lesson in task.lessons" :key="lesson.id" :link="lesson" />
+            <LessonButton v-for="lesson in task.lessons" :key="lesson.id" :link="lesson" :from="{ id: review.id }" />
           </p>
         </td>
         <td class="second">{{ task.domain }}</td>

@@ -1,14 +1,20 @@
 <script setup lang="ts">
 import { CircleCheck, CircleX } from '@lucide/vue'
+import { computed } from 'vue'
 import type { TaskReview } from '../../../preload/contract/exam.ts'
 import Debrief from '../lesson-text/Debrief.vue'
 import LessonText from '../lesson-text/LessonText.vue'
 import RemarkList from '../lesson-text/RemarkList.vue'
+import StepExplanation from '../lessons/StepExplanation.vue'
 import LessonButton from './LessonButton.vue'
 import PointDialog from './PointDialog.vue'
+import PointFound from './PointFound.vue'
 import { minutesText, percentText, pointsText } from './text.ts'
 
-defineProps<{ task: TaskReview }>()
+const props = defineProps<{ examId: string; task: TaskReview }>()
+const place = computed(() => ({ id: props.examId, number: props.task.number }))
+/** Only the first note starts open, so that the list of points stays short. */
+const firstWithNote = computed(() => props.task.checks.flatMap(({ steps = [] }) => steps).find(({ note }) => note))
 </script>
 
 <template>
@@ -21,10 +27,6 @@ defineProps<{ task: TaskReview }>()
   </div>
   <div class="columns selectable">
     <div class="column">
-      <section aria-label="Question">
-        <h2>Question</h2>
-        <LessonText :markdown="task.question" />
-      </section>
       <section aria-label="Points">
         <h2>Points</h2>
         <ul>
@@ -33,13 +35,21 @@ defineProps<{ task: TaskReview }>()
             <CircleX v-else class="missed" :size="15" role="img" aria-label="Missed" />
             <div>
               <strong v-if="point.guard">Broken, costs a point: </strong>{{ point.text }}
-              <p v-if="point.found" class="second">{{ point.found }}</p>
+              <p v-if="point.found" class="second"><PointFound :point="point" /></p>
               <PointDialog v-if="point.picture" :point="point" :picture="point.picture" />
-              <p v-for="link in point.steps" :key="link.subject" class="second">
-                Learn: <LessonButton :link="link" /> ({{ link.lesson.title }}{{ link.step && `, step ${link.step}` }})
-              </p>
+              <div v-for="link in point.steps" :key="link.subject" class="teaching">
+                <StepExplanation
+                  v-if="link.note"
+                  :explanation="{ subject: link.subject, title: link.title, text: link.note }"
+                  :open="link === firstWithNote"
+                />
+                <p class="second">
+                  Practise: <LessonButton :link="link" :from="place" /> ({{ link.lesson.title
+                  }}{{ link.step && `, step ${link.step}` }})
+                </p>
+              </div>
               <p v-if="point.lesson && !point.steps?.length" class="second">
-                Lesson: <LessonButton :link="point.lesson" />
+                Lesson: <LessonButton :link="point.lesson" :from="place" />
               </p>
             </div>
           </li>
@@ -59,6 +69,10 @@ defineProps<{ task: TaskReview }>()
       </section>
     </div>
     <div class="column">
+      <section aria-label="Question">
+        <h2>Question</h2>
+        <LessonText :markdown="task.question" />
+      </section>
       <section aria-label="Debrief"><Debrief :markdown="task.debrief" /></section>
       <section aria-label="Solution script">
         <h2>Solution script</h2>
@@ -96,6 +110,13 @@ h2 {
 .point {
   display: flex;
   gap: var(--space-2);
+  margin-top: var(--space-1);
+}
+.point > div {
+  flex: 1;
+  min-width: 0;
+}
+.teaching {
   margin-top: var(--space-1);
 }
 svg {

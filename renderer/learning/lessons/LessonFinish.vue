@@ -6,11 +6,13 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
+import { useBackToReview } from './back-to-review.ts'
 import ExportResults from './ExportResults.vue'
 
 const props = defineProps<{ state: LessonState }>()
 const lesson = useLesson()
 const navigation = useNavigation()
+const backToReview = useBackToReview()
 const next = shallowRef<NextLesson | null>(null)
 /** A teacher has handed it out, since its id is a folder. */
 const isHandedOut = computed(() => /^([a-z]:)?[\\/]/i.test(props.state.id))
@@ -42,8 +44,9 @@ call('lesson.next', null).then(
   >
     <span class="clip">Go deeper: {{ each.title }}</span>
   </button>
+  <button v-if="state.review" class="button primary" @click="backToReview(state)">Back to the exam’s review</button>
   <button
-    v-if="next?.lesson"
+    v-else-if="next?.lesson"
     class="button primary"
     :title="`On the path ${next.path.title}`"
     @click="lesson.openListed(next.lesson, next.path.id)"

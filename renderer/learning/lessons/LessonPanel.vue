@@ -8,6 +8,7 @@ import { useBranches } from '../../shared/stores/branches.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import Debrief from '../lesson-text/Debrief.vue'
+import { useBackToReview } from './back-to-review.ts'
 import { useFittingWidth } from './fitting-width.ts'
 import IncidentScore from './IncidentScore.vue'
 import { useLessonLayout } from './layout.ts'
@@ -29,6 +30,7 @@ const lesson = useLesson()
 const branches = useBranches()
 const commands = useCommands()
 const traffic = useTraffic()
+const backToReview = useBackToReview()
 const page = computed(() => props.state.page)
 const ready = computed(() => props.state.phase === 'ready')
 const isLast = computed(() => props.state.pageIndex === props.state.pageCount - 1)
@@ -118,6 +120,9 @@ async function skipMinute(): Promise<void> {
         <X :size="16" />
       </button>
     </header>
+    <button v-if="state.review && !isLast" class="review" @click="backToReview(state)">
+      <ChevronLeft :size="14" aria-hidden="true" />Back to the exam’s review
+    </button>
     <div v-if="confirming" class="row confirm" role="alert">
       <p>Discard this cluster?</p>
       <button class="button danger" @click="discard(confirming)">
@@ -220,6 +225,21 @@ header {
 .row p {
   flex: 1;
   overflow-wrap: anywhere;
+}
+.review {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 2px;
+  min-height: 26px;
+  padding-inline: var(--space-3);
+  border-bottom: 1px solid var(--hairline);
+  color: var(--accent-text);
+  outline-offset: -2px;
+  cursor: pointer;
+}
+.review:hover {
+  text-decoration: underline;
 }
 h3 {
   font-size: var(--size-lead);

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, watch } from 'vue'
+import type { ReviewPlace } from '../../../preload/contract/exam.ts'
 import type { LessonSummary } from '../../../preload/contract/lesson-summary.ts'
 import { awaitsPrediction, hidesDiagnosis } from '../../../preload/contract/lessons.ts'
 import { useCards } from './cards.ts'
@@ -31,7 +32,8 @@ export const useLesson = defineStore('lesson', () => {
   )
   const attempt = (failure: string, action: Promise<unknown>): Promise<unknown> =>
     action.catch((error: unknown) => toasts.failure(failure, error))
-  const open = (id: string, path?: string) => attempt('The lesson did not open', call('lesson.open', { id, path }))
+  const open = (id: string, path?: string, review?: ReviewPlace) =>
+    attempt('The lesson did not open', call('lesson.open', { id, path, review }))
 
   return {
     state,
@@ -57,7 +59,8 @@ export const useLesson = defineStore('lesson', () => {
     open,
     openListed: ({ id, error }: LessonSummary, path?: string) =>
       error ? toasts.failure('The lesson did not open', new Error(error)) : open(id, path),
-    openSubject: (subject: string) => attempt('The lesson did not open', call('lesson.openSubject', { subject })),
+    openSubject: (subject: string, review?: ReviewPlace) =>
+      attempt('The lesson did not open', call('lesson.openSubject', { subject, review })),
     openDrill: (seed: number = randomSeed()) => attempt('The drill did not open', call('lesson.openDrill', { seed })),
     resume: (id: string) => attempt('The lesson did not continue', call('lesson.continue', { id })),
     discard: (id: string) => attempt('The lesson was not discarded', call('lesson.discard', { id })),

@@ -24,44 +24,65 @@ function oldResult(id: string) {
   return scoreExam(plan, state, [{ checks: listedPoints(steps[0].verify) }])
 }
 
-test.runIf(hasDesktop)('a lost point opens the step that teaches it', { timeout: 300_000 }, async () => {
-  const app = await launchApp(['--spec', 'single'], { screen: '1366x768' })
-  onTestFinished(() => app.stop())
-  const { page, home } = app
-  page.setDefaultTimeout(90_000)
-  const button = (name: string) => page.getByRole('button', { name, exact: true })
-  const panel = page.getByRole('complementary', { name: 'Lesson' })
-  async function look(name: string) {
-    await settled(page)
-    await expectAccessible(page, name === 'review' ? 'main' : 'aside.lesson')
-    if (process.env.ORRERY_SCREENSHOTS) app.screenshot(join(process.env.ORRERY_SCREENSHOTS, `${name}.png`))
-  }
-  async function openFromReview(subject: string, label: string) {
-    const { title } = findSubject(subject)
-    await page.evaluate((id) => (location.hash = `#/lessons/exam/${id}`), examId)
-    await page.locator('[data-task="1"]').click()
-    await button(title).first().focus()
-    await look('review')
-    await page.keyboard.press('Enter')
-    await panel.getByText(label).waitFor()
-    expect(await panel.locator('.explanation[open] summary').allInnerTexts()).toEqual([title])
-  }
-  await button('Explore freely').click()
-  new ExamStore(home).addResult(examId, oldResult('exam/release-recovery'))
-  const progress = new ProgressFile(join(home, 'lesson-progress.json'))
+test.runIf(hasDesktop)(
+  'a lost point opens the step that teaches it, which leads back',
+  { timeout: 400_000 },
+  async () => {
+    const app = await launchApp(['--spec', 'single'], { screen: '1366x768' })
+    onTestFinished(() => app.stop())
+    const { page, home } = app
+    page.setDefaultTimeout(90_000)
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    const panel = page.getByRole('complementary', { name: 'Lesson' })
+    async function look(name: string) {
+      await settled(page)
+      await expectAccessible(page, name === 'review' ? 'main' : 'aside.lesson')
+      if (process.env.ORRERY_SCREENSHOTS) app.screenshot(join(process.env.ORRERY_SCREENSHOTS, `${name}.png`))
+    }
+    async function openFromReview(subject: string, label: string) {
+      const { title } = findSubject(subject)
+      await page.evaluate((id) => (location.hash = `#/lessons/exam/${id}`), examId)
+      await page.locator('[data-task="1"]').click()
+      await page.getByRole('region', { name: 'Points' }).locator('summary', { hasText: title }).first().waitFor()
+      expect(await page.locator('.review .explanation[open]').count()).toBe(1)
+      expect(await page.locator('.review .explanation [data-action=exec]').count()).toBe(0)
+      await look('review')
+      await button(title).first().focus()
+      await page.keyboard.press('Enter')
+      await panel.getByText(label).waitFor()
+      expect(await panel.locator('.explanation[open] summary').allInnerTexts()).toEqual([title])
+    }
+    async function goBack() {
+      await button('Back to the exam’s review').click()
+      await page.getByRole('heading', { name: /^Task 1:/ }).waitFor()
+    }
+    await button('Explore freely').click()
+    new ExamStore(home).addResult(examId, oldResult('exam/release-recovery'))
+    const progress = new ProgressFile(join(home, 'lesson-progress.json'))
 
-  await openFromReview('helm-rollback', 'Step 4 of 5')
-  await look('later-step')
-  await panel.locator('.explanation [data-action=exec]').first().click()
-  await terminalOf(app).shows('color: red')
-  await panel.getByRole('button', { name: 'Previous' }).click()
-  await panel.getByRole('heading', { name: /^Step 3/ }).waitFor()
-  await look('solved-steps')
-  expect(progress.read().lessons).not.toHaveProperty(['tasks/helm-release'])
+    await openFromReview('helm-rollback', 'Step 4 of 5')
+    await look('later-step')
+    await panel.locator('.explanation [data-action=exec]').first().click()
+    await terminalOf(app).shows('color: red')
+    await panel.getByRole('button', { name: 'Previous' }).click()
+    await panel.getByRole('heading', { name: /^Step 3/ }).waitFor()
+    await look('solved-steps')
+    expect(progress.read().lessons).not.toHaveProperty(['tasks/helm-release'])
+    // This attempt cannot be saved, so it stays open.
+    await goBack()
+    await panel.waitFor()
+    await look('beside-review')
 
-  await openFromReview('helm-failed-release', 'Step 1 of 1')
-  await button('Explain').click()
-  expect(await panel.locator('.explanation').count()).toBeGreaterThan(1)
-  await look('explain')
-  expect(progress.read().lessons['repairs/helm-upgrade'].attempts).toMatchObject([{ hints: 0, solutions: 0 }])
-})
+    await openFromReview('helm-failed-release', 'Step 1 of 1')
+    await button('Explain').click()
+    expect(await panel.locator('.explanation').count()).toBeGreaterThan(1)
+    await look('explain')
+    expect(progress.read().lessons['repairs/helm-upgrade'].attempts).toMatchObject([{ hints: 0, solutions: 0 }])
+    await goBack()
+    await panel.waitFor({ state: 'detached' })
+
+    await button('Retry this one').click()
+    await panel.getByRole('button', { name: 'Show the solution' }).waitFor()
+    await goBack()
+  },
+)

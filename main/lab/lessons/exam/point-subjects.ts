@@ -1,7 +1,7 @@
 import type { ExamLevel, ExamPoint, SubjectLink, TaskReview } from '../../../../preload/contract/exam.ts'
 import type { LessonLink } from '../../../../preload/contract/lesson-summary.ts'
 import { builtInIds } from '../format/catalogue.ts'
-import { findSubject, type Subject } from '../format/subjects.ts'
+import { findSubject, noteOn, type Subject } from '../format/subjects.ts'
 import { builtInIndex, lessonLink } from '../progress/summaries.ts'
 import type { StoredResult } from './files.ts'
 import { subjectsByPoint } from './grade.ts'
@@ -44,10 +44,13 @@ function subjectsOfPoints(task: Task, level: ExamLevel | undefined): Subject[][]
   })
 }
 
-function subjectLink({ id, title, lessonId, file }: Subject): SubjectLink {
+function subjectLink(subject: Subject): SubjectLink {
+  const { id, title, lessonId, file } = subject
   const { steps } = builtInIndex(lessonId).details
   const step = steps.findIndex(({ text }) => text === file) + 1
-  return { subject: id, title, lesson: lessonLink(lessonId), ...(steps.length > 1 && { step }) }
+  // The note's commands are written for the lesson's cluster, so a review must not run them in the learner's own lab.
+  const note = noteOn(subject)?.replace(/\{\{exec[^{}]*\}\}/g, '')
+  return { subject: id, title, lesson: lessonLink(lessonId), ...(steps.length > 1 && { step }), ...(note && { note }) }
 }
 
 /** A broken guard is a side effect, which no lesson is about. */

@@ -125,7 +125,7 @@ export function withExams(
         act(async (exams) => {
           await loadExamTasks()
           const lesson = exams.taskLesson(id, number)
-          await (await lessons()).open(() => lesson)
+          await (await lessons()).open(() => lesson, { review: { id, number } })
         }),
     },
     streams: {

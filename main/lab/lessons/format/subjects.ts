@@ -42,14 +42,19 @@ export function findSubject(id: string): Subject | undefined {
 
 /** Those of a built-in lesson's step. A subject that the step's own text teaches has none. */
 export function explanationsOf(lessonId: string, file: string | undefined): Explanation[] {
-  const folder = join(builtInFolder(), lessonId, 'subjects')
-  if (!existsSync(folder)) return []
+  if (!existsSync(join(builtInFolder(), lessonId, 'subjects'))) return []
   return allSubjects()
     .filter((subject) => subject.lessonId === lessonId && subject.file === file)
-    .flatMap(({ id, title }) => {
-      const path = join(folder, `${id}.md`)
-      return existsSync(path) ? [{ subject: id, title, text: readFileSync(path, 'utf8') }] : []
+    .flatMap((subject) => {
+      const text = noteOn(subject)
+      return text ? [{ subject: subject.id, title: subject.title, text }] : []
     })
+}
+
+/** Reads the Markdown that explains a subject, if it has any beside its step's text. */
+export function noteOn({ id, lessonId }: Subject): string | undefined {
+  const path = join(builtInFolder(), lessonId, 'subjects', `${id}.md`)
+  return existsSync(path) ? readFileSync(path, 'utf8') : undefined
 }
 
 /** The subject's lesson, from the step that teaches it. */

@@ -11,6 +11,8 @@ export interface Material {
   readonly lessons: readonly LessonSummary[]
   /** Those of lessons and exam tasks, latest first. */
   readonly results: readonly Evidence[]
+  /** Also true after an exam task that lost its points in other competencies, and so is not among `results`. */
+  readonly isTried: boolean
   readonly cards: readonly CardStanding[]
   /** The lessons for an exam task's lost points that the learner has not taken since. */
   readonly lessonsOwed: (result: Evidence) => readonly LessonSummary[]
@@ -29,7 +31,7 @@ export interface CompetencyVerdict extends Pick<Competency, 'status' | 'reason'>
 export function assess(material: Material, now: number): CompetencyVerdict {
   const { lessons, results, cards } = material
   if (results.length === 0 && !cards.some(({ result }) => result)) {
-    const isStarted = lessons.some(({ passedSteps, completed }) => completed || passedSteps > 0)
+    const isStarted = material.isTried || lessons.some(({ passedSteps, completed }) => completed || passedSteps > 0)
     if (isStarted) return { status: 'started', reason: 'No task or repair solved yet.', practice: 'lesson' }
     return { status: 'new', reason: 'Not practised yet.', practice: 'lesson' }
   }

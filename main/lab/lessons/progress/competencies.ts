@@ -89,7 +89,8 @@ export function standingIn(
       const concerns = (each: { readonly topics: readonly string[] }): boolean => each.topics.includes(topic)
       const material: Material = {
         lessons: relevant.filter(({ topics }) => topics.includes(topicLabel(topic))),
-        results: latestFirst.filter(concerns),
+        results: latestFirst.filter((each) => concerns({ topics: each.lostTopics ?? each.topics })),
+        isTried: evidence.some(concerns),
         cards: cards.filter(concerns),
         lessonsOwed,
       }

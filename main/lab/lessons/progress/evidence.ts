@@ -1,6 +1,6 @@
 import type { LessonSummary } from '../../../../preload/contract/lesson-summary.ts'
-import type { Curriculum } from '../../../../preload/contract/study.ts'
-import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
+import { curricula, type Curriculum } from '../../../../preload/contract/study.ts'
+import { mainTopic, topicTitles, type Topic } from '../curriculum/curriculum.ts'
 import type { AttemptRecord, Progress } from './progress-file.ts'
 import { topicLabel } from './summaries.ts'
 
@@ -26,6 +26,8 @@ export interface Evidence {
   readonly lessonId?: string
   /** The ids of the lessons that teach an exam task's lost points. */
   readonly taughtBy?: readonly string[]
+  /** Those of `topics` in which an exam task lost its points. It says nothing against the others. Default: all. */
+  readonly lostTopics?: readonly string[]
   readonly completed: boolean
   /** `at` is only an upper bound. */
   readonly undated?: boolean
@@ -88,7 +90,8 @@ export function isDemanding({ kind = '', level }: { kind?: string; level?: Lesso
 }
 
 /** A task that was never opened shows a lack of time, not of knowledge. */
-export function examEvidence(exams: readonly ExamEvidence[]): Evidence[] {
+export function examEvidence(exams: readonly ExamEvidence[], catalogue: readonly LessonSummary[] = []): Evidence[] {
+  const topicsByLesson = new Map(catalogue.map((lesson) => [lesson.id, topicsOf(lesson)]))
   return exams.flatMap(({ finishedAt, tasks }) =>
     tasks
       .filter(({ opened }) => opened)
@@ -96,6 +99,10 @@ export function examEvidence(exams: readonly ExamEvidence[]): Evidence[] {
         topics,
         isDemanding: true,
         taughtBy: lessons?.map(({ id }) => id),
+        lostTopics:
+          percent > 0 && lessons?.length
+            ? lessons.flatMap(({ id }) => nearestTopics(topics, topicsByLesson.get(id)))
+            : undefined,
         at: finishedAt,
         difficulty: percent >= 100 ? 0 : 100 - percent * 0.7,
         score: percent / 100,
@@ -103,6 +110,12 @@ export function examEvidence(exams: readonly ExamEvidence[]): Evidence[] {
         completed: percent >= 100,
       })),
   )
+}
+
+/** Picks one of a task's topics in each curriculum: the first that a lost point's lesson has, or else the main one. */
+function nearestTopics(ofTask: readonly string[], ofLesson: readonly string[] = []): string[] {
+  const bestFirst = [...ofLesson.filter((topic) => ofTask.includes(topic)), ...ofTask]
+  return Object.keys(curricula).flatMap((curriculum) => mainTopic(bestFirst, curriculum) || [])
 }
 
 const topicsByLabel = new Map((Object.keys(topicTitles) as Topic[]).map((topic) => [topicLabel(topic), topic]))

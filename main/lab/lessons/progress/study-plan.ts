@@ -52,7 +52,7 @@ export function studyPlan(
   const { progress, exams = [], cards = [], dueQuestions = 0, saved = [], openId = '' } = history
   const paths = allPaths(lessons, progress, history.host)
   const inProgress = new Set([...saved.map(({ id }) => id), openId])
-  const evidence = [...lessonEvidence(progress, lessons, inProgress), ...examEvidence(exams)]
+  const evidence = [...lessonEvidence(progress, lessons, inProgress), ...examEvidence(exams, lessons)]
   const results = { evidence, cards, hasTakenExam: exams.length > 0 }
   const standings = {
     cka: standingIn('cka', syllabusOf('cka', paths), results, now),
