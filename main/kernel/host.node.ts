@@ -37,15 +37,24 @@ export function countingHost(access: SlotAccess): Host {
   }
 }
 
-const watchdogGraceMs = 500
+/** How many times slower than usual a busy computer may run before code is terminated. */
+const busyFactor = 8
+
+/** The CPU time of this thread, or before Node 23.9 that of the process, which is never less. */
+function cpuMs(): number {
+  const { user, system } = (process as { threadCpuUsage?(): NodeJS.CpuUsage }).threadCpuUsage?.() ?? process.cpuUsage()
+  return (user + system) / 1000
+}
+
 let guarded: { readonly script: Script; readonly context: Context } | undefined
 
 function watchdog<T>(limitMs: number, run: (expired: () => boolean) => T): T | undefined {
   const { script, context } = (guarded ??= { script: new Script('run()'), context: createContext() })
   const deadline = performance.now() + limitMs
-  context.run = () => run(() => performance.now() > deadline)
+  const cpuDeadline = cpuMs() + limitMs
+  context.run = () => run(() => performance.now() > deadline && cpuMs() > cpuDeadline)
   try {
-    return script.runInContext(context, { timeout: limitMs + watchdogGraceMs }) as T
+    return script.runInContext(context, { timeout: limitMs * busyFactor }) as T
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
     return undefined

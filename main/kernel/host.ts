@@ -21,10 +21,12 @@ export interface Host {
    */
   reserveMemory?(): Promise<() => void>
   /**
-   * Runs code that cannot yield. After `limitMs` of wall time `expired` returns true. Soon after that the code is
-   * terminated, and the result is undefined.
+   * Runs code that cannot yield. After `limitMs` of CPU time `expired` returns true. Code that never asks is
+   * terminated after several times as much wall time, and the result is undefined.
    */
   watchdog<T>(limitMs: number, run: (expired: () => boolean) => T): T | undefined
+  /** The stack that an embedded engine may use, if this host's own would overflow before the engine's usual limit. */
+  readonly engineStackBytes?: number
 }
 
 export interface HostThread {

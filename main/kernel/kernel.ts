@@ -209,6 +209,11 @@ export class Kernel {
     return readings.take(`the end of ${subject}`, () => result === undefined, false) ? undefined : result
   }
 
+  /** See `Host.engineStackBytes`. */
+  get engineStackBytes(): number | undefined {
+    return this.#host.engineStackBytes
+  }
+
   /** Starts a host thread for work that would block this one. Callers `hold` the kernel until it replies. */
   thread(source: string, name?: string): HostThread {
     return this.#host.thread(source, name)

@@ -11,3 +11,7 @@ declare module '*.cjs?raw' {
   const source: string
   export default source
 }
+declare module '*.js?raw' {
+  const source: string
+  export default source
+}

@@ -51,7 +51,7 @@ export const perlOptions: OptionTable = {
 }
 
 export const nodeOptions: OptionTable = {
-  simulated: '-e,--eval= -p,--print= -v,--version --max-old-space-size= --max-semi-space-size=',
+  simulated: '-e,--eval= -p,--print= -v,--version -r,--require= --max-old-space-size= --max-semi-space-size=',
   noEffect: `--no-warnings --no-deprecation --trace-warnings --trace-deprecation --pending-deprecation --disable-warning=
     --enable-source-maps --dns-result-order= --use-openssl-ca --use-bundled-ca --openssl-legacy-provider --harmony`,
   notSimulated: `--abort-on-uncaught-exception --allow-addons --allow-child-process --allow-fs-read=
@@ -75,7 +75,7 @@ export const nodeOptions: OptionTable = {
     --enable-network-family-autoselection,--no-network-family-autoselection --node-memory-debug --openssl-config=
     --openssl-shared-config --policy-integrity= --preserve-symlinks --preserve-symlinks-main --prof --prof-process
     --redirect-warnings= --report-compact --report-directory,--report-dir= --report-exclude-network --report-filename=
-    --report-on-fatalerror --report-on-signal --report-signal= --report-uncaught-exception -r,--require=
+    --report-on-fatalerror --report-on-signal --report-signal= --report-uncaught-exception
     --secure-heap= --secure-heap-min= --snapshot-blob= --test --test-concurrency= --test-force-exit
     --test-name-pattern= --test-only --test-reporter= --test-reporter-destination= --test-shard= --test-timeout=
     --throw-deprecation --title= --tls-cipher-list= --tls-keylog= --tls-max-v1.2 --tls-max-v1.3 --tls-min-v1.0

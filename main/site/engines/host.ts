@@ -9,11 +9,13 @@ export const nodeHost: Host = {
   turns: batchedTurns((task) => setImmediate(task), 4, 64),
   ...wallClock,
   thread: startThread,
-  // A browser cannot interrupt code that ignores `expired`. It can only end the whole worker.
+  // A browser cannot interrupt code that ignores `expired`. It can only end the whole worker. Nor does it tell CPU
+  // time, so the limit leaves room for a busy computer.
   watchdog(limitMs, run) {
-    const deadline = performance.now() + limitMs
+    const deadline = performance.now() + limitMs * 3
     return run(() => performance.now() > deadline)
   },
+  engineStackBytes: 160 * 1024,
 }
 
 /** Counting WebAssembly memories needs shared memory, so a browser's own limit applies instead. */

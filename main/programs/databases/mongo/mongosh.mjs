@@ -280,7 +280,7 @@
     tojson: (value) => (isOld ? legacy(value) : JSON.stringify(out(value))),
     EJSON: { stringify: (value, ...rest) => JSON.stringify(out(value), ...rest.filter((each) => typeof each === 'number' || each === null)), parse: (text) => into(JSON.parse(text)) },
     sleep: (ms) => void host('sleep', ms),
-    load: (path) => { host('compile', String.fromCharCode(...host('read', path)), path); return true },
+    load: (path) => { host('compile', host('decodeText', host('readFile', path)), path); return true },
     exit: (code = 0) => process.exit(code),
     quit: (code = 0) => process.exit(code),
     connect: (uri) => /^(?:(?:mongodb:\/\/)?(?:localhost|127\.0\.0\.1)(?::27017)?\/)?[\w-]*(?:\?.*)?$/.test(uri)

@@ -1,7 +1,8 @@
 import { DialError } from '../../../kernel/network/connection.ts'
 import { dialBytes } from '../../network/byte-stream.ts'
 import { endlessMessage, loadEngine } from '../../languages/javascript/engine.ts'
-import { plainCalls } from '../../languages/javascript/host-calls.ts'
+import { fileCalls } from '../../languages/javascript/file-calls.ts'
+import { processCalls } from '../../languages/javascript/process-calls.ts'
 import { lookUp } from '../../network/name-lookup.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { scramProof } from '../scram.ts'
@@ -66,17 +67,19 @@ export const mongosh: Program = async (context) => {
       .padStart(10, '0'),
     count: Math.floor(context.random.float() * 2 ** 24),
   }
-  const session = new ShellSession({
+  const session: ShellSession = new ShellSession({
     engine,
     calls: {
-      ...plainCalls(context, {
+      ...processCalls(context, {
         version: '20.19.6',
         argv: [context.argv[0]!, ...words.files],
         exit: (code) => {
           exitCode = code
+          session.stop()
           end(code)
         },
       }),
+      ...fileCalls(context),
       database: () => target.database,
       isOld: () => isOld,
       moved: () => '',

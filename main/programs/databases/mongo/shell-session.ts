@@ -1,5 +1,6 @@
 import shellSource from './mongosh.mjs?raw'
 import { Sandbox, type Engine, type HostCalls, type Turn } from '../../languages/javascript/engine.ts'
+import { moduleLoader } from '../../languages/javascript/module-loader.ts'
 
 /** A pending asynchronous call from a script, with its name and arguments. */
 export interface Question {
@@ -14,7 +15,7 @@ export interface ShellOptions {
   /** Names of the asynchronous host functions. To the script they appear synchronous. */
   readonly slow: readonly string[]
   readonly answer: (question: Question) => Promise<unknown>
-  readonly print: (descriptor: number, text: string) => void
+  readonly print: (descriptor: number, text: string | Uint8Array) => void
   readonly work: (cpuMs: number) => Promise<void> | undefined
 }
 
@@ -72,6 +73,10 @@ export class ShellSession {
     return turn.type === 'done' ? String(turn.value) : ''
   }
 
+  stop(): void {
+    this.#sandbox.stop()
+  }
+
   dispose(): void {
     this.#sandbox.dispose()
   }
@@ -104,24 +109,28 @@ export class ShellSession {
         }
       }
     const { calls, slow, engine, print } = this.#options
-    return new Sandbox(
-      engine,
-      {
+    const now = remembered('now', () => engine.process.clock.now())
+    const modules = moduleLoader(engine.process)
+    return new Sandbox(engine, {
+      calls: {
         ...Object.fromEntries(
           [...Object.entries(calls), ...slow.map((name) => [name, undefined] as const)].map(([name, act]) => [
             name,
             remembered(name, act),
           ]),
         ),
-        print: (descriptor: number, text: string) => {
+        // A rerun finds its modules loaded, so these calls have no place among the recorded ones.
+        ...modules.calls,
+        now: () => (this.#question ? 0 : (now() as number)),
+        print: (descriptor: number, text: string | Uint8Array) => {
           if (this.#question || this.#printing++ < this.#printed) return
           this.#printed++
           print(descriptor, text)
         },
       },
-      () => '',
-      shellSource,
-    )
+      imports: modules.imports,
+      addition: shellSource,
+    })
   }
 }
 

@@ -1,23 +1,25 @@
-import type { QuickJSContext, QuickJSHandle, QuickJSRuntime, QuickJSWASMModule } from 'quickjs-emscripten-core'
+import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { memoryRefusal } from '../../lib/engine-memory.ts'
-import globals from './lib/globals.mjs?raw'
-import hostSource from './lib/host.mjs?raw'
-import http from './lib/http.mjs?raw'
-import inspect from './lib/inspect.mjs?raw'
-import loader from './lib/loader.mjs?raw'
-import modules from './lib/modules.mjs?raw'
+import { libraryCalls } from './library.ts'
+import { QuickJs } from './quickjs.ts'
+import { textCalls } from './text-calls.ts'
+import { Code, pack, type HostCalls } from './values.ts'
+
+export type { HostCalls }
 
 /** Simulated CPU time per tick. A tick is one call of QuickJS's interrupt handler, every 10,000 steps. */
 const tickMs = 0.12
 /** A script that runs for this many ticks without yielding is treated as an infinite loop. */
-const ticksMax = 1_500
+const ticksMax = 4_000
 const tickHostMs = 0.3
 /** A host call costs `callTicks`, plus the same again for every `callBytes` of its arguments and result. */
 const callTicks = 0.025
-const callBytes = 500
-/** Built-ins such as `repeat` and regular expressions run without ticks, so a turn also has a wall time limit. */
-const turnWallMs = 2_000
+const callBytes = 4_000
+/** Compiling takes no steps, and is charged by the size of the source. */
+const compileBytesPerMs = 12_000
+/** Built-ins such as `repeat` run without ticks, so a turn also has a limit on the host's CPU time. */
+const turnHostMs = 3_000
 const startHostMs = 30
 const pageBytes = 65_536
 const initialPages = 256
@@ -27,17 +29,32 @@ const stackBytesMax = 512 * 1024
 /** The result of a turn: one synchronous run of script code. */
 export type Turn =
   | { readonly type: 'done'; readonly value: unknown }
-  | { readonly type: 'thrown'; readonly text: string; readonly stack: string }
+  | { readonly type: 'thrown'; readonly text: string }
   /** The script exceeded the compute limit. */
   | { readonly type: 'endless' }
 
 export const endlessMessage = 'script exceeded the simulation limit for computing without returning to the event loop'
 
-/**
- * The host functions that the sandbox can call by name. Arguments and results must be JSON-serializable. A thrown Error
- * reaches the sandbox with its own properties.
- */
-export type HostCalls = Readonly<Record<string, (...values: never[]) => unknown>>
+/** A function that the library gave to a host call. It keeps the process alive until it is closed. */
+export interface Callback<Values extends readonly unknown[] = []> {
+  call(...values: Values): void
+  last(...values: Values): void
+  close(): void
+}
+
+/** Finds and reads what `import` asks for. */
+export interface Imports {
+  resolve(specifier: string, from: string): string
+  source(name: string, exportsOf: (builtIn: string) => readonly string[]): string
+}
+
+export interface SandboxOptions {
+  readonly calls: HostCalls & { readonly now: () => number }
+  readonly imports: Imports
+  readonly callback?: (id: number) => Callback<unknown[]>
+  /** The source of a function that gets `host`, the value formatter and the entry points, and may add to those. */
+  readonly addition?: string
+}
 
 declare const WebAssembly: {
   Memory: new (pages: { initial: number; maximum: number }) => {
@@ -47,7 +64,7 @@ declare const WebAssembly: {
 }
 
 export interface Engine {
-  readonly quickJs: QuickJSWASMModule
+  readonly quickJs: QuickJs
   readonly process: ProcessContext
 }
 
@@ -64,7 +81,7 @@ export async function loadEngine(process: ProcessContext, startMs: number): Prom
   return { quickJs: await loading, process }
 }
 
-async function instantiate(process: ProcessContext): Promise<QuickJSWASMModule> {
+async function instantiate(process: ProcessContext): Promise<QuickJs> {
   process.scope.onClose(await process.stack.network.kernel.reserveMemory())
   const memory = new WebAssembly.Memory({ initial: initialPages, maximum: memoryBytesMax / pageBytes })
   const grow = memory.grow.bind(memory)
@@ -75,186 +92,193 @@ async function instantiate(process: ProcessContext): Promise<QuickJSWASMModule> 
     if (process.ended) throw new RangeError('out of memory')
     return grow(pages)
   }
-  const [core, { default: variant }] = await Promise.all([
-    import('quickjs-emscripten-core'),
-    import('@jitl/quickjs-singlefile-mjs-release-sync'),
-  ])
-  return core.newQuickJSWASMModuleFromVariant(core.newVariant(variant, { wasmMemory: memory as never }))
+  return QuickJs.start(memory)
 }
+
+type Result = ReturnType<QuickJSContext['callFunction']>
 
 /**
  * An isolated JavaScript context. Time, randomness and I/O are available only through `calls`. Code runs in turns, and
  * the process waits between them.
  */
 export class Sandbox {
-  readonly #runtime: QuickJSRuntime
-  readonly #context: QuickJSContext
-  readonly #entries: QuickJSHandle
-  #ticks = 0
-  #stopped = false
-  #inside = 0
+  readonly #quickJs: QuickJs
   readonly #process: ProcessContext
+  readonly #context: QuickJSContext
+  readonly #options: SandboxOptions
+  readonly #calls: ReadonlyMap<string, HostCalls[string]>
+  /** The functions that `lib/internal/host.cjs` gives to the host. */
+  readonly #bridge: Readonly<Record<'enter' | 'errorOf' | 'onRejection', QuickJSHandle>>
+  #ticks = 0
+  #compiledBytes = 0
+  #stopped = false
+  #isInside = false
   #expired = (): boolean => false
   /** Set when a turn was aborted inside QuickJS. The engine cannot be used after that. */
   #broken: Turn | undefined
 
-  /**
-   * `addition` is the source of a function that extends the sandbox's environment. It receives the bridge for host
-   * calls, the value formatter, and the entry points that the host calls.
-   */
-  constructor(engine: Engine, calls: HostCalls, loadModule: (name: string) => string, addition?: string) {
-    this.#runtime = engine.quickJs.newRuntime()
-    this.#process = engine.process
-    this.#runtime.setMaxStackSize(stackBytesMax)
-    this.#runtime.setInterruptHandler(() => this.#tick(1) || this.#stopped)
-    this.#runtime.setModuleLoader((name) => loadModule(name))
-    const context = (this.#context = this.#runtime.newContext())
-    const native = context.newFunction('native', (name, values) => {
-      const text = context.getString(values)
-      // Reject host calls once the script is over its limit, so that the watchdog never interrupts a side effect.
-      if (this.#tick(callTicks * (1 + text.length / callBytes)) || this.#process.ended)
-        return context.newString('{"error":{"message":"interrupted"}}')
-      const answer = answerOf(calls, context.getString(name), text)
-      this.#tick((callTicks * answer.length) / callBytes)
-      return context.newString(answer)
-    })
-    const compile = context.newFunction('compile', (source, file) =>
-      context.evalCode(context.getString(source), context.getString(file)),
+  constructor({ quickJs, process }: Engine, options: SandboxOptions) {
+    this.#quickJs = quickJs
+    this.#process = process
+    this.#options = options
+    const runJobs = (): void => quickJs.runJobs(context)
+    this.#calls = new Map(Object.entries({ ...libraryCalls, ...textCalls, ...options.calls, runJobs }))
+    quickJs.now = options.calls.now
+    const runtime = quickJs.module.newRuntime()
+    runtime.setMaxStackSize(process.stack.network.kernel.engineStackBytes ?? stackBytesMax)
+    runtime.setInterruptHandler(() => this.#tick(1))
+    runtime.setModuleLoader(
+      (name) => this.#imported(() => options.imports.source(name, (builtIn) => this.#exportsOf(builtIn))),
+      (from, specifier) => this.#imported(() => options.imports.resolve(specifier, from)),
     )
-    // Evaluates one part of the runtime library, passing it the results of earlier parts.
-    const part = (source: string, ...given: QuickJSHandle[]): QuickJSHandle => {
-      const make = context.unwrapResult(context.evalCode(`(${source.replace(/^(?:\/\/.*\n)+;/, '').trimEnd()})`))
-      const made = context.unwrapResult(context.callFunction(make, context.undefined, ...given))
-      make.dispose()
-      return made
-    }
-    const way = part(hostSource, native, compile)
-    const host = context.getProp(way, 'host')
-    const made = part(globals, host)
-    const shown = part(inspect, host)
-    const nodes = part(modules, host, shown)
-    const web = part(http, host, nodes)
-    this.#entries = part(loader, host, made, shown, nodes, web)
-    const answered = context.getProp(way, 'answered')
-    context.setProp(this.#entries, 'answered', answered)
-    if (addition !== undefined) part(addition, host, shown, this.#entries).dispose()
-    for (const handle of [answered, native, compile, way, host, made, shown, nodes, web]) handle.dispose()
-  }
-
-  /** Adds ticks to the current turn. Returns whether the turn has exceeded its limit. */
-  #tick(ticks: number): boolean {
-    this.#ticks += ticks
-    if (this.#expired()) this.#ticks = ticksMax + 1
-    return this.#ticks > ticksMax
+    const context = (this.#context = runtime.newContext())
+    const native = context.newFunction('native', (call, ...buffers) => this.#answer(call, buffers))
+    const start = context.unwrapResult(this.#evaluate(libraryCalls.builtIn('internal/host')))
+    const module = context.newObject()
+    context.unwrapResult(context.callFunction(start, module, module, context.undefined, module, native)).dispose()
+    const exported = context.getProp(module, 'exports')
+    const take = (name: string): QuickJSHandle => context.getProp(exported, name)
+    this.#bridge = { enter: take('enter'), errorOf: take('errorOf'), onRejection: take('onRejection') }
+    for (const handle of [native, start, module, exported]) handle.dispose()
+    quickJs.trackRejections(context, this.#bridge.onRejection)
+    if (options.addition !== undefined) this.#call('extend', [options.addition])
+    this.#compiledBytes = 0
   }
 
   /** Returns the simulated CPU time used since the last call, and resets the counter. */
   takeCpuMs(): number {
-    const spent = this.#ticks * tickMs
-    this.#process.charge(0, (this.#ticks + 1) * tickHostMs)
-    this.#ticks = 0
+    const compileMs = this.#compiledBytes / compileBytesPerMs
+    const spent = this.#ticks * tickMs + compileMs
+    this.#process.charge(0, (this.#ticks + 1) * tickHostMs + compileMs)
+    this.#ticks = this.#compiledBytes = 0
     return spent
   }
 
-  /** Calls one of the loader's entry points, then runs the pending microtasks. */
+  /** Calls one of the entry points of `lib/internal/main.cjs`, as one turn. */
   enter(name: string, ...values: unknown[]): Turn {
-    return this.#turn((context) => {
-      const handles = values.map((value) =>
-        context.unwrapResult(context.evalCode(`(${JSON.stringify(value) ?? 'undefined'})`)),
-      )
-      const action = context.getProp(this.#entries, name)
-      const result = context.callFunction(action, context.undefined, ...handles)
-      for (const handle of [action, ...handles]) handle.dispose()
-      return result
-    })
-  }
-
-  /** Runs an ECMAScript module. */
-  runModule(source: string, file: string): Turn {
-    return this.#turn((context) => context.evalCode(source, file, { type: 'module' }))
-  }
-
-  /** Stops the script at the engine's next interrupt check. */
-  stop(): void {
-    this.#stopped = true
-  }
-
-  dispose(): void {
-    this.#stopped = true
-    if (this.#inside > 0 || this.#broken || this.#process.ended) return
-    this.#entries.dispose()
-    this.#context.dispose()
-    this.#runtime.dispose()
-  }
-
-  #turn(act: (context: QuickJSContext) => ReturnType<QuickJSContext['callFunction']>): Turn {
     if (this.#broken) return this.#broken
     const { kernel } = this.#process.stack.network
     const elapsedMs = kernel.stopwatch()
+    this.#isInside = true
     try {
-      const turn = kernel.watchdog(turnWallMs, (expired) => {
+      const turn = kernel.watchdog(turnHostMs, (expired) => {
         this.#expired = expired
-        return this.#run(act)
+        return this.#call(name, values)
       })
       const wallMs = kernel.readings.take('the duration of a JavaScript program', elapsedMs)
-      this.#process.chargeMeasured(Math.min(wallMs, turnWallMs))
+      this.#process.chargeMeasured(Math.min(wallMs, turnHostMs))
       if (!turn) this.#broken = { type: 'endless' }
-      else if (this.#ticks <= ticksMax || this.#stopped) return turn
+      else if (this.#stopped) return { type: 'done', value: undefined }
+      else if (this.#ticks <= ticksMax) return turn
       this.#ticks = ticksMax + 1
       return { type: 'endless' }
     } catch (error) {
       // The host's stack overflowed inside the engine, or the engine trapped.
-      return (this.#broken = { type: 'thrown', text: String(error), stack: '' })
-    }
-  }
-
-  #run(act: (context: QuickJSContext) => ReturnType<QuickJSContext['callFunction']>): Turn {
-    const context = this.#context
-    this.#inside++
-    try {
-      const result = act(context)
-      if (result.error) return this.#thrown(result.error)
-      const jobs = this.#runtime.executePendingJobs()
-      if (jobs.error) return this.#thrown(jobs.error)
-      const { value: handle } = result
-      const state = context.getPromiseState(handle)
-      if (state.type === 'rejected') {
-        handle.dispose()
-        return this.#thrown(state.error)
-      }
-      const value = state.type === 'fulfilled' && state.notAPromise ? context.dump(handle) : undefined
-      if (state.type === 'fulfilled' && !state.notAPromise) state.value.dispose()
-      handle.dispose()
-      return { type: 'done', value }
+      return (this.#broken = { type: 'thrown', text: String(error) })
     } finally {
-      this.#inside--
+      this.#isInside = false
     }
   }
 
-  #thrown(error: QuickJSHandle): Turn {
-    const endless = this.#ticks > ticksMax && !this.#stopped
-    if (endless || this.#stopped) {
-      error.dispose()
-      return endless ? { type: 'endless' } : { type: 'done', value: undefined }
-    }
+  /** Stops the script at its next step. It cannot catch that. */
+  stop(): void {
+    this.#stopped = true
+    this.#quickJs.interruptSoon(this.#context)
+  }
+
+  /** Frees the context, so that its engine can run another. */
+  dispose(): void {
+    this.#stopped = true
+    if (this.#isInside || this.#broken || this.#process.ended) return
+    for (const handle of Object.values(this.#bridge)) handle.dispose()
+    this.#context.dispose()
+    this.#context.runtime.dispose()
+  }
+
+  /** Adds ticks to the current turn. Returns whether the turn must end. */
+  #tick(ticks: number): boolean {
+    const isOver = this.#stopped || this.#process.ended || this.#ticks > ticksMax
+    if (!isOver) this.#ticks = this.#expired() ? ticksMax + 1 : this.#ticks + ticks
+    if (!isOver && this.#ticks <= ticksMax) return false
+    // An async function turns the interrupt into a rejection, so its handlers must be interrupted too.
+    this.#quickJs.interruptSoon(this.#context)
+    return true
+  }
+
+  #call(name: string, values: readonly unknown[]): Turn {
     const context = this.#context
-    const describe = context.getProp(this.#entries, 'describe')
-    const described = context.callFunction(describe, context.undefined, error)
-    const shown = described.error ?? described.value
-    const { text, stack } = described.error
-      ? { text: 'Error', stack: '' }
-      : (context.dump(shown) as { text: string; stack: string })
-    for (const handle of [shown, describe, error]) handle.dispose()
-    return { type: 'thrown', text, stack }
+    const result = this.#invoke('enter', [name, values])
+    if (!result.error) return JSON.parse(result.value.consume((text) => context.getString(text))) as Turn
+    result.dispose()
+    return { type: 'thrown', text: 'InternalError: the script could not go on' }
   }
-}
 
-function answerOf(calls: HostCalls, name: string, values: string): string {
-  try {
-    const call = calls[name] as ((...values: unknown[]) => unknown) | undefined
-    if (!call) throw new Error(`no such call: ${name}`)
-    return JSON.stringify({ value: call(...(JSON.parse(values) as unknown[])) ?? null })
-  } catch (error) {
-    return JSON.stringify({ error: { ...(error as object), message: (error as Error).message } })
+  #invoke(name: 'enter' | 'errorOf', values: readonly unknown[]): Result {
+    const context = this.#context
+    return this.#send(values).consume((given) => context.callFunction(this.#bridge[name], context.undefined, given))
+  }
+
+  #exportsOf(builtIn: string): string[] {
+    const turn = this.#call('exportsOf', [builtIn])
+    return turn.type === 'done' ? (turn.value as string[]) : []
+  }
+
+  #imported(read: () => string): string | { error: QuickJSHandle } {
+    try {
+      const text = read()
+      this.#compiledBytes += text.length
+      return text
+    } catch (error) {
+      return { error: this.#errorOf(error) }
+    }
+  }
+
+  #evaluate({ source, file, type }: Code): Result {
+    // Node has its library compiled already.
+    if (!file.startsWith('node:')) this.#compiledBytes += source.length
+    return this.#context.evalCode(source, file, { type })
+  }
+
+  #answer(call: QuickJSHandle, buffers: readonly QuickJSHandle[]): QuickJSHandle | Result | { error: QuickJSHandle } {
+    const context = this.#context
+    const text = context.getString(call)
+    // Reject host calls once the script is over its limit, so that the watchdog never interrupts a side effect.
+    if (this.#tick(callTicks * (1 + text.length / callBytes))) return { error: context.null }
+    const [name, given, places] = JSON.parse(text) as [string, unknown[], [at: number, callback: number][]]
+    const values = given.map((value) => value ?? undefined)
+    let taken = 0
+    for (const [at, id] of places) values[at] = id ? this.#options.callback?.(id) : this.#bytesOf(buffers[taken++]!)
+    try {
+      const value = (this.#calls.get(name) as (...values: unknown[]) => unknown)(...values)
+      if (value instanceof Code) return this.#evaluate(value)
+      return value === undefined ? context.undefined : this.#send([value])
+    } catch (error) {
+      return { error: this.#errorOf(error) }
+    }
+  }
+
+  #bytesOf(buffer: QuickJSHandle): Uint8Array {
+    const bytes = this.#context.getArrayBuffer(buffer).consume((view) => view.value.slice())
+    this.#ticks += (callTicks * bytes.length) / callBytes
+    return bytes
+  }
+
+  #errorOf(error: unknown): QuickJSHandle {
+    const { name, message } = error as Error
+    const made = this.#invoke('errorOf', [name, message, { ...(error as object) }])
+    return made.error ?? made.value
+  }
+
+  /** Makes what `unpack` in `lib/internal/host.cjs` reads. */
+  #send(values: readonly unknown[]): QuickJSHandle {
+    const context = this.#context
+    const { text, buffers } = pack(values)
+    const size = buffers.reduce((sum, { byteLength }) => sum + byteLength, text.length)
+    this.#ticks += (callTicks * size) / callBytes
+    if (buffers.length === 0) return context.newString(text)
+    const all = context.newArray()
+    for (const [at, handle] of [context.newString(text), ...buffers.map((each) => context.newArrayBuffer(each))].entries())
+      handle.consume((part) => context.setProp(all, at, part))
+    return all
   }
 }
