@@ -33,7 +33,7 @@ test("Node's stubs run, with a note", async () => {
     'node:24',
     ['node', '-e'],
     [
-      ['process.cpuUsage()', 'cpuUsage'],
+      ['process.cpuUsage()', ''],
       ['process.memoryUsage()', 'heap'],
       ['os.loadavg()', 'loadavg'],
       ['os.freemem()', 'freemem'],

@@ -229,6 +229,19 @@ export const layers: readonly Layer[] = [
     instead: 'lib is the base of all programs: move this code to the folder that it imports',
   },
   {
+    path: 'main/programs/languages/javascript',
+    // The sources of Node's library are imported as text, by paths that their packages do not export.
+    may: [...api, 'main/programs', 'node_modules', ...processInterface, ...contracts],
+    packages: [
+      '@noble/hashes',
+      'fflate',
+      'quickjs-emscripten-core',
+      '@jitl/quickjs-singlefile-mjs-release-sync',
+      'resolve.exports',
+    ],
+    instead: 'programs see only the process interface of the runtime',
+  },
+  {
     path: 'main/programs',
     may: [...api, 'main/programs', ...processInterface, ...contracts],
     packages: [
@@ -238,8 +251,6 @@ export const layers: readonly Layer[] = [
       'fflate',
       'diff',
       're2js',
-      'quickjs-emscripten-core',
-      '@jitl/quickjs-singlefile-mjs-release-sync',
       '@sqlite.org/sqlite-wasm',
     ],
     instead: 'programs see only the process interface of the runtime',

@@ -126,6 +126,7 @@ export const benchmarks = [
     measures: 'Heap while a container is refused a million paths',
     args: '[CALLS]',
   },
+  { name: 'express', file: 'express.ts', measures: 'CPU of Express in a pod, as a ratio to Node' },
   { name: 'runaway', file: 'runaway.ts', measures: '/readyz latency and memory with ten runaway pods' },
   {
     name: 'history',

@@ -96,11 +96,13 @@ function downloadedReason(container: Container, exitCode: number, cause: Cause |
   const ownCommand = config.command.length === 0 && (config.args.length === 0 || image.config.entrypoint.length > 0)
   if (exitCode === 0) return ownCommand && !config.runsToCompletion ? placeholderReason : undefined
   if (cause?.type === 'module') return `it needs the module ${cause.name}, which is not simulated`
-  const { hasListened, hasRunNpm } = container.causes?.run ?? {}
+  const { hasListened, hasRunNpm, hasLoadedPackage } = container.causes?.run ?? {}
   // An application that has opened its port did start, so only a noted limit excuses its crash.
   if (hasListened && cause?.type !== 'limit') return undefined
   // A script of npm may need any package or tool, whoever wrote the command.
   if (hasRunNpm) return limitIn(container.causes) ?? 'npm failed before the application opened a port'
+  // A package may fail in any way on what the simulated Node lacks.
+  if (hasLoadedPackage) return limitIn(container.causes) ?? 'its Node application failed before it opened a port'
   if (!ownCommand) return undefined
   if (cause?.type === 'limit' || (cause?.type === 'language' && ['node', 'python'].includes(cause.name)))
     return 'it needs a language feature that is not simulated'

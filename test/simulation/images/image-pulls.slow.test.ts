@@ -190,6 +190,14 @@ describe('an image that cannot run', () => {
       /needs the module express/,
       () => [...node, copy({ 'app.js': "require('express')" }), command('node', 'app.js')],
     ],
+    package: [
+      /its Node application failed before it opened a port/,
+      () => [...node, copy({ 'node_modules/a.js': 'null.b', 'app.js': "require('a')" }), command('node', 'app.js')],
+    ],
+    addon: [
+      /native add-on loader is not simulated/,
+      () => [...node, copy({ 'node_modules/a.node': '', 'app.js': "require('a')" }), command('node', 'app.js')],
+    ],
     npm: [/^npm failed before/, () => [...node, command('npm', 'start')]],
     lacking: [/base lacks scanelf/, () => [...alpineSteps, command('scanelf')]],
     crowded: [

@@ -50,6 +50,8 @@ export interface Run {
   tainted?: Map<string, Cause>
   hasListened?: boolean
   hasRunNpm?: boolean
+  /** Node has loaded a file from `node_modules`. */
+  hasLoadedPackage?: boolean
   /** What the running loop last failed on. */
   awaited?: Cause | undefined
   /** The features that it has had notes for. */

@@ -49,6 +49,7 @@ export function moduleLoader(context: ProcessContext) {
   const resolve = (specifier: string, from: string, kind: Kind): string | undefined =>
     resolver.resolve(specifier, from.startsWith('/') ? from : context.path('[eval]'), kind)
   const read = (file: string): string => {
+    if (context.causes && file.includes('/node_modules/')) context.causes.run.hasLoadedPackage = true
     const feature = refusedFiles.find(([pattern]) => pattern.test(file))?.[1]
     if (feature) {
       noteUnsupported(context, feature)

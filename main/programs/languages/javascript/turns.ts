@@ -61,7 +61,7 @@ export class EventLoop {
     void this.#busy.then(() => this.#written).then(() => this.#end(code))
   }
 
-  /** Runs an entry point as a turn, after those that came before. An endless turn leaves a script that is not asked. */
+  /** Runs an entry point as a turn, after those that came before. Resolves when it has been paid for. */
   run(name: string, values: readonly unknown[], onEndless = () => this.#spin()): Promise<unknown> {
     return this.#later(() => this.#take(this.sandbox.enter(name, ...values), onEndless))
   }
@@ -102,6 +102,12 @@ export class EventLoop {
 
   /** A real process would go on computing, and answer nothing. */
   #spin(): void {
+    const { causes, facts } = this.#context
+    if (facts?.anyPortExcept && causes?.run.hasLoadedPackage && !causes.run.hasListened) {
+      // A downloaded application is too large to start, and its exit lets a placeholder take over.
+      this.#context.notSimulated('a Node application that computes this long at its start', 'it exits', { fatal: true })
+      return this.exit(1)
+    }
     this.#isOver = true
     this.print(2, `node: ${endlessMessage}; it now only uses CPU\n`)
     this.#context.load(1000)

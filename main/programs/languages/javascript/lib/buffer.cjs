@@ -52,6 +52,7 @@ module.exports = {
   Buffer,
   SlowBuffer,
   kMaxLength,
+  kStringMaxLength: 2 ** 29 - 24,
   constants: { MAX_LENGTH: kMaxLength, MAX_STRING_LENGTH: 2 ** 29 - 24 },
   isUtf8: (/** @type {Uint8Array} */ bytes) => Buffer.from(Buffer.from(bytes).toString()).equals(Buffer.from(bytes)),
   /** @param {unknown} text */

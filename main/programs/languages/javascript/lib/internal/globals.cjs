@@ -13,7 +13,7 @@ const table = {
   'internal/blob': 'Blob File FormData',
   'internal/text': 'TextDecoder TextEncoder',
   'internal/unsimulated':
-    'BroadcastChannel Intl MessageChannel MessagePort ReadableStream TransformStream WebAssembly WritableStream',
+    'Atomics BroadcastChannel Intl MessageChannel MessagePort ReadableStream TransformStream WebAssembly WritableStream',
   'internal/whatwg-url': 'URL URLSearchParams',
 }
 for (const [module, names] of Object.entries(table))

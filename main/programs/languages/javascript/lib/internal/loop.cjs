@@ -87,8 +87,7 @@ function uncaught(error, origin) {
 
 /** @param {unknown} error @param {number} code */
 function fail(error, code) {
-  const text = typeof error === 'string' ? error : load('util').inspect(error)
-  const report = host('describeUncaught', text, load('internal/stack').placeOf(error))
+  const report = host('describeUncaught', textOf(error), load('internal/stack').placeOf(error))
   process.exitCode = code
   try {
     if (code === 1) announceExit()
@@ -99,6 +98,15 @@ function fail(error, code) {
   const exported = names.map(([name, { exports }]) => [name, Object.getOwnPropertyNames(exports)])
   host('fail', report, Number(process.exitCode ?? code), Object.fromEntries(exported))
   halt()
+}
+
+/** @param {unknown} error */
+function textOf(error) {
+  try {
+    return typeof error === 'string' ? error : load('util').inspect(error)
+  } catch {
+    return String(error)
+  }
 }
 
 function announceExit() {

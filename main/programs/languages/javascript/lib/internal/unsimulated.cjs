@@ -21,6 +21,7 @@ module.exports = {
   refusing,
   ...streams,
   ...channels,
+  Atomics: refusing('Atomics', 'add compareExchange load notify store wait'),
   Intl: refusing(
     'Intl',
     'Collator DateTimeFormat DisplayNames ListFormat Locale NumberFormat PluralRules RelativeTimeFormat Segmenter',
