@@ -244,15 +244,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'main/programs',
     may: [...api, 'main/programs', ...processInterface, ...contracts],
-    packages: [
-      'unbash',
-      'yaml',
-      '@noble/hashes',
-      'fflate',
-      'diff',
-      're2js',
-      '@sqlite.org/sqlite-wasm',
-    ],
+    packages: ['unbash', 'yaml', '@noble/hashes', 'fflate', 'diff', 're2js', '@sqlite.org/sqlite-wasm'],
     instead: 'programs see only the process interface of the runtime',
   },
   {

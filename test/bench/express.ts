@@ -41,7 +41,8 @@ async function underNode(): Promise<number[]> {
   const [port, loadMs] = String(await once(child.stdout, 'data')).split(' ')
   const url = `http://127.0.0.1:${port}`
   const figures = await perRequest(
-    ({ method, body }) => fetch(url, { method, body, headers }).then((response) => response.text().then(() => response)),
+    ({ method, body }) =>
+      fetch(url, { method, body, headers }).then((response) => response.text().then(() => response)),
     async () => Number(await (await fetch(`${url}/cpu`)).text()),
   )
   child.kill()

@@ -41,7 +41,8 @@ const programs: Record<string, string> = {
     clearTimeout(setTimeout(console.log, 1, 'never')); setInterval(console.log, 1e6, 'never').unref()
     process.once('beforeExit', () => setTimeout(console.log, 1, 'more')); process.on('exit', (code) => console.log('exit', code))`,
   'throw.js': 'process.on("exit", console.log)\nsetTimeout(() => {\n  throw new RangeError("bad")\n})',
-  'reject.js': 'async function main() {\n  await null\n  throw new Error("down")\n}\nmain(); setTimeout(console.log, 500)',
+  'reject.js':
+    'async function main() {\n  await null\n  throw new Error("down")\n}\nmain(); setTimeout(console.log, 500)',
   'reject.mjs': '\nawait Promise.reject(new Error("down"))',
   'undefined.js': '\nconst a = {}; a.b.c',
   'reference.js': '\nmisspelt()',

@@ -109,6 +109,7 @@ export class Sandbox {
   readonly #calls: ReadonlyMap<string, HostCalls[string]>
   /** The functions that `lib/internal/host.cjs` gives to the host. */
   readonly #bridge: Readonly<Record<'enter' | 'errorOf' | 'onRejection', QuickJSHandle>>
+  #unresolved: unknown
   #ticks = 0
   #compiledBytes = 0
   #stopped = false
@@ -128,8 +129,8 @@ export class Sandbox {
     runtime.setMaxStackSize(process.stack.network.kernel.engineStackBytes ?? stackBytesMax)
     runtime.setInterruptHandler(() => this.#tick(1))
     runtime.setModuleLoader(
-      (name) => this.#imported(() => options.imports.source(name, (builtIn) => this.#exportsOf(builtIn))),
-      (from, specifier) => this.#imported(() => options.imports.resolve(specifier, from)),
+      (name) => this.#sourceOf(name),
+      (from, specifier) => this.#resolve(specifier, from),
     )
     const context = (this.#context = runtime.newContext())
     const native = context.newFunction('native', (call, ...buffers) => this.#answer(call, buffers))
@@ -223,9 +224,20 @@ export class Sandbox {
     return turn.type === 'done' ? (turn.value as string[]) : []
   }
 
-  #imported(read: () => string): string | { error: QuickJSHandle } {
+  /** The package loses an error from here, so the name is empty, and loading it throws the error. */
+  #resolve(specifier: string, from: string): string {
     try {
-      const text = read()
+      return this.#options.imports.resolve(specifier, from)
+    } catch (error) {
+      this.#unresolved = error
+      return ''
+    }
+  }
+
+  #sourceOf(name: string): string | { error: QuickJSHandle } {
+    try {
+      if (name === '') throw this.#unresolved
+      const text = this.#options.imports.source(name, (builtIn) => this.#exportsOf(builtIn))
       this.#compiledBytes += text.length
       return text
     } catch (error) {
@@ -277,7 +289,10 @@ export class Sandbox {
     this.#ticks += (callTicks * size) / callBytes
     if (buffers.length === 0) return context.newString(text)
     const all = context.newArray()
-    for (const [at, handle] of [context.newString(text), ...buffers.map((each) => context.newArrayBuffer(each))].entries())
+    for (const [at, handle] of [
+      context.newString(text),
+      ...buffers.map((each) => context.newArrayBuffer(each)),
+    ].entries())
       handle.consume((part) => context.setProp(all, at, part))
     return all
   }

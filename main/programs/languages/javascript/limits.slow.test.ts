@@ -61,7 +61,9 @@ test('as PID 1, node ignores SIGTERM unless it has a listener', async () => {
 
 test('a leak ends at the memory limit', async () => {
   const leak = 'const kept = []; setInterval(() => kept.push(Buffer.alloc(4e6, 1)), 100)'
-  const { status } = await started(leak, { resources: { cpuRequestMillis: 0, cpuLimitMillis: 0, memoryLimitBytes: 80 * 1_048_576 } })
+  const { status } = await started(leak, {
+    resources: { cpuRequestMillis: 0, cpuLimitMillis: 0, memoryLimitBytes: 80 * 1_048_576 },
+  })
   expect(await status()).toMatchObject({ exitCode: 137, reason: 'OOMKilled' })
 })
 

@@ -53,7 +53,10 @@ export function loopCalls(context: ProcessContext) {
       void execute(command).then(
         (result) => answer.last(...result),
         (error: unknown) =>
-          answer.last(error instanceof ExecError ? (error.reason === 'not-found' ? 'ENOENT' : 'EACCES') : 'ENOBUFS', []),
+          answer.last(
+            error instanceof ExecError ? (error.reason === 'not-found' ? 'ENOENT' : 'EACCES') : 'ENOBUFS',
+            [],
+          ),
       ),
   }
 }

@@ -44,7 +44,10 @@ function facade(name: string, names: Iterable<string>): string {
 
 export function moduleLoader(context: ProcessContext) {
   const searched = (context.env.get('NODE_PATH') ?? '').split(':').filter(Boolean)
-  const resolver = new Resolver(context.files, searched.map((folder) => context.path(folder)))
+  const resolver = new Resolver(
+    context.files,
+    searched.map((folder) => context.path(folder)),
+  )
   /** Code without a file, such as that of `-e`, looks from the working directory. */
   const resolve = (specifier: string, from: string, kind: Kind): string | undefined =>
     resolver.resolve(specifier, from.startsWith('/') ? from : context.path('[eval]'), kind)

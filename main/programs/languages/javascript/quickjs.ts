@@ -22,7 +22,7 @@ declare const WebAssembly: {
 }
 
 /** The offsets of `JSRuntime.host_promise_rejection_tracker` and `JSContext.interrupt_counter`. */
-const trackerOffset = 156
+const trackerOffset = 160
 const counterOffset = 232
 
 const ascii = (text: string): number[] => [...new TextEncoder().encode(text)]
@@ -51,7 +51,7 @@ function patched(binary: Uint8Array): Uint8Array {
   let at = 8
   const number = (): number => (binary[at]! < 128 ? binary[at++]! : (binary[at++]! & 127) + 128 * number())
   const head = [...binary.subarray(0, at)]
-  for (let id = 0; id !== exportSection; ) {
+  for (let id = 0; id !== exportSection;) {
     id = number()
     const end = number() + at
     let content = [...binary.subarray(at, end)]

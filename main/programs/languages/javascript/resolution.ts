@@ -24,7 +24,7 @@ interface Package {
 const extensions = ['.js', '.json', '.node']
 
 function* foldersAbove(path: string): Generator<string> {
-  for (let folder = path; folder !== '/'; ) yield (folder = directoryName(folder))
+  for (let folder = path; folder !== '/';) yield (folder = directoryName(folder))
 }
 
 export class Resolver {
@@ -63,7 +63,10 @@ export class Resolver {
     const path = joinPath(folder, 'package.json')
     if (this.#packages.has(folder) || this.#kindOf(path) !== 'file') return this.#packages.get(folder)
     try {
-      const found = { folder, manifest: { ...JSON.parse(this.#files.readText(path).replace(/^\uFEFF/, '')) } as Manifest }
+      const found = {
+        folder,
+        manifest: { ...JSON.parse(this.#files.readText(path).replace(/^\uFEFF/, '')) } as Manifest,
+      }
       this.#packages.set(folder, found)
       return found
     } catch (error) {
@@ -109,7 +112,8 @@ export class Resolver {
       const message = `Package import specifier "${entry}" is not defined in package ${path} imported from ${from}`
       throw nodeError(message, { code: 'ERR_PACKAGE_IMPORT_NOT_DEFINED' }, TypeError)
     }
-    const problem = entry === '.' ? 'No "exports" main defined' : `Package subpath '${entry}' is not defined by "exports"`
+    const problem =
+      entry === '.' ? 'No "exports" main defined' : `Package subpath '${entry}' is not defined by "exports"`
     throw nodeError(`${problem} in ${path}${suffix}`, { code: 'ERR_PACKAGE_PATH_NOT_EXPORTED' })
   }
 

@@ -21,7 +21,9 @@ function fail(given, message, fields) {
 
 /** @param {unknown} actual @param {Message} [message] */
 const ok = (actual, message) =>
-  void (actual || fail(message, 'The expression evaluated to a falsy value', { actual, expected: true, operator: '==' }))
+  void (
+    actual || fail(message, 'The expression evaluated to a falsy value', { actual, expected: true, operator: '==' })
+  )
 
 /** @type {Record<string, [test: (a: any, b: any) => boolean, wanted: string, sign: string]>} */
 const comparisons = {
@@ -51,7 +53,8 @@ const assert = Object.assign((/** @type {[unknown, Message]} */ ...given) => ok(
   AssertionError,
   ok,
   fail: (/** @type {Message} */ message) => fail(message, 'Failed'),
-  ifError: (/** @type {any} */ value) => ok(value == null, `ifError got unwanted exception: ${value?.message ?? value}`),
+  ifError: (/** @type {any} */ value) =>
+    ok(value == null, `ifError got unwanted exception: ${value?.message ?? value}`),
   /** @type {(act: () => void, expected: unknown, message: Message) => void} */
   throws(act, expected, message) {
     try {
@@ -63,18 +66,31 @@ const assert = Object.assign((/** @type {[unknown, Message]} */ ...given) => ok(
   },
   /** @type {(act: any, expected: unknown, message: Message) => Promise<void>} */
   rejects: async (act, expected, message) =>
-    checkThrown(await (typeof act === 'function' ? act() : act).then(() => {}, (/** @type {unknown} */ error) => [error]), expected, message),
+    checkThrown(
+      await (typeof act === 'function' ? act() : act).then(
+        () => {},
+        (/** @type {unknown} */ error) => [error],
+      ),
+      expected,
+      message,
+    ),
   doesNotThrow: (/** @type {() => void} */ act) => void act(),
   doesNotReject: async (/** @type {any} */ act) => void (await (typeof act === 'function' ? act() : act)),
 })
 for (const [name, [test, wanted, sign]] of Object.entries(comparisons))
   for (const isWanted of [true, false]) {
-    const operator = isWanted ? name.replace(/^./, (first) => first.toLowerCase()) : `${name === 'Match' ? 'doesNot' : 'not'}${name}`
+    const operator = isWanted
+      ? name.replace(/^./, (first) => first.toLowerCase())
+      : `${name === 'Match' ? 'doesNot' : 'not'}${name}`
     /** @type {(actual: unknown, expected: unknown, message: Message) => void} */
     assert[operator] = (actual, expected, message) => {
       if (test(actual, expected) === isWanted) return
       const values = isWanted ? `${inspect(actual)} ${sign} ${inspect(expected)}` : inspect(actual)
-      fail(message, `Expected values ${isWanted ? '' : 'not '}to be ${wanted}:\n\n${values}\n`, { actual, expected, operator })
+      fail(message, `Expected values ${isWanted ? '' : 'not '}to be ${wanted}:\n\n${values}\n`, {
+        actual,
+        expected,
+        operator,
+      })
     }
   }
 assert.strict = Object.assign((/** @type {[unknown, Message]} */ ...given) => ok(...given), assert, {

@@ -61,7 +61,8 @@ class AsyncLocalStorage {
     this.enterWith(undefined)
   }
   static bind = AsyncResource.bind
-  static snapshot = () => AsyncResource.bind((/** @type {Function} */ act, /** @type {unknown[]} */ ...values) => act(...values))
+  static snapshot = () =>
+    AsyncResource.bind((/** @type {Function} */ act, /** @type {unknown[]} */ ...values) => act(...values))
 }
 
 const hook = {
@@ -69,4 +70,10 @@ const hook = {
   disable: () => hook,
 }
 
-module.exports = { AsyncLocalStorage, AsyncResource, createHook: () => hook, executionAsyncId: () => 0, triggerAsyncId: () => 0 }
+module.exports = {
+  AsyncLocalStorage,
+  AsyncResource,
+  createHook: () => hook,
+  executionAsyncId: () => 0,
+  triggerAsyncId: () => 0,
+}

@@ -23,7 +23,8 @@ Buffer.isEncoding = (/** @type {string} */ encoding) => isEncoding(known(encodin
 
 /** @this {Buffer} @param {string} [encoding] @param {number} [end] */
 Buffer.prototype.toString = function (encoding, start = 0, end) {
-  if (isUtf8(encoding)) return host('decodeText', start > 0 || end !== undefined ? this.subarray(Math.max(0, start), end) : this)
+  if (isUtf8(encoding))
+    return host('decodeText', start > 0 || end !== undefined ? this.subarray(Math.max(0, start), end) : this)
   const text = toString.call(this, known(encoding), start, end)
   return encoding === 'base64url' ? text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '') : text
 }

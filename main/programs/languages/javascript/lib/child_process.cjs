@@ -9,7 +9,9 @@ function execute(argv, line, rest) {
   const child = new (require('events'))()
   const variables = Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)]))
   host('execute', { argv, env: variables, cwd }, (code, output) => {
-    const [stdout, stderr] = [0, 1].map((at) => Buffer.from(output[at] ?? [])).map((bytes) => (encoding === 'buffer' ? bytes : bytes.toString(encoding)))
+    const [stdout, stderr] = [0, 1]
+      .map((at) => Buffer.from(output[at] ?? []))
+      .map((bytes) => (encoding === 'buffer' ? bytes : bytes.toString(encoding)))
     const message = typeof code === 'string' ? `spawn ${argv[0]} ${code}` : `Command failed: ${line}\n${stderr}`
     done?.(code === 0 ? null : Object.assign(new Error(message), { code, cmd: line }), stdout, stderr)
     for (const event of ['exit', 'close']) child.emit(event, code, null)
@@ -26,12 +28,17 @@ function execFile(file, ...rest) {
 }
 
 for (const act of [exec, execFile])
-  Reflect.set(act, Symbol.for('nodejs.util.promisify.custom'), (/** @type {[string]} */ ...given) =>
-    new Promise((resolve, reject) =>
-      act(...given, (/** @type {Error | null} */ error, /** @type {string} */ stdout, /** @type {string} */ stderr) =>
-        error ? reject(Object.assign(error, { stdout, stderr })) : resolve({ stdout, stderr }),
+  Reflect.set(
+    act,
+    Symbol.for('nodejs.util.promisify.custom'),
+    (/** @type {[string]} */ ...given) =>
+      new Promise((resolve, reject) =>
+        act(
+          ...given,
+          (/** @type {Error | null} */ error, /** @type {string} */ stdout, /** @type {string} */ stderr) =>
+            error ? reject(Object.assign(error, { stdout, stderr })) : resolve({ stdout, stderr }),
+        ),
       ),
-    ),
   )
 
 module.exports = { exec, execFile, ...refusing('child_process', 'spawn fork execSync execFileSync spawnSync') }

@@ -4,7 +4,9 @@ const { uptimeMs } = require('./internal/loop.cjs')
 /** Most lines hold only text and numbers, and need not load the formatter. @param {unknown[]} values */
 const format = (values) =>
   values.every((each, at) =>
-    typeof each === 'string' ? at > 0 || values.length === 1 || !each.includes('%') : typeof each === 'number' && each !== 0,
+    typeof each === 'string'
+      ? at > 0 || values.length === 1 || !each.includes('%')
+      : typeof each === 'number' && each !== 0,
   )
     ? values.join(' ')
     : load('util').format(...values)
@@ -33,7 +35,8 @@ function Console(out, error) {
     debug: log,
     warn,
     error: warn,
-    trace: (/** @type {unknown[]} */ ...values) => warn(Object.assign(new Error(format(values)), { name: 'Trace' }).stack),
+    trace: (/** @type {unknown[]} */ ...values) =>
+      warn(Object.assign(new Error(format(values)), { name: 'Trace' }).stack),
     dir: (/** @type {unknown} */ value, /** @type {object} */ options) => log(load('util').inspect(value, options)),
     /** @param {unknown} value @param {unknown[]} rest */
     assert: (value, ...rest) => void (value || warn(`Assertion failed${rest.length > 0 ? `: ${format(rest)}` : ''}`)),
@@ -58,7 +61,8 @@ function Console(out, error) {
 
 /** Goes through the stream only once a script has it, and may have replaced its `write`. @type {(name: 'stdout' | 'stderr', descriptor: number) => Output} */
 const standard = (name, descriptor) => ({
-  write: (text) => (Object.getOwnPropertyDescriptor(process, name)?.get ? host('print', descriptor, text) : process[name].write(text)),
+  write: (text) =>
+    Object.getOwnPropertyDescriptor(process, name)?.get ? host('print', descriptor, text) : process[name].write(text),
 })
 
 module.exports = Object.assign(new Console(standard('stdout', 1), standard('stderr', 2)), { Console })

@@ -61,5 +61,6 @@ module.exports = {
   tracingChannel,
   hasSubscribers: (/** @type {string} */ name) => channel(name).hasSubscribers,
   subscribe: (/** @type {string} */ name, /** @type {Subscriber} */ subscriber) => channel(name).subscribe(subscriber),
-  unsubscribe: (/** @type {string} */ name, /** @type {Subscriber} */ subscriber) => channel(name).unsubscribe(subscriber),
+  unsubscribe: (/** @type {string} */ name, /** @type {Subscriber} */ subscriber) =>
+    channel(name).unsubscribe(subscriber),
 }

@@ -3,7 +3,10 @@ const EventEmitter = require('internal/npm/events')
 
 /** @param {AbortSignal} signal */
 const aborted = (signal) =>
-  Object.assign(new Error('The operation was aborted', { cause: signal.reason }), { name: 'AbortError', code: 'ABORT_ERR' })
+  Object.assign(new Error('The operation was aborted', { cause: signal.reason }), {
+    name: 'AbortError',
+    code: 'ABORT_ERR',
+  })
 
 /** @param {AbortSignal} signal @param {() => void} listener */
 function addAbortListener(signal, listener) {

@@ -4,8 +4,23 @@ const { refused } = require('./internal/unsimulated.cjs')
 
 /** @typedef {string | Buffer | URL} Path */
 
-const typeBits = { file: 0o100000, directory: 0o40000, link: 0o120000, device: 0o20000, block: 0o60000, socket: 0o140000 }
-const typeTests = { isFile: 'file', isDirectory: 'directory', isSymbolicLink: 'link', isCharacterDevice: 'device', isBlockDevice: 'block', isSocket: 'socket', isFIFO: 'fifo' }
+const typeBits = {
+  file: 0o100000,
+  directory: 0o40000,
+  link: 0o120000,
+  device: 0o20000,
+  block: 0o60000,
+  socket: 0o140000,
+}
+const typeTests = {
+  isFile: 'file',
+  isDirectory: 'directory',
+  isSymbolicLink: 'link',
+  isCharacterDevice: 'device',
+  isBlockDevice: 'block',
+  isSocket: 'socket',
+  isFIFO: 'fifo',
+}
 
 class Stats {
   /** @param {{ kind: keyof typeof typeBits, size: number, mode: number, mtime: number, uid: number, gid: number }} facts */
@@ -13,13 +28,18 @@ class Stats {
     this.mode = typeBits[kind] | mode
     this.size = size
     Object.assign(this, { dev: 0, ino: 0, nlink: 1, uid, gid, blksize: 4096, blocks: Math.ceil(size / 512) })
-    for (const name of ['atime', 'mtime', 'ctime', 'birthtime']) Object.assign(this, { [`${name}Ms`]: mtime, [name]: new Date(mtime) })
+    for (const name of ['atime', 'mtime', 'ctime', 'birthtime'])
+      Object.assign(this, { [`${name}Ms`]: mtime, [name]: new Date(mtime) })
   }
 }
 for (const [name, kind] of Object.entries(typeTests))
-  Reflect.set(Stats.prototype, name, /** @this {Stats} */ function () {
-    return (this.mode & 0o170000) === Reflect.get(typeBits, kind)
-  })
+  Reflect.set(
+    Stats.prototype,
+    name,
+    /** @this {Stats} */ function () {
+      return (this.mode & 0o170000) === Reflect.get(typeBits, kind)
+    },
+  )
 
 /** @type {Map<number, { path: string, position: number, appends: boolean }>} */
 const descriptors = new Map()
@@ -78,7 +98,11 @@ const operations = {
   open(path, flags, mode) {
     if (typeof flags === 'number' && flags !== 0) throw load('internal/host').unsupported('fs.open with numeric flags')
     host('openFile', pathOf(path), flags || 'r', mode)
-    descriptors.set(++lastDescriptor, { path: host('realPath', pathOf(path)), position: 0, appends: flags?.[0] === 'a' })
+    descriptors.set(++lastDescriptor, {
+      path: host('realPath', pathOf(path)),
+      position: 0,
+      appends: flags?.[0] === 'a',
+    })
     return lastDescriptor
   },
   close: (descriptor) => void (opened(descriptor) && descriptors.delete(descriptor)),
@@ -92,7 +116,11 @@ const operations = {
   /** @returns {number} */
   write(descriptor, data, ...rest) {
     const isText = typeof data === 'string'
-    const bytes = isText ? bytesOf(data, rest[1]) : bytesOf(data).subarray(rest[0] ?? 0).subarray(0, rest[1] ?? undefined)
+    const bytes = isText
+      ? bytesOf(data, rest[1])
+      : bytesOf(data)
+          .subarray(rest[0] ?? 0)
+          .subarray(0, rest[1] ?? undefined)
     if (descriptor === 1 || descriptor === 2) return (host('print', descriptor, bytes), bytes.length)
     const file = opened(descriptor)
     const position = rest[isText ? 0 : 2]
@@ -108,7 +136,8 @@ const operations = {
     return bytes.length
   },
   fsync: (descriptor) => void (descriptor > 2 && opened(descriptor)),
-  truncate: (path, length = 0) => host('writeFile', pathOf(path), Buffer.concat([host('readFile', pathOf(path))], length), false),
+  truncate: (path, length = 0) =>
+    host('writeFile', pathOf(path), Buffer.concat([host('readFile', pathOf(path))], length), false),
   stat: (path, options) => stat(path, true, options),
   lstat: (path, options) => stat(path, false, options),
   fstat: (descriptor) => stat(descriptor, true),
@@ -122,7 +151,8 @@ const operations = {
       const below = options.recursive && entry.isDirectory() ? operations.readdir(`${parentPath}/${name}`, options) : []
       return options.withFileTypes ? [entry, ...below] : [name, ...below.map((each) => `${name}/${each}`)]
     }),
-  mkdir: (path, options) => host('mkdir', pathOf(path), options?.recursive === true, typeof options === 'number' ? options : options?.mode),
+  mkdir: (path, options) =>
+    host('mkdir', pathOf(path), options?.recursive === true, typeof options === 'number' ? options : options?.mode),
   mkdtemp(prefix) {
     const path = prefix + host('uuid').slice(0, 6)
     host('mkdir', path, false, 0o700)
@@ -130,15 +160,18 @@ const operations = {
   },
   unlink: (path) => host('unlink', pathOf(path), false),
   rmdir: (path) => host('rmdir', pathOf(path)),
-  rm: (path, options) => void ((options?.force && !existsSync(path)) || host('unlink', pathOf(path), options?.recursive === true)),
+  rm: (path, options) =>
+    void ((options?.force && !existsSync(path)) || host('unlink', pathOf(path), options?.recursive === true)),
   rename: (from, to) => host('rename', pathOf(from), pathOf(to)),
   copyFile: (from, to) => host('writeFile', pathOf(to), host('readFile', pathOf(from)), false),
   realpath: (path) => host('realPath', pathOf(path)),
   readlink: (path) => host('readLink', pathOf(path)),
   symlink: (target, path) => host('symlink', pathOf(path), pathOf(target)),
-  chmod: (path, mode) => host('changeFile', pathOf(path), { mode: typeof mode === 'string' ? parseInt(mode, 8) : mode }),
+  chmod: (path, mode) =>
+    host('changeFile', pathOf(path), { mode: typeof mode === 'string' ? parseInt(mode, 8) : mode }),
   chown: (path, uid, gid) => host('changeFile', pathOf(path), { uid, gid }),
-  utimes: (path, _accessed, changed) => host('changeFile', pathOf(path), { mtime: changed instanceof Date ? Number(changed) : changed * 1000 }),
+  utimes: (path, _accessed, changed) =>
+    host('changeFile', pathOf(path), { mtime: changed instanceof Date ? Number(changed) : changed * 1000 }),
 }
 
 /** @type {any} */
@@ -147,7 +180,8 @@ const fs = {
   constants: { F_OK: 0, R_OK: 4, W_OK: 2, X_OK: 1, O_RDONLY: 0, O_WRONLY: 1, O_RDWR: 2 },
   promises: {},
   existsSync,
-  exists: (/** @type {Path} */ path, /** @type {() => void} */ done) => void setImmediate(/** @type {any} */ (done), existsSync(path)),
+  exists: (/** @type {Path} */ path, /** @type {() => void} */ done) =>
+    void setImmediate(/** @type {any} */ (done), existsSync(path)),
   createReadStream: (/** @type {Path} */ path, /** @type {unknown} */ options) => new fs.ReadStream(path, options),
   createWriteStream: (/** @type {Path} */ path, /** @type {unknown} */ options) => new fs.WriteStream(path, options),
 }
@@ -158,7 +192,12 @@ for (const [name, act] of /** @type {[string, Function][]} */ (Object.entries(op
     if (typeof done !== 'function') throw wrongType('cb', 'of type function', done)
     try {
       const value = act(...values)
-      setImmediate(done, null, ...(value === undefined ? [] : [value]), ...(name === 'read' || name === 'write' ? [values[1]] : []))
+      setImmediate(
+        done,
+        null,
+        ...(value === undefined ? [] : [value]),
+        ...(name === 'read' || name === 'write' ? [values[1]] : []),
+      )
     } catch (error) {
       if (!Reflect.has(Object(error), 'errno')) throw error
       // Node makes this error when no script is running, so it has no frames.
@@ -168,9 +207,24 @@ for (const [name, act] of /** @type {[string, Function][]} */ (Object.entries(op
   fs[`${name}Sync`] = act
   fs[name] = later
   fs.promises[name] = (/** @type {unknown[]} */ ...values) =>
-    new Promise((resolve, reject) => later(...values, (/** @type {unknown} */ error, /** @type {unknown} */ value) => (error ? reject(error) : resolve(value))))
+    new Promise((resolve, reject) =>
+      later(...values, (/** @type {unknown} */ error, /** @type {unknown} */ value) =>
+        error ? reject(error) : resolve(value),
+      ),
+    )
 }
-for (const name of ['watch', 'watchFile', 'cp', 'cpSync', 'opendir', 'opendirSync', 'glob', 'globSync', 'link', 'linkSync'])
+for (const name of [
+  'watch',
+  'watchFile',
+  'cp',
+  'cpSync',
+  'opendir',
+  'opendirSync',
+  'glob',
+  'globSync',
+  'link',
+  'linkSync',
+])
   fs[name] = fs.promises[name] = refused(`fs.${name}`)
 for (const name of ['realpath', 'realpathSync']) fs[name].native = fs[name]
 
@@ -180,11 +234,22 @@ fs.promises.constants = fs.constants
 fs.promises.open = async (...given) => {
   const fd = await open(...given)
   /** @type {(name: string) => (...values: unknown[]) => Promise<unknown>} */
-  const bound = (name) => (...values) => fs.promises[name](fd, ...values)
+  const bound =
+    (name) =>
+    (...values) =>
+      fs.promises[name](fd, ...values)
   /** @type {(name: string, count: string) => (...values: unknown[]) => Promise<unknown>} */
-  const counted = (name, count) => async (...values) => ({ [count]: await bound(name)(...values), buffer: values[0] })
+  const counted =
+    (name, count) =>
+    async (...values) => ({ [count]: await bound(name)(...values), buffer: values[0] })
   const names = ['readFile', 'writeFile', 'appendFile', 'stat', 'truncate', 'close']
-  return { fd, ...Object.fromEntries(names.map((name) => [name, bound(name)])), sync: bound('fsync'), read: counted('read', 'bytesRead'), write: counted('write', 'bytesWritten') }
+  return {
+    fd,
+    ...Object.fromEntries(names.map((name) => [name, bound(name)])),
+    sync: bound('fsync'),
+    read: counted('read', 'bytesRead'),
+    write: counted('write', 'bytesWritten'),
+  }
 }
 
 /** Gives a file's stream the methods that open and close it. @param {any} Base @param {string} usualFlags */
@@ -194,7 +259,16 @@ const fileStream = (Base, usualFlags) =>
     constructor(path, given) {
       const { fd, flags = usualFlags, mode, start, end = Infinity, ...options } = optionsOf(given)
       super({ highWaterMark: 65_536, ...options })
-      Object.assign(this, { path, fd, flags, mode, position: start, end: this.end ?? end, bytesRead: 0, bytesWritten: 0 })
+      Object.assign(this, {
+        path,
+        fd,
+        flags,
+        mode,
+        position: start,
+        end: this.end ?? end,
+        bytesRead: 0,
+        bytesWritten: 0,
+      })
     }
     /** @param {(error?: unknown) => void} done */
     _construct(done) {
@@ -218,22 +292,32 @@ const fileStream = (Base, usualFlags) =>
     }
   }
 
-lazy(fs, 'ReadStream', () => class ReadStream extends fileStream(load('stream').Readable, 'r') {
-  /** @param {number} size */
-  _read(size) {
-    const at = (this.position ?? 0) + this.bytesRead
-    const bytes = host('readFile', pathOf(this.fd), at, Math.max(0, Math.min(size, this.end + 1 - at)))
-    this.bytesRead += bytes.length
-    setImmediate(() => this.push(bytes.length > 0 ? Buffer.from(bytes.buffer) : null))
-  }
-})
-lazy(fs, 'WriteStream', () => class WriteStream extends fileStream(load('stream').Writable, 'w') {
-  /** @param {Buffer} bytes @param {string} _encoding @param {(error?: unknown) => void} done */
-  _write(bytes, _encoding, done) {
-    const at = this.position === undefined ? null : this.position + this.bytesWritten
-    this.bytesWritten += bytes.length
-    fs.write(this.fd, bytes, 0, bytes.length, at, done)
-  }
-})
+lazy(
+  fs,
+  'ReadStream',
+  () =>
+    class ReadStream extends fileStream(load('stream').Readable, 'r') {
+      /** @param {number} size */
+      _read(size) {
+        const at = (this.position ?? 0) + this.bytesRead
+        const bytes = host('readFile', pathOf(this.fd), at, Math.max(0, Math.min(size, this.end + 1 - at)))
+        this.bytesRead += bytes.length
+        setImmediate(() => this.push(bytes.length > 0 ? Buffer.from(bytes.buffer) : null))
+      }
+    },
+)
+lazy(
+  fs,
+  'WriteStream',
+  () =>
+    class WriteStream extends fileStream(load('stream').Writable, 'w') {
+      /** @param {Buffer} bytes @param {string} _encoding @param {(error?: unknown) => void} done */
+      _write(bytes, _encoding, done) {
+        const at = this.position === undefined ? null : this.position + this.bytesWritten
+        this.bytesWritten += bytes.length
+        fs.write(this.fd, bytes, 0, bytes.length, at, done)
+      }
+    },
+)
 
 module.exports = fs

@@ -95,7 +95,8 @@ function exportsOf(result) {
   if ('module.exports' in namespace) return namespace['module.exports']
   if (!('default' in namespace)) return namespace
   const live = Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } })
-  for (const name of Object.keys(namespace)) Object.defineProperty(live, name, { get: () => namespace[name], enumerable: true })
+  for (const name of Object.keys(namespace))
+    Object.defineProperty(live, name, { get: () => namespace[name], enumerable: true })
   return Object.assign(live, '__esModule' in live ? {} : { __esModule: true })
 }
 
@@ -123,7 +124,13 @@ Object.defineProperty(globalThis, Symbol.for('module'), {
     describe: (/** @type {string} */ file) => (/** @type {object} */ meta) => {
       const urlOf = (/** @type {string} */ path) => (path[0] === '/' ? `file://${encodeURI(path)}` : path)
       const resolve = (/** @type {string} */ id) => urlOf(host('resolveModule', id, file, 'import') ?? id)
-      Object.assign(meta, { dirname: folderOf(file), filename: file, main: file === process.argv[1], resolve, url: urlOf(file) })
+      Object.assign(meta, {
+        dirname: folderOf(file),
+        filename: file,
+        main: file === process.argv[1],
+        resolve,
+        url: urlOf(file),
+      })
     },
   },
 })

@@ -38,7 +38,13 @@ module.exports = {
     })),
   homedir,
   tmpdir: () => process.env.TMPDIR ?? '/tmp',
-  userInfo: () => ({ uid: facts.uid, gid: facts.gid, username: facts.uid === 0 ? 'root' : 'node', homedir: homedir(), shell: null }),
+  userInfo: () => ({
+    uid: facts.uid,
+    gid: facts.gid,
+    username: facts.uid === 0 ? 'root' : 'node',
+    homedir: homedir(),
+    shell: null,
+  }),
   networkInterfaces: () => ({
     lo: interfaceOf('127.0.0.1', '255.0.0.0', 8),
     eth0: interfaceOf(facts.address, '255.255.255.0', 24),

@@ -42,7 +42,8 @@ const process = Object.assign(new EventEmitter(), facts.process, {
   emitWarning(warning, type, code) {
     const name = (typeof type === 'string' ? type : type?.type) ?? 'Warning'
     /** @type {Error & { code?: string }} */
-    const error = typeof warning === 'string' ? Object.assign(new Error(warning), { name, code: type?.code ?? code }) : warning
+    const error =
+      typeof warning === 'string' ? Object.assign(new Error(warning), { name, code: type?.code ?? code }) : warning
     process.nextTick(() => {
       host('print', 2, `(node:${process.pid}) ${typeof error.code === 'string' ? `[${error.code}] ` : ''}${error}\n`)
       process.emit('warning', error)

@@ -124,4 +124,12 @@ const promises = {
 Reflect.set(setTimeout, Symbol.for('nodejs.util.promisify.custom'), promises.setTimeout)
 Reflect.set(setImmediate, Symbol.for('nodejs.util.promisify.custom'), promises.setImmediate)
 
-module.exports = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval: clearTimeout, clearImmediate, promises }
+module.exports = {
+  setTimeout,
+  setInterval,
+  setImmediate,
+  clearTimeout,
+  clearInterval: clearTimeout,
+  clearImmediate,
+  promises,
+}

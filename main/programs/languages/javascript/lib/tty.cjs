@@ -11,7 +11,9 @@ function readStream() {
     #onInput = (/** @type {Uint8Array | undefined} */ bytes) => this.push(bytes ? Buffer.from(bytes.buffer) : null)
     constructor() {
       super()
-      this.on('pause', () => this.unref()).on('close', () => this.unref()).on('resume', () => this.ref())
+      this.on('pause', () => this.unref())
+        .on('close', () => this.unref())
+        .on('resume', () => this.ref())
     }
     /** @override */
     _read() {
@@ -36,7 +38,8 @@ function writeStream() {
       super({ decodeStrings: false })
       this.fd = descriptor
       this._isStdio = true
-      if (isatty(descriptor)) Object.assign(this, { isTTY: true, columns: 80, rows: 24, getColorDepth: () => 4, hasColors: () => true })
+      if (isatty(descriptor))
+        Object.assign(this, { isTTY: true, columns: 80, rows: 24, getColorDepth: () => 4, hasColors: () => true })
     }
     /** @override @param {string | Buffer} data @param {BufferEncoding} encoding @param {() => void} done */
     _write(data, encoding, done) {

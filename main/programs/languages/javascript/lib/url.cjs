@@ -5,9 +5,12 @@ const legacy = require('internal/npm/url')
 module.exports = {
   ...legacy,
   format: (/** @type {unknown} */ url) => (url instanceof URL ? url.href : legacy.format(url)),
-  domainToASCII: (/** @type {string} */ name) => (URL.canParse(`http://${name}`) ? new URL(`http://${name}`).hostname : ''),
+  domainToASCII: (/** @type {string} */ name) =>
+    URL.canParse(`http://${name}`) ? new URL(`http://${name}`).hostname : '',
   pathToFileURL: (/** @type {string} */ path) =>
-    new URL(`file://${load('path').resolve(path).replace(/[%?#]/g, encodeURIComponent)}${/.\/$/.test(path) ? '/' : ''}`),
+    new URL(
+      `file://${load('path').resolve(path).replace(/[%?#]/g, encodeURIComponent)}${/.\/$/.test(path) ? '/' : ''}`,
+    ),
   /** @param {string | URL} url */
   fileURLToPath(url) {
     const { protocol, pathname } = new URL(url)

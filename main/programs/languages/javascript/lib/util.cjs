@@ -16,7 +16,9 @@ const types = {
   // A script cannot tell a proxy from its target.
   isProxy: () => false,
 }
-for (const tag of 'ArrayBuffer AsyncFunction DataView Date GeneratorFunction Map Promise RegExp Set SharedArrayBuffer Uint8Array WeakMap WeakSet'.split(' '))
+for (const tag of 'ArrayBuffer AsyncFunction DataView Date GeneratorFunction Map Promise RegExp Set SharedArrayBuffer Uint8Array WeakMap WeakSet'.split(
+  ' ',
+))
   types[`is${tag}`] = (value) => tagOf(value) === tag
 
 /** @param {any} act */
@@ -26,7 +28,9 @@ function promisify(act) {
   /** @this {unknown} @param {unknown[]} values */
   return function (...values) {
     return new Promise((resolve, reject) =>
-      act.call(this, ...values, (/** @type {unknown} */ error, /** @type {unknown} */ value) => (error ? reject(error) : resolve(value))),
+      act.call(this, ...values, (/** @type {unknown} */ error, /** @type {unknown} */ value) =>
+        error ? reject(error) : resolve(value),
+      ),
     )
   }
 }
@@ -38,12 +42,16 @@ function isDeepEqual(a, b, isStrict, above = []) {
     return Object.is(a, b) || (!isStrict && a == b)
   if (a === b || above.some(([one, other]) => one === a && other === b)) return true
   if (tagOf(a) !== tagOf(b) || (isStrict && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b))) return false
-  const same = (/** @type {unknown} */ one, /** @type {unknown} */ other) => isDeepEqual(one, other, isStrict, [...above, [a, b]])
+  const same = (/** @type {unknown} */ one, /** @type {unknown} */ other) =>
+    isDeepEqual(one, other, isStrict, [...above, [a, b]])
   if ((a instanceof Date || types.isBoxedPrimitive?.(a)) && !Object.is(a.valueOf(), b.valueOf())) return false
   if ((a instanceof RegExp || a instanceof Error) && String(a) !== String(b)) return false
   if (a instanceof ArrayBuffer && !same(new Uint8Array(a), new Uint8Array(b))) return false
   if (Array.isArray(a) && a.length !== b.length) return false
-  if ((a instanceof Map || a instanceof Set) && (a.size !== b.size || ![...a].every((one) => [...b].some((other) => same(one, other)))))
+  if (
+    (a instanceof Map || a instanceof Set) &&
+    (a.size !== b.size || ![...a].every((one) => [...b].some((other) => same(one, other))))
+  )
     return false
   const keys = Object.keys(a)
   return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && same(a[key], b[key]))
@@ -76,7 +84,11 @@ module.exports = {
       const done = values.pop()
       act.apply(this, values).then(
         (/** @type {unknown} */ value) => process.nextTick(done, null, value),
-        (/** @type {unknown} */ error) => process.nextTick(done, error || codedError('ERR_FALSY_VALUE_REJECTION', 'Promise was rejected with falsy value', Error)),
+        (/** @type {unknown} */ error) =>
+          process.nextTick(
+            done,
+            error || codedError('ERR_FALSY_VALUE_REJECTION', 'Promise was rejected with falsy value', Error),
+          ),
       )
     },
   /** @param {Function} child @param {Function} parent */

@@ -23,5 +23,8 @@ function clone(value, copies) {
 module.exports = {
   structuredClone: (/** @type {unknown} */ value) => clone(value, new Map()),
   startupSnapshot: { isBuildingSnapshot: () => false },
-  ...refusing('v8', 'serialize deserialize getHeapStatistics getHeapSpaceStatistics setFlagsFromString writeHeapSnapshot'),
+  ...refusing(
+    'v8',
+    'serialize deserialize getHeapStatistics getHeapSpaceStatistics setFlagsFromString writeHeapSnapshot',
+  ),
 }

@@ -70,7 +70,10 @@ class AbortSignal extends EventTarget {
   /** @param {number} delayMs */
   static timeout(delayMs) {
     const signal = new AbortSignal()
-    setTimeout(() => abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError')), delayMs).unref()
+    setTimeout(
+      () => abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
+      delayMs,
+    ).unref()
     return signal
   }
   /** @param {AbortSignal[]} signals */

@@ -10,10 +10,13 @@ let isUnsettled = false
 /** @param {unknown} value @param {object} [options] */
 const inspect = (value, options) => load('util').inspect(value, options)
 
+/** @param {string} name */
+const here = (name) => `${process.cwd().replace(/\/$/, '')}/${name}`
+
 /** @param {string[]} preloads @param {() => void} main */
 function start(preloads, main) {
   run(() => {
-    for (const name of preloads) createRequire(`${process.cwd()}/[eval]`)(name)
+    for (const name of preloads) createRequire(here('[eval]'))(name)
     main()
   })
   return turn([])
@@ -27,11 +30,12 @@ function awaitMain(evaluation) {
 
 /** Code without a file has what a module has, and every built-in module, as globals. @param {string} name */
 function exposeModules(name) {
-  const module = new Module(`${process.cwd()}/${name}`)
+  const module = new Module(here(name))
   const require = createRequire(module.filename)
   Object.assign(globalThis, { require, module, exports: module.exports, __filename: name, __dirname: '.' })
   for (const each of builtinModules)
-    if (/^\w+$/.test(each) && (each === 'crypto' || !(each in globalThis))) lazy(globalThis, each, () => load(each), false)
+    if (/^\w+$/.test(each) && (each === 'crypto' || !(each in globalThis)))
+      lazy(globalThis, each, () => load(each), false)
 }
 
 const entries = {
@@ -81,7 +85,7 @@ const entries = {
     const call = (name, ...values) => (name === 'compile' ? evaluate(name, ...values) : host(name, ...values))
     /** @type {Record<string, Function>} */
     const added = {}
-    Object.assign(globalThis, { require: createRequire(`${process.cwd()}/[eval]`) })
+    Object.assign(globalThis, { require: createRequire(here('[eval]')) })
     evaluate('compile', source, 'node:internal/addition')(call, { inspect }, added)
     for (const [name, act] of Object.entries(added))
       Reflect.set(entries, name, (/** @type {unknown[]} */ ...values) => {

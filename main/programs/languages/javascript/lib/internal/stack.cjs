@@ -42,14 +42,15 @@ class CallSite {
 // The engine keeps nothing else about a frame.
 for (const name of ['getThis', 'getFunction', 'getTypeName', 'getMethodName', 'getEvalOrigin'])
   Reflect.set(CallSite.prototype, name, () => null)
-for (const name of ['isEval', 'isToplevel', 'isConstructor', 'isAsync']) Reflect.set(CallSite.prototype, name, () => false)
+for (const name of ['isEval', 'isToplevel', 'isConstructor', 'isAsync'])
+  Reflect.set(CallSite.prototype, name, () => false)
 
 /** @param {unknown} frames */
 const linesOf = (frames) => (typeof frames === 'string' ? frames.split('\n').slice(0, -1) : [])
 /** @param {string} line */
 const siteOf = (line) => new CallSite(line.slice('    at '.length))
 /** @param {string} line */
-const isShown = (line) => !/\(node:internal\/(?:host|loop|main):/.test(line)
+const isShown = (line) => !/\(node:internal\/(?:host|loop|main):|^ +at (?:apply|call) \(native\)/.test(line)
 
 /** @param {any} error @param {string[]} lines */
 function stackOf(error, lines) {

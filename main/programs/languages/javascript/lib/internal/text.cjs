@@ -14,7 +14,14 @@ class TextEncoder {
 }
 
 /** @type {Record<string, BufferEncoding>} */
-const encodings = { 'utf-8': 'utf8', utf8: 'utf8', 'utf-16le': 'utf16le', latin1: 'latin1', 'iso-8859-1': 'latin1', ascii: 'latin1' }
+const encodings = {
+  'utf-8': 'utf8',
+  utf8: 'utf8',
+  'utf-16le': 'utf16le',
+  latin1: 'latin1',
+  'iso-8859-1': 'latin1',
+  ascii: 'latin1',
+}
 
 class TextDecoder {
   #decoder
@@ -28,10 +35,15 @@ class TextDecoder {
   }
   /** @param {ArrayBuffer | ArrayBufferView} input */
   decode(input = new ArrayBuffer(0), { stream = false } = {}) {
-    const bytes = ArrayBuffer.isView(input) ? Buffer.from(input.buffer, input.byteOffset, input.byteLength) : Buffer.from(input)
+    const bytes = ArrayBuffer.isView(input)
+      ? Buffer.from(input.buffer, input.byteOffset, input.byteLength)
+      : Buffer.from(input)
     const text = stream ? this.#decoder.write(bytes) : this.#decoder.end(bytes)
     if (this.fatal && text.includes('\ufffd') && !bytes.includes('\ufffd'))
-      throw codedError('ERR_ENCODING_INVALID_ENCODED_DATA', `The encoded data was not valid for encoding ${this.encoding}`)
+      throw codedError(
+        'ERR_ENCODING_INVALID_ENCODED_DATA',
+        `The encoded data was not valid for encoding ${this.encoding}`,
+      )
     const hasMark = this.#isAtStart && !this.ignoreBOM && text[0] === '\ufeff'
     this.#isAtStart = !stream || (this.#isAtStart && text === '')
     return hasMark ? text.slice(1) : text

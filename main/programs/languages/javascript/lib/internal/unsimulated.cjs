@@ -8,7 +8,8 @@ const refused = (feature) =>
   }
 
 /** @param {string} owner @param {string} names */
-const refusing = (owner, names) => Object.fromEntries(names.split(' ').map((name) => [name, refused(`${owner}.${name}`)]))
+const refusing = (owner, names) =>
+  Object.fromEntries(names.split(' ').map((name) => [name, refused(`${owner}.${name}`)]))
 
 /** @param {string} names */
 const classes = (names) => Object.fromEntries(names.split(' ').map((name) => [name, refused(name)]))
@@ -28,11 +29,20 @@ module.exports = {
   ),
   WebAssembly: refusing('WebAssembly', 'compile instantiate validate Instance Memory Module Table'),
   modules: {
-    cluster: { isPrimary: true, isMaster: true, isWorker: false, workers: {}, ...refusing('cluster', 'fork on setupPrimary') },
+    cluster: {
+      isPrimary: true,
+      isMaster: true,
+      isWorker: false,
+      workers: {},
+      ...refusing('cluster', 'fork on setupPrimary'),
+    },
     dgram: refusing('dgram', 'createSocket Socket'),
     domain: refusing('domain', 'create Domain'),
     inspector: { url: () => undefined, ...refusing('inspector', 'open Session') },
-    punycode: { ucs2: refusing('punycode', 'decode encode'), ...refusing('punycode', 'decode encode toASCII toUnicode') },
+    punycode: {
+      ucs2: refusing('punycode', 'decode encode'),
+      ...refusing('punycode', 'decode encode toASCII toUnicode'),
+    },
     repl: refusing('repl', 'start'),
     sqlite: refusing('sqlite', 'DatabaseSync'),
     'stream/consumers': refusing('stream/consumers', 'arrayBuffer blob buffer json text'),
@@ -41,6 +51,13 @@ module.exports = {
     trace_events: refusing('trace_events', 'createTracing'),
     vm: refusing('vm', 'Script compileFunction createContext runInContext runInNewContext runInThisContext'),
     wasi: refusing('wasi', 'WASI'),
-    worker_threads: { isMainThread: true, threadId: 0, parentPort: null, workerData: null, ...channels, ...refusing('worker_threads', 'Worker') },
+    worker_threads: {
+      isMainThread: true,
+      threadId: 0,
+      parentPort: null,
+      workerData: null,
+      ...channels,
+      ...refusing('worker_threads', 'Worker'),
+    },
   },
 }

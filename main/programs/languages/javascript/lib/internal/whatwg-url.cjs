@@ -144,6 +144,7 @@ class URL {
   }
   static canParse = (/** @type {unknown} */ input, /** @type {unknown} */ base) => URL.parse(input, base) !== null
 }
-for (const Kind of [URL, URLSearchParams]) Object.defineProperty(Kind.prototype, Symbol.toStringTag, { value: Kind.name })
+for (const Kind of [URL, URLSearchParams])
+  Object.defineProperty(Kind.prototype, Symbol.toStringTag, { value: Kind.name })
 
 module.exports = { URL, URLSearchParams }
