@@ -3,7 +3,7 @@ const { host, lazy, load } = require('./internal/host.cjs')
 const { Buffer, SlowBuffer, kMaxLength } = require('internal/npm/buffer')
 
 const { from, byteLength, isEncoding } = Buffer
-const { toString, write } = Buffer.prototype
+const { fill, toString, write } = Buffer.prototype
 /** @param {unknown} encoding */
 const isUtf8 = (encoding) => !encoding || encoding === 'utf8' || encoding === 'utf-8' || encoding === 'UTF-8'
 /** The package reads both alphabets of base64. @param {unknown} encoding */
@@ -39,6 +39,11 @@ Buffer.prototype.write = function (text, ...rest) {
   while (((bytes[count] ?? 0) & 0xc0) === 0x80) count--
   this.set(bytes.subarray(0, count), offset)
   return count
+}
+/** The package fills byte by byte. @this {Buffer} @param {unknown} value @param {any[]} rest */
+Buffer.prototype.fill = function (value, ...rest) {
+  const isPlain = typeof value === 'number' && rest.every((each) => typeof each !== 'string')
+  return (isPlain ? Uint8Array.prototype.fill : fill).call(this, value, ...rest)
 }
 for (const encoding of ['utf8', 'latin1', 'ascii', 'hex', 'base64', 'ucs2']) {
   /** @this {Buffer} @param {number[]} range */

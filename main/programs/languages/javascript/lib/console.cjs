@@ -13,7 +13,7 @@ const format = (values) =>
 
 /** @typedef {{ write(text: string): unknown }} Output */
 
-/** @constructor @param {any} out @param {Output} [error] */
+/** It also works with `new`. @param {any} out @param {Output} [error] */
 function Console(out, error) {
   const [stdout, stderr = stdout] = out.stdout ? [out.stdout, out.stderr] : [out, error]
   let indent = ''
@@ -29,7 +29,7 @@ function Console(out, error) {
     if (values.length > 0) log(...values)
     indent += '  '
   }
-  Object.assign(this, {
+  return {
     log,
     info: log,
     debug: log,
@@ -56,7 +56,7 @@ function Console(out, error) {
       host('note', 'console.table', 'it prints as console.log does')
       log(rows)
     },
-  })
+  }
 }
 
 /** Goes through the stream only once a script has it, and may have replaced its `write`. @type {(name: 'stdout' | 'stderr', descriptor: number) => Output} */
@@ -65,4 +65,4 @@ const standard = (name, descriptor) => ({
     Object.getOwnPropertyDescriptor(process, name)?.get ? host('print', descriptor, text) : process[name].write(text),
 })
 
-module.exports = Object.assign(new Console(standard('stdout', 1), standard('stderr', 2)), { Console })
+module.exports = Object.assign(Console(standard('stdout', 1), standard('stderr', 2)), { Console })

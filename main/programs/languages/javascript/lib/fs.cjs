@@ -23,9 +23,9 @@ const typeTests = {
 }
 
 class Stats {
-  /** @param {{ kind: keyof typeof typeBits, size: number, mode: number, mtime: number, uid: number, gid: number }} facts */
+  /** @param {{ kind: string, size: number, mode: number, mtime: number, uid: number, gid: number }} facts */
   constructor({ kind, size, mode, mtime, uid, gid }) {
-    this.mode = typeBits[kind] | mode
+    this.mode = Reflect.get(typeBits, kind) | mode
     this.size = size
     Object.assign(this, { dev: 0, ino: 0, nlink: 1, uid, gid, blksize: 4096, blocks: Math.ceil(size / 512) })
     for (const name of ['atime', 'mtime', 'ctime', 'birthtime'])

@@ -71,8 +71,10 @@ class Module {
         code.call(module.exports, module.exports, requireOf(module), module, file, module.path)
       else module.exports = typeof code === 'string' ? parseJson(unpack(code)[0], file) : exportsOf(code)
       module.loaded = true
-    } finally {
-      if (!module.loaded) delete Module._cache[file]
+    } catch (error) {
+      load('internal/loop').forget(error)
+      delete Module._cache[file]
+      throw error
     }
     return module.exports
   }

@@ -117,8 +117,8 @@ module.exports = {
   isDeepStrictEqual: (/** @type {unknown} */ a, /** @type {unknown} */ b) => isDeepEqual(a, b, true),
   isArray: Array.isArray,
   _extend: Object.assign,
+  _isDeepEqual: isDeepEqual,
 }
-Object.defineProperty(module.exports, '_isDeepEqual', { value: isDeepEqual })
 for (const name of ['TextDecoder', 'TextEncoder']) lazy(module.exports, name, () => load('internal/text')[name])
 for (const name of ['parseArgs', 'parseEnv', 'getSystemErrorName', 'getCallSites'])
   lazy(module.exports, name, () => load('internal/unsimulated').refused(`util.${name}`))

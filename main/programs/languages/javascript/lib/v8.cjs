@@ -12,6 +12,7 @@ function clone(value, copies) {
     return Reflect.construct(value.constructor, [value])
   if (value instanceof Error) return Object.assign(new Error(value.message), { stack: value.stack })
   const Kind = [Map, Set, Array].find((each) => value instanceof each) ?? Object
+  /** @type {any} */
   const copy = Reflect.construct(Kind, [])
   copies.set(value, copy)
   if (value instanceof Map) for (const [key, each] of value) copy.set(clone(key, copies), clone(each, copies))

@@ -1,5 +1,4 @@
 // The one way out of the sandbox, and the loader of the other built-in modules. The engine evaluates this file first.
-/* global native */
 const { parse, stringify } = JSON
 
 /** The open handles by number. @type {Map<number, Function>} */

@@ -145,4 +145,4 @@ function turn(events) {
 const { now } = Date
 const uptimeMs = () => now() - facts.startedAt
 
-module.exports = { state, track, task, guarded, run, uncaught, exit, turn, uptimeMs }
+module.exports = { state, track, forget, task, guarded, run, uncaught, exit, turn, uptimeMs }

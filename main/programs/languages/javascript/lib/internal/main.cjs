@@ -2,7 +2,9 @@
 require('./globals.cjs')
 const { evaluate, host, lazy, load } = require('./host.cjs')
 const { exit, run, state, turn, uncaught } = require('./loop.cjs')
-const { Module, builtinModules, createRequire } = require('../module.cjs')
+const Module = require('../module.cjs')
+
+const { builtinModules, createRequire } = Module
 
 /** Set while the top level of the main ES module waits. */
 let isUnsettled = false
