@@ -73,7 +73,7 @@ function needRealTools() {
 }
 
 const vitest = (project) => ({ vitest: project })
-const types = [vueTypes('renderer'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json')]
+const types = [vueTypes('renderer'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json'), tsc('main/programs/languages/javascript/lib/tsconfig.json')]
 const linted = (tier === 'rest' && filesToLint(root)) || ['.']
 const eslint = [node, '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '--no-warn-ignored', ...linted]
 const oxlint = [node, bin('oxlint', 'bin/oxlint'), '--type-aware']

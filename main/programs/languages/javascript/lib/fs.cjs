@@ -281,7 +281,7 @@ const fileStream = (Base, usualFlags) =>
     }
     /** @param {unknown} error @param {(error: unknown) => void} done */
     _destroy(error, done) {
-      descriptors.delete(this.fd)
+      descriptors.delete(Number(this.fd))
       done(error)
     }
     /** @param {() => void} [done] */
