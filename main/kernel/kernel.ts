@@ -24,7 +24,7 @@ export interface KernelOptions {
 }
 
 /** A replay may run on a busier host than the original did. */
-const replaySlack = 5
+const replaySlack = 3
 
 /**
  * The discrete-event loop. It runs one due event, drains the microtasks that this caused, and takes the next.

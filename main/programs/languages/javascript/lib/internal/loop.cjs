@@ -142,7 +142,6 @@ function turn(events) {
 }
 
 /** Milliseconds since the process started. */
-const { now } = Date
-const uptimeMs = () => now() - facts.startedAt
+const uptimeMs = () => host('now') - facts.startedAt
 
 module.exports = { state, track, forget, task, guarded, run, uncaught, exit, turn, uptimeMs }
