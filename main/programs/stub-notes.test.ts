@@ -38,7 +38,6 @@ test("Node's stubs run, with a note", async () => {
       ['os.loadavg()', 'loadavg'],
       ['os.freemem()', 'freemem'],
       ['os.cpus().length', ''],
-      ['http.request("http://127.0.0.1").setTimeout(1)', 'timeout'],
       [serve('r.write("a"); setTimeout(() => r.end(), 1000)'), 'streamed'],
       [serve('r.write("a"); r.end()'), ''],
     ],

@@ -12,10 +12,15 @@ import asyncHooks from './lib/async_hooks.cjs?raw'
 import buffer from './lib/buffer.cjs?raw'
 import childProcess from './lib/child_process.cjs?raw'
 import consoleModule from './lib/console.cjs?raw'
+import crypto from './lib/crypto.cjs?raw'
 import diagnosticsChannel from './lib/diagnostics_channel.cjs?raw'
+import dns from './lib/dns.cjs?raw'
 import events from './lib/events.cjs?raw'
 import fs from './lib/fs.cjs?raw'
+import http from './lib/http.cjs?raw'
+import https from './lib/https.cjs?raw'
 import moduleModule from './lib/module.cjs?raw'
+import net from './lib/net.cjs?raw'
 import os from './lib/os.cjs?raw'
 import perfHooks from './lib/perf_hooks.cjs?raw'
 import processModule from './lib/process.cjs?raw'
@@ -26,12 +31,18 @@ import tty from './lib/tty.cjs?raw'
 import url from './lib/url.cjs?raw'
 import util from './lib/util.cjs?raw'
 import v8 from './lib/v8.cjs?raw'
+import zlib from './lib/zlib.cjs?raw'
 import abort from './lib/internal/abort.cjs?raw'
 import blob from './lib/internal/blob.cjs?raw'
+import fetch from './lib/internal/fetch.cjs?raw'
 import globals from './lib/internal/globals.cjs?raw'
 import host from './lib/internal/host.cjs?raw'
+import httpClient from './lib/internal/http-client.cjs?raw'
+import httpMessages from './lib/internal/http-messages.cjs?raw'
+import httpServer from './lib/internal/http-server.cjs?raw'
 import loop from './lib/internal/loop.cjs?raw'
 import main from './lib/internal/main.cjs?raw'
+import network from './lib/internal/network.cjs?raw'
 import stack from './lib/internal/stack.cjs?raw'
 import text from './lib/internal/text.cjs?raw'
 import unsimulated from './lib/internal/unsimulated.cjs?raw'
@@ -49,10 +60,15 @@ const modules = new Map<string, string>(
     buffer,
     child_process: childProcess,
     console: consoleModule,
+    crypto,
     diagnostics_channel: diagnosticsChannel,
+    dns,
     events,
     fs,
+    http,
+    https,
     module: moduleModule,
+    net,
     os,
     perf_hooks: perfHooks,
     process: processModule,
@@ -63,11 +79,13 @@ const modules = new Map<string, string>(
     url,
     util,
     v8,
+    zlib,
     path: `${npmPath}\nposix.win32 = require('internal/unsimulated').refusing('path.win32', 'join resolve normalize')`,
     string_decoder: npmStringDecoder,
     stream: `${alias('internal/stream/stream')}\nmodule.exports.EventEmitter = require('events')`,
     'assert/strict': alias('assert', 'strict'),
     constants: alias('fs', 'constants'),
+    'dns/promises': alias('dns', 'promises'),
     'fs/promises': alias('fs', 'promises'),
     'path/posix': alias('path'),
     'readline/promises': alias('readline', 'promises'),
@@ -76,16 +94,21 @@ const modules = new Map<string, string>(
     'util/types': alias('util', 'types'),
     sys: alias('util'),
     ...Object.fromEntries(
-      'cluster dgram domain inspector punycode repl sqlite stream/consumers stream/web test trace_events vm wasi worker_threads'
+      'cluster dgram domain http2 inspector punycode repl sqlite stream/consumers stream/web test tls trace_events vm wasi worker_threads'
         .split(' ')
         .map(absent),
     ),
     'internal/abort': abort,
     'internal/blob': blob,
+    'internal/fetch': fetch,
     'internal/globals': globals,
     'internal/host': host,
+    'internal/http-client': httpClient,
+    'internal/http-messages': httpMessages,
+    'internal/http-server': httpServer,
     'internal/loop': loop,
     'internal/main': main,
+    'internal/network': network,
     'internal/stack': stack,
     'internal/text': text,
     'internal/unsimulated': unsimulated,

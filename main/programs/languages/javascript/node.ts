@@ -5,13 +5,16 @@ import { matchOption } from '../../lib/option-table.ts'
 import { readOptions, type ParsedOptions } from '../../lib/options.ts'
 import { linesOf, readText } from '../../lib/text-input.ts'
 import { nodeFlagFamilies, nodeOptions } from '../interpreter-options.ts'
+import { codecCalls } from './codec-calls.ts'
 import { endlessMessage, loadEngine, Sandbox } from './engine.ts'
 import { fileCalls } from './file-calls.ts'
 import { noteUncaught } from './limits.ts'
 import { loopCalls } from './loop-calls.ts'
 import { commonJsHead, moduleLoader } from './module-loader.ts'
 import { processCalls } from './process-calls.ts'
+import { socketCalls } from './socket-calls.ts'
 import { EventLoop } from './turns.ts'
+import { webCalls } from './web-calls.ts'
 
 const defaultVersion = '24.11.1'
 const startMs = 38
@@ -66,6 +69,9 @@ export function nodeCalls(context: ProcessContext, loop: EventLoop, run: Run) {
     ...processCalls(context, { ...run, exit: loop.exit }),
     ...fileCalls(context),
     ...loopCalls(context),
+    ...socketCalls(context),
+    ...webCalls(context),
+    ...codecCalls(context),
     print: loop.print,
     /** Returns an uncaught error as Node prints it: the marked source line, then the error. */
     describeUncaught: (text: string, place?: Place) => `${place ? marked(context, run, place) : ''}${text}`,

@@ -11,14 +11,16 @@ const table = {
   v8: 'structuredClone',
   'internal/abort': 'AbortController AbortSignal CustomEvent DOMException Event EventTarget',
   'internal/blob': 'Blob File FormData',
+  'internal/fetch': 'fetch Headers Request Response',
   'internal/text': 'TextDecoder TextEncoder',
   'internal/unsimulated':
-    'Atomics BroadcastChannel Intl MessageChannel MessagePort ReadableStream TransformStream WebAssembly WritableStream',
+    'Atomics BroadcastChannel Intl MessageChannel MessagePort ReadableStream TransformStream WebAssembly WebSocket WritableStream',
   'internal/whatwg-url': 'URL URLSearchParams',
 }
 for (const [module, names] of Object.entries(table))
   for (const name of names.split(' ')) lazy(globalThis, name, () => load(module)[name], false)
 for (const name of ['console', 'process']) lazy(globalThis, name, () => load(name), false)
+lazy(globalThis, 'crypto', () => load('crypto').webcrypto, false)
 
 /** @param {object} owner @param {Record<string, unknown>} values */
 function define(owner, values) {

@@ -22,6 +22,7 @@ module.exports = {
   refusing,
   ...streams,
   ...channels,
+  WebSocket: refused('WebSocket'),
   Atomics: refusing('Atomics', 'add compareExchange load notify store wait'),
   Intl: refusing(
     'Intl',
@@ -38,6 +39,10 @@ module.exports = {
     },
     dgram: refusing('dgram', 'createSocket Socket'),
     domain: refusing('domain', 'create Domain'),
+    http2: {
+      constants: {},
+      ...refusing('http2', 'connect createServer createSecureServer Http2ServerRequest Http2ServerResponse'),
+    },
     inspector: { url: () => undefined, ...refusing('inspector', 'open Session') },
     punycode: {
       ucs2: refusing('punycode', 'decode encode'),
@@ -48,6 +53,7 @@ module.exports = {
     'stream/consumers': refusing('stream/consumers', 'arrayBuffer blob buffer json text'),
     'stream/web': streams,
     test: Object.assign(refused('test runner'), refusing('test', 'test describe it before after beforeEach afterEach')),
+    tls: refusing('tls', 'connect createServer createSecureContext checkServerIdentity Server TLSSocket'),
     trace_events: refusing('trace_events', 'createTracing'),
     vm: refusing('vm', 'Script compileFunction createContext runInContext runInNewContext runInThisContext'),
     wasi: refusing('wasi', 'WASI'),
