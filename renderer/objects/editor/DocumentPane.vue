@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
-import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue'
+import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { resourceName, useDiscovery } from '../../shared/api/discovery.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -14,6 +14,7 @@ import EmptyState from '../../shared/design/EmptyState.vue'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import DraftEditor from './DraftEditor.vue'
 import { draftKey, drafts, nodeFileOf, setDraft, shortName, type DraftSource } from './drafts.ts'
+import { isManifestFile } from './manifest.ts'
 
 /** Edits one workspace file, lesson file or draft. Use the source as the Vue `key`. */
 const props = defineProps<{ source: DraftSource }>()
@@ -22,7 +23,8 @@ const editor = useTemplateRef('editor')
 
 const draft = computed(() => drafts.get(draftKey(props.source)))
 const foreign = props.source.lab !== '' && props.source.lab !== lab.state?.name
-const isLessonFile = props.source.type === 'node-file' && useLesson().state?.files?.includes(props.source.name) === true
+const lesson = useLesson()
+const isLessonFile = props.source.type === 'node-file' && lesson.state?.files?.includes(props.source.name) === true
 const fixedFile = foreign ? undefined : nodeFileOf(props.source)
 const onNode = isLessonFile || fixedFile !== undefined
 const isFile = onNode || (props.source.type === 'file' && !foreign)
@@ -101,6 +103,8 @@ function showApplied(objects: readonly ApiObject[]): void {
 }
 
 useEventListener('focus', refresh)
+// The learner's command or a step's setup may have changed the file. Both are followed by a new state of the page.
+if (isLessonFile) watch(() => lesson.state?.page, refresh)
 onMounted(async () => {
   await read()
   await nextTick()
@@ -135,6 +139,7 @@ onMounted(async () => {
       :saved="saved"
       :command="command"
       :plain="!!fixedFile || (source.type.endsWith('file') && !/\.(ya?ml|json)$/i.test(source.name))"
+      :save-only="source.type.endsWith('file') && !isManifestFile(source.name, saved)"
       @save="save"
       @applied="showApplied"
       @discarded="discarded"

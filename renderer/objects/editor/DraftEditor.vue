@@ -22,6 +22,8 @@ const props = defineProps<{
   command: string
   notice?: string
   plain?: boolean
+  /** The file is not for `kubectl apply`, although it may be YAML. */
+  saveOnly?: boolean
   field?: string | undefined
 }>()
 const emit = defineEmits<{ save: []; applied: [objects: readonly ApiObject[]]; discarded: [] }>()
@@ -40,7 +42,8 @@ let closed = false
 const offline = computed(() => !lab.connected || !['ready', 'degraded'].includes(lab.state?.phase ?? ''))
 const editsObject = computed(() => props.source.type === 'object' && props.source.lab === lab.state?.name)
 const base = computed(() => (editsObject.value ? drafts.get(key)?.base : undefined))
-const canReview = computed(() => !props.plain && (drafts.has(key) || props.source.type.endsWith('file')))
+const canApply = computed(() => !props.plain && !props.saveOnly)
+const canReview = computed(() => canApply.value && (drafts.has(key) || props.source.type.endsWith('file')))
 const status = computed(() => {
   if (memoryOnly.value.has(key)) return 'This draft could not be stored. Apply or save it before closing the window.'
   if (offline.value && drafts.has(key)) return 'The lab is not running. Your draft is kept.'
@@ -126,7 +129,7 @@ defineExpose({ edit, review })
     <p v-if="status" class="status" role="status">{{ status }}</p>
     <!-- The second click of a double click must not confirm the first. -->
     <div class="foot" @click.capture="$event.detail > 1 && $event.stopPropagation()">
-      <CommandHint v-if="!plain" class="command" :command="command" />
+      <CommandHint v-if="canApply" class="command" :command="command" />
       <div v-if="changes" class="buttons">
         <button class="button" @click="edit">Back to editing</button>
         <button v-focus class="button primary" :disabled="offline" @click="submit">

@@ -71,3 +71,44 @@ test.each([
   await flushPromises()
   expect(document.activeElement).toBe(takesFocus ? pane.get('.cm-content').element : terminal)
 })
+
+async function showLessonFile(name: string, read: () => string) {
+  withLab()
+  const { call, listen } = bridge()
+  let emitState
+  vi.spyOn(bridge(), 'call').mockImplementation(async (method, argument) =>
+    method === 'lesson.readFile' ? read() : call(method, argument),
+  )
+  vi.spyOn(bridge(), 'listen').mockImplementation((method, argument, emit, end) => {
+    if (method !== 'lesson.state') return listen(method, argument, emit, end)
+    emitState = (page) => emit({ id: 'a', kind: 'task', page, pageIndex: 0, files: [name] })
+    emitState({})
+    return () => {}
+  })
+  const lesson = useLesson()
+  await eventually(() => expect(lesson.state?.files).toEqual([name]))
+  const pane = show(DocumentPane, { props: { source: { type: 'node-file', lab: '', name } } })
+  await eventually(() => expect(pane.get('.cm-content').text()).toContain(read()))
+  return { pane, emitState }
+}
+
+test('a lesson’s file follows a change that a command made', async () => {
+  let text = 'replicas: 1'
+  const { pane, emitState } = await showLessonFile(path, () => text)
+  text = 'replicas: 2'
+  emitState({ result: { passed: true, checks: [] } })
+  await eventually(() => expect(pane.get('.cm-content').text()).toContain('replicas: 2'))
+})
+
+test.each([
+  ['/root/web.yaml', 'kind: Pod', true],
+  ['/root/templates/web.yaml', 'kind: Pod', true],
+  ['/root/chart/templates/web.yaml', 'name: {{ .Release.Name }}', false],
+  ['/root/chart/Chart.yaml', 'name: chart', false],
+  ['/root/shop/kustomization.yaml', 'kind: Kustomization', false],
+  ['/etc/kubernetes/manifests/etcd.yaml', 'kind: Pod', false],
+  ['/var/lib/kubelet/config.yaml', 'kind: KubeletConfiguration', false],
+])('the Editor offers to apply %s: %s, %s', async (name, text, isOffered) => {
+  const { pane } = await showLessonFile(name, () => text)
+  expect(pane.text().includes('Review and apply')).toBe(isOffered)
+})

@@ -8,6 +8,15 @@ export type Manifest = ApiObject & JsonObject
 const charactersMax = 3 * 1_048_576
 export const objectsMax = 200
 
+const toolFiles = /^(Chart|values|kustomization|package|package-lock)\.\w+$/i
+
+/** Tells a file for `kubectl apply` from one that is only saved: a node's configuration, a tool's file or a template. */
+export function isManifestFile(path: string, text: string): boolean {
+  if (!/\.(ya?ml|json)$/i.test(path) || /^\/(etc|var)\//.test(path)) return false
+  const isHelmTemplate = /(^|\/)templates\//.test(path) && text.includes('{{')
+  return !isHelmTemplate && !toolFiles.test(path.slice(path.lastIndexOf('/') + 1))
+}
+
 /** Parses YAML or JSON manifests as kubectl does. Line numbers in errors are relative to the whole input. */
 export function parseManifests(text: string): Manifest[] {
   if (text.length > charactersMax) throw new Error('The manifest is larger than 3 MiB. Use kubectl apply.')
