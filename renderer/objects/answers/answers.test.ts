@@ -51,7 +51,7 @@ test.each(answers)('$question stays hidden in a lesson until requested', async (
     expect(errors, object.kind).toEqual([])
     expect(view.get('.answer-frame').element.firstElementChild?.className, object.kind).toContain('verdict')
     expect(view.get('.verdict').text(), object.kind).not.toBe('')
-    expect(view.text(), object.kind).not.toMatch(/undefined|NaN/)
+    expect(view.text(), object.kind).not.toMatch(/undefined|NaN|`/)
     view.unmount()
   }
 })

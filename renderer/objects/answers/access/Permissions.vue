@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { PodSpec, RbacSubject } from '../../../../main/api/generated/types.ts'
 import { appliesIn, grantsOfBinding, type Binding, type Grant } from '../../../../main/api/kinds/rbac/grants.ts'
 import { bindingText, subjectText } from '../../../../main/api/kinds/rbac/nearest-rule.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { isUniversalGroup } from '../../../../main/api/kinds/rbac/subjects.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import { useDiscovery } from '../../../shared/api/discovery.ts'
@@ -60,7 +61,7 @@ function through(granting: readonly Grant[]): string {
 
 const verdict = computed(() => {
   if (!subject.value) return 'This binding has no subjects, so it grants nothing.'
-  const who = subjectText(subject.value)
+  const who = unmarked(subjectText(subject.value))
   const where = scope.value ? `in namespace ${scope.value}` : 'cluster-wide'
   const elsewhere = [...boundIn.value].filter((each) => each && each !== scope.value)
   const also =
@@ -94,11 +95,14 @@ const verdict = computed(() => {
   <AnswerFrame :verdict="verdict" :loading="loading" :gaps="gaps">
     <template v-if="subject">
       <p v-for="(grant, index) in complete ? grid.dangling.slice(0, 5) : []" :key="index" class="error">
-        {{ bindingText(grant) }} refers to {{ grant.roleRef.kind }} {{ grant.roleRef.name }}, which does not exist.
+        {{ unmarked(bindingText(grant)) }} refers to {{ grant.roleRef.kind }} {{ grant.roleRef.name }}, which does not
+        exist.
       </p>
       <div class="flow">
         <select v-if="subjects.length > 1" v-model="chosen" class="field" aria-label="Subject">
-          <option v-for="(each, index) in subjects" :key="index" :value="index">{{ subjectText(each) }}</option>
+          <option v-for="(each, index) in subjects" :key="index" :value="index">
+            {{ unmarked(subjectText(each)) }}
+          </option>
         </select>
         <select v-model="scope" class="field" aria-label="Scope">
           <option v-for="each in scopes" :key="each" :value="each">{{ each ? `In ${each}` : 'Cluster-wide' }}</option>

@@ -2,6 +2,7 @@
 import { Bot, User, Users } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import { subjectText } from '../../../../main/api/kinds/rbac/nearest-rule.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { useDiscovery } from '../../../shared/api/discovery.ts'
 import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
@@ -51,7 +52,7 @@ const example = computed(() => {
   const path = others.value.flatMap(({ paths }) => paths).find(({ grant }) => !isDefault(grant))
   const [rule] = path?.rules ?? []
   if (path && rule)
-    return `${subjectText(path.grant.subject)} has access by ${grants.value.sourceText(path.grant, rule)}.`
+    return `${unmarked(subjectText(path.grant.subject))} has access by ${grants.value.sourceText(path.grant, rule)}.`
   return complete.value ? "Only the cluster's default bindings grant it." : ''
 })
 const verdict = computed(() => {
