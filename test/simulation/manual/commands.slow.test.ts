@@ -5,7 +5,9 @@ import { stripVTControlCharacters } from 'node:util'
 import { Lexer, walkTokens } from 'marked'
 import { expect, onTestFinished, test } from 'vitest'
 import { WorkspaceFolder } from '../../../main/cluster/console/workspace-folder.node.ts'
+import { DownloadGate } from '../../../main/lab/downloads/gate.ts'
 import { addSamples } from '../../../main/lab/store/samples.ts'
+import { NpmMirror } from '../../support/npm-mirror.ts'
 import { addonsOf, enableAddon } from '../support/lab-addons.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
@@ -52,19 +54,23 @@ test('the commands of every page do what it says, in order and in one terminal',
   const folder = mkdtempSync(join(tmpdir(), 'orrery-manual-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   addSamples(folder, root)
-  const lab = await bootedLab({ workers: 3, workspace: new WorkspaceFolder(join(folder, 'workspace')) })
+  const mirror = await NpmMirror.start()
+  onTestFinished(() => mirror.stop())
+  mirror.publishInstalled('express')
+  const { download } = new DownloadGate({ mirrors: mirror.mirrors })
+  const lab = await bootedLab({ workers: 3, workspace: new WorkspaceFolder(join(folder, 'workspace')), download })
   onTestFinished(() => lab.cluster.stop())
   const terminal = new TestTerminal(lab, { machine: '', cwd: '/root/workspace', columns: 500 })
   await lab.until(() => terminal.text.includes('root@'))
   for (const page of pages) {
     if (page === 'routing.md') await enableAddon(lab, addonsOf(lab, lab.cluster.options.spec), 'ingress')
     for (const [index, block] of blocksOf(page).entries()) {
-      const { prints, exitCode = 0, afterwards } = results[page]![index]!
+      const { prints, says = '', exitCode = 0, afterwards } = results[page]![index]!
       const place = `${page}: ${block}`
       const ran = await run(lab, terminal, block)
       expect.soft(ran.output, place).toMatch(prints)
       expect.soft(ran.exitCode, place).toBe(exitCode)
-      if (exitCode === 0) expect.soft(ran.output, place).not.toMatch(/^(?:error|-?bash:|orrery:)/im)
+      if (exitCode === 0) expect.soft(ran.output.replace(says, ''), place).not.toMatch(/^(?:error|-?bash:|orrery:)/im)
       if (!afterwards) continue
       await lab.cluster.kernel.runFor(settleMs)
       const { out, err } = await runOnMachine(lab, afterwards[0], '')

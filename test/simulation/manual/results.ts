@@ -3,6 +3,8 @@ export interface Result {
   readonly prints: RegExp
   /** That of the block's last command. The default is 0. */
   readonly exitCode?: number
+  /** A line from Orrery itself that belongs to the block's output. Any other is a failure. */
+  readonly says?: RegExp
   /** A command that shows what the text claims, and its output a little later. */
   readonly afterwards?: readonly [command: string, output: RegExp]
 }
@@ -54,6 +56,21 @@ export const results: Readonly<Record<string, readonly Result[]>> = {
     { prints: /^$/, afterwards: [scheduler, /1\/1 +Running/] },
   ],
   'guide/your-own-tools.md': [installed, { prints: /release "shop" uninstalled/ }],
+  'guide/your-own-server.md': [
+    { prints: /server\.close/ },
+    { prints: /"npm", "start"/ },
+    { prints: /"registry" successfully rolled out/, says: /^orrery: the lab's add-on "registry" is enabled/ },
+    { prints: /added \d+ packages.*^v1: digest: sha256:/ms },
+    { prints: /"greeter" successfully rolled out/, afterwards: ['kubectl logs deployment/greeter', /on port 3000/] },
+    { prints: /^(Hello from greeter-\S+\n){5}/ },
+    { prints: /RUN npm install.*\n#\d+ CACHED[^]*^v2: digest: sha256:/m },
+    {
+      prints: /"greeter" successfully rolled out/,
+      afterwards: ['kubectl get pods -l app=greeter --no-headers', /^(\S+ +1\/1 +Running +0 .*\n){3}$/],
+    },
+    { prints: /^Good morning from greeter-/ },
+    { prints: /("greeter" deleted.*\n.*){2}/ },
+  ],
   'guide/your-labs.md': [{ prints: /"web" deleted/, afterwards: [pods, /No resources found/] }],
   'routing.md': [{ prints: welcome }],
   'addons.md': [installed],
