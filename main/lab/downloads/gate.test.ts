@@ -339,6 +339,19 @@ describe('limits', () => {
     expect(await Promise.all(downloads)).toEqual(['200 A', '200 A', '200 A'])
     expect([await get(`${site}/b`), await get(`${site}/b`)]).toEqual(['404 ', 'busy'])
   })
+
+  test('a request that may wait gets its turn in the next minute', async () => {
+    const { get, sent } = setUp(undefined, { allow: [site], cacheFolder: undefined, limits: { perMinute: 1 } })
+    await get(`${site}/a`)
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const waiting = get(`${site}/a`, { waitsIfBusy: true })
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(sent).toHaveLength(1)
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000)
+    await vi.advanceTimersByTimeAsync(1_000)
+    clock.mockRestore()
+    expect(await waiting).toBe('200 A')
+  })
 })
 
 describe('the cache', () => {

@@ -199,6 +199,22 @@ describe('an image that cannot run', () => {
       () => [...node, copy({ 'node_modules/a.node': '', 'app.js': "require('a')" }), command('node', 'app.js')],
     ],
     npm: [/^npm failed before/, () => [...node, command('npm', 'start')]],
+    watched: [
+      /^the file watcher nodemon is not simulated/,
+      () => [
+        ...node,
+        copy({ 'package.json': '{"scripts":{"start":"nodemon"}}', 'node_modules/.bin/nodemon': '#!/usr/bin/env node' }),
+        command('npm', 'start'),
+      ],
+    ],
+    installing: [
+      /^npm failed before/,
+      () => [
+        ...node,
+        copy({ 'package.json': '{"dependencies":{"a":"1"}}' }),
+        command('sh', '-c', 'npm i && npm start'),
+      ],
+    ],
     lacking: [/base lacks scanelf/, () => [...alpineSteps, command('scanelf')]],
     crowded: [
       /the image has more than 50000 files/,
@@ -220,6 +236,16 @@ describe('an image that cannot run', () => {
     expect(await ok(`kubectl logs ${name}`)).toContain('orrery: ')
     expect(await ok(`kubectl get pod ${name} -o jsonpath='{.status.containerStatuses[0].restartCount}'`)).toBe('0')
     await ok(`kubectl delete pod ${name} --timeout=40s`)
+  })
+
+  test('npm start runs an application that Orrery can run', async () => {
+    const files = {
+      'package.json': '{}',
+      'server.js': "require('http').createServer((_, out) => out.end('real')).listen(3000)",
+    }
+    await registry.push('course/started:v1', [...node, copy(files), command('npm', 'start')])
+    await run('started')
+    expect([await get('started', ':3000'), placeholderReason('started')]).toEqual(['real', undefined])
   })
 
   test('an image from scratch has no shell', async () => {

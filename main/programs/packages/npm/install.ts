@@ -68,6 +68,7 @@ export async function install(config: Config, command: InstallCommand, words: re
     ? { added: 0, removed: 0 }
     : await new NodeModules(config, tree, registry, root).update(command === 'ci')
   if (command !== 'ci' && !isGlobal && config.isOn('save', true)) {
+    for (const field of dependencyFields) if (Object.keys(objectOf(project[field])).length === 0) delete project[field]
     if (names.length > 0) writeJson(files, projectPath, project)
     if (usesLock && (!lock || isStale || packages.size !== locked.size + 1))
       writeJson(files, lockPath, lockOf(tree, manifestOf(project).name ?? baseName(prefix)))

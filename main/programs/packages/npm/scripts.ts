@@ -1,9 +1,10 @@
 /** Runs the scripts of package.json. */
+import type { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { baseName, joinPath } from '../../../node/runtime/files/path.ts'
 import { ProgramExit } from '../../../node/runtime/processes/program.ts'
 import { signalNumbers, type Signal } from '../../../node/runtime/processes/signals.ts'
 import { foldersUpFrom, type Config } from './config.ts'
-import { NpmError } from './errors.ts'
+import { manual, NpmError } from './errors.ts'
 import { commandsOf, manifestOf, readJson, type Json } from './manifest.ts'
 import { toolRefusal } from './tools.ts'
 
@@ -43,6 +44,9 @@ export async function runInstallScripts(config: Config, project: Json): Promise<
     const text = `path ${config.prefix}\ncommand failed\ncommand sh -c ${scripts[event]}`
     if (exitCode !== 0) throw new NpmError(String(exitCode), text, { exitCode })
   }
+  // Otherwise the user would learn this only from a pod that crashes.
+  const tool = refusedToolIn(config, scripts.start ?? '')
+  if (tool) config.context.notSimulated(tool.feature, `npm start needs it, but ${tool.instead}`, { manual })
 }
 
 async function runScript(
@@ -57,7 +61,8 @@ async function runScript(
   const { name, version } = manifestOf(project)
   const shown = [script.trim().replaceAll('\n', '\n> '), ...args].join(' ')
   await config.print(`\n> ${name && version ? `${name}@${version} ` : ''}${event}\n> ${shown}\n`)
-  refuseTools(config, script)
+  const refusal = refusedToolIn(config, script)
+  if (refusal) throw refusal
   const quoted = args.map((arg) => (/^[\w@%+=:,./-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`))
   const argv = [config.get('script-shell') ?? 'sh', '-c', [script, ...quoted].join(' ')]
   const env = environmentOf(config, project).set('npm_lifecycle_event', event).set('npm_lifecycle_script', script)
@@ -74,12 +79,13 @@ async function runScript(
 }
 
 /** Covers the tools that this npm did not install. One that is missing is left to the shell, as it really would be. */
-function refuseTools({ context, prefix }: Config, script: string): void {
+function refusedToolIn({ context, prefix }: Config, script: string): NotSimulatedError | undefined {
   for (const [, word] of script.matchAll(commandWords)) {
     const refusal = toolRefusal(baseName(word!))
     const isThere = ['node_modules/.bin/', ''].some((at) => context.files.find(joinPath(prefix, at + word), false))
-    if (refusal && (isThere || context.which(word!)) && !/^(?:\.\/)?(?!node_modules)\w+\//.test(word!)) throw refusal
+    if (refusal && (isThere || context.which(word!)) && !/^(?:\.\/)?(?!node_modules)\w+\//.test(word!)) return refusal
   }
+  return undefined
 }
 
 function environmentOf(config: Config, project: Json): Map<string, string> {
