@@ -53,6 +53,9 @@ async function runCommand(config: Config): Promise<void> {
   if (parseInt(config.npmVersion) >= 11)
     for (const key of config.unknown)
       await config.warn(`Unknown cli config "--${key}". This will stop working in the next major version of npm.`)
+  for (const type of config.omitted)
+    if (!/^(?:dev|optional|peer|)$/.test(type))
+      await config.warn(`invalid config omit=${JSON.stringify(type)}. Must be one or more of: dev, optional, peer`)
   if (command) config.operands[0] = command
   switch (config.given.has('usage') ? 'help' : command) {
     case 'help':

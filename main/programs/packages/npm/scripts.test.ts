@@ -70,3 +70,10 @@ test('the commands that Dockerfiles put around an installation succeed', async (
     notes: [],
   })
 })
+
+test('a mistyped value in .npmrc gets a warning, also with a BOM and CRLF', async () => {
+  expect(await inProject({ '.npmrc': '\ufeffomit=DEV\r\n', 'package.json': '{}' }, 'npm install')).toMatchObject({
+    code: 0,
+    err: 'npm warn invalid config omit="DEV". Must be one or more of: dev, optional, peer\n',
+  })
+})
