@@ -242,6 +242,12 @@ export const layers: readonly Layer[] = [
     instead: 'programs see only the process interface of the runtime',
   },
   {
+    path: 'main/programs/packages/npm',
+    may: [...api, 'main/programs', ...processInterface, ...contracts],
+    packages: ['semver', 'valibot'],
+    instead: 'programs see only the process interface of the runtime',
+  },
+  {
     path: 'main/programs',
     may: [...api, 'main/programs', ...processInterface, ...contracts],
     packages: ['unbash', 'yaml', '@noble/hashes', 'fflate', 'diff', 're2js', '@sqlite.org/sqlite-wasm'],
