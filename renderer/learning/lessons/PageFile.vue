@@ -6,7 +6,10 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 /** Switches between a page's file in the Editor and the map. A page without a view of its own starts on the file. */
 const props = defineProps<{ path: string; hasView: boolean }>()
 const navigation = useNavigation()
-const isShown = computed(() => navigation.place.view === 'editor' && navigation.place.path[1] === props.path)
+/** A picture that fills the view covers the Editor. */
+const isShown = computed(
+  () => navigation.place.view === 'editor' && navigation.place.path[1] === props.path && !navigation.filled,
+)
 const open = (): void => navigation.go('editor', 'node-file', props.path)
 
 onMounted(() => props.hasView || open())

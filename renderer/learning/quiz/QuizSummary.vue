@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { CircleCheck, CircleX } from '@lucide/vue'
 import { computed, onMounted, useTemplateRef } from 'vue'
 import { quizLength, type QuizRound } from '../../../preload/contract/quiz.ts'
@@ -35,7 +36,7 @@ async function goOn(): Promise<void> {
           <CardText class="second" :text="question" />
           <CardText :text="`Answer: ${outcome?.answer}`" />
         </div>
-        <button class="button" :aria-label="`Show me: ${question}`" @click="quiz.show(id)">Show me</button>
+        <button class="button" :aria-label="`Show me: ${unmarked(question)}`" @click="quiz.show(id)">Show me</button>
       </li>
     </ul>
     <footer>
