@@ -263,7 +263,11 @@ export class Sandbox {
     try {
       const value = (this.#calls.get(name) as (...values: unknown[]) => unknown)(...values)
       if (value instanceof Code) return this.#evaluate(value)
-      return value === undefined ? context.undefined : this.#send([value])
+      if (value === undefined) return context.undefined
+      // Long text crosses faster without JSON, unless it has what a C string cannot hold.
+      if (typeof value !== 'string' || /[\0\p{Cs}]/u.test(value)) return this.#send([value])
+      this.#ticks += (callTicks * value.length) / callBytes
+      return context.newString(`=${value}`)
     } catch (error) {
       return { error: this.#errorOf(error) }
     }

@@ -9,6 +9,7 @@ let lastCallback = 0
 
 /** Reads what `pack` in values.ts made. @param {string | [string, ...ArrayBuffer[]]} packed @returns {any[]} */
 function unpack(packed) {
+  if (packed[0] === '=') return [packed.slice(1)]
   const values = parse(typeof packed === 'string' ? packed : packed[0])
   let index = 0
   for (const path of values.pop()) {
