@@ -31,6 +31,7 @@ export class Resolver {
   readonly #files: FileSystem
   readonly #searched: readonly string[]
   readonly #packages = new Map<string, Package>()
+  readonly #scopes = new Map<string, Package | undefined>()
 
   /** `searched` are the folders of NODE_PATH. */
   constructor(files: FileSystem, searched: readonly string[]) {
@@ -52,11 +53,10 @@ export class Resolver {
 
   /** The nearest package.json above a file. */
   packageOf(file: string): Package | undefined {
-    for (const folder of foldersAbove(file)) {
-      const found = folder.endsWith('/node_modules') ? null : this.#packageAt(folder)
-      if (found !== undefined) return found ?? undefined
-    }
-    return undefined
+    const folder = directoryName(file)
+    if (file === '/' || folder.endsWith('/node_modules')) return undefined
+    if (!this.#scopes.has(folder)) this.#scopes.set(folder, this.#packageAt(folder) ?? this.packageOf(folder))
+    return this.#scopes.get(folder)
   }
 
   #packageAt(folder: string): Package | undefined {
@@ -82,7 +82,7 @@ export class Resolver {
     if (own?.manifest.name === name && own.manifest.exports) return this.#mapped(own, subpath, from, kind)
     const above = [...foldersAbove(from)].map((folder) => joinPath(folder, 'node_modules'))
     for (const modules of kind === 'require' ? [...above, ...this.#searched] : above) {
-      if (this.#kindOf(modules) !== 'directory') continue
+      if (modules.endsWith('/node_modules/node_modules') || this.#kindOf(modules) !== 'directory') continue
       const folder = absolutePath(modules, name)
       const found = this.#packageAt(folder)
       if (found?.manifest.exports) return this.#mapped(found, subpath, from, kind)

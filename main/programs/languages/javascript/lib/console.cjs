@@ -6,7 +6,7 @@ const format = (values) =>
   values.every((each, at) =>
     typeof each === 'string'
       ? at > 0 || values.length === 1 || !each.includes('%')
-      : typeof each === 'number' && each !== 0,
+      : typeof each === 'number' && !Object.is(each, -0),
   )
     ? values.join(' ')
     : load('util').format(...values)
