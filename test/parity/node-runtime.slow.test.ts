@@ -59,7 +59,7 @@ const programs: Record<string, string> = {
     console.log(bytes, bytes.toString('base64url'), [bytes.toString()], Buffer.byteLength('é'), Buffer.alloc(3).write('éé'), Buffer.from(''))
     console.log([decoder.write(bytes.subarray(3, 4)), decoder.end(bytes.subarray(4, 5))], new TextDecoder().decode(bytes).length, btoa('é'))
     const url = new URL('../b?x=1 2#h', 'postgres://u:p@db:5432/a/c'); url.searchParams.append('y', 'é&'); console.log(url.href, url.port)
-    console.log(require('url').parse('/a?b=1&b=2', true).query, require('querystring').stringify({ a: [1, 'x y'] }))
+    console.log(require('url').parse('/a?b=1&b=2', true).query, require('url').parse('http://é.fr:81/').host, require('querystring').stringify({ a: [1, 'x y'] }))
     console.log('%s %d %o', 'a', 1, 'b', new Map([[1, { a: new Set([2]) }]]), Array(30).fill(7), structuredClone({ d: new Date(0) }), (1234.5).toLocaleString())`,
   'streams.js': `const fs = require('fs'), { pipeline } = require('stream/promises'), { Readable } = require('stream')
     const file = fs.mkdtempSync(require('os').tmpdir() + '/a') + '/f'

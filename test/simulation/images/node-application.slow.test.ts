@@ -33,11 +33,13 @@ const objects = {
 
 async function ask({ cluster }: SimulatedLab, path: string, object?: object): Promise<string> {
   let answer = ''
+  const take = (data: unknown): void =>
+    void (answer += data instanceof Uint8Array ? new TextDecoder().decode(data) : typeof data === 'string' ? data : '')
   const body = object && new TextEncoder().encode(JSON.stringify(object))
   const headers = { 'content-type': 'application/json' }
   cluster.inputs.send(
     { method: body ? 'POST' : 'GET', path: `/api/v1/namespaces/default/${path}`, headers, body },
-    { onHead: () => {}, onData: (data) => void (answer += new TextDecoder().decode(data)), onEnd: () => {} },
+    { onHead: (response) => take(response.body), onData: take, onEnd: () => {} },
   )
   await cluster.kernel.runFor(1_000)
   return answer
@@ -47,7 +49,7 @@ async function deploy(lab: SimulatedLab): Promise<void> {
   await lab.cluster.kernel.runFor(20_000)
   for (const [resource, object] of Object.entries(objects)) await ask(lab, resource, object)
   await lab.cluster.kernel.runFor(90_000)
-  expect(await ask(lab, 'pods/web/proxy/')).toBe('visit 1')
+  expect(await ask(lab, 'pods/web/proxy/'), await ask(lab, 'pods/web/log')).toBe('visit 1')
 }
 
 test('a branch replays the application, and goes on from its state', { timeout: 120_000 }, async () => {

@@ -133,6 +133,7 @@ export class Sandbox {
       (from, specifier) => this.#resolve(specifier, from),
     )
     const context = (this.#context = runtime.newContext())
+    quickJs.weighAllocations(context)
     const native = context.newFunction('native', (call, ...buffers) => this.#answer(call, buffers))
     const start = context.unwrapResult(this.#evaluate(libraryCalls.builtIn('internal/host')))
     const module = context.newObject()
@@ -295,7 +296,7 @@ export class Sandbox {
     const all = context.newArray()
     for (const [at, handle] of [
       context.newString(text),
-      ...buffers.map((each) => context.newArrayBuffer(each)),
+      ...buffers.map((each) => this.#quickJs.newArrayBuffer(context, each)),
     ].entries())
       handle.consume((part) => context.setProp(all, at, part))
     return all

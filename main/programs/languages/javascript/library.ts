@@ -118,7 +118,7 @@ const modules = new Map<string, string>(
     'internal/npm/events': npmEvents,
     'internal/npm/ieee754': npmIeee754,
     'internal/npm/inspect': npmInspect,
-    'internal/npm/url': npmUrl,
+    'internal/npm/url': npmUrl.replace("require('punycode/')", "require('internal/npm/punycode')"),
     // What the packages from npm ask for, in place of Node's own modules.
     'internal/npm/safe-buffer': alias('buffer'),
     'internal/npm/qs': `const { parse, stringify } = require('querystring')

@@ -67,6 +67,14 @@ test('a leak ends at the memory limit', async () => {
   expect(await status()).toMatchObject({ exitCode: 137, reason: 'OOMKilled' })
 })
 
+test.each(['new Uint8Array(1e6)', 'fs.readFileSync("/tmp/a")'])('garbage in cycles is collected: %s', async (bytes) => {
+  const { log } = await started(`const kept = Array.from({ length: 50000 }, () => ({}))
+    fs.writeFileSync('/tmp/a', new Uint8Array(1e6))
+    for (let count = 0; count < 200; count++) { const cycle = { bytes: ${bytes} }; cycle.self = cycle }
+    console.log(process.memoryUsage.rss() < 70 * 2 ** 20)`)
+  expect(log()).toBe('true\n')
+})
+
 test('a server on 127.0.0.1 is out of reach at the address of its pod', async () => {
   const { log } = await started(`http.createServer((_, res) => res.end()).listen(80, '127.0.0.1', () =>
     fetch('http://' + os.networkInterfaces().eth0[0].address).catch((error) => console.log(error.cause.code)))`)

@@ -10,8 +10,13 @@ export interface Memory {
 }
 interface Instance {
   readonly exports: {
-    readonly table: { grow(count: number): number; set(index: number, value: unknown): void }
+    readonly table: {
+      grow(count: number): number
+      get(index: number): unknown
+      set(index: number, value: unknown): void
+    }
     readonly tracker: unknown
+    readonly malloc: unknown
   }
 }
 type Imports = { readonly a: Record<string, unknown> }
@@ -19,17 +24,21 @@ type Imports = { readonly a: Record<string, unknown> }
 declare const WebAssembly: {
   compile(bytes: Uint8Array): Promise<object>
   instantiate(source: object, imports: Imports): Promise<Instance>
+  Instance: new (module: object, imports: Imports) => Instance
 }
 
 /** The offsets of `JSRuntime.host_promise_rejection_tracker` and `JSContext.interrupt_counter`. */
 const trackerOffset = 160
 const counterOffset = 232
+/** The offsets of `JSRuntime.malloc_state` and `malloc_gc_threshold`. The runtime starts with its `js_malloc`. */
+const stateOffset = 16
+const thresholdOffset = 108
 
 const ascii = (text: string): number[] => [...new TextEncoder().encode(text)]
 const named = (name: string): number[] => [name.length, ...ascii(name)]
 const leb128 = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...leb128(value >> 7)])
 const section = (id: number, content: readonly number[]): number[] => [id, ...leb128(content.length), ...content]
-const [typeSection, importSection, tableSection, exportSection] = [1, 2, 4, 7]
+const [typeSection, importSection, functionSection, tableSection, exportSection, codeSection] = [1, 2, 3, 4, 7, 10]
 const [i32, i64, functionType, functionReference] = [0x7f, 0x7e, 0x60, 0x70]
 
 /** A module that exports its import as a `JSHostPromiseRejectionTracker`, since a table takes only typed functions. */
@@ -38,6 +47,32 @@ const trackerModule = Uint8Array.from([
   ...section(typeSection, [1, functionType, 5, i32, i64, i64, i32, i32, 0]),
   ...section(importSection, [1, ...named('a'), ...named('tracker'), 0, 0]),
   ...section(exportSection, [1, ...named('tracker'), 0, 0]),
+])
+
+/**
+ * This build counts allocations but not their sizes, so large garbage in cycles would fill the memory before it was
+ * collected. Each KiB therefore lowers the collector's threshold by 32, as much as four allocations would.
+ */
+const [kibShift, weightShift] = [10, 5]
+const [get, tee, constant, load, store, call, select, end] = [0x20, 0x22, 0x41, 0x28, 0x36, 0x10, 0x1b, 0x0b]
+const [subtract, shiftLeft, shiftRight, isGreater] = [0x6b, 0x74, 0x76, 0x4a]
+const threshold = [2, thresholdOffset - stateOffset]
+const mallocBody = [
+  [1, 1, i32],
+  [get, 0, get, 0, load, ...threshold],
+  [get, 1, constant, kibShift, shiftRight, constant, weightShift, shiftLeft, subtract],
+  [tee, 2, constant, 0, get, 2, constant, 0, isGreater, select, store, ...threshold],
+  [get, 0, get, 1, call, 0, end],
+].flat()
+
+/** A module that does so in `js_malloc(state, size)`, and then calls the engine's own. */
+const mallocModule = Uint8Array.from([
+  ...ascii('\0asm\x01\0\0\0'),
+  ...section(typeSection, [1, functionType, 2, i32, i32, 1, i32]),
+  ...section(importSection, [2, ...named('a'), ...named('malloc'), 0, 0, ...named('a'), ...named('memory'), 2, 0, 0]),
+  ...section(functionSection, [1, 0]),
+  ...section(exportSection, [1, ...named('malloc'), 0, 1]),
+  ...section(codeSection, [1, mallocBody.length, ...mallocBody]),
 ])
 
 /**
@@ -86,8 +121,10 @@ async function compile() {
     }
     core.newQuickJSWASMModuleFromVariant(core.newVariant(variant, { wasmMemory: wasmMemory as never })).catch(reject)
   })
-  const [engine, tracker] = await Promise.all([patched(binary), trackerModule].map((each) => WebAssembly.compile(each)))
-  return { core, variant, engine: engine!, tracker: tracker! }
+  const [engine, tracker, malloc] = await Promise.all(
+    [patched(binary), trackerModule, mallocModule].map((each) => WebAssembly.compile(each)),
+  )
+  return { core, variant, engine: engine!, tracker: tracker!, malloc: malloc! }
 }
 
 let compiled: ReturnType<typeof compile> | undefined
@@ -100,6 +137,8 @@ export class QuickJs {
   readonly #memory: Memory
   #view: DataView
   #trackerIndex = 0
+  /** Takes the index of `js_malloc` in the function table, and returns that of its wrapper. */
+  #wrapMalloc = (index: number): number => index
   #onRejection = (_promise: bigint, _reason: bigint, _isHandled: number): void => {}
 
   private constructor(memory: Memory) {
@@ -110,7 +149,7 @@ export class QuickJs {
   static async start(memory: Memory): Promise<QuickJs> {
     compiled ??= compile()
     compiled.catch(() => (compiled = undefined))
-    const { core, variant, engine, tracker } = await compiled
+    const { core, variant, engine, tracker, malloc } = await compiled
     const self = new QuickJs(memory)
     const instantiate = async (imports: Imports): Promise<Instance> => {
       // These are the clock and `localtime_r`. QuickJS reads only `tm_gmtoff`, and containers live in UTC.
@@ -122,6 +161,11 @@ export class QuickJs {
       const { table } = instance.exports
       self.#trackerIndex = table.grow(1)
       table.set(self.#trackerIndex, (await WebAssembly.instantiate(tracker, imports)).exports.tracker)
+      const wrapper = table.grow(1)
+      self.#wrapMalloc = (index) => {
+        table.set(wrapper, new WebAssembly.Instance(malloc, { a: { malloc: table.get(index), memory } }).exports.malloc)
+        return wrapper
+      }
       return instance
     }
     self.module = await new Promise((resolve, reject) => {
@@ -145,6 +189,20 @@ export class QuickJs {
       point(0n, 0n)
       for (const handle of handles) handle.dispose()
     }
+  }
+
+  /** Makes the garbage collector count the sizes of allocations. */
+  weighAllocations(context: QuickJSContext): void {
+    const at = pointerOf(context, 'rt')
+    this.#data.setUint32(at, this.#wrapMalloc(this.#data.getUint32(at, true)), true)
+  }
+
+  /** Copies bytes into the engine. The package allocates them past the collector, so they are counted here. */
+  newArrayBuffer(context: QuickJSContext, buffer: ArrayBuffer): QuickJSHandle {
+    const at = pointerOf(context, 'rt') + thresholdOffset
+    const weight = (buffer.byteLength >> kibShift) << weightShift
+    this.#data.setUint32(at, Math.max(0, this.#data.getUint32(at, true) - weight), true)
+    return context.newArrayBuffer(buffer)
   }
 
   /** Makes the next step call the interrupt handler, which otherwise runs every 10,000 steps. */

@@ -120,5 +120,5 @@ module.exports = {
   _isDeepEqual: isDeepEqual,
 }
 for (const name of ['TextDecoder', 'TextEncoder']) lazy(module.exports, name, () => load('internal/text')[name])
-for (const name of ['parseArgs', 'parseEnv', 'getSystemErrorName', 'getCallSites'])
+for (const name of ['parseArgs', 'parseEnv', 'getSystemErrorName'])
   lazy(module.exports, name, () => load('internal/unsimulated').refused(`util.${name}`))
