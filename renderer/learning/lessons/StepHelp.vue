@@ -3,7 +3,7 @@ import { computed, ref, useTemplateRef, watch } from 'vue'
 import type { Explanation } from '../../../preload/contract/lessons.ts'
 import LessonText from '../lesson-text/LessonText.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
-import StepExplanation from './StepExplanation.vue'
+import StepExplanation from '../lesson-text/StepExplanation.vue'
 
 const props = defineProps<{
   hints: readonly string[]

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { unmarked } from '../../../main/text/marked-text.ts'
 import { CircleCheck, CircleX } from '@lucide/vue'
 import { computed, onMounted, useTemplateRef } from 'vue'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { quizLength, type QuizRound } from '../../../preload/contract/quiz.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'

@@ -11,6 +11,7 @@ import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
+import { settled } from '../support/settled.ts'
 import { hiddenPx } from './hidden-pixels.ts'
 
 // Takes each task lesson on a laptop's screen. CI takes a few. The pictures go to test-results/task-steps.
@@ -92,15 +93,8 @@ async function pictureText(): Promise<string> {
 
 /** Waits until the picture has loaded and has stood still for a moment. */
 async function settledPictureText(): Promise<string> {
-  await page.locator('figure.picture[aria-busy=true]').waitFor({ state: 'detached' })
-  let text = await pictureText()
-  for (let tries = 0; tries < 5; tries++) {
-    await page.waitForTimeout(400)
-    const next = await pictureText()
-    if (next === text) break
-    text = next
-  }
-  return text
+  await settled(page)
+  return pictureText()
 }
 
 async function photograph(name: string): Promise<void> {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Explanation } from '../../../preload/contract/lessons.ts'
-import LessonText from '../lesson-text/LessonText.vue'
+import LessonText from './LessonText.vue'
 
 defineProps<{ explanation: Explanation }>()
 </script>
