@@ -60,12 +60,14 @@ function acceptWeb(
   tls: TlsServer | undefined,
   stack: NetworkStack,
 ): void {
-  let deliver: ((bytes: Uint8Array) => void) | undefined
+  let deliver: ReturnType<typeof serveBytes> | undefined
   let session: TlsSession | undefined
   connection.onMessage((first) => {
     const { body } = first
     // An empty message only signals that the connection is open.
     if (body instanceof Uint8Array && body.length === 0) return
+    // A byte client may half-close and still get its responses.
+    if ((body as { readonly fin?: true }).fin) return deliver ? deliver(undefined) : connection.close()
     const negotiated = tls && serverHandshake(connection, tls, body, session)
     if (negotiated) session = negotiated
     else if (body instanceof Uint8Array) {
@@ -78,18 +80,18 @@ function acceptWeb(
       deliver ??= serveBytes(connection, handler, session, stack)
       deliver(body)
     } else if (isClientHello(body)) refuseHandshake(connection)
-    // A byte client may half-close and still get its response. Other clients go to the object server, which sets its
-    // own handler and is given the first message.
+    // Other clients go to the object server, which sets its own handler and is given the first message.
     else if (!deliver) serveConnection(connection, handler, tls, session, first)
   })
 }
 
+/** Returns a function that takes the client's bytes, and undefined at their end. */
 function serveBytes(
   connection: Connection,
   handler: HttpHandler,
   tls: TlsSession | undefined,
   stack: NetworkStack,
-): (bytes: Uint8Array) => void {
+): (bytes: Uint8Array | undefined) => void {
   const parser = new Http1Parser('request')
   const waiting: BytesExchange[] = []
   let closing = false
@@ -103,6 +105,11 @@ function serveBytes(
   })
   return (bytes) => {
     if (closing) return
+    if (!bytes) {
+      closing = true
+      if (waiting.length === 0) connection.close()
+      return
+    }
     let requests: (HttpRequest & { readonly version: string })[]
     try {
       requests = parser.push(bytes).map(requestOf)

@@ -278,6 +278,7 @@ class RedisServer {
       }
     }
     this.#clients.delete(client)
+    stream.close()
   }
 
   /** Undoes `rename-command`. Undefined for a name that it has taken away. */
