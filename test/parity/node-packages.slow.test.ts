@@ -4,9 +4,10 @@ import { once } from 'node:events'
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { NodeUnderTest } from '../../main/node/runtime/testing/node-under-test.ts'
+import { packageFiles } from '../support/package-files.ts'
 
 const root = join(import.meta.dirname, '../..')
 const programs = join(import.meta.dirname, 'node-packages')
@@ -15,28 +16,14 @@ const hasRedis = !spawnSync('redis-server', ['--version']).error
 const postgresFolder = spawnSync('pg_config', ['--bindir'], { encoding: 'utf8' }).stdout?.trim()
 const hasPostgres = existsSync(`${postgresFolder}/initdb`)
 
-/** Adds the folders of an installed package and of those that it needs. */
-function addPackage(folders: Set<string>, name: string, from: string): Set<string> {
-  const folder = join(from, 'node_modules', name)
-  if (!existsSync(folder)) return addPackage(folders, name, from === root ? expect.unreachable(name) : dirname(from))
-  if (folders.has(folder)) return folders
-  folders.add(folder)
-  const { dependencies = {} } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-  for (const each of Object.keys(dependencies)) addPackage(folders, each, folder)
-  return folders
-}
-
 /** Starts a pod that has the programs and one package in /app. Returns a function that compares a run with Node's. */
 async function podWith(node: NodeUnderTest, name?: string) {
   const mount = node.mountOf('/app', {})
-  for (const folder of [programs, ...(name ? addPackage(new Set(), name, root) : [])])
-    for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
-      if (!entry.isFile() || !/\.(?:[cm]?js|json)$/.test(entry.name)) continue
-      const file = join(entry.parentPath, entry.name)
-      const path = `${mount.hostPath}/${relative(folder === programs ? programs : root, file).replaceAll('\\', '/')}`
-      node.files.makeDirectory(dirname(path), { parents: true })
-      node.files.write(path, readFileSync(file))
-    }
+  const own = readdirSync(programs).map((file) => [file, readFileSync(join(programs, file), 'utf8')] as const)
+  for (const [file, text] of [...own, ...Object.entries(name ? packageFiles(root, name) : {})]) {
+    node.files.makeDirectory(dirname(`${mount.hostPath}/${file}`), { parents: true })
+    node.files.write(`${mount.hostPath}/${file}`, text)
+  }
   const { containerId } = await node.run('node:24', { command: ['sleep', '1d'], mounts: [mount] })
   const outcome = (code: unknown, out: string, err: string) => {
     const masked = (text: string): string => text.replace(/\d+(?:\.\d+){3}:\d+/g, 'ADDRESS')

@@ -16,6 +16,7 @@ async function sockets() {
   console.log(bound, await dns.lookup('localhost', 4), net.isIP('::1'), net.isIP('1.2.3'))
   await failure(net.createServer().listen(port, '127.0.0.1'))
   await failure(http.createServer().listen(port, '127.0.0.1'))
+  await failure(http.createServer().listen('tcp://127.0.0.1:80'))
   const socket = net.connect(port, '127.0.0.1').setEncoding('utf8')
   for (const name of ['connect', 'data', 'end', 'close']) socket.on(name, (...values) => console.log(name, values))
   socket.end('é')
@@ -27,8 +28,9 @@ async function sockets() {
 }
 
 async function web() {
-  const server = http.createServer(async (request, response) => {
+  const server = http.Server(async (request, response) => {
     if (request.url === '/away') response.writeHead(303, { Location: '/' }).end()
+    else if (request.url === '/packed') response.setHeader('Content-Encoding', 'gzip').end(zlib.gzipSync('é'))
     else if (request.url === '/last') {
       server.close(() => console.log('closed'))
       setTimeout(() => response.setHeader('Connection', 'close').end('still answered'), 5)
@@ -36,7 +38,7 @@ async function web() {
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const base = `http://127.0.0.1:${server.address().port}`
-  for (const path of ['/', '/away']) {
+  for (const path of ['/', '/away', '/packed']) {
     const response = await fetch(base + path, { method: 'POST', body: new URLSearchParams({ a: 'é' }) })
     console.log(response.status, response.statusText, response.redirected, await response.text())
   }

@@ -305,6 +305,39 @@ test.each([
     expect(call.calls.map(({ request }) => request?.path)).toEqual(Array(each).fill(call.request!.path))
 })
 
+test('a Node program’s sockets and requests have hops, and obey policies', async () => {
+  const inNode = (code: string) =>
+    shop.tell(`kubectl exec node -- node -e "${code}.on('error', (e) => console.log(e.code))"`)
+  const socket = () => inNode("const s = net.connect(6379, 'cache', () => s.end(() => console.log('connected')))")
+  const request = () => inNode("http.get('http://cart', (r) => console.log(r.resume().statusCode))")
+  const [connected, answered] = [await socket(), await request()]
+  expect([connected.printed, ...columns(connected)]).toEqual(['connected\n', 'node', 'Service cache', 'Pod db'])
+  expect([answered.printed, ...columns(answered)]).toEqual(['200\n', 'node', 'Service cart', 'Pod cart'])
+  const shutOut = async (egress: object[], call: typeof socket) => {
+    const spec = { podSelector: { matchLabels: { name: 'node' } }, policyTypes: ['Egress'], egress }
+    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'only' }, spec }
+    await shop.sh(`${applied(policy)} sleep 2`)
+    const { printed, blamed } = await call()
+    await shop.sh('kubectl delete networkpolicy only; sleep 2')
+    expect(blamed).toMatch(/^NetworkPolicy only spec.egress/)
+    return printed.split('\n')[0]
+  }
+  const onlyDns = [{ ports: [{ port: 53, protocol: 'UDP' }] }]
+  expect(await shutOut(onlyDns, socket)).toBe('ETIMEDOUT')
+  expect(await shutOut(onlyDns, request)).toBe('ETIMEDOUT')
+  expect(await shutOut([], () => inNode("dns.lookup('cart', (e) => console.log(e.code)); process"))).toBe('EAI_AGAIN')
+})
+
+test('a request that Node serves includes its use of a socket that was already open', async () => {
+  const pooled = `const db = net.connect(6379, 'cache')
+    http.createServer((_, r) => db.once('data', (reply) => r.end(reply)).write('PING\\r\\n')).listen(80)`
+  await shop.sh(`${pod('pooled', { image: 'node', command: ['node', '-e', pooled] })}
+    kubectl expose pod pooled --port=80; kubectl wait pod pooled --for=condition=Ready --timeout=5m; sleep 5`)
+  const story = await inBox('curl -s pooled')
+  await shop.sh('kubectl delete pod,service pooled --now')
+  expect([story.printed, columns(story).at(-1)]).toEqual([expect.stringContaining('NOAUTH'), 'Pod db'])
+})
+
 test('what is left out is said', async () => {
   expect((await inBox('curl -s node/0')).call!.picture!.notes.join()).toContain('is incomplete')
   expect((await inBox('for i in $(seq 15); do curl -s cart/$i; done')).call!.picture!.notes).toEqual([

@@ -42,3 +42,22 @@ test.each([
   expect((await node.exec(containerId, 'node', '-e', source)).code).toBe(1)
   expect(node.kernel.notes.list().entries).toMatchObject([{ feature: expect.stringContaining(feature) }])
 })
+
+test.each([
+  ['redis', 6379],
+  ['memcached', 11211],
+  ['mongo', 27017],
+  ['mysql', 3306],
+  ['nginx', 80],
+  ['postgres', 5432],
+  ['rabbitmq', 5672],
+])('a script that ends its socket to %s exits, since the server ends its side too', async (image, port) => {
+  const node = new NodeUnderTest()
+  const { ip } = await node.run(image, {
+    env: ['MYSQL_ROOT_PASSWORD', 'POSTGRES_PASSWORD'].map((name) => ({ name, value: 'secret' })),
+  })
+  const { containerId } = await node.run('node:24', { command: ['sleep', '1d'] })
+  await node.kernel.runFor(40_000)
+  const source = `net.connect(${port}, '${ip}').resume().end()`
+  expect((await node.exec(containerId, 'timeout', '5', 'node', '-e', source)).code).toBe(0)
+})

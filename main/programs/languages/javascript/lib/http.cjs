@@ -1,10 +1,12 @@
 const { ClientRequest, clientOf } = require('./internal/http-client.cjs')
-const { ExchangeSocket, alreadySent, ...messages } = require('./internal/http-messages.cjs')
+const messages = require('./internal/http-messages.cjs')
 const { Server, ServerResponse } = require('./internal/http-server.cjs')
 const { callable } = require('./internal/network.cjs')
 
+const { METHODS, STATUS_CODES, IncomingMessage, OutgoingMessage, validateHeaderName, validateHeaderValue } = messages
+
 module.exports = {
-  ...messages,
+  ...{ METHODS, STATUS_CODES, IncomingMessage, OutgoingMessage, validateHeaderName, validateHeaderValue },
   ...clientOf('http'),
   ClientRequest,
   Server: callable(Server),

@@ -1,5 +1,5 @@
 const { Duplex } = require('stream')
-const { codedError, host, setRef } = require('./internal/host.cjs')
+const { codedError, host, setRef, unsupported } = require('./internal/host.cjs')
 const { Listener, callable, checkPort, endpointOf, errorOf, familyOf } = require('./internal/network.cjs')
 const { refusing } = require('./internal/unsimulated.cjs')
 
@@ -46,7 +46,8 @@ class Socket extends Duplex {
 
   /** @param {any[]} given */
   connect(...given) {
-    const { port, host: name, timeout } = endpointOf(given)
+    const { port, host: name, path, timeout } = endpointOf(given)
+    if (path) throw unsupported('Unix socket')
     if (typeof given.at(-1) === 'function') this.once('connect', given.at(-1))
     // A closed socket may connect again.
     if (this.destroyed) /** @type {any} */ (this)._undestroy()

@@ -181,7 +181,10 @@ function send(request) {
       signal?.removeEventListener('abort', abort)
       if (!answer) return reject(failed(failure && errorOf(failure)))
       const statusText = host('statusText', answer.status)
-      resolve(Object.assign(new Response(answer.body, { ...answer, statusText }), { url }))
+      // The host has decoded a download, but not a response from inside the lab.
+      const isPacked = answer.headers['content-encoding'] === 'gzip' && answer.body[0] === 0x1f
+      const body = isPacked ? require('zlib').gunzipSync(answer.body) : answer.body
+      resolve(Object.assign(new Response(body, { ...answer, statusText }), { url }))
     })
     signal?.addEventListener('abort', abort)
   })

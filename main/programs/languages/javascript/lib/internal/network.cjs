@@ -1,6 +1,6 @@
 // What the network modules share: their errors, and the life of a server.
 const EventEmitter = require('events')
-const { codedError, setRef, unsupported } = require('./host.cjs')
+const { codedError, host, setRef } = require('./host.cjs')
 
 /** @param {import('../../network-errors.ts').SystemFailure} failure */
 const errorOf = ({ message, ...fields }) => Object.assign(new Error(message), fields)
@@ -17,14 +17,21 @@ function checkPort(port, name) {
 
 /** Reads `(options)`, `(path)` or `(port, host)`, which both `listen` and `connect` take. @param {any[]} given */
 function endpointOf([first, second]) {
-  const isOptions = typeof first === 'object' && first !== null
-  if (isOptions ? first.path && first.port === undefined : typeof first === 'string' && !(Number(first) >= 0))
-    throw unsupported('Unix socket')
-  if (isOptions) return first
+  if (typeof first === 'object' && first !== null)
+    return first.port === undefined ? first : { ...first, path: undefined }
+  if (typeof first === 'string' && !(Number(first) >= 0)) return { path: first }
   return {
     port: typeof first === 'function' ? undefined : first,
     host: typeof second === 'string' ? second : undefined,
   }
+}
+
+/** A port from a Service's variable, such as `tcp://10.96.0.7:80`, is taken as a path too. @param {string} path */
+function checkSocketPath(path) {
+  if (require('fs').existsSync(require('path').dirname(path)))
+    return host('note', 'Unix socket', 'the server runs, but nothing can reach it')
+  const message = `listen EACCES: permission denied ${path}`
+  throw errorOf({ message, code: 'EACCES', errno: -13, syscall: 'listen', address: path, port: -1 })
 }
 
 /** @param {string | undefined} address */
@@ -43,7 +50,7 @@ class Listener extends EventEmitter {
 
   /** @param {any[]} given */
   listen(...given) {
-    const { port, host } = endpointOf(given)
+    const { port, host: name, path } = endpointOf(given)
     if (this.listening)
       throw codedError(
         'ERR_SERVER_ALREADY_LISTEN',
@@ -53,8 +60,9 @@ class Listener extends EventEmitter {
     const number = checkPort(port ?? 0, 'options.port')
     if (typeof given.at(-1) === 'function') this.once('listening', given.at(-1))
     try {
-      const bound = this._bind(host ?? '', number)
-      this._bound = { ...bound, address: bound.address === '*' ? host || '::' : bound.address }
+      if (path) checkSocketPath(path)
+      const bound = this._bind(path ? '127.0.0.1' : (name ?? ''), number)
+      this._bound = { ...bound, address: bound.address === '*' ? name || '::' : bound.address }
       this.listening = true
       setRef(this._onEvent, this._isReferenced)
       process.nextTick(() => this.emit('listening'))
