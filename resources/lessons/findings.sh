@@ -92,7 +92,7 @@ _name() {
     *.*) ;;
     *)
       local word
-      for word in set job class policy role binding range slice webhook configuration admission; do kind=${kind/$word/${word^}}; done
+      for word in set job class policy role binding range slice webhook configuration admission grant snapshot content; do kind=${kind/$word/${word^}}; done
       kind=${kind^}
       ;;
   esac

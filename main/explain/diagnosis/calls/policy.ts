@@ -40,6 +40,16 @@ export function policySetOf(snapshot: Snapshot): PolicySet {
   return set
 }
 
+/** Adds the namespace of a caller from outside the server's namespace, if a pod elsewhere has the same name. */
+function callerName(who: string, pod: Pod, server: Pod | undefined, snapshot: Snapshot): string {
+  const { namespace = '' } = pod.metadata
+  if (!server || server.metadata.namespace === namespace || who !== nameOf(pod, snapshot)) return who
+  const isShared = snapshot
+    .list('Pod')
+    .some((each) => each.metadata.namespace !== namespace && nameOf(each, snapshot) === who)
+  return isShared ? `${who} in namespace ${code(namespace)}` : who
+}
+
 /** Describes the rule that comes nearest to allowing a dropped connection. Undefined if the policies now allow it. */
 export function explainPolicy(
   call: Pick<PodCall<ConnectionFailure>, 'pod' | 'snapshot' | 'who'> & {
@@ -50,7 +60,7 @@ export function explainPolicy(
   /** What a sentence calls a destination that is no pod. Its address is the default. */
   destinationName = service?.metadata.name === 'kubernetes' ? 'the API server' : code(call.failure.destination.address),
 ): RuleResult {
-  const { failure, pod, snapshot, who } = call
+  const { failure, pod, snapshot } = call
   const { protocol, destination, dialed, obstacle } = failure
   if (obstacle.type !== 'policy') return undefined
   const { direction } = obstacle
@@ -68,6 +78,7 @@ export function explainPolicy(
   const origin = miss && snapshot.get('NetworkPolicy', miss.policy.name, miss.policy.namespace)
   if (!miss || !origin) return undefined
 
+  const who = callerName(call.who, pod, server, snapshot)
   const isMapped = dialed.port !== number && service?.spec?.ports?.some((each) => each.port === dialed.port)
   const portName = isMapped ? 'target port' : 'port'
   const onPort = `${[number, dialed.port].includes(53) ? 'the DNS port' : portName} ${code(`${number}/${protocol.toUpperCase()}`)}`

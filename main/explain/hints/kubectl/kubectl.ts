@@ -10,6 +10,7 @@ import { withoutRepairs, type SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { subcommandOf, useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import { noConnection, wrongAccount } from './access.ts'
 import { choose, mayOffer, type Try } from './choose.ts'
+import { debugMistake } from './debug.ts'
 import { emptyList } from './empty.ts'
 import { moves } from './moves.ts'
 import { missingNamespace } from './namespaces.ts'
@@ -47,6 +48,8 @@ export async function kubectlAdvice(scene: Scene): Promise<Advice | undefined> {
   if (run.exitCode === 0) return quietMistake(run, attempt)
   const mistake = mistakeOf(run.client?.error)
   if (mistake?.reason === 'no-objects') return foundNothing(run, attempt)
+  const debugging = run.verb === 'debug' && !wrongSyntax(run) && debugMistake(run)
+  if (debugging) return debugging
   const diagnosis =
     unquotedValue(run) ??
     flaggedImage(run) ??

@@ -1,5 +1,5 @@
 /** A pod that is not in the state which the command needs. */
-import type { Pod } from '../../../api/generated/types.ts'
+import type { ContainerStatus, Pod } from '../../../api/generated/types.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { blockingInit } from '../../../api/machinery/pod.ts'
 import { runsPlaceholder } from '../../diagnosis/placeholders.ts'
@@ -26,11 +26,26 @@ export function podOf(run: KubectlRun): Pod | undefined {
   return cluster.snapshot.list('Pod', namespace).find((pod) => workloadOf(cluster, pod)?.name === name)
 }
 
+function endedEphemeral(run: KubectlRun, name: string, statuses: readonly ContainerStatus[]): Advice {
+  const problem = `Container ${code(name)} has ended, and an ephemeral container never restarts`
+  const running = statuses.findLast((each) => each.state?.running)?.name
+  return running
+    ? state(`${problem}. Use ${code(running)}, which is running`, withFlag(run, 'container', running))
+    : state(`${problem}. Add another with ${code('kubectl debug')}, and end that command with ${code('-- sleep 3600')}`)
+}
+
 function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
   const { name } = pod.metadata
-  const { containerStatuses = [], initContainerStatuses = [], phase } = pod.status ?? {}
+  const {
+    containerStatuses = [],
+    initContainerStatuses = [],
+    ephemeralContainerStatuses = [],
+    phase,
+  } = pod.status ?? {}
   const chosen = useOf(run, 'container')?.value ?? pod.spec?.containers[0]?.name
-  const status = [...containerStatuses, ...initContainerStatuses].find((each) => each.name === chosen)
+  const status = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
+    (each) => each.name === chosen,
+  )
   const previous = useOf(run, 'previous')
   if (previous && status && !status.lastState?.terminated)
     return state(
@@ -38,6 +53,8 @@ function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
       without(run, previous),
     )
   if (status?.state?.running) return undefined
+  if (status?.state?.terminated && ephemeralContainerStatuses.includes(status))
+    return run.verb === 'logs' ? undefined : endedEphemeral(run, status.name, ephemeralContainerStatuses)
   const init = blockingInit(pod)
   const waitsFor = phase === 'Succeeded' || init === status ? undefined : init
   const argv = waitsFor && run.verb === 'logs' ? withFlag(run, 'container', waitsFor.name) : undefined

@@ -71,7 +71,12 @@ function* punctuationAt(lines: readonly string[], line: number): Generator<Edit>
     [/^( *)-(?=[\w"'])/, '$1- ', 'there is no space after the dash of this list item. Add one'],
     [/^([ -]*[\w./-]+):(?=\S)/, '$1: ', `there is no space after the colon of ${label}. Add one`],
     [
-      /^([ -]*\w[\w./-]*)(?: *[=;] *| +|$)(?!.*: )/,
+      /^([ -]*\w[\w./-]*) *= *(?!.*: )/,
+      '$1: ',
+      'YAML does not use `=` after a key. Replace it with a colon and a space',
+    ],
+    [
+      /^([ -]*\w[\w./-]*)(?: *; *| +(?![ =])|$)(?!.*: )/,
       '$1: ',
       `there is no colon after ${code(/\w[\w./-]*/.exec(own)?.[0] ?? '')}. Add one`,
     ],

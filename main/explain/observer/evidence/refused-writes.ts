@@ -7,6 +7,8 @@ import { programOf, type WatchedRequest } from './api-calls.ts'
 /** Beyond this, the oldest is forgotten. */
 const writesMax = 20
 const textMax = 400
+/** The error for a patch repeats the whole patch or object before it gives the reason. */
+const echoedPatch = /\bpatch: Invalid value: "(?:[^"\\]|\\.)*": /
 
 /** The users' writes that admission or validation refused. No object shows them. */
 export class RefusedWrites {
@@ -32,7 +34,10 @@ export class RefusedWrites {
     // A write that changes nothing is not stored, and yet replaces the refused one.
     if (code < 400) return this.forget(group, resource, namespace, name)
     const kind = this.#objects.kinds().find((each) => each.group === group && each.plural === resource)
-    if (!kind || verb === 'delete' || !(code === 422 || admission.some(({ rejected }) => rejected))) return false
+    if (!kind || verb === 'delete') return false
+    // A newer version that cannot even be decoded makes the earlier reason out of date.
+    if (code !== 422 && !admission.some(({ rejected }) => rejected))
+      return code === 400 && this.forget(group, resource, namespace, name)
     const object = { group, kind: kind.kind, namespace: kind.namespaced ? namespace : '', name }
     this.forget(group, resource, namespace, name)
     this.#writes.set([group, resource, namespace, name].join('/'), {
@@ -42,7 +47,7 @@ export class RefusedWrites {
       user: attributes.user.name,
       program: String(userRoot.attributes.command ?? programOf(record)),
       // Later lines are a diff, which may have secret values.
-      error: shortText(error.split('\n', 1)[0] ?? '', textMax),
+      error: shortText((error.split('\n', 1)[0] ?? '').replace(echoedPatch, ''), textMax),
     })
     if (this.#writes.size > writesMax) this.#writes.delete(this.#writes.keys().next().value!)
     return true

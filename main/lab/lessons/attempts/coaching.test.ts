@@ -17,6 +17,25 @@ test('the first failed line gets a problem that the step did not begin with', ()
   expect(reasons(['old', 'new'])).toEqual([undefined, undefined, undefined])
 })
 
+const dropped = (caller: string) => ({
+  code: 'dropped',
+  culprit: { field: 'spec.ingress' },
+  sentence: `No ingress rule of a NetworkPolicy lets ${caller} call \`api\` on port \`80/TCP\`.`,
+})
+
+test.each([
+  ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', {}, false],
+  ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', { code: 'write-refused' }, true],
+  ['The Gateway does not serve the wiki yet. Describe it.', {}, true],
+  ['A request from frontend in shop times out.', dropped('`frontend` in namespace `shop`'), true],
+  ['A request from frontend in shop times out.', dropped('`frontend` in namespace `default`'), false],
+  ['A request from frontend in shop times out.', dropped('`batch`'), false],
+])('after "%s", the problem %j is added: %s', (found, fields, isAdded) => {
+  const failed = { ...result, checks: [{ passed: false, text: 'a', found }] }
+  const { checks } = withNewProblem(failed, [{ ...problem('new'), ...fields } as CheckFinding], new Set())
+  expect(checks[0].finding !== undefined).toBe(isAdded)
+})
+
 test('only a lesson from a folder, without a purpose, shows what its script printed beside a failed line', () => {
   const lessons = [{ id: 'repairs/a' }, { id: '/a', purpose: 'teach' }, { id: '/a' }] as const
   expect(lessons.map((lesson) => withoutRawOutput(result, lesson).output)).toEqual(['', '', 'jq: error'])

@@ -1,8 +1,30 @@
 import { isAbsolute } from 'node:path'
-import type { CheckFinding, CheckResult } from '../../../../preload/contract/lessons.ts'
+import type { CheckFinding, CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
+import { firstSentence, markedParts, unmarked } from '../../../text/marked-text.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { withFinding } from '../runner/check-lines.ts'
 import { wasCutShort } from '../runner/runner.ts'
+
+/** Checks whether a line names a wrong value and goes on to say what to do. Work that is missing "yet" may have a cause. */
+function hasOwnAdvice({ found = '' }: CheckLine): boolean {
+  const first = firstSentence(found)
+  return first !== found && !/\b(?:yet|times out|is refused|fails|does not answer|no response)\b/.test(first)
+}
+
+/** Checks whether a line names the caller in a sentence such as "No rule lets `web` call `db`". */
+function namesCaller({ text, found = '' }: CheckLine, sentence: string): boolean {
+  const words = `${text} ${found}`.split(/[^\w-]+/)
+  const [caller = ''] = sentence.split(' call ')
+  return markedParts(caller).every(({ source, isCode }) => !isCode || words.includes(unmarked(source)))
+}
+
+function mayExplain({ code, culprit, sentence }: CheckFinding, line: CheckLine): boolean {
+  // The learner's correction may be what was refused.
+  if (code === 'write-refused') return true
+  // A policy is meant to drop some calls, and the checks make those calls too.
+  const isPlainDrop = code === 'dropped' && /^spec\.(?:in|e)gress$/.test(culprit?.field ?? '')
+  return !hasOwnAdvice(line) && (!isPlainDrop || namesCaller(line, sentence))
+}
 
 /**
  * Gives the first failed line a problem that arose during the step as its reason. A failed request names no object, and
@@ -15,8 +37,9 @@ export function withNewProblem(
 ): CheckResult {
   const first = result.checks.find(({ passed }) => !passed)
   const isTold = (id: string): boolean => result.checks.some(({ finding }) => finding?.id === id)
-  const problem = problems.find(({ id }) => !earlierIds.has(id))
-  if (!first || first.finding || !problem || isTold(problem.id)) return result
+  if (!first || first.finding) return result
+  const problem = problems.find((each) => !earlierIds.has(each.id) && mayExplain(each, first))
+  if (!problem || isTold(problem.id)) return result
   return { ...result, checks: result.checks.map((line) => (line === first ? withFinding(line, problem) : line)) }
 }
 

@@ -1,7 +1,7 @@
 . /opt/orrery/policy.sh
 only_port_80() {
-  admits_only_frontends && rules_meet 'must(.ports; "has a rule without ports, which opens every port. Add them, and apply policy.yaml"),
-    (.ports[]? | must((.port == 80 or .port == "http") and (.endPort // 80) == 80; "has a rule for the port \(.endPort // .port | shown). Allow only 80, without quotes"))'
+  admits_only_frontends && rules_meet 'must(.ports; "has a policy with a rule without ports, which opens every port. Add them, and apply policy.yaml"),
+    (.ports[]? | must((.port == 80 or .port == "http") and (.endPort // 80) == 80; "has a policy with a rule for the port \(.endPort // .port | shown). Allow only port 80"))'
 }
 check 'The rules admit no other pod, namespace or port' only_port_80
 check 'frontend in shop times out on port 9090' blocked shop frontend 9090 'A rule allows that port'

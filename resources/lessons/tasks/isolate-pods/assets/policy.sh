@@ -24,11 +24,11 @@ rules_meet() {
 }
 
 admits_only_frontends() {
-  rules_meet 'must(.from; "has a rule without from, which admits every client. Only the first field of a rule has a dash"), (.from[]?
-    | must(.podSelector and .namespaceSelector; "has an entry of from with only \(keys[0]). Put both selectors after one dash"),
-      (.podSelector | must(needs("role") and among("role=frontend"); "has a rule for the pods with \(.matchLabels // .matchExpressions | shown). Admit only role: frontend")),
+  rules_meet 'must(.from; "has a policy with a rule without from, which admits every client. Only the first field of a rule has a dash"), (.from[]?
+    | must(.podSelector and .namespaceSelector; "has a policy in which an entry of from has only \(keys[0]). Put both selectors after one dash"),
+      (.podSelector | must(needs("role") and among("role=frontend"); "has a policy with a rule for the pods with \(.matchLabels // .matchExpressions | shown). Admit only role: frontend")),
       (.namespaceSelector | must(needs("kubernetes.io/metadata.name") and among("'"$(labels_of namespace shop)"'");
-        "has a rule for the namespaces with \(.matchLabels // .matchExpressions | shown). Admit only kubernetes.io/metadata.name: shop")))'
+        "has a policy with a rule for the namespaces with \(.matchLabels // .matchExpressions | shown). Admit only kubernetes.io/metadata.name: shop")))'
 }
 frontend_gets_in() { reaches shop frontend "$api" || found 'No rule lets pod frontend in shop reach port 80 of api'; }
 others_are_blocked() {

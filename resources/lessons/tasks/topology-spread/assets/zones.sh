@@ -14,7 +14,8 @@ strict_constraint() {
 
 # spread ZONES: the pods' zones, in order, such as aabbcc.
 spread() {
-  conforms pods '[.items[].spec.nodeName // "" | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort
+  conforms pods '(.items | length) as $count | [.items[].spec.nodeName // "" | {node01: "a", node02: "a", node03: "b", node04: "c"}[.]] | sort
     | must(all(. != null) and add == "'"$1"'"; "has these pods of web: \(group_by(.)
-      | map("\(length) \(if .[0] then "in zone " + .[0] else "without a zone" end)") | join(", "))")' -l app=web
+      | map("\(length) \(if .[0] then "in zone " + .[0] else "without a zone" end)") | join(", "))\(
+      if $count > 6 then ". That includes old pods, which the rollout has not removed yet" else "" end)")' -l app=web
 }
