@@ -72,6 +72,12 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     expect(await run('cat kept; kubectl get deployment web')).toMatch(/my-notes[^]*web\s+\d\/4/)
   })
 
+  test("Node's library loads, and a script can catch its own stack overflow", async () => {
+    await run('kubectl run n --image=node:22 --command -- sleep 9999; kubectl wait --for=condition=Ready pod/n')
+    const script = 'const f = () => [1].map(f); try { f() } catch { console.log({ caught: !!http.createServer() }) }'
+    expect(await run(`kubectl exec n -- node -e '${script}'`)).toContain('{ caught: true }')
+  })
+
   test('the free lab outlasts a reload, tries a fix and branches', async () => {
     await button('Explore freely').click()
     await until('the free lab', limitMs, async () => !(await stateOf('lab.state')).ephemeral)
