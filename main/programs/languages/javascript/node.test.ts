@@ -182,3 +182,19 @@ test('https.createServer serves TLS, and https.get verifies it', async () => {
   ])
     expect(await run(script), script).toBe('200')
 })
+
+test('the REPL loads modules, and goes on after an error', async () => {
+  const node = new NodeUnderTest()
+  const mounts = [node.mountOf('/app', { 'two.mjs': 'export const two = 2' })]
+  const { containerId, logPath } = await node.run('node:24', { command: ['node'], stdin: true, tty: true, mounts })
+  const session = await node.settle(node.client.attach(containerId, { stdin: true, tty: true }))
+  for (const line of ['const { two } = require("/app/two.mjs")', 'misspelt', '[two * 21]', '.exit']) {
+    await node.kernel.runFor(1_000)
+    session.writeStdin(new TextEncoder().encode(`${line}\r`))
+  }
+  await node.kernel.runFor(1_000)
+  expect(node.log(logPath)).toMatch(
+    /\nundefined\r\n> misspelt\r\nUncaught ReferenceError: misspelt is not defined\r\n[^]*\[ 42 \]/,
+  )
+  expect(await node.settle(node.client.containerStatus(containerId))).toMatchObject({ state: 'exited', exitCode: 0 })
+})
