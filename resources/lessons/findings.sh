@@ -185,6 +185,10 @@ _failed() {
 # _unreadable OBJECT [KUBECTL FLAGS]
 _unreadable() {
   [[ $1 == */* && $errors == *'(NotFound)'* ]] || { _error; return; }
+  if [[ $1 == deploy*/* && -z ${_show_expected-} ]] && _get "pod/${1#*/}" -n "$(_namespace "${@:2}")" >/dev/null; then
+    echo "There is no $(_name "$1")$(_yet), only a pod of that name. \`kubectl run\` makes a pod, and not a Deployment"
+    return
+  fi
   _get "${1%%/*}" -A --no-headers -o custom-columns=:.metadata.namespace,:.metadata.name |
     awk -v what="$(_name "$1")" -v name="${1#*/}" -v namespace="$(_namespace "${@:2}")" -v yet="$(_yet)" '
       function distance(a, b,  i, j, d, best) {

@@ -52,7 +52,7 @@ from_file() {
   elif [[ $_refusal == *'error parsing'* ]]; then
     found "\`$1\` is not valid YAML. Indent with spaces, and start the fields of one object in the same column"
   elif [[ $_refusal == *' is invalid'* || $_refusal == *'cannot unmarshal'* ]]; then
-    found "The API server refuses \`$1\`. Run \`kubectl apply -f $1\`, and correct the field that its error names"
+    found "The API server refuses \`$1\`. Run \`kubectl apply -f $1\`, and read its error and the hint below it"
   fi
   return 1
 }

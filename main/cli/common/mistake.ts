@@ -26,6 +26,8 @@ export type Mistake =
   | { readonly reason: 'other-namespace'; readonly own: string }
   | { readonly reason: 'no-objects' | 'timeout' | 'no-metrics' | 'no-earlier-revision' | 'undrainable' }
   | { readonly reason: 'unknown-release' | 'release-exists'; readonly name: string }
+  /** `kubectl edit` ended with a file that is not valid YAML. */
+  | { readonly reason: 'unparsed-edit' }
   /** The Deployment's rollouts are paused. */
   | { readonly reason: 'paused'; readonly name: string }
   | { readonly reason: 'port-in-use'; readonly port: number }

@@ -60,6 +60,11 @@ test('equals compares an image by value', async () => {
   expect(checks.map(({ passed }) => passed)).toEqual([true, false])
 })
 
+test('a pod in place of a Deployment is named', async () => {
+  const { checks } = await verify('check a rolled_out deployment/typo 1')
+  expect(checks[0].found).toContain('There is no Deployment typo yet, only a pod of that name.')
+})
+
 test('explaining changes no result, and a sentence stays with its line', async () => {
   const script = `set -eu
     recovers() { found 'Not this' || seen=yes; }

@@ -6,6 +6,7 @@ import { StatusError } from '../../../api/machinery/status-error.ts'
 import { StrategicMergeError } from '../../../api/machinery/strategic-merge-patch.ts'
 import { CliError } from '../../common/cli-error.ts'
 import { fileLines } from '../../common/file-text.ts'
+import { withMistake } from '../../common/mistake.ts'
 import type { CommandContext } from '../command.ts'
 import type { EditedFile } from '../local-machine.ts'
 import { printJson } from '../printing/go-json.ts'
@@ -72,6 +73,7 @@ export async function editUntilSaved(context: CommandContext, session: EditSessi
     streams.err(`Edit cancelled, ${why}.\n`)
   }
   let advice: string | undefined
+  let isUnparsed = false
   try {
     do {
       const header = commented
@@ -82,10 +84,13 @@ export async function editUntilSaved(context: CommandContext, session: EditSessi
       file = await factory.connector.machine.edit(content, ending)
       const saved = fileLines(factory.connector.readFileNow(file.path), file.path)
       text = withoutHeader(saved)
-      if (previous && (await sameContent(context, shown, text)))
-        throw new CliError('Edit cancelled, no valid changes were saved.')
+      if (previous && (await sameContent(context, shown, text))) {
+        const error = new CliError('Edit cancelled, no valid changes were saved.')
+        throw isUnparsed ? withMistake(error, { reason: 'unparsed-edit' }) : error
+      }
       previous?.remove()
       const problem = validationOf(context) === 'Ignore' ? undefined : await validationProblem(context, text)
+      isUnparsed = problem?.startsWith('yaml:') ?? false
       if (problem) {
         const named = nameOf(infos[0]!.resource, infos[0]!.name)
         streams.err(`error: ${named} is invalid\n`)

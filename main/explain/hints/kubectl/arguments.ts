@@ -60,6 +60,20 @@ function repeatedType(run: KubectlRun): Advice | undefined {
   )
 }
 
+/** Corrects `get pod shop/web`, which is how the map and many messages name an object. */
+function slashedNamespace(run: KubectlRun): Advice | undefined {
+  const second = run.args[1]
+  const [namespace = '', name, rest] = second?.text.split('/') ?? []
+  if (!second || !name || rest !== undefined || !resourceIn(run)?.namespaced || !run.cluster.hasNamespace(namespace))
+    return undefined
+  return state(
+    `${code(namespace)} is a namespace, which is not part of the name. Write ${code(`${name} -n ${namespace}`)}`,
+    run.isDestructive
+      ? undefined
+      : withFlag({ ...run, argv: run.argv.with(second.index, name) }, 'namespace', namespace),
+  )
+}
+
 function spacedFields({ argv, args, verb }: KubectlRun): Advice | undefined {
   if (verb !== 'explain' || !args[0] || args.length < 2) return undefined
   return syntax('`kubectl explain` takes a type and its fields as one word. Join them with dots', [
@@ -154,7 +168,15 @@ function missingPart(run: KubectlRun): Advice {
 
 export function wrongArguments(run: KubectlRun): SyntaxRepairs {
   const last = run.args.at(-1)?.text
-  const rules = [splitTarget, missingDashes, repeatedType, spacedFields, spacedSelector, imageWithoutContainer]
+  const rules = [
+    splitTarget,
+    missingDashes,
+    repeatedType,
+    slashedNamespace,
+    spacedFields,
+    spacedSelector,
+    imageWithoutContainer,
+  ]
   const certain = rules.map((rule) => rule(run)).find(Boolean)
   const pairs = last?.includes('=') ? unflagged(run, ['from-literal']) : []
   const files = last === '-' || (last && run.files.kindOf(last)) ? unflagged(run, ['filename', 'kustomize']) : []

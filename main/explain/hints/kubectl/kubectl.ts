@@ -205,6 +205,12 @@ function fromMistake(run: KubectlRun, mistake: Mistake): SyntaxRepairs | undefin
       const first = ['kubectl', 'rollout', 'resume', `deployment/${mistake.name}`, ...scopeWords(run)]
       return withoutRepairs({ ...state(text, run.argv), first })
     }
+    case 'unparsed-edit':
+      return withoutRepairs(
+        syntax(
+          'Your edit was not saved, because the file was not valid YAML. Edit it again, and check the indentation of the lines near your change',
+        ),
+      )
     case 'no-earlier-revision':
       return withoutRepairs(
         state('There is no earlier revision to go back to, because the pod template has never changed'),

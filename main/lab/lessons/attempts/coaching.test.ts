@@ -26,6 +26,8 @@ const dropped = (caller: string) => ({
 test.each([
   ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', {}, false],
   ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', { code: 'write-refused' }, true],
+  ['Namespace shop has no label.', { code: 'write-refused', sentence: 'Namespace `shop` was not changed.' }, true],
+  ['Namespace shop has no label.', { code: 'write-refused', sentence: 'Namespace `logs` was not changed.' }, false],
   ['The Gateway does not serve the wiki yet. Describe it.', {}, true],
   ['A request from frontend in shop times out.', dropped('`frontend` in namespace `shop`'), true],
   ['A request from frontend in shop times out.', dropped('`frontend` in namespace `default`'), false],

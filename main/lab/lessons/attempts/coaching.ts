@@ -18,9 +18,16 @@ function namesCaller({ text, found = '' }: CheckLine, sentence: string): boolean
   return markedParts(caller).every(({ source, isCode }) => !isCode || words.includes(unmarked(source)))
 }
 
+/** Checks whether a line and a sentence begin with different objects of one kind. */
+function isAboutAnother({ found = '' }: CheckLine, sentence: string): boolean {
+  const [kind, name] = unmarked(sentence).split(' ')
+  const [ownKind, ownName] = found.split(' ')
+  return kind === ownKind && name !== ownName
+}
+
 function mayExplain({ code, culprit, sentence }: CheckFinding, line: CheckLine): boolean {
   // The learner's correction may be what was refused.
-  if (code === 'write-refused') return true
+  if (code === 'write-refused') return !isAboutAnother(line, sentence)
   // A policy is meant to drop some calls, and the checks make those calls too.
   const isPlainDrop = code === 'dropped' && /^spec\.(?:in|e)gress$/.test(culprit?.field ?? '')
   return !hasOwnAdvice(line) && (!isPlainDrop || namesCaller(line, sentence))

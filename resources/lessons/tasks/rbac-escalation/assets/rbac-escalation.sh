@@ -26,7 +26,11 @@ no_escalation() {
   refused writes_role secrets || found '`sam` can write a Role that reads Secrets'
 }
 keeps() { "$@" || found "\`sam\` may not create Roles now. He needs RoleBinding \`team-lead\`, and the rule for \`roles\` with its other verbs. Put back what you removed, or restart the lesson"; }
-keeps_view() { binds view || found '`sam` may not bind `view` now. RoleBinding `team-lead` must stay, and its Role needs bind on the ClusterRole `view`'; }
+keeps_view() {
+  binds view && return
+  kubectl -n shop get rolebinding team-lead || found '`sam` may not bind `view` now, because RoleBinding `team-lead` is gone' || return
+  found '`sam` may not bind `view` now. Role `team-lead` needs a rule with `bind` that covers the ClusterRole `view`'
+}
 still_manages() {
   guard 'sam can write a Role that reads pods' keeps writes_role pods
   guard 'sam can bind view' keeps_view

@@ -17,7 +17,7 @@ accepted() {
   if [[ $answer =~ $unknown ]]; then
     found "The $1 in \`agents.yaml\` has the unknown field \`${BASH_REMATCH[1]}\`. Check its spelling and its indentation"
   else
-    found "The API server refuses the $1 in \`agents.yaml\`. Run \`kubectl apply -f agents.yaml\`, and correct the field that its error names"
+    found "The API server refuses the $1 in \`agents.yaml\`. Run \`kubectl apply -f agents.yaml\`, and read its error and the hint below it"
   fi
 }
 
