@@ -336,6 +336,7 @@ _not_ready() {
     _get "$1" -o json "${@:2}" | jq -r --arg name "${name^}" '
       (first(.status.conditions[]? | select(.type == "Ready")) // {}) as $ready
       | if .kind == "Node" and $ready.status == "Unknown" then "\($name) has stopped reporting its status"
+        elif $ready.status == "True" then "\($name) was not ready a moment ago"
         else "\($name) is not ready" + if $ready.message then ". The message is “\($ready.message)”" else "" end end'
   fi
 }

@@ -83,6 +83,9 @@ export function typeProblem(cluster: ClusterState, { value, entries }: Document)
 /** Finds the field that an unknown field is a typo for. */
 export function misspelling(problem: SchemaViolation): LineAdvice | undefined {
   if (problem.type !== 'unknown-field') return undefined
+  // Between braces, YAML reads `a:1` as one key.
+  const [, key, value] = /^([\w./-]+):(\S.*)$/.exec(problem.key) ?? []
+  if (key) return { line: problem.line, text: `YAML needs a space after each colon. Write ${code(`${key}: ${value}`)}` }
   const meant = only(nearestNames(problem.key, problem.within.fields.keys()))
   const owner = problem.parent ? code(problem.parent) : 'the object'
   return meant

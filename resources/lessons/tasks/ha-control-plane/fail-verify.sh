@@ -1,6 +1,11 @@
 . /opt/orrery/lesson.sh
+is_on() { timeout 5 ssh "$1" true; }
 is_off() {
-  ! timeout 5 ssh controlplane-3 true || found '`controlplane-3` is still on. Run `ssh controlplane-3 poweroff`' || return
+  if is_on controlplane-3; then
+    is_on controlplane-2 ||
+      found '`controlplane-2` is off instead. Choose Power on controlplane-2 first, because etcd loses its quorum with two nodes off' || return
+    found '`controlplane-3` is still on. Run `ssh controlplane-3 poweroff`' || return
+  fi
   saying 'Node `controlplane-3` still counts as Ready. The cluster notices after about 50 seconds without a heartbeat' \
     equals Unknown node/controlplane-3 '.status.conditions[?(@.type=="Ready")].status'
 }
@@ -17,6 +22,8 @@ runs_nginx() { rolled_out deployment/web 2 && prints nginx field deployment/web 
 check 'web has 2 ready nginx replicas' runs_nginx
 members=$(etcdctl member list 2>/dev/null | wc -l)
 all_listed() {
+  ((members > 0)) || is_on controlplane-2 || is_on controlplane-3 ||
+    found 'Two nodes are off, so etcd has lost its quorum. Power on `controlplane-2`, or use Go back… to return to before it went off' || return
   ((members > 0)) || found 'etcd does not answer. It needs a few seconds to elect a leader' || return
   ((members == 3)) || found "etcd lists $members members, so a member was removed. Restart the lesson, and only power the node off"
 }

@@ -1,7 +1,7 @@
 . /opt/orrery/lesson.sh
 joined() {
   field namespace/default .kind || return
-  field "node/$1" .kind || found "There is no node \`$1\` yet. Run the join command there, with both flags" || return
+  field "node/$1" .kind || found "There is no node \`$1\` yet. Run the join command there, with both flags. Its certificate key must be the newest that \`upload-certs\` printed" || return
   timeout 5 ssh "$1" test -f /etc/kubernetes/manifests/kube-apiserver.yaml ||
     found "\`$1\` has no API server, so it has joined as a worker. Run \`ssh $1 kubeadm reset -f\` and \`kubectl delete node $1\`. Then join it with both flags" || return
   ready "node/$1"

@@ -2,8 +2,13 @@
 members=$(etcdctl member list 2>/dev/null)
 member=$(grep 192.168.64.12:2380 <<< "$members")
 placed() {
-  timeout 5 ssh controlplane-3 'grep -l -- --initial-cluster /etc/kubernetes/manifests/*' ||
-    found '`/etc/kubernetes/manifests` on `controlplane-3` has no manifest of etcd yet. Move `etcd.yaml` there'
+  local strayed
+  timeout 5 ssh controlplane-3 'grep -l -- --initial-cluster /etc/kubernetes/manifests/*' && return
+  # mv renames the file if the folder's name is mistyped.
+  strayed=$(timeout 5 ssh controlplane-3 'test -e /root/etcd.yaml || grep -rls -- --initial-cluster /etc/kubernetes /root' | head -1)
+  [ -z "$strayed" ] ||
+    found "The manifest is now the file \`$strayed\`. Run \`ssh controlplane-3 mv $strayed /etc/kubernetes/manifests/etcd.yaml\`" || return
+  found '`/etc/kubernetes/manifests` on `controlplane-3` has no manifest of etcd yet. Move `etcd.yaml` there'
 }
 voting() {
   [ -n "$members" ] || found 'etcd does not answer. Wait a moment' || return

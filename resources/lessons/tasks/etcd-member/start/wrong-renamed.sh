@@ -1,0 +1,1 @@
+ssh controlplane-3 mv /root/etcd.yaml /etc/kubernetes/manifest
