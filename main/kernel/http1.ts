@@ -182,8 +182,15 @@ export function responseHead(
   )
 }
 
+/** Lists headers as they are sent. The lab joins repeated headers with commas, but each cookie needs its own line. */
+export function headerFields(headers: Readonly<Record<string, string>>): [name: string, value: string][] {
+  return Object.entries(headers).flatMap(([name, value]) =>
+    (name === 'set-cookie' ? value.split(/, (?=[^\s;=]+=)/) : [value]).map((each): [string, string] => [name, each]),
+  )
+}
+
 function headerLines(headers: Readonly<Record<string, string>>): string {
-  return Object.entries(headers)
+  return headerFields(headers)
     .map(([name, value]) => `${canonicalHeader(name)}: ${value}\r\n`)
     .join('')
 }

@@ -6,7 +6,7 @@ import type { CurlError } from './curl-failure.ts'
 import type { TransferReport } from './curl-write-out.ts'
 import { httpDate } from './http-text.ts'
 import type { HttpResponse } from '../../kernel/http.ts'
-import { canonicalHeader, statusText } from '../../kernel/http1.ts'
+import { canonicalHeader, headerFields, statusText } from '../../kernel/http1.ts'
 import type { ParsedOptions } from '../lib/options.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { WebAddress, WebResponse } from './http-client.ts'
@@ -166,7 +166,7 @@ function responseHead(
       : { 'content-length': response.headers['content-length'] ?? String(bytes.length) }),
   }
   const isHttp2 = protocol === 'h2'
-  return `${isHttp2 ? `HTTP/2 ${response.status} ` : `HTTP/1.1 ${response.status} ${statusText(response.status)}`}\r\n${Object.entries(
+  return `${isHttp2 ? `HTTP/2 ${response.status} ` : `HTTP/1.1 ${response.status} ${statusText(response.status)}`}\r\n${headerFields(
     said,
   )
     .map(([name, value]) => `${isHttp2 ? name : canonicalHeader(name)}: ${value}\r\n`)

@@ -16,6 +16,8 @@ const tickHostMs = 0.3
 /** A host call costs `callTicks`, plus the same again for every `callBytes` of its arguments and result. */
 const callTicks = 0.025
 const callBytes = 4_000
+/** Reading the clock costs more than it really does, so that a loop which waits for a time needs few steps. */
+const clockReadMs = 0.01
 /** Compiling takes no steps, and is charged by the size of the source. */
 const compileBytesPerMs = 12_000
 /** Built-ins such as `repeat` run without ticks, so a turn also has a limit on the host's CPU time. */
@@ -51,6 +53,8 @@ export interface Imports {
 export interface SandboxOptions {
   readonly calls: HostCalls & { readonly now: () => number }
   readonly imports: Imports
+  /** Whether the clock shows the CPU time that the current turn has used. Otherwise it stands still during a turn. */
+  readonly hasRunningClock?: boolean
   readonly callback?: (id: number) => Callback<unknown[]>
   /** The source of a function that gets `host`, the value formatter and the entry points, and may add to those. */
   readonly addition?: string
@@ -112,6 +116,8 @@ export class Sandbox {
   #unresolved: unknown
   #ticks = 0
   #compiledBytes = 0
+  #clockReads = 0
+  #latestTime = 0
   #stopped = false
   #isInside = false
   #expired = (): boolean => false
@@ -122,9 +128,10 @@ export class Sandbox {
     this.#quickJs = quickJs
     this.#process = process
     this.#options = options
+    const now = options.hasRunningClock ? () => this.#now() : options.calls.now
     const runJobs = (): void => quickJs.runJobs(context)
-    this.#calls = new Map(Object.entries({ ...libraryCalls, ...textCalls, ...options.calls, runJobs }))
-    quickJs.now = options.calls.now
+    this.#calls = new Map(Object.entries({ ...libraryCalls, ...textCalls, ...options.calls, now, runJobs }))
+    quickJs.now = now
     const runtime = quickJs.module.newRuntime()
     runtime.setMaxStackSize(process.stack.network.kernel.engineStackBytes ?? stackBytesMax)
     runtime.setInterruptHandler(() => this.#tick(1))
@@ -150,9 +157,9 @@ export class Sandbox {
   /** Returns the simulated CPU time used since the last call, and resets the counter. */
   takeCpuMs(): number {
     const compileMs = this.#compiledBytes / compileBytesPerMs
-    const spent = this.#ticks * tickMs + compileMs
+    const spent = this.#runMs() + compileMs
     this.#process.charge(0, (this.#ticks + 1) * tickHostMs + compileMs)
-    this.#ticks = this.#compiledBytes = 0
+    this.#ticks = this.#compiledBytes = this.#clockReads = 0
     return spent
   }
 
@@ -195,6 +202,16 @@ export class Sandbox {
     for (const handle of Object.values(this.#bridge)) handle.dispose()
     this.#context.dispose()
     this.#context.runtime.dispose()
+  }
+
+  #runMs(): number {
+    return this.#ticks * tickMs + this.#clockReads * clockReadMs
+  }
+
+  /** A short turn is paid for later, so the lab's clock can be behind a time that the script has seen. */
+  #now(): number {
+    this.#clockReads++
+    return (this.#latestTime = Math.max(this.#latestTime, this.#options.calls.now() + this.#runMs()))
   }
 
   /** Adds ticks to the current turn. Returns whether the turn must end. */

@@ -61,3 +61,12 @@ test.each([
   const source = `net.connect(${port}, '${ip}').resume().end()`
   expect((await node.exec(containerId, 'timeout', '5', 'node', '-e', source)).code).toBe(0)
 })
+
+test.each(['curl -si', 'wget -qSO-'])('%s shows each cookie on a line of its own', async (client) => {
+  const node = new NodeUnderTest()
+  const cookies = ['a=1; Expires=Thu, 01 Jan 1970 00:00:00 GMT', 'b=2']
+  const server = `http.createServer((_, response) => response.setHeader('Set-Cookie', ${JSON.stringify(cookies)}).end()).listen(80)`
+  const { containerId } = await node.run('node:24', { command: ['node', '-e', server] })
+  const { out } = await node.exec(containerId, 'sh', '-c', `sleep 1; ${client} localhost 2>&1`)
+  expect(out.match(/(?<=Set-Cookie: )[^\r\n]*/g)).toEqual(cookies)
+})

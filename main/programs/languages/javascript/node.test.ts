@@ -24,6 +24,10 @@ test('scripts say what they say in Node', async () => {
       'const d = new Date(); console.log(d.getTimezoneOffset(), d.getFullYear(), typeof Date.now(), new Date(0).toString())',
       '0 2026 number Thu Jan 01 1970 00:00:00 GMT+0000 (Coordinated Universal Time)\n',
     ],
+    ...['Date', 'performance'].map((clock) => [
+      `const start = ${clock}.now(); while (${clock}.now() - start < 300); setImmediate(() => console.log(Math.floor((${clock}.now() - start) / 100)))`,
+      '3\n',
+    ]),
     [
       'setTimeout(() => console.log("later"), 1500); Promise.resolve().then(() => console.log("soon")); console.log("now")',
       'now\nsoon\nlater\n',

@@ -54,7 +54,12 @@ export const node: Program = async (context) => {
   const loop: EventLoop = new EventLoop(context, (text) => fail(loop, run, text))
   const modules = moduleLoader(context)
   const calls = { ...nodeCalls(context, loop, run), ...modules.calls }
-  loop.sandbox = new Sandbox(engine, { calls, imports: modules.imports, callback: loop.callback })
+  loop.sandbox = new Sandbox(engine, {
+    calls,
+    imports: modules.imports,
+    callback: loop.callback,
+    hasRunningClock: true,
+  })
   const preloads = all.get('r') ?? []
   if (file) void loop.run('runFile', [preloads, file])
   else if (source !== undefined) void loop.run('runSource', [preloads, source, '[eval]', flags.has('p')])

@@ -1,7 +1,7 @@
 import { openSslTrustError } from '../../../api/machinery/x509/trust.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
-import { canonicalHeader, statusText } from '../../../kernel/http1.ts'
+import { canonicalHeader, headerFields, statusText } from '../../../kernel/http1.ts'
 import { humanSize, type ParsedOptions } from '../../lib/options.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { contentOf, isRelayable, requestOf } from './request.ts'
@@ -106,7 +106,7 @@ async function retrieve(
     await log(`Connecting to ${server} (${result.address.address}:${result.address.port})\n`)
     if (flags.has('S'))
       await context.stderr.write(
-        `  HTTP/1.1 ${response.status} ${statusText(response.status)}\n${Object.entries(response.headers)
+        `  HTTP/1.1 ${response.status} ${statusText(response.status)}\n${headerFields(response.headers)
           .map(([name, value]) => `  ${canonicalHeader(name)}: ${value}\n`)
           .join('')}`,
       )

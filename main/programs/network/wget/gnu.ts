@@ -1,7 +1,7 @@
 import { openSslTrustError } from '../../../api/machinery/x509/trust.ts'
 import { FileError } from '../../../node/file-error.ts'
 import type { HttpResponse } from '../../../kernel/http.ts'
-import { canonicalHeader, statusText } from '../../../kernel/http1.ts'
+import { canonicalHeader, headerFields, statusText } from '../../../kernel/http1.ts'
 import { openPath } from '../../../node/runtime/processes/open-path.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { formatDate } from '../../lib/date-text.ts'
@@ -142,7 +142,7 @@ async function retrieve(run: Run, url: string, isLater: boolean): Promise<number
     )
     if (flags.has('S'))
       await context.stderr.write(
-        `  HTTP/1.1 ${status} ${statusText(status)}\n${Object.entries(headers)
+        `  HTTP/1.1 ${status} ${statusText(status)}\n${headerFields(headers)
           .map(([key, value]) => `  ${canonicalHeader(key)}: ${value}\n`)
           .join('')}`,
       )
