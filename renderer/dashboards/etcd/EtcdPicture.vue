@@ -75,7 +75,8 @@ const showsMembers = computed(() => {
   if (playback.step !== undefined) return !playback.reached(3) || !chosen.value?.key
   if (decision.value) return true
   if (wantsMembers.value !== undefined) return wantsMembers.value
-  if (/\b(log|members|quorum|commit)\b/.test(lesson.state?.page.highlight ?? '')) return true
+  const { highlight, parts } = lesson.state?.page ?? {}
+  if (/\b(log|members|quorum|commit)\b/.test(highlight ?? parts ?? '')) return true
   if (player.step?.component === 'etcd' && player.step.type !== 'committed') return true
   return chosen.value?.key === '' || hasMembersNews.value
 })

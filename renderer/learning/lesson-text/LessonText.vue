@@ -6,7 +6,7 @@ import { call } from '../../shared/bridge/bridge.ts'
 import { openLink } from '../../shared/bridge/open-link.ts'
 import { renderMarkdown, trafficTarget } from './markdown.ts'
 import TrafficSelector from './TrafficSelector.vue'
-import { markUnbrokenWords } from './unbroken-words.ts'
+import { attachPunctuation, markUnbrokenWords } from './unbroken-words.ts'
 
 const props = defineProps<{ markdown: string }>()
 const root = useTemplateRef('root')
@@ -17,6 +17,7 @@ watchPostEffect(() => {
   const text = renderMarkdown(props.markdown)
   for (const picture of text.querySelectorAll('img')) void showPicture(picture)
   markUnbrokenWords(text)
+  attachPunctuation(text)
   root.value?.replaceChildren(text)
 })
 
@@ -139,7 +140,10 @@ async function onClick(event: MouseEvent): Promise<void> {
   border-radius: var(--radius);
   background: var(--depth-0);
 }
-.text :deep(:not(pre) > button) {
+.text :deep(.punctuated) {
+  white-space: nowrap;
+}
+.text :deep(:is(:not(pre) > button, .punctuated > code)) {
   /* Leaves room for punctuation after a command that wraps. */
   max-width: calc(100% - 0.75em);
 }

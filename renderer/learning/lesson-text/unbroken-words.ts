@@ -19,3 +19,16 @@ export function markUnbrokenWords(text: ParentNode): void {
     )
   }
 }
+
+/** Joins inline code with the punctuation after it, which could otherwise start the next line. */
+export function attachPunctuation(text: ParentNode): void {
+  for (const code of text.querySelectorAll('code[data-action], :not(pre) > button[data-action]')) {
+    const next = code.nextSibling
+    const marks = next instanceof Text ? /^[,.:;?!)]+/.exec(next.data)?.[0] : undefined
+    if (!next || !marks) continue
+    const joined = Object.assign(document.createElement('span'), { className: 'punctuated' })
+    next.textContent = next.textContent!.slice(marks.length)
+    next.before(joined)
+    joined.append(code, marks)
+  }
+}

@@ -10,7 +10,12 @@ const navigation = useNavigation()
 const isShown = computed(
   () => navigation.place.view === 'editor' && navigation.place.path[1] === props.path && !navigation.filled,
 )
-const open = (): void => navigation.go('editor', 'node-file', props.path)
+
+function open(): void {
+  // The page's picture would stay as an inspector, and leave the Editor too little room.
+  if (navigation.filled) navigation.clear()
+  navigation.go('editor', 'node-file', props.path)
+}
 
 onMounted(() => props.hasView || open())
 </script>

@@ -68,6 +68,14 @@ useReturnFromStory(
   () => props.state.pageIndex,
   show,
 )
+// A learner who worked in the Editor has not seen the picture change.
+watch(
+  () => props.state.page.result?.passed,
+  (passed) => {
+    const hasPicture = (picture.value.inspect ?? picture.value.view) !== undefined
+    if (passed && hasPicture && navigation.place.view === 'editor') show()
+  },
+)
 
 const beforeLabel = computed(() => (props.state.kind === 'repair' ? 'Before the repair' : 'At the start'))
 const comparesTimes = computed(

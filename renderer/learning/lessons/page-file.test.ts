@@ -12,6 +12,6 @@ test('a file that a picture covers can be opened again with one click', async ()
   navigation.selectObject({ group: '', kind: 'Pod', namespace: 'default', name: 'web' })
   navigation.filled = 'picture'
   await click('button', 'Open policy.yaml')
-  expect(navigation.filled).toBeUndefined()
+  expect([navigation.filled, navigation.selection]).toEqual([undefined, undefined])
   expect(button.text()).toBe('Show the map')
 })

@@ -53,6 +53,19 @@ test('the picture opens when its object appears, and closes with its page', asyn
   await shows('')
 })
 
+test('the picture returns from the Editor when the step passes', async () => {
+  const page = { inspect: 'Pod/default/web' }
+  const { navigation, panel, add, shown, shows } = open(page)
+  add('web')
+  await shows('web picture')
+  navigation.clear()
+  navigation.go('editor')
+  await panel.setProps({ state: stateOf({ ...page, result: { passed: false, checks: [] } }) })
+  expect(shown()).toBe('')
+  await panel.setProps({ state: stateOf({ ...page, result: { passed: true, checks: [] } }) })
+  await shows('web picture')
+})
+
 test('it follows the newest match, but not once the learner has looked elsewhere', async () => {
   const { navigation, add, shown, shows, click } = open({ inspect: 'Pod/default/app-*' })
   add('app-b')
