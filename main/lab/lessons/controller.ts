@@ -13,6 +13,7 @@ import type { HostName } from '../../../preload/contract/hosts.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab, LabOptions } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
+import { loadLessonFiles } from '../host/loading.ts'
 import { AttemptLabs } from './attempts/attempt-labs.ts'
 import { Attempt, type AttemptOptions } from './attempts/attempt.ts'
 import { builtInIds, builtInLesson } from './format/catalogue.ts'
@@ -35,6 +36,8 @@ import { listLessons, markedFor } from './progress/summaries.ts'
 import { needsOf, whyUnavailable } from './format/needs.ts'
 
 interface OpenOptions {
+  /** Resolves once the lesson's files can be read. */
+  readonly fetched?: Promise<void>
   /** Whether the lesson can be loaded again by its id, and so be continued. */
   readonly resumable?: boolean
   readonly path?: string
@@ -59,7 +62,11 @@ export class LessonController {
     this.#current = current
     this.#onChange = () => {
       onChange()
-      this.#prepareNext()
+      if (this.#isAtLastPage)
+        void loadLessonFiles().then(
+          () => this.#prepareNext(),
+          () => {},
+        )
     }
     this.#progress = new ProgressFile(join(home, 'lesson-progress.json'))
     this.#store = new SavedAttempts(home)
@@ -137,12 +144,13 @@ export class LessonController {
     if (seed) return this.openDrill(Number(seed))
     if (typeof id === 'string' && isAbsolute(id)) return this.openFolder(id, path)
     if (!builtInIds().includes(id)) throw new LabUsageError(`there is no lesson ${JSON.stringify(id)}`)
-    return this.open(() => builtInLesson(id), { resumable: true, path, review })
+    return this.open(() => builtInLesson(id), { fetched: loadLessonFiles(id), resumable: true, path, review })
   }
 
   async openSubject(id: string, review?: ReviewPlace): Promise<void> {
     const subject = findSubject(id)
     if (!subject) throw new LabUsageError(`there is no subject ${JSON.stringify(id)}`)
+    await loadLessonFiles(subject.lessonId)
     const lesson = lessonFrom(subject)
     // Opening the lesson that is open would restart it.
     if (this.state?.id === lesson.id) await this.close()
@@ -155,7 +163,7 @@ export class LessonController {
   }
 
   openDrill(seed: number): Promise<void> {
-    return this.open(() => drill(seed), { resumable: true })
+    return this.open(() => drill(seed), { fetched: loadLessonFiles(), resumable: true })
   }
 
   continue(id: string): Promise<void> {
@@ -172,10 +180,14 @@ export class LessonController {
   }
 
   /** Continues the lesson if it was saved, and restarts it if it is open. If `load` throws, nothing changes. */
-  open(load: () => Lesson, { resumable = false, path, review, keepsAttempt }: OpenOptions = {}): Promise<void> {
+  open(
+    load: () => Lesson,
+    { fetched, resumable = false, path, review, keepsAttempt }: OpenOptions = {},
+  ): Promise<void> {
     return this.#current.exclusive(async ({ options }) => {
       if (path !== undefined && typeof path !== 'string') throw new LabUsageError('the path must be a string')
       if (review !== undefined && typeof review?.id !== 'string') throw new LabUsageError('the review must have an id')
+      await fetched
       const lesson = load()
       const unavailable = whyUnavailable(this.#host, () => needsOf(lesson))
       if (unavailable) throw new LabUsageError(unavailable)
@@ -283,8 +295,7 @@ export class LessonController {
 
   /** A folder's lesson is not run before the user opens it, and a saved cluster is not changed before then. */
   #prepareNext(): void {
-    const { state } = this.session ?? {}
-    if (state?.phase !== 'ready' || state.pageIndex < state.pageCount - 1) return
+    if (!this.#isAtLastPage) return
     this.labs?.next.prepare(() => {
       const id = this.next()?.lesson?.id
       if (id === undefined || !builtInIds().includes(id) || this.#savedAttempt(id)) return undefined
@@ -334,6 +345,11 @@ export class LessonController {
       warn?.((error as Error).message)
       return emptyProgress()
     }
+  }
+
+  get #isAtLastPage(): boolean {
+    const { state } = this.session ?? {}
+    return state?.phase === 'ready' && state.pageIndex >= state.pageCount - 1
   }
 
   get #shown(): Attempt | undefined {

@@ -1,5 +1,6 @@
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { builtInIds } from '../../lab/lessons/format/catalogue.ts'
 import { packResources } from './resources.ts'
 
 const namesIn = (bytes: Uint8Array): string[] => Object.keys(JSON.parse(String(gunzipSync(bytes))) as object)
@@ -9,4 +10,16 @@ test('packs the exam tasks apart from what a start and an exam’s review read',
   expect(namesIn(start.bytes)).toContain('resources/lessons/exam.sh')
   expect(namesIn(start.bytes).filter((name) => name.includes('/exam/'))).toEqual([])
   expect(namesIn(exam.bytes)).toContain('resources/lessons/exam/batch-work/index.json')
+})
+
+test('a start has the tour and every index, and no other file of a lesson', () => {
+  const archives = packResources(process.cwd())
+  const [start, lessons] = [namesIn(archives.start.bytes), namesIn(archives.lessons.bytes)]
+  for (const id of builtInIds()) {
+    const folder = `resources/lessons/${id}/`
+    const filesIn = (names: string[]): string[] => names.filter((name) => name.startsWith(folder))
+    if (id.startsWith('tour/')) expect(filesIn(lessons)).toEqual([])
+    else expect(filesIn(start)).toEqual([`${folder}index.json`])
+  }
+  expect(lessons).toContain('resources/lessons/tasks/first-pod/finish.md')
 })

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import type { ResourcePart } from '../files/resources.ts'
 
 /** What the lab reads from the product's folder. */
 const folders = ['applications', 'cards', 'lessons', 'manifests', 'quiz', 'shell'].map((name) => `resources/${name}`)
@@ -12,9 +13,14 @@ interface Archive {
   readonly bytes: Uint8Array
 }
 
-const isExamTask = (name: string): boolean => name.startsWith('resources/lessons/exam/')
+/** A start lists every lesson from its index, and may open the tour. The other files of lessons wait until one opens. */
+function partOf(name: string): ResourcePart {
+  const [, group, file] = /^resources\/lessons\/([^/]+)\/[^/]+\/(.+)/.exec(name) ?? []
+  if (group === 'exam') return 'exam'
+  return file === undefined || file === 'index.json' || group === 'tour' ? 'start' : 'lessons'
+}
 
-export function packResources(root: string): { start: Archive; exam: Archive } {
+export function packResources(root: string): Record<ResourcePart, Archive> {
   const names = folders
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
@@ -22,10 +28,12 @@ export function packResources(root: string): { start: Archive; exam: Archive } {
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => statSync(join(root, name)).isFile())
     .sort()
-  return {
-    start: pack(root, ['package.json', ...names.filter((name) => !isExamTask(name))]),
-    exam: pack(root, names.filter(isExamTask)),
-  }
+  const archive = (part: ResourcePart): Archive =>
+    pack(
+      root,
+      ['package.json', ...names].filter((name) => partOf(name) === part),
+    )
+  return { start: archive('start'), lessons: archive('lessons'), exam: archive('exam') }
 }
 
 function pack(root: string, names: readonly string[]): Archive {

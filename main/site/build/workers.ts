@@ -87,10 +87,10 @@ export async function bundleWorker(
 
 /** Builds the lab and the simulation for a browser's workers. */
 export async function buildWorkers(root: string, site: string): Promise<SiteFiles> {
-  const { start, exam } = packResources(root)
-  const define = { RESOURCE_FILES: JSON.stringify({ start: start.name, exam: exam.name }) }
+  const { start, lessons, exam } = packResources(root)
+  const define = { RESOURCE_FILES: JSON.stringify({ start: start.name, lessons: lessons.name, exam: exam.name }) }
   const chunks = await bundleWorker(root, 'main/site/worker.ts', join(site, folder), define, startupParts)
-  for (const { name, bytes } of [start, exam]) writeFileSync(join(site, folder, name), bytes)
+  for (const { name, bytes } of [start, lessons, exam]) writeFileSync(join(site, folder, name), bytes)
   const startup = new Set(
     chunks.filter(({ name, isEntry }) => isEntry || name === 'worker.node' || name.startsWith('start-')),
   )
