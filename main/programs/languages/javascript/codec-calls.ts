@@ -2,7 +2,7 @@ import { hmac } from '@noble/hashes/hmac.js'
 import { md5, sha1 } from '@noble/hashes/legacy.js'
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js'
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js'
-import type { CHash } from '@noble/hashes/utils.js'
+import { bytesToHex, type CHash } from '@noble/hashes/utils.js'
 import { deflateSync, gzipSync, Inflate, Unzlib, zlibSync, type DeflateOptions } from 'fflate/browser'
 import { joinBytes } from '../../../kernel/bytes.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
@@ -50,12 +50,16 @@ function expand(format: Format, bytes: Uint8Array): Uint8Array | undefined {
 /** The host calls for `crypto` and `zlib`. Each charges the time that Node needs, and that which the host does. */
 export function codecCalls(context: ProcessContext) {
   const charge = (nodeMs: number): void => context.charge(nodeMs, nodeMs * 5)
+  const digest = (name: string, data: Uint8Array, key?: Uint8Array): Uint8Array => {
+    charge(data.length / 500_000)
+    return key ? hmac(hashes.get(name)!, key, data) : hashes.get(name)!(data)
+  }
   return {
     hashNames: () => [...hashes.keys()],
-    digest: (name: string, data: Uint8Array, key?: Uint8Array) => {
-      charge(data.length / 500_000)
-      return key ? hmac(hashes.get(name)!, key, data) : hashes.get(name)!(data)
-    },
+    digest,
+    /** Express hashes each response for its ETag, and the engine is slow to encode the result. */
+    digestText: (encoding: 'hex' | 'base64', ...given: Parameters<typeof digest>) =>
+      encoding === 'hex' ? bytesToHex(digest(...given)) : btoa(String.fromCharCode(...digest(...given))),
     pbkdf2: (name: string, password: Uint8Array, salt: Uint8Array, rounds: number, length: number) => {
       const hash = hashes.get(name)!
       charge((rounds * Math.ceil(length / hash.outputLen)) / 2_000)

@@ -1,6 +1,6 @@
 /**
  * Starts QuickJS with the hooks that its package leaves out. This file depends on the package's exact version: on the
- * layout of two C structures, and on the names of two imports.
+ * layout of two C structures, and on the names of two imports and of a few private members.
  */
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core'
 
@@ -34,7 +34,8 @@ const counterOffset = 232
 const stateOffset = 16
 const thresholdOffset = 108
 
-const ascii = (text: string): number[] => [...new TextEncoder().encode(text)]
+const encoder = new TextEncoder()
+const ascii = (text: string): number[] => [...encoder.encode(text)]
 const named = (name: string): number[] => [name.length, ...ascii(name)]
 const leb128 = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...leb128(value >> 7)])
 const section = (id: number, content: readonly number[]): number[] => [id, ...leb128(content.length), ...content]
@@ -173,6 +174,10 @@ export class QuickJs {
       const options = { wasmMemory: memory, emscriptenModule: { instantiateWasm } }
       core.newQuickJSWASMModuleFromVariant(core.newVariant(variant, options as never)).then(resolve, reject)
     })
+    // The package's own encodes one character at a time. `size` includes the closing zero.
+    const { module: emscripten } = self.module as unknown as { module: { stringToUTF8: unknown } }
+    emscripten.stringToUTF8 = (text: string, at: number, size: number): void =>
+      self.#data.setUint8(at + encoder.encodeInto(text, new Uint8Array(memory.buffer, at, size - 1)).written, 0)
     return self
   }
 

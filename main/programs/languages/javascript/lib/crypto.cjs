@@ -18,6 +18,7 @@ function bytesOf(data, encoding) {
 
 /** Reads Node's or Web Crypto's name of a hash. @param {any} algorithm */
 function hashOf(algorithm) {
+  if (hashNames.includes(algorithm)) return /** @type {string} */ (algorithm)
   const name = String(algorithm?.name ?? algorithm)
     .toLowerCase()
     .replace(/^(?:rsa-)?(?:(sha)-(?=\d+$))?/, '$1')
@@ -42,7 +43,7 @@ class KeyObject {
 }
 
 class Hash {
-  /** @type {Buffer[] | undefined} */
+  /** @type {Uint8Array[] | undefined} */
   #parts = []
   #name
   #key
@@ -60,7 +61,11 @@ class Hash {
 
   /** @param {unknown} data @param {string} [encoding] */
   update(data, encoding) {
-    this.#open().push(typeof data === 'string' ? bytesOf(data, encoding) : Buffer.from(bytesOf(data)))
+    this.#open().push(
+      typeof data === 'string'
+        ? bytesOf(data, encoding)
+        : new Uint8Array(data instanceof Uint8Array ? data : bytesOf(data)),
+    )
     return this
   }
 
@@ -68,10 +73,9 @@ class Hash {
   digest(encoding) {
     const parts = this.#open()
     this.#parts = undefined
-    return output(
-      host('digest', this.#name, parts.length === 1 && parts[0] ? parts[0] : Buffer.concat(parts), this.#key),
-      encoding,
-    )
+    const data = parts.length === 1 && parts[0] ? parts[0] : Buffer.concat(parts)
+    if (encoding === 'hex' || encoding === 'base64') return host('digestText', encoding, this.#name, data, this.#key)
+    return output(host('digest', this.#name, data, this.#key), encoding)
   }
 }
 
