@@ -72,6 +72,14 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     expect(await run('cat kept; kubectl get deployment web')).toMatch(/my-notes[^]*web\s+\d\/4/)
   })
 
+  test.each([
+    ['lesson.openDrill', { seed: 1 }, 'drills/1'],
+    ['lesson.openSubject', { subject: 'configmap-from-files' }, 'tasks/configure-app'],
+  ])('%s fetches the lessons that a start leaves out', async (call, argument, id) => {
+    await bridge.call(call, argument)
+    expect(await stateOf('lesson.state')).toMatchObject({ id })
+  })
+
   test("Node's library loads, and a script can catch its own stack overflow", async () => {
     await run('kubectl run n --image=node:22 --command -- sleep 9999; kubectl wait --for=condition=Ready pod/n')
     const script = 'const f = () => [1].map(f); try { f() } catch { console.log({ caught: !!http.createServer() }) }'

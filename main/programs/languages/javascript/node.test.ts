@@ -45,6 +45,10 @@ test('scripts say what they say in Node', async () => {
       'ba7816bf aGk= /b\n',
     ],
     [
+      'console.log(require("crypto").createHash("sha1").update(Buffer.from("-é😀").subarray(1)).digest("base64"))',
+      'nCht6111Ser9HcsrWOC1c7wbSpc=\n',
+    ],
+    [
       'require("child_process").exec("echo $GREETING; exit 3", (error, out) => console.log(error.code, out.trim()))',
       '3 hi\n',
     ],
