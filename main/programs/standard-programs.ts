@@ -18,7 +18,7 @@ import { date } from './coreutils/system/date.ts'
 import { dd } from './coreutils/files/dd.ts'
 import { df, du } from './coreutils/files/disk-usage.ts'
 import { digest } from './lib/digest.ts'
-import { dumbInit } from './coreutils/processes/dumb-init.ts'
+import { dumbInit, tini } from './coreutils/processes/dumb-init.ts'
 import { echo } from './coreutils/text/echo.ts'
 import * as encode from './coreutils/text/encode-tools.ts'
 import { envsubst } from './coreutils/text/envsubst.ts'
@@ -209,6 +209,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['env', launch.env],
   ['argocd', argocd],
   ['dumb-init', dumbInit],
+  ['tini', tini],
   ['envsubst', envsubst],
   ['exec-entrypoint', simple.execEntrypoint],
   ['expr', expr],

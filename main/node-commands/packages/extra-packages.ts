@@ -4,9 +4,9 @@ import { installOptional, isOptional, unpackPackage } from '../../programs/packa
 import { noteOtherVersion } from '../../programs/packages/notes.ts'
 import { matches, packagesIn, savePackages } from './package-database.ts'
 
-/** Whether a node can install this package of the containers' repository. It has no pip and no Python 2. */
+/** Whether a node can install this package of the containers' repository. It has no pip, Python 2 or Node.js. */
 export const isExtra = (name: string): boolean =>
-  isOptional(name) || (debianPackages.has(name) && !['python', 'python3-pip'].includes(name))
+  isOptional(name) || (debianPackages.has(name) && !['python', 'python3-pip', 'nodejs', 'npm'].includes(name))
 
 /** Installs a package that the node does not have from the start. `request` is `NAME` or `NAME=VERSION`. */
 export async function installExtra(context: ProcessContext, request: string): Promise<void> {

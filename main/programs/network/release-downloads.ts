@@ -105,6 +105,18 @@ const projects: readonly Project[] = [
     version: kindVersion,
     content: (version) => releaseBinary('kind', version),
   },
+  {
+    name: 'dumb-init',
+    url: releaseUrl(github('Yelp/dumb-init'), 'dumb-init_VERSION_(?:ARCH|x86_64)'),
+    version: 'v1.2.5',
+    content: (version) => releaseBinary('dumb-init', version),
+  },
+  {
+    name: 'tini',
+    url: releaseUrl(github('krallin/tini'), 'tini(?:-static)?(?:-ARCH)?'),
+    version: 'v0.19.0',
+    content: (version) => releaseBinary('tini', version),
+  },
 ]
 
 const stableMarker = new RegExp(String.raw`^${kubernetesSite}/stable(?:-(1|1\.\d+))?\.txt$`)

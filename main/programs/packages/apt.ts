@@ -183,9 +183,9 @@ async function install(run: Apt): Promise<number> {
 
 async function remove(run: Apt): Promise<number> {
   const { context, names, options, print } = run
-  const lacking = names.find((name) => essentialPackages.has(name) || isOptional(name))
+  const lacking = names.find((name) => essentialPackages.has(name))
   if (lacking) throw refused(`removing the package ${lacking}`)
-  const removed = names.filter((name) => isInstalled(context.files, name))
+  const removed = names.filter((name) => isOptional(name) || isInstalled(context.files, name))
   for (const name of names)
     if (!removed.includes(name)) await print(`Package '${name}' is not installed, so not removed\n`)
   if (removed.length > 0) await print(`The following packages will be REMOVED:\n  ${removed.join(' ')}\n`)

@@ -17,23 +17,30 @@ export const essentialPackages: ReadonlyMap<string, string> = new Map(
 )
 
 /**
- * Packages that are not simulated, with their commands. Scripts list them beside the tools that they need, so their
- * installation succeeds with a note, and only running them fails.
+ * Packages that are not simulated, with their commands. Scripts list them beside the tools that they need, and
+ * Dockerfiles add compilers just in case. So their installation succeeds with a note, and only running them fails.
  */
 const optionalPackages: ReadonlyMap<string, readonly string[]> = new Map(
   `apt-utils= bash-completion= ethtool=ethtool file=file htop=htop iftop=iftop iotop=iotop iperf3=iperf3 ipset=ipset
   lsb-release=lsb_release ltrace=ltrace mtr=mtr mtr-tiny=mtr nmap=nmap socat=socat strace=strace
-  software-properties-common=add-apt-repository sysstat=iostat,mpstat,pidstat,sar tzdata=`
+  software-properties-common=add-apt-repository sysstat=iostat,mpstat,pidstat,sar tzdata=
+  autoconf=autoconf automake=automake build-base=cc,g++,gcc,make build-essential=cc,g++,gcc,make cmake=cmake g++=g++
+  gcc=cc,gcc gcompat= libc-dev= libc6-compat= libc6-dev= libgcc= libstdc++= libtool=libtoolize linux-headers= make=make
+  musl-dev= pkg-config=pkg-config pkgconf=pkg-config python3-dev= yarn=yarn`
     .split(/\s+/)
     .map((entry) => [entry.split('=')[0]!, entry.split('=')[1]!.match(/[^,]+/g) ?? []]),
 )
 
 export const isOptional = (name: string): boolean => optionalPackages.has(name)
 
+/** The paths of the commands of a package that is not simulated. */
+export const optionalPaths = (name: string): string[] =>
+  (optionalPackages.get(name) ?? []).map((command) => `/usr/bin/${command}`)
+
 export function installOptional(context: ProcessContext, name: string): void {
-  const commands = optionalPackages.get(name)!
-  for (const command of commands) context.files.place(`/usr/bin/${command}`, unsimulatedCommand())
-  const instead = commands.length > 0 ? 'it is installed, but its commands fail' : 'it is skipped'
+  const paths = optionalPaths(name)
+  for (const path of paths) context.files.place(path, unsimulatedCommand())
+  const instead = paths.length > 0 ? 'it is installed, but its commands fail' : 'it is skipped'
   context.notSimulated(`the package ${name}`, instead, { manual })
 }
 
@@ -57,6 +64,10 @@ export function unpackPackage(files: FileSystem, name: string): void {
 }
 
 export function removePackage(files: FileSystem, name: string): void {
-  for (const path of [...executablesOf(name).map(([each]) => each), `${infoFolder}/${name}.list`])
+  for (const path of [
+    ...executablesOf(name).map(([each]) => each),
+    ...optionalPaths(name),
+    `${infoFolder}/${name}.list`,
+  ])
     if (files.exists(path)) files.remove(path)
 }

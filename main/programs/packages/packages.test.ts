@@ -17,10 +17,37 @@ describe('apk', () => {
     expect(await inImage('alpine', script)).toEqual({ code: 0, out, err: '', notes: [] })
   })
 
+  test('installs build tools, which fail only when they are used', async () => {
+    expect(await inImage('alpine', 'apk add -q make g++ python3 && echo added && make')).toMatchObject({
+      code: 127,
+      out: 'added\n',
+      notes: expect.arrayContaining(['the package make', 'the command make']),
+    })
+  })
+
+  test('removes a virtual package, but not what the image or another package has', async () => {
+    const script = `apk add -q jq && apk add -q --virtual .build gcc curl jq wget && apk del -q .build
+      for name in gcc curl jq wget; do which $name; done; apk del busybox`
+    const { out, notes } = await inImage('alpine', script)
+    expect(out).toBe('/usr/bin/jq\n/usr/bin/wget\n')
+    expect(notes).toContain('removing the package busybox')
+  })
+
+  test('installs Node.js, npm and the init programs', async () => {
+    const script = `apk add -q nodejs npm tini dumb-init; cd /tmp; echo 'console.log(6 * 7)' >server.js; echo {} >package.json
+      /sbin/tini -g -- dumb-init npm start --silent; tini --version; tini missing`
+    expect(await inImage('alpine', script)).toEqual({
+      code: 127,
+      out: '42\ntini version 0.19.0\n',
+      err: expect.stringMatching(/^\[FATAL tini \(\d+\)\] exec missing failed: No such file/),
+      notes: [],
+    })
+  })
+
   test('installs nothing if one package is not simulated, or without root', async () => {
-    expect(await inImage('alpine', 'apk add curl gcc; which curl')).toMatchObject({
+    expect(await inImage('alpine', 'apk add curl ffmpeg; which curl')).toMatchObject({
       code: 1,
-      notes: ['the package gcc'],
+      notes: ['the package ffmpeg'],
     })
     expect(await inImage('alpine', 'apk add curl', '1000')).toMatchObject({
       code: 99,
@@ -30,7 +57,8 @@ describe('apk', () => {
 })
 
 test.each([
-  ['apt-get install -y gcc', 100, 'the package gcc'],
+  ['apt-get install -y ffmpeg', 100, 'the package ffmpeg'],
+  ['apt-get install -y gcc && apt-get purge -y gcc && ! which gcc', 0, 'the package gcc'],
   ['apt-get install -y curl=7.1', 0, 'the package version curl=7.1'],
   ['apt-get install -y strace', 0, 'the package strace'],
   ['apt-get install -y ./a.deb', 100, 'installing a .deb file'],

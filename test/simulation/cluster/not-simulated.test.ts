@@ -6,7 +6,7 @@ import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
 let lab: SimulatedLab
 const { ok, eventually } = adminShell(() => lab)
 const entry = (feature: string) => lab.cluster.kernel.notes.list().entries.find((each) => each.feature === feature)
-const line = 'orrery: apk del is not simulated: only add, update and upgrade work'
+const line = 'orrery: apk fix is not simulated: only add, del, update and upgrade work'
 const ssh = 'ssh -L 1:a:1 a'
 const sshLine = 'orrery: ssh forwarding is not simulated: use kubectl port-forward'
 
@@ -21,9 +21,9 @@ test.each([
   [ssh, sshLine],
   [`ssh worker-1 ${ssh}`, sshLine],
   [`ssh worker-1 ssh controlplane ${ssh}`, sshLine],
-  ['kubectl exec box -- apk del a', line],
-  ['kubectl exec box -- sh -c "apk del a 2>/dev/null"', line],
-  ['docker run --rm alpine apk del a', line],
+  ['kubectl exec box -- apk fix a', line],
+  ['kubectl exec box -- sh -c "apk fix a 2>/dev/null"', line],
+  ['docker run --rm alpine apk fix a', line],
 ])('the note of `%s` reaches the session once, and no pipe or file', async (command, expected) => {
   const script = `${command} &>/tmp/out; cat /tmp/out; echo "$(${command} 2>&1)"; ${command} 2>&1 | cat`
   const { out, err } = await runOnMachine(lab, script, 'controlplane')
@@ -37,7 +37,7 @@ test('a terminal shows a note once for each command line, also from a remote ter
   for (const [command, expected] of [
     [`for i in 1 2 3; do ${ssh} 2>/dev/null; done`, sshLine],
     [ssh, sshLine],
-    ['kubectl exec -it box -- apk del a >/tmp/tty; cat /tmp/tty', line],
+    ['kubectl exec -it box -- apk fix a >/tmp/tty; cat /tmp/tty', line],
   ])
     expect((await terminal.type(`${command}\r`)).split(`${expected}\r\n`)).toHaveLength(2)
   expect(await ok('cat /tmp/tty')).toBe('')

@@ -145,6 +145,17 @@ test.each([
   expect(out).toMatch(/ERROR: failed to build[^]*exit 1\n$/)
 })
 
+test.each([
+  'Yelp/dumb-init/releases/download/v1.2.2/dumb-init_1.2.2_amd64',
+  'krallin/tini/releases/download/v0.18.0/tini',
+])('ADD of github.com/%s gives the built-in program, which needs chmod', async (path) => {
+  const text = `FROM alpine\nADD https://github.com/${path} /init\nRUN test ! -x /init && chmod +x /init`
+  const build = `mkdir -p /srv/init; cd /srv/init; ${dockerfile(text)}docker build -qt init . >/dev/null`
+  const { out, err } = await runOnMachine(lab, `${build}; docker run --rm init /init -- echo started`, 'controlplane')
+  expect(out).toBe('started\n')
+  expect(err).toMatch(/the download of .* is not simulated: the built-in/)
+})
+
 test('reports an unknown flag and a bad archive', async () => {
   expect(await sh('docker run --invented all app')).toBe('unknown flag: --invented\n')
   expect(await sh('docker load -i /etc/passwd')).toContain('image archive')

@@ -29,7 +29,7 @@ describe('installing tools', () => {
       /ii {2}redis-tools[^]*redis-cli 7/,
     )
     expect(await ok('apt-get install -y mongodb-mongosh=1.0; mongosh --version')).toMatch(/version 2\S+ stands in/)
-    expect(await fails('apt-get install -y gcc')).not.toContain('Unable to locate')
+    expect(await fails('apt-get install -y ffmpeg')).not.toContain('Unable to locate')
   })
 
   test.each(['file', 'tshark', 'kube-bench', 'lsblk'])('the missing command %s has a note', async (name) => {

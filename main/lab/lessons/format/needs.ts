@@ -8,7 +8,7 @@ const fetchingCommand = /\b(?:curl|wget|git clone|helm|(?:kubectl|k) [^\n`]*?(?:
 const address = /(?<!\]\(|\s\w[\w.]*=["']?)\b(?:https?|oci):\/\/([\w.-]+)[^\s"')]*/g
 /** The sites whose release files the lab answers itself, in `programs/network/release-downloads.ts`. */
 const builtInRelease =
-  /dl\.k8s\.io|kind\.sigs\.k8s\.io|googleapis\.com\/(kubernetes-release|etcd|minikube)|\/(etcd|containerd|runc|cri-tools|plugins|minikube|kind)\/releases\//
+  /dl\.k8s\.io|kind\.sigs\.k8s\.io|googleapis\.com\/(kubernetes-release|etcd|minikube)|\/(etcd|containerd|runc|cri-tools|plugins|minikube|kind|dumb-init|tini)\/releases\//
 
 /** Whether a command fetches from the internet. In doubt it does not, because a lesson that needs that is refused. */
 function downloads(text: string): boolean {

@@ -9,6 +9,7 @@ import { assembleImage, layerOf, sha256Digest } from '../../../node/runtime/imag
 import { applyLayers, LayerError, type LayerEntry } from '../../../node/runtime/images/layers.ts'
 import { parseReference } from '../../../node/runtime/images/reference.ts'
 import { readConfig } from '../../../node/runtime/images/remote/oci-documents.ts'
+import { releaseDownload } from '../../../programs/network/release-downloads.ts'
 import { pullImage } from '../engine/registry-client.ts'
 import {
   blobOf,
@@ -186,7 +187,16 @@ export class Builder {
       case 'ADD': {
         const unpack = (tar: Uint8Array): Promise<readonly LayerEntry[]> =>
           onHost(this.#invocation, unpackLayer(blobOf(tarType, tar)))
-        const entries = await copyEntries({ instruction, expansion, source, target: root, workingDir, unpack })
+        const builtInFile = (url: string): Uint8Array | undefined => releaseDownload(this.#invocation.context, url)
+        const entries = await copyEntries({
+          instruction,
+          expansion,
+          source,
+          target: root,
+          workingDir,
+          builtInFile,
+          unpack,
+        })
         return { inputs: layerOf(entries.map((entry) => ({ ...entry, mtime: 0 }))).digest, entries: () => entries }
       }
       case 'RUN': {

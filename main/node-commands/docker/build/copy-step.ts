@@ -18,6 +18,8 @@ export interface CopyStep {
   readonly source: DirectoryInode
   readonly target: DirectoryInode
   readonly workingDir: string
+  /** The file at a URL without its scheme, if the lab has it built in. */
+  readonly builtInFile: (url: string) => Uint8Array | undefined
   readonly unpack: (tar: Uint8Array) => Promise<readonly LayerEntry[]>
 }
 
@@ -79,15 +81,20 @@ export function missingDirectories(files: FileSystem, path: string): string[] {
   return []
 }
 
-function sourcesOf(word: string, { instruction, expansion, source }: CopyStep): { name: string; inode: Inode }[] {
+function sourcesOf(word: string, step: CopyStep): { name: string; inode: Inode }[] {
+  const { instruction, expansion, source } = step
   const heredoc = instruction.heredocs.find(({ name }) => word.replace(/^<<-?|["']/g, '') === name && word[0] === '<')
   if (heredoc) {
     const { name, content, expands } = heredoc
     return [{ name, inode: new FileInode(expands ? expansion.heredoc(content) : content) }]
   }
   const pattern = expansion.word(word)
-  if (/^(?:https?:\/\/|git@)/.test(pattern))
+  if (/^(?:https?:\/\/|git@)/.test(pattern)) {
+    const bytes = instruction.keyword === 'ADD' && step.builtInFile(pattern.replace(/^https?:\/\//, ''))
+    // Docker does not unpack an archive from a URL, as it does one from the build context.
+    if (bytes && !isGzip(bytes)) return [{ name: baseName(pattern), inode: new FileInode(bytes, { mode: 0o600 }) }]
     throw notSimulated(`${instruction.keyword} from a URL`, 'download it with curl, and use COPY')
+  }
   const files = filesOf(source)
   const whole = absolutePath('/', pattern)
   let paths = ['']

@@ -22,7 +22,7 @@ export function readReleaseBinary(
   const text = inode?.kind === 'file' && inode.size <= bytesMax ? decodeBytes(inode.bytes()) : ''
   const match =
     text.startsWith(header) &&
-    /^((?:kube|etcd)[a-z-]*|containerd|ctr|crictl|cri-dockerd|runc|cni|minikube|kind|not-simulated) (v[\d.]+)\n$/.exec(
+    /^((?:kube|etcd)[a-z-]*|containerd|ctr|crictl|cri-dockerd|runc|cni|minikube|kind|dumb-init|tini|not-simulated) (v[\d.]+)\n$/.exec(
       text.slice(header.length),
     )
   return match ? { program: match[1]!, version: match[2]! } : undefined

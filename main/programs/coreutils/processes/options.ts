@@ -20,12 +20,18 @@ export const crontabOptions: OptionTable = {
   simulated: '-c= -d -e -l -r -u=',
 }
 
-/** dumb-init and tini. */
 export const dumbInitOptions: OptionTable = {
-  noEffect: '-c,--single-child -g -s -v,--verbose -w',
-  notSimulated: '-r,--rewrite= -p= -e= -l',
+  noEffect: '-c,--single-child -v,--verbose',
+  notSimulated: '-r,--rewrite=',
   help: '-h,--help',
   version: ['-V,--version', 'dumb-init v1.2.5'],
+}
+
+export const tiniOptions: OptionTable = {
+  noEffect: '-g -s -v -w',
+  notSimulated: '-p= -e= -l',
+  help: '-h',
+  version: ['--version', 'tini version 0.19.0'],
 }
 
 export const envOptions: OptionTable = {

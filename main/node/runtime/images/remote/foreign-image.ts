@@ -122,6 +122,8 @@ function simulatedPrograms(
   const packaged = new Map([...debianPackages.keys()].flatMap(executablesOf).map(([at, file]) => [baseName(at), file]))
   // A capture sidecar writes files, which the simulated tcpdump refuses, so it stays a placeholder.
   packaged.delete('tcpdump')
+  // These start programs that need more of an unknown image than the simulation has.
+  for (const name of ['dumb-init', 'tini', 'node', 'npm', 'npx']) packaged.delete(name)
   const systems = [base, find(catalogue, 'debian'), find(catalogue, 'alpine')].filter((system) => system !== undefined)
   return (entry) => {
     if (entry.type !== 'program') return entry
