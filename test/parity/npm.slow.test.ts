@@ -88,6 +88,24 @@ test.each([
   },
 )
 
+test.each(['ci', 'install'])(
+  'npm %s gives the same files from a lock file of npm 5.0',
+  { timeout: 120_000 },
+  async (command) => {
+    const source = await locked({ dependencies: { express: express4 } }, 1)
+    const read = (name: string): string => readFileSync(join(source.hostPath, name), 'utf8')
+    const lock: unknown = JSON.parse(read('package-lock.json'), (key, value: unknown) =>
+      key === 'requires' ? undefined : value,
+    )
+    const files = { 'package.json': read('package.json'), 'package-lock.json': JSON.stringify(lock) }
+    const { hostPath, sh } = await npm.project(files)
+    const script = `npm ${command} --silent && ${listTree}`
+    const expected = await real(hostPath, script)
+    expect(expected.out).toContain('/merge-descriptors/package.json\n')
+    expect(await sh(script)).toEqual(expected)
+  },
+)
+
 test.each([
   ['npm install', servers],
   ['npm install', () => mixed],

@@ -11,6 +11,7 @@ test('scripts say what they say in Node', async () => {
     env: [{ name: 'GREETING', value: 'hi' }],
   })
   for (const [code, out, status = 0, err = ''] of [
+    ['console.log(Array.isArray(require("module").globalPaths))', 'true\n'],
     [
       'console.log("a", 1, [1, "x"], { b: { c: { d: {} } } }, null, undefined, -0, 3n)',
       "a 1 [ 1, 'x' ] { b: { c: { d: {} } } } null undefined -0 3n\n",

@@ -45,6 +45,8 @@ export async function install(config: Config, command: InstallCommand, words: re
     throw notInstalled('a project with npm workspaces', 'build each package as a project of its own')
 
   const packages = lock ? lockedPackages(lock) : new Map<string, Manifest>()
+  // npm 5.0 and older did not record what each package requires.
+  if (lock && !lock.packages && !lock.requires) await completeOldLock(registry, packages)
   const locked = new Map(packages)
   for (const word of names)
     if (command === 'install') await addDependency(config, registry, project, packages, word)

@@ -15,6 +15,8 @@ class Module {
   static _cache = Object.create(null)
   static _extensions = Object.create(null)
   static builtinModules = builtinModules
+  /** No global folder is searched for modules. @type {string[]} */
+  static globalPaths = []
   static Module = Module
   /** @type {any} */
   exports = {}
