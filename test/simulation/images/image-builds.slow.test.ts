@@ -148,10 +148,15 @@ test.each([
 test.each([
   'Yelp/dumb-init/releases/download/v1.2.2/dumb-init_1.2.2_amd64',
   'krallin/tini/releases/download/v0.18.0/tini',
-])('ADD of github.com/%s gives the built-in program, which needs chmod', async (path) => {
+])('ADD of github.com/%s gives the built-in program, which needs chmod and outlasts an archive', async (path) => {
   const text = `FROM alpine\nADD https://github.com/${path} /init\nRUN test ! -x /init && chmod +x /init`
+  const reload = '{ docker save -o /tmp/init.tar init && docker rmi init && docker load -i /tmp/init.tar; } >/dev/null'
   const build = `mkdir -p /srv/init; cd /srv/init; ${dockerfile(text)}docker build -qt init . >/dev/null`
-  const { out, err } = await runOnMachine(lab, `${build}; docker run --rm init /init -- echo started`, 'controlplane')
+  const { out, err } = await runOnMachine(
+    lab,
+    `${build}; ${reload}; docker run --rm init /init -- echo started`,
+    'controlplane',
+  )
   expect(out).toBe('started\n')
   expect(err).toMatch(/the download of .* is not simulated: the built-in/)
 })

@@ -16,6 +16,9 @@ const header = '\x7fELF\x02\x01\x01\0orrery built-in '
 export const releaseBinary = (program: string, version: string): Uint8Array =>
   encodeBytes(`${header}${program} ${version}\n`)
 
+export const isReleaseBinary = (bytes: Uint8Array): boolean =>
+  bytes.length <= bytesMax && decodeBytes(bytes).startsWith(header)
+
 export function readReleaseBinary(
   inode: Inode | undefined,
 ): { readonly program: string; readonly version: string } | undefined {

@@ -3,6 +3,7 @@ import { promisify } from 'node:util'
 import { gunzip } from 'node:zlib'
 import type { TarEntry } from '../../../../kernel/tar/header.ts'
 import { tarMembers, type MemberType } from '../../../../kernel/tar/reader.ts'
+import { isReleaseBinary } from '../../processes/release-binary.ts'
 import { nativeProgram, type LayerEntry } from '../layers.ts'
 import type { LayerReader } from './layer-reader.ts'
 
@@ -55,7 +56,7 @@ function entryOf(member: TarEntry<MemberType>): LayerEntry | undefined {
       return { ...common, type: 'hardlink', target: checkedPath(target) }
     case 'file':
       // Copy, so that the archive can be freed. Avoid Buffer, whose `slice` would share the image's bytes.
-      return isMachineCode(content)
+      return isMachineCode(content) && !isReleaseBinary(content)
         ? { ...common, type: 'program', program: nativeProgram }
         : { ...common, type: 'file', content: new Uint8Array(content) }
     case 'other':
