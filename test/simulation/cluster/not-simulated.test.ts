@@ -48,7 +48,7 @@ test("a container's log has the note as a line of its own, and the list counts e
   const script = 'printf a >&2; for i in 1 2 3; do apk info >/tmp/out 2>&1; done; echo b $(cat /tmp/out) >&2'
   await ok(`kubectl run once --image alpine --restart Never -- sh -c '${script}'`)
   await eventually('kubectl get pod once | grep Completed')
-  expect(await ok('kubectl logs once')).toBe(`${line.replace('del', 'info')}\nab`)
+  expect(await ok('kubectl logs once')).toBe(`${line.replace('fix', 'info')}\nab`)
   expect(entry('apk info')).toMatchObject({ count: 3, places: ['pod default/once, container once'] })
   expect(await ok('kubectl logs box')).toBe('')
 })
