@@ -323,6 +323,8 @@ class ProbeWorker {
       // After a kubelet restart, a running container keeps its previous result until it is probed again.
       const older =
         timeOr0(own.state?.running?.startedAt) < startedAt - restartGraceMs && own.state?.running !== undefined
+      // An older container may have passed its startup probe long ago, so this kubelet cannot tell how long that took.
+      if (this.type === 'startup' && older) this.#waitsSince = null
       if (this.type === 'startup' && own.started) this.#set('success', false)
       else if (this.type !== 'startup' && !older) this.#set(this.type === 'liveness' ? 'success' : 'failure', false)
     }
@@ -365,7 +367,7 @@ class ProbeWorker {
     if (this.#run < threshold) return true
     if (this.type !== 'readiness' && outcome === 'failure')
       events.decided(pod, killDecision(this.type, this.#container, attempt.failure ?? { reason: 'other' }, threshold))
-    else if (this.type === 'startup' && this.#run === threshold)
+    else if (this.type === 'startup' && this.#run === threshold && this.#waitsSince)
       events.decided(pod, hasStarted(this.#container, this.#lastAt - timeOr0(own.state.running.startedAt)))
     if (this.type !== 'liveness' && outcome === 'success' && this.#waitsSince) {
       events.waited(pod, `for the ${this.type} probe`, this.#waitsSince)
