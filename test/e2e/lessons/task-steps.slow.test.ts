@@ -80,21 +80,24 @@ async function solve(step: Step): Promise<void> {
   )
 }
 
-/** Ages, countdowns, times of day, rates and the random ends of pods' names. */
-const incidental =
-  /\b\d+(\.\d+)? ?(ms|s|min|h|seconds?|minutes?)\b|\b\d+m\d+s\b|\d+:\d\d(:\d\d)?|[\d.]+\/s|-\w{8,10}-\w{5}\b/g
+/** Ages, countdowns, times of day and rates. */
+const incidental = /\b\d+(\.\d+)? ?(ms|s|min|h|seconds?|minutes?)\b|\b\d+m\d+s\b|\d+:\d\d(:\d\d)?|[\d.]+\/s/g
+const randomEnds = /-\w{8,10}-\w{5}\b/g
+/** These steps teach that a new pod takes an old pod's place, so a new name is the change to see. */
+const aboutReplacedPods = ['Delete a pod', 'Take a pod out of service']
 
 /** Reads the words of the step's picture, without those that change by themselves. */
-async function pictureText(): Promise<string> {
+async function pictureText(step: Step): Promise<string> {
   const filled = page.locator('.inspector.filled, .object-picture.full')
   const texts = await ((await filled.count()) > 0 ? filled : page.locator('main')).allInnerTexts()
-  return texts.join('\n').replace(incidental, '')
+  const text = texts.join('\n').replace(incidental, '')
+  return aboutReplacedPods.includes(step.title) ? text : text.replace(randomEnds, '')
 }
 
 /** Waits until the picture has loaded and has stood still for a moment. */
-async function settledPictureText(): Promise<string> {
+async function settledPictureText(step: Step): Promise<string> {
   await settled(page)
-  return pictureText()
+  return pictureText(step)
 }
 
 async function photograph(name: string): Promise<void> {
@@ -114,7 +117,7 @@ async function takeStep(step: Step, name: string): Promise<void> {
   await bridge.call('lesson.check', { live: false })
   const firstFailing = '.checks li:nth-child(1 of :has([aria-label="Not yet"]))'
   await panel().locator(firstFailing).waitFor()
-  const before = await settledPictureText()
+  const before = await settledPictureText(step)
   await photograph(`${name}-before`)
   // Once the learner has chosen, a prediction's introduction may scroll away.
   const text = step.prediction ? '.prediction .text' : '.body .text'
@@ -124,8 +127,8 @@ async function takeStep(step: Step, name: string): Promise<void> {
   await solve(step)
   const hasPicture = step.inspect !== undefined || !['map', 'map/story', 'map/explain'].includes(step.view ?? 'map')
   // A picture that stays the same is reported below, so that the later steps are still taken.
-  if (hasPicture) await until('a change', 10_000, async () => (await pictureText()) !== before).catch(() => {})
-  const after = await settledPictureText()
+  if (hasPicture) await until('a change', 10_000, async () => (await pictureText(step)) !== before).catch(() => {})
+  const after = await settledPictureText(step)
   if (hasPicture) expect.soft(after, `${where}: its picture changes`).not.toBe(before)
   await photograph(`${name}-after`)
 }

@@ -1,4 +1,5 @@
 . /opt/orrery/encryption.sh
+# additions: first, because a new label writes a Secret again, which is the next step's work.
 restarted() {
   uses_config && is_up || return
   ps -eo args | grep -q -- '--encryption-provider-confi[g]=' ||

@@ -1,4 +1,5 @@
 . /opt/orrery/encryption.sh
+# additions: first, because a new label writes a Secret again, which is the next step's work.
 has_both() {
   encrypts_with key2 || return
   ! yq -o json $config | jq -r '.. | select(.name? == "key2").secret' | grep -Fqf /opt/orrery/old-keys ||

@@ -1,2 +1,2 @@
 kubectl create ingress admin --class=nginx --rule='shop.example/admin*=admin:5678'
-head -n -4 shop.yaml | kubectl apply -f -
+kubectl patch ingress shop --type=json -p '[{"op":"remove","path":"/spec/rules/0/http/paths/1"}]'
