@@ -6,6 +6,8 @@ export interface MissingImage {
   readonly image: string
   /** Set if allowing downloads from this origin would fix the pull. */
   readonly origin?: string
+  /** Docker asked for the image, so no pod fails for lack of it. */
+  readonly byDocker?: true
 }
 
 /** A container in which a placeholder runs, or ran. */

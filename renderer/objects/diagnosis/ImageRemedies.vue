@@ -7,6 +7,7 @@ import HostFeature from '../../shared/design/HostFeature.vue'
 
 /** `brief` moves the explanations into tooltips. With several images in `all`, one action covers them. */
 const props = defineProps<{ missing: MissingImage; brief?: boolean; all?: readonly string[] }>()
+const emit = defineEmits<{ chosen: [] }>()
 const images = useImages()
 
 const remedies = computed(() => {
@@ -34,7 +35,7 @@ const remedies = computed(() => {
       <button
         class="button"
         :title="hostHas('commandLine') ? `${effect}\nFor a whole lab: orrery serve ${flag}` : effect"
-        @click="run"
+        @click="run().then(() => emit('chosen'))"
       >
         {{ label }}
       </button>

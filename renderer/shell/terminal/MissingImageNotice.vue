@@ -40,8 +40,15 @@ const waiting = computed(() => {
       else if (visibility.visible) found.set(missing, 'cannot be pulled from its registry')
     }
   }
+  for (const missing of images.missing) {
+    if (missing.byDocker && !dismissed.has(missing.image)) found.set(missing, notInCatalogue)
+  }
   return [...found].map(([missing, problem]) => ({ missing, problem }))
 })
+/** A pod pulls again by itself, which ends the notice. Docker waits for the user's next command. */
+function afterChoice({ image, byDocker }: MissingImage): void {
+  if (byDocker) dismissed.add(image)
+}
 const isRepeat = useNotice('missing-image', () =>
   countedProblems.value
     .filter(
@@ -62,7 +69,12 @@ const isRepeat = useNotice('missing-image', () =>
         :items="waiting.slice(1).map(({ missing }) => missing.image)"
       />
     </p>
-    <ImageRemedies :missing="waiting[0].missing" :all="waiting.map(({ missing }) => missing.image)" brief />
+    <ImageRemedies
+      :missing="waiting[0].missing"
+      :all="waiting.map(({ missing }) => missing.image)"
+      brief
+      @chosen="afterChoice(waiting[0].missing)"
+    />
     <button class="icon-button" aria-label="Dismiss" title="Dismiss" @click="dismissed.add(waiting[0].missing.image)">
       <X :size="14" />
     </button>

@@ -117,6 +117,13 @@ test('Problems offers a download and a placeholder, and placeholders are marked'
   await expectAccessible(page, 'main, aside')
   await mark.getByRole('button', { name: 'Stop using a placeholder' }).click()
   await mark.getByRole('button').waitFor({ state: 'detached' })
+
+  // No pod fails when Docker lacks an image, so only the notice can make the offer.
+  await run('kubectl delete deployment shop; ! docker pull registry.example/base:1')
+  await notice.getByText('registry.example/base:1').waitFor()
+  await notice.getByRole('button', { name: 'Run as a placeholder' }).click()
+  await notice.waitFor({ state: 'detached' })
+  await run('docker pull registry.example/base:1')
   expect(errors).toEqual([])
 }, 240_000)
 

@@ -48,7 +48,7 @@ export interface Registries {
   resolve(reference: ImageReference, auth?: RegistryAuth): ImageManifest
   /**
    * Like `resolve`, but also looks beyond the catalogue. `asked` is the name as the client wrote it. Registries in the
-   * lab are dialled from `caller`.
+   * lab are dialled from `caller`. Docker dials those itself, and passes no caller.
    */
   pull?(
     reference: ImageReference,

@@ -87,7 +87,7 @@ export class LabRegistries implements Registries {
       if (!inLab && policy === 'fail') throw error
       const image = inLab
         ? await this.#pullFromLab(reference, auth, requested, caller)
-        : await this.#pullUnknown(reference, auth, requested, error)
+        : await this.#pullUnknown(reference, auth, requested, error, caller === undefined)
       this.#missing.delete(requested)
       return image
     }
@@ -193,6 +193,7 @@ export class LabRegistries implements Registries {
     auth: RegistryAuth | undefined,
     requested: string,
     offline: PullRefusal,
+    byDocker: boolean,
   ): Promise<ImageManifest> {
     const { catalogue, policy } = this.#options
     const { stored, downloader } = this.#open()
@@ -209,12 +210,12 @@ export class LabRegistries implements Registries {
       }
       const { refusal } = failure
       const origin = refusal?.reason === 'no-consent' || refusal?.reason === 'denied' ? refusal.origin : undefined
-      this.#noteMissing({ image: requested, ...(origin === undefined ? {} : { origin }) })
+      this.#noteMissing({ image: requested, ...(origin && { origin }), ...(byDocker && refusal && { byDocker }) })
       const { code, resolving, reading, resolved } =
         refusal && (known || policy === 'hint') ? offline : runtimeErrors(reference, failure)
       const subject = known ? 'this tag' : 'this image'
       const note = refusal
-        ? ` (orrery: ${subject} is not in Orrery's offline catalogue${remedy(refusal.message, origin, known)})`
+        ? ` (orrery: ${subject} is not in Orrery's offline catalogue${remedy(refusal.message, origin, known, byDocker)})`
         : auth && failure.kind === 'missing'
           ? ' (orrery: imagePullSecrets are never sent to a real registry, so private images cannot be downloaded)'
           : ''
@@ -239,11 +240,11 @@ function runtimeErrors(
   return { code, resolving: message, reading, resolved }
 }
 
-function remedy(reason: string, origin: string | undefined, known: boolean): string {
+function remedy(reason: string, origin: string | undefined, known: boolean, byDocker: boolean): string {
   const flags = [...(origin ? [`--allow-downloads ${origin}`] : []), ...(known ? [] : ['--unknown-images placeholder'])]
   return (
     (origin ? '. Choose "Allow download" or ' : `, and cannot be downloaded: ${reason}. Choose `) +
-    '"Run as a placeholder" in Problems' +
+    `"Run as a placeholder" ${byDocker ? 'above the terminal and run the command again' : 'in Problems'}` +
     (flags.length > 0 ? ifInstalled(`, or start the lab with ${flags.join(' or ')}`, '') : '')
   )
 }
