@@ -10,7 +10,9 @@ import {
   type TimeState,
 } from '../../preload/contract/time.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { pastLife } from '../explain/story/past-life.ts'
+import { requireHistory } from '../explain/observer/history/require-history.ts'
+import { pastLife, readPast } from '../explain/story/past-life.ts'
+import { buildUsageChart, metricsService } from '../explain/usage/usage-chart.ts'
 import { pastList } from '../explain/observer/timeline/past-list.ts'
 import { workloadHistory } from '../explain/observer/timeline/workload-history.ts'
 import { isRequest } from '../explain/observer/recording/request-stages.ts'
@@ -75,6 +77,14 @@ export function timeCalls(cluster: Cluster): Pick<LabServices['calls'], keyof Ti
       pastLife(timeline, cluster.load.objects.kinds(), query, instant(query.at ?? cluster.kernel.now())),
     'time.workloadHistory': (query) =>
       workloadHistory(timeline.objects, query, timeline.from, instant(query.at ?? cluster.kernel.now())),
+    'time.usageChart': (query) => {
+      const at = instant(query.at ?? cluster.kernel.now())
+      const past = readPast(timeline, cluster.load.objects.kinds(), at)
+      const hasMetricsApi = past.trails.of('APIService.apiregistration.k8s.io', '', metricsService)?.isGone === false
+      return buildUsageChart(query, { ...past, log: requireHistory(cluster.observer.usage).log, hasMetricsApi }, at)
+    },
+    'time.usageAt': ({ keys, at }) =>
+      requireHistory(cluster.observer.usage).log.read(keys, instant(at ?? cluster.kernel.now())),
     'time.inventory': ({ since, at }) => timeline.objects.inventory(since, instant(at)),
     'time.objectsAt': ({ at, storagePrefix, keys }) => timeline.objects.json(storagePrefix, keys, instant(at)),
     'time.machineryAt': ({ at }) => timeline.machinery.at(instant(at)),

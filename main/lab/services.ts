@@ -132,6 +132,8 @@ export function labServices(
       'time.listAt': relayCall('time.listAt'),
       'time.range': relayCall('time.range'),
       'time.life': relayCall('time.life'),
+      'time.usageChart': relayCall('time.usageChart'),
+      'time.usageAt': relayCall('time.usageAt'),
       'time.workloadHistory': relayCall('time.workloadHistory'),
       'time.inventory': relayCall('time.inventory'),
       'time.objectsAt': relayCall('time.objectsAt'),

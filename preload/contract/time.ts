@@ -1,6 +1,7 @@
 import type { CauseCode } from './cause-codes.ts'
 import type { MachineryView } from './observe.ts'
 import type { Life, LifeQuery } from './life.ts'
+import type { Amounts, UsageChart, UsageQuery } from './topics/usage.ts'
 import type { WorkloadHistory, WorkloadQuery } from './topics/pod-lives.ts'
 
 /** A lab is idle once only heartbeats have happened for this long. */
@@ -107,6 +108,12 @@ export interface TimeCalls {
   'time.life': { readonly argument: LifeQuery; readonly result: Life | null }
   /** Null for a workload with too many pods. */
   'time.workloadHistory': { readonly argument: WorkloadQuery; readonly result: WorkloadHistory | null }
+  'time.usageChart': { readonly argument: UsageQuery; readonly result: UsageChart }
+  /** What the metrics API reported for each pod's `namespace/name` or node's name. It leaves out those without a reading. */
+  'time.usageAt': {
+    readonly argument: { readonly keys: readonly string[]; readonly at?: number | undefined }
+    readonly result: readonly (readonly [key: string, Amounts])[]
+  }
   'time.machineryAt': { readonly argument: { readonly at: number }; readonly result: MachineryView }
   /** Above 0 and at most 1000, or 0 for as fast as possible; anything else is `invalid`. */
   'time.setSpeed': { readonly argument: { readonly speed: number }; readonly result: TimeState }

@@ -171,6 +171,8 @@ export function fakeLab(
       'time.listAt': unsupported,
       'time.range': unsupported,
       'time.life': () => null,
+      'time.usageChart': () => ({ from: 0, at: 0, state: 'no-api', samples: [], bounds: [], marks: [] }),
+      'time.usageAt': () => [],
       'time.workloadHistory': () => null,
       'time.inventory': unsupported,
       'time.objectsAt': unsupported,

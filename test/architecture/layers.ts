@@ -45,6 +45,7 @@ const diagnosis = [
   'main/explain/story/storyboard',
   'main/explain/story/share',
   'main/explain/application',
+  'main/explain/usage',
   'main/explain/problems',
 ]
 /** etcd's gRPC messages, shared by the server and etcdctl. */
@@ -381,6 +382,12 @@ export const layers: readonly Layer[] = [
     may: [...apiDeclarations, ...diagnosis, 'preload/contract'],
     packages: [],
     instead: 'the window builds this picture: put the fact in the snapshot',
+  },
+  {
+    path: 'main/explain/usage',
+    may: [...apiDeclarations, ...diagnosis, 'preload/contract'],
+    packages: [],
+    instead: 'the window builds this chart for a real cluster: put the fact in the source',
   },
   {
     path: 'main/explain/problems',
@@ -766,6 +773,7 @@ const pureFolders = [
   'main/explain/diagnosis/',
   'main/explain/application/',
   'main/explain/problems/',
+  'main/explain/usage/',
   'main/explain/observer/',
   'main/explain/story/',
   'main/experiments/rehearsal/',

@@ -30,11 +30,11 @@ function list() {
 }
 
 /** Runs a checkout's own copy of a benchmark, since many import the sources beside them. */
-function launch(checkout, { name, file, part = [] }, args, { baseline, capture }) {
+function launch(checkout, { name, file, part = [], isPortable }, args, { baseline, capture }) {
   const [script, ...own] = file ? ['in-process.mjs'].concat(part) : ['run.mjs', '--only', name]
   const { status, stdout } = spawnSync(process.execPath, [join('test', 'bench', script), ...own, ...args], {
-    cwd: checkout,
-    env: { ...process.env, ENTRY: file, BASELINE: baseline },
+    cwd: isPortable ? root : checkout,
+    env: { ...process.env, ENTRY: file, BASELINE: baseline, SOURCES: isPortable ? checkout : undefined },
     stdio: ['ignore', capture ? 'pipe' : 'inherit', 'inherit'],
     encoding: 'utf8',
   })
@@ -43,7 +43,7 @@ function launch(checkout, { name, file, part = [] }, args, { baseline, capture }
 
 function run(benchmark, args, baseline) {
   if (!baseline || benchmark.baseline) return launch(root, benchmark, args, { baseline }).ok
-  if (!existsSync(join(baseline, 'test', 'bench', benchmark.file ?? 'run.mjs'))) {
+  if (!benchmark.isPortable && !existsSync(join(baseline, 'test', 'bench', benchmark.file ?? 'run.mjs'))) {
     console.log('The baseline does not have this benchmark.')
     return launch(root, benchmark, args, {}).ok
   }

@@ -2,6 +2,7 @@
  * Every benchmark. `file` is bundled by in-process.mjs; one without a file is a part of run.mjs. `part` is
  * the file's first argument.
  * `baseline` marks those that read BASELINE and alternate with that build themselves. `needs` are programs on PATH.
+ * One that `isPortable` reaches the product only through bench-cluster.ts, so it also runs on a baseline that lacks it.
  * A run of all leaves out those that are `onlyByName`.
  */
 export const benchmarks = [
@@ -128,6 +129,13 @@ export const benchmarks = [
   },
   { name: 'express', file: 'express.ts', measures: 'CPU of Express in a pod, as a ratio to Node' },
   { name: 'runaway', file: 'runaway.ts', measures: '/readyz latency and memory with ten runaway pods' },
+  {
+    name: 'usage',
+    file: 'usage.ts',
+    isPortable: true,
+    measures: 'CPU time and memory of many pods, with their usage samples',
+    args: '[PODS [MINUTES]]',
+  },
   {
     name: 'history',
     file: 'history.ts',

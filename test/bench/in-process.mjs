@@ -20,9 +20,12 @@ const raw = {
   resolveId: (id, importer) => (id.endsWith('?raw') ? resolve(dirname(importer), id) : undefined),
   load: (id) => (id.endsWith('?raw') ? `export default ${JSON.stringify(readFileSync(id.slice(0, -'?raw'.length), 'utf8'))}` : undefined),
 }
-await build({ input: fileURLToPath(new URL(process.env.ENTRY ?? 'in-process.ts', import.meta.url)), platform: 'node', plugins: [raw], external: ['node-pty', 'playwright-core', '@sqlite.org/sqlite-wasm'], output: { file, paths: { 'playwright-core': import.meta.resolve('playwright-core') }, format: 'esm', codeSplitting: false, sourcemap: keep !== undefined }, logLevel: 'silent' })
+/** The checkout whose product is measured. */
+const sources = process.env.SOURCES ?? fileURLToPath(new URL('../..', import.meta.url))
+const cluster = { name: 'cluster', resolveId: (id) => (id === './bench-cluster.ts' ? join(sources, 'test', 'bench', id) : undefined) }
+await build({ input: fileURLToPath(new URL(process.env.ENTRY ?? 'in-process.ts', import.meta.url)), platform: 'node', plugins: [raw, cluster], external: ['node-pty', 'playwright-core', '@sqlite.org/sqlite-wasm'], output: { file, paths: { 'playwright-core': import.meta.resolve('playwright-core') }, format: 'esm', codeSplitting: false, sourcemap: keep !== undefined }, logLevel: 'silent' })
 // The product looks for its resources and its engines above the running bundle.
-for (const name of ['resources', 'node_modules']) if (!existsSync(join(folder, name))) symlinkSync(fileURLToPath(new URL(`../../${name}`, import.meta.url)), join(folder, name), 'junction')
+for (const name of ['resources', 'node_modules']) if (!existsSync(join(folder, name))) symlinkSync(join(sources, name), join(folder, name), 'junction')
 const { status } = spawnSync(process.execPath, [...flags, file, ...args], { stdio: 'inherit' })
 if (keep === undefined) rmSync(folder, { recursive: true, force: true })
 process.exit(status ?? 1)

@@ -1,8 +1,9 @@
 /** The metrics.k8s.io API, as metrics-server serves it. Clients reach the versions that have an APIService. */
+import type { UsageReading } from '../../../preload/contract/topics/usage.ts'
 import type { Node, ObjectMeta, Pod } from '../../api/generated/types.ts'
 import { matchesFields, parseFieldSelector } from '../../api/machinery/fields.ts'
 import { matchesSelector, parseSelector } from '../../api/machinery/labels.ts'
-import type { KubeObject } from '../../api/machinery/object.ts'
+import { keyOf, type KubeObject } from '../../api/machinery/object.ts'
 import { addQuantityTexts, formatQuantity, quantityOf } from '../../api/machinery/quantity.ts'
 import {
   badRequest,
@@ -85,6 +86,24 @@ export function metricsApi(parts: MetricsApiParts): HttpHandler {
     }
   }
 }
+
+/** Lists the figures that the API would serve now, without building its objects. */
+export function* listReadings({ storage, nodes, pods }: MetricsApiParts): Generator<UsageReading> {
+  for (const { metadata } of nodes()) {
+    const usage = storage.ofNode(metadata.name)
+    if (usage) yield { key: metadata.name, container: '', cpu: nanocores(usage), memory: wholeBytes(usage) }
+  }
+  for (const pod of pods(undefined)) {
+    const key = keyOf(pod)
+    for (const [container, usage] of readPod(storage, pod) ?? [])
+      yield { key, container, cpu: nanocores(usage), memory: wholeBytes(usage) }
+  }
+}
+
+const nanocores = ({ cpuCores }: Usage): number => Math.round(cpuCores * 1e9)
+const wholeBytes = ({ memoryBytes }: Usage): number => Math.round(memoryBytes)
+const readPod = (storage: MetricsStorage, { metadata, status }: Pod): ReadonlyMap<string, Usage> | undefined =>
+  status?.phase === 'Running' ? storage.ofPod(metadata.namespace ?? '', metadata.name) : undefined
 
 function answerOf(parts: MetricsApiParts, request: HttpRequest): object | undefined {
   const url = new URL(request.path, 'https://metrics-server')
@@ -169,9 +188,9 @@ function podMetrics(
   name: string | undefined,
 ): PodMetrics[] {
   return pods(namespace)
-    .filter(({ metadata, status }) => (name === undefined || metadata.name === name) && status?.phase === 'Running')
+    .filter(({ metadata }) => name === undefined || metadata.name === name)
     .flatMap((pod) => {
-      const containers = storage.ofPod(pod.metadata.namespace ?? '', pod.metadata.name)
+      const containers = readPod(storage, pod)
       if (!containers) return []
       // The pod's timestamp is that of its earliest container reading.
       const [earliest] = [...containers.values()].sort((a, b) => a.time - b.time)
@@ -209,10 +228,10 @@ function metadataOf(
   }
 }
 
-function amounts({ cpuCores, memoryBytes }: Usage): Record<string, string> {
+function amounts(usage: Usage): Record<string, string> {
   return {
-    cpu: formatQuantity({ nano: BigInt(Math.round(cpuCores * 1e9)), format: 'DecimalSI' }),
-    memory: formatQuantity(quantityOf(Math.round(memoryBytes), 'BinarySI')),
+    cpu: formatQuantity({ nano: BigInt(nanocores(usage)), format: 'DecimalSI' }),
+    memory: formatQuantity(quantityOf(wholeBytes(usage), 'BinarySI')),
   }
 }
 

@@ -2,7 +2,8 @@
  * The metrics-server program. It scrapes the kubelets every --metric-resolution, keeps the last two samples, and serves
  * metrics.k8s.io. Not modelled: its own certificates, and verifying the kubelets'.
  */
-import type { Node, Pod } from '../../api/generated/types.ts'
+import type { MetricsRound } from '../../../preload/contract/topics/usage.ts'
+import type { Node } from '../../api/generated/types.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { podKind } from '../../api/kinds/core/pod/pod.ts'
@@ -15,7 +16,7 @@ import { hosted, inClusterClient, tokenPath } from '../../node/network/in-cluste
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { withFlags } from '../shared/flags.ts'
 import { usage } from './flags.ts'
-import { metricsApi } from './metrics-api.ts'
+import { listReadings, metricsApi, type MetricsApiParts } from './metrics-api.ts'
 import { MetricsStorage } from './metrics-storage.ts'
 import { parseScrape } from './resource-metrics.ts'
 import type { Scrape } from './resource-metrics.ts'
@@ -45,6 +46,19 @@ export function metricsServerProgram(): Program {
     const nodes = informers.of(nodeKind)
     const pods = informers.of(podKind)
     const storage = new MetricsStorage(resolutionMs)
+    const parts: MetricsApiParts = {
+      storage,
+      nodes: () => nodes.list(),
+      pods: (namespace) => pods.list(namespace),
+      now: () => context.clock.now(),
+    }
+    const { trace } = host.kernel
+    const stored: MetricsRound = {
+      name: 'metrics-round',
+      source: context.hostname,
+      periodMs: resolutionMs,
+      readings: () => listReadings(parts),
+    }
     const clients = new Map<string, HttpClient>()
     const scrape = async (node: Node): Promise<Scrape | undefined> => {
       const endpoint = kubeletOf(node, flags)
@@ -71,6 +85,7 @@ export function metricsServerProgram(): Program {
       const found = new Map<string, Scrape>()
       for (const [index, one] of scrapes.entries()) if (one) found.set(all[index]!.metadata.name, one)
       storage.store(found)
+      if (trace.keepsHistory && storage.ready) trace.emit(trace.current, stored)
       const current = new Set(all.map((node) => node.metadata.name))
       if (clients.size > 2 * current.size)
         for (const [key, client] of clients) {
@@ -79,12 +94,11 @@ export function metricsServerProgram(): Program {
         }
     }
     informers.start()
-    const podsOf = (namespace: string | undefined): readonly Pod[] => pods.list(namespace)
     const port = flags.number('secure-port', 443)
     const listening = await goListen(
       context,
       port,
-      metricsApi({ storage, nodes: () => nodes.list(), pods: podsOf, now: () => context.clock.now() }),
+      metricsApi(parts),
       flags.text('bind-address'),
       selfSignedServer({
         subject: [{ type: 'CN', value: `localhost@${Math.floor(context.clock.now() / 1000)}` }],

@@ -27,6 +27,7 @@ import type { History } from './history/history.ts'
 import { Recorders } from './recording/recorders.ts'
 import { requireHistory } from './history/require-history.ts'
 import { ComponentRuns } from './recording/component-runs.ts'
+import { UsageRecorder } from './recording/usage-recorder.ts'
 import { KnownSecrets } from './feeds/known-secrets.ts'
 
 /** A machine's warnings about settings that are not simulated. */
@@ -43,6 +44,8 @@ export class Observer {
   readonly requests: RequestFeed
   /** Undefined if the cluster keeps no history. */
   readonly recorders: Recorders | undefined
+  /** Undefined if the cluster keeps no history. */
+  readonly usage: UsageRecorder | undefined
   readonly secrets: KnownSecrets
   readonly metrics: MetricSampler
   readonly evidence: Evidence
@@ -77,6 +80,7 @@ export class Observer {
     this.requests = new RequestFeed(kernel.trace)
     this.log = new CommandLog(kernel)
     this.recorders = kernel.trace.keepsHistory ? new Recorders(kernel, network, this.requests, this.log) : undefined
+    this.usage = kernel.trace.keepsHistory ? new UsageRecorder(kernel, machines, objects) : undefined
     this.secrets = new KnownSecrets(kernel.trace, objects)
     this.#stops.push(() => this.secrets.close())
     this.evidence = new Evidence(network, objects)
@@ -286,6 +290,7 @@ export class Observer {
     this.requests.close()
     this.log.close()
     this.recorders?.close()
+    this.usage?.close()
     this.metrics.close()
     this.evidence.close()
   }

@@ -3,13 +3,13 @@ import { apiVersionOf, type Kind } from '../../api/kinds/kind.ts'
 import type { ApiObject } from '../objects/object.ts'
 import { typeName, type TypeName } from '../objects/relations/object-reader.ts'
 import { lifeOf } from './storyboard/life/life.ts'
-import { trailKey, trailsIn, type Table } from './storyboard/life/source.ts'
+import { trailKey, trailsIn, type LifeSource, type Table } from './storyboard/life/source.ts'
 import type { Timeline } from '../observer/timeline/timeline.ts'
 
 const decoder = new TextDecoder()
 
-/** An object's life up to `at`, from the timeline. */
-export function pastLife(timeline: Timeline, kinds: readonly Kind[], query: LifeQuery, at: number): Life | null {
+/** Reads objects' versions up to `at` from the timeline. */
+export function readPast(timeline: Timeline, kinds: readonly Kind[], at: number): LifeSource {
   const { versions } = timeline.objects
   function tableOf(type: TypeName): Table<{ readonly value: Uint8Array }> | undefined {
     const kind = kinds.find((each) => each.storagePrefix && typeName(each) === type)
@@ -24,7 +24,7 @@ export function pastLife(timeline: Timeline, kinds: readonly Kind[], query: Life
       }
     )
   }
-  return lifeOf(query, {
+  return {
     trails: trailsIn(versions, tableOf, at),
     since: timeline.from,
     named(type, namespace, prefix) {
@@ -34,5 +34,9 @@ export function pastLife(timeline: Timeline, kinds: readonly Kind[], query: Life
         return stored ? table!.parse(stored) : []
       })
     },
-  })
+  }
 }
+
+/** An object's life up to `at`, from the timeline. */
+export const pastLife = (timeline: Timeline, kinds: readonly Kind[], query: LifeQuery, at: number): Life | null =>
+  lifeOf(query, readPast(timeline, kinds, at))

@@ -116,3 +116,6 @@ export interface PodInteriorStreams {
   /** Sent again when it differs, at most twice a second. */
   'observe.pod': { readonly argument: PodInteriorQuery; readonly event: PodInterior }
 }
+
+/** A higher share of throttled periods is worth showing, as in the CPUThrottlingHigh alert of kube-prometheus. */
+export const throttledShareMax = 0.25

@@ -5,6 +5,7 @@ import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../.
 import { valueAt } from '../../../main/explain/objects/field-path.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { typeOf } from '../../../main/explain/objects/relations/object-reader.ts'
+import { workloadTypes } from '../../../main/explain/objects/relations/pod-template.ts'
 import { hasCertificates } from './certificate/sources.ts'
 import { outlookAnswers } from './outlook/outlook-answers.ts'
 import { hasRevisions, isRollingOut } from './rollout/revisions.ts'
@@ -16,6 +17,8 @@ export interface Answer {
   readonly appliesTo: (object: ApiObject) => boolean
   /** Whether the object's state raises the question now. */
   readonly pressing?: (object: ApiObject) => boolean
+  /** It fills the view as an object's picture does, and stays when the object is deleted. */
+  readonly isPicture?: true
   /** Loaded on first use. Takes the prop `object`, and starts its watches when mounted. */
   readonly component: Component
 }
@@ -40,6 +43,8 @@ const isNode = is('Node')
 const isAutoscaler = is('HorizontalPodAutoscaler.autoscaling')
 const isScalable = is('Deployment.apps', 'StatefulSet.apps', 'ReplicaSet.apps', 'ReplicationController')
 const isScheduled = isPodThat(({ spec }) => Boolean(spec?.nodeName))
+
+export const hasUsage = is('Pod', 'Node', ...workloadTypes.filter((type) => type !== 'CronJob.batch'))
 
 const selection = lazyView(() => import('./selection/WhatItSelects.vue'))
 const reachability = lazyView(() => import('./reachability/WhoCanReach.vue'))
@@ -175,6 +180,13 @@ export const answers: readonly Answer[] = [
     appliesTo: (object) => isNode(object) || isScheduled(object),
     pressing: isPodThat((pod) => evictionMessage(pod) !== undefined),
     component: lazyView(() => import('./nodes/EvictionOrder.vue')),
+  },
+  {
+    id: 'usage',
+    question: 'How much has it used over time?',
+    appliesTo: hasUsage,
+    isPicture: true,
+    component: lazyView(() => import('./usage/UsageOverTime.vue')),
   },
   {
     id: 'quota',

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ArrowLeft } from '@lucide/vue'
 import { computed, provide, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { lazyView } from '../../shared/design/view-content.ts'
 import { usePath } from '../../shared/api/collection.ts'
@@ -58,12 +59,13 @@ const finding = useObjectFinding(() => (gone.value ? undefined : object.value))
 const fault = computed(() => (finding.value?.isVictim ? undefined : finding.value?.diagnosis))
 
 const body = useTemplateRef('body')
-const { answer: chosenAnswer, showsQuestions, ask, close } = useAnswer(() => body.value)
-const answer = computed(() => (gone.value ? undefined : chosenAnswer.value))
+const { answer: chosenAnswer, showsQuestions, ask: openAnswer, close } = useAnswer(() => body.value)
+const answer = computed(() => (gone.value && !chosenAnswer.value?.isPicture ? undefined : chosenAnswer.value))
 
 const isPod = typeName(props.reference) === 'Pod'
 const fullPicture = computed(() => {
-  if (!object.value || !navigation.filled || navigation.filled === 'inspector') return undefined
+  if (!object.value || !navigation.filled) return undefined
+  if (navigation.filled === 'inspector') return answer.value?.isPicture ? answer.value.component : undefined
   return isPod && navigation.filled === 'files' ? FilesPicture : pictureOf(object.value)?.component
 })
 const heading = useTemplateRef('heading')
@@ -71,6 +73,10 @@ function fill(part: Filled): void {
   // The entry that was clicked is about to be removed.
   heading.value?.focus()
   navigation.filled = part
+}
+function ask(id: string): void {
+  heading.value?.focus()
+  openAnswer(id)
 }
 const pictureTab = computed({
   get: () => (navigation.filled === 'files' ? 'Files' : 'Overview'),
@@ -128,7 +134,16 @@ watch(
     >
       {{ reference.name }}
     </h1>
-    <TabRow v-if="fullPicture && isPod" v-model="pictureTab" :tabs="['Overview', 'Files']" label="Pictures" />
+    <button
+      v-if="fullPicture && navigation.filled === 'inspector'"
+      class="icon-button back"
+      aria-label="Return to the Overview"
+      title="Overview"
+      @click="close"
+    >
+      <ArrowLeft :size="15" />
+    </button>
+    <TabRow v-else-if="fullPicture && isPod" v-model="pictureTab" :tabs="['Overview', 'Files']" label="Pictures" />
     <p v-if="gone" class="state">
       <StateMark mark="completed" :size="12" /><span>{{
         isPast ? 'Did not exist at this time.' : 'Deleted. This is its last state.'
@@ -203,6 +218,11 @@ watch(
 }
 .brief h1 {
   order: -1;
+}
+.back {
+  order: -2;
+  align-self: center;
+  margin: -4px -8px -4px -7px;
 }
 .brief .tabs {
   margin-block: -4px -2px;

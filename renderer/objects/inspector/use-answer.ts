@@ -22,6 +22,17 @@ export function useAnswer(body: () => HTMLElement | null): OpenAnswer {
     body()?.querySelector<HTMLElement>(selector)?.focus()
   }
 
+  const answer = computed(() => answers.find(({ id }) => id === navigation.question))
+  // The palette and links open an answer without `ask`.
+  watch(
+    answer,
+    (next) => {
+      if (!next?.isPicture || navigation.filled) return
+      hasFilled = true
+      navigation.filled = 'inspector'
+    },
+    { immediate: true },
+  )
   watch(
     () => navigation.question,
     (id) => {
@@ -32,7 +43,7 @@ export function useAnswer(body: () => HTMLElement | null): OpenAnswer {
   )
 
   return {
-    answer: computed(() => answers.find(({ id }) => id === navigation.question)),
+    answer,
     showsQuestions,
     ask(id) {
       hasFilled ||= !navigation.filled

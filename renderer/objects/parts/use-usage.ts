@@ -1,84 +1,105 @@
-import { computed, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
-import type { NodeMetrics, PodMetrics } from '../../../main/api/generated/types.ts'
-import { readJson } from '../../shared/api/client.ts'
-import { resourcePath, useDiscovery } from '../../shared/api/discovery.ts'
+import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
-import { isAvailable } from '../../shared/bridge/availability.ts'
-import { useLab } from '../../shared/stores/lab.ts'
 import { typeOf } from '../../../main/explain/objects/relations/object-reader.ts'
-import { labelQueryOf, queryText } from '../../../main/explain/objects/relations/selectors.ts'
+import { trailKey } from '../../../main/explain/story/storyboard/life/source.ts'
+import { buildUsageChart } from '../../../main/explain/usage/usage-chart.ts'
+import type { UsageChart, UsageQuery } from '../../../preload/contract/topics/usage.ts'
+import { readJson } from '../../shared/api/client.ts'
+import { coalesce } from '../../shared/api/shared.ts'
+import { isAvailable, isOffered } from '../../shared/bridge/availability.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { viewedAt } from '../../shared/bridge/past.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { useTime } from '../../shared/stores/time.ts'
+import { useWatchedPast } from '../../shared/stores/watched-past.ts'
+import { useWatchedUsage } from '../../shared/stores/watched-usage.ts'
 import type { DiskUsage, Usage } from './usage.ts'
-import { amountOf } from './sections/amounts.ts'
 
-type Metrics = Partial<NodeMetrics & PodMetrics>
+/** Of the cluster's time. */
+const refreshMs = 5_000
+const diskPollMs = 15_000
 
-const pollMs = 15_000
-/** The metrics API does not page its lists. */
-const podsMax = 200
+/** Reads again when `inputs` change, and as the shown instant moves. Nothing is read while they are undefined. */
+function useReading<T>(inputs: () => string | undefined, read: () => Promise<T>): ShallowRef<T | Error | undefined> {
+  const time = useTime()
+  const answer = shallowRef<T | Error>()
+  let reads = 0
+  let tookMs = 0
+  async function refresh(): Promise<void> {
+    const number = ++reads
+    const startedAt = performance.now()
+    const next = inputs() === undefined ? undefined : await read().catch((error: Error) => error)
+    tookMs = performance.now() - startedAt
+    if (number === reads) answer.value = next
+  }
+  // A workload of thousands of pods is read less often.
+  const reload = coalesce(
+    () => Math.min(refreshMs, Math.max(300, 10 * tookMs)),
+    () => void refresh(),
+  )
+  watch([inputs, viewedAt, () => Math.floor(time.now / refreshMs), () => time.paused], () => reload.schedule())
+  void refresh()
+  onScopeDispose(() => reload.cancel())
+  return answer
+}
 
-/** Usage has no watch and no past. */
-function usePolled<T>(present: () => string | undefined): Readonly<ShallowRef<T | undefined>> {
-  const answer = shallowRef<T>()
-  const path = (): string | undefined => (isAvailable('api.request') ? present() : undefined)
-  async function poll(from: string): Promise<void> {
-    // A new pod has no metrics yet.
-    const read = await readJson<T>(from).catch(() => undefined)
-    if (from === path()) answer.value = read
+/** What the metrics API reported for pods or nodes at the shown instant, by name. */
+export function useUsage(objects: () => readonly ApiObject[]): ComputedRef<Map<string, Usage>> {
+  const watched = isOffered('time.usageAt') ? undefined : { usage: useWatchedUsage(), past: useWatchedPast() }
+  const keys = computed(() =>
+    objects()
+      .filter((object) => ['Pod', 'Node'].includes(typeOf(object)))
+      .map(({ metadata }) => trailKey(metadata.namespace, metadata.name)),
+  )
+  const answer = useReading(
+    () => keys.value.join() || undefined,
+    async () =>
+      watched?.usage.getLog().read(keys.value, watched.past.now()) ??
+      call('time.usageAt', { keys: keys.value, at: viewedAt.value }),
+  )
+  return computed(() => {
+    const found = answer.value instanceof Error ? [] : (answer.value ?? [])
+    return new Map(found.map(([key, { cpu, memory }]) => [key.split('/').at(-1)!, { cpu: cpu / 1e9, memory }]))
+  })
+}
+
+/** The chart up to the shown instant. `version` changes when the object does. */
+export function useUsageChart(
+  query: () => UsageQuery,
+  version: () => string,
+): ShallowRef<UsageChart | Error | undefined> {
+  const watched = isOffered('time.usageChart') ? undefined : { usage: useWatchedUsage(), past: useWatchedPast() }
+  return useReading(
+    () => JSON.stringify([query(), version()]),
+    async () => {
+      if (!watched) return call('time.usageChart', { ...query(), at: viewedAt.value })
+      const { usage, past } = watched
+      const source = { ...past.log.source(() => []), log: usage.getLog(), hasMetricsApi: usage.hasApi() }
+      return buildUsageChart(query(), source, past.now())
+    },
+  )
+}
+
+/** A node's file system, from its kubelet. It has no past, and the window may not proxy to a real cluster's nodes. */
+export function useNodeDisk(object: ApiObject): Readonly<ShallowRef<DiskUsage | undefined>> {
+  const lab = useLab()
+  const disk = shallowRef<DiskUsage>()
+  const isReadable = (): boolean => typeOf(object) === 'Node' && lab.mayWatchAhead && isAvailable('api.request')
+  async function poll(): Promise<void> {
+    const path = `/api/v1/nodes/${object.metadata.name}/proxy/stats/summary`
+    const summary = await readJson<{ node?: { fs?: DiskUsage } }>(path).catch(() => undefined)
+    if (isReadable()) disk.value = summary?.node?.fs
   }
   watch(
-    path,
-    (from, _, onCleanup) => {
-      answer.value = undefined
-      if (!from) return
-      void poll(from)
-      const timer = setInterval(() => document.hidden || void poll(from), pollMs)
+    isReadable,
+    (mayRead, _, onCleanup) => {
+      disk.value = undefined
+      if (!mayRead) return
+      void poll()
+      const timer = setInterval(() => document.hidden || void poll(), diskPollMs)
       onCleanup(() => clearInterval(timer))
     },
     { immediate: true },
   )
-  return answer
-}
-
-function useMetricsPath(type: string, namespace: string | undefined, name?: string): () => string | undefined {
-  const discovery = useDiscovery()
-  return () => {
-    const resource = discovery.resources.find(
-      ({ group, kind }) => group === 'metrics.k8s.io' && kind === `${type}Metrics`,
-    )
-    return resource && resourcePath(resource, namespace, name)
-  }
-}
-
-function usageOf(metrics: Metrics): Usage {
-  const total = (name: string): number =>
-    (metrics.containers ?? [metrics]).map((part) => amountOf(part.usage?.[name])).reduce((a, b) => a + b, 0)
-  return { cpu: total('cpu'), memory: total('memory') }
-}
-
-/** A pod's or node's usage, while the cluster serves the metrics API. */
-export function useUsage(object: ApiObject): ComputedRef<Usage | undefined> {
-  const metrics = usePolled<Metrics>(useMetricsPath(typeOf(object), object.metadata.namespace, object.metadata.name))
-  return computed(() => metrics.value && usageOf(metrics.value))
-}
-
-/** The usage of the pods that an object selects, by name. */
-export function useSelectedUsage(object: () => ApiObject, podCount: () => number): ComputedRef<Map<string, Usage>> {
-  const path = useMetricsPath('Pod', object().metadata.namespace)
-  const list = usePolled<{ items: (Metrics & ApiObject)[] }>(() => {
-    const query = labelQueryOf(object())
-    if (query?.type !== 'Pod' || podCount() === 0 || podCount() > podsMax || !path()) return undefined
-    return `${path()}?labelSelector=${encodeURIComponent(queryText(query))}`
-  })
-  return computed(() => new Map(list.value?.items.map((each) => [each.metadata.name, usageOf(each)])))
-}
-
-/** A node's file system, from its kubelet. The window may not proxy to a real cluster's nodes. */
-export function useNodeDisk(object: ApiObject): ComputedRef<DiskUsage | undefined> {
-  const lab = useLab()
-  const summary = usePolled<{ node?: { fs?: DiskUsage | undefined } }>(() =>
-    typeOf(object) === 'Node' && lab.mayWatchAhead
-      ? `/api/v1/nodes/${object.metadata.name}/proxy/stats/summary`
-      : undefined,
-  )
-  return computed(() => summary.value?.node?.fs)
+  return disk
 }

@@ -51,5 +51,5 @@ export const useWatchedPast = defineStore('watched-past', () => {
     },
     { flush: 'sync' },
   )
-  return { log, changes }
+  return { log, changes, now }
 })

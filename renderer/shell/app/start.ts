@@ -80,8 +80,9 @@ function mount(bridge: Bridge, selector: string): void {
     () => isOffered('time.life'),
     async (hasTimeline) => {
       if (hasTimeline) return
-      const { useWatchedPast } = await import('../../shared/stores/watched-past.ts')
-      if (isMounted) useWatchedPast(stores)
+      // The store of usage starts the store of objects' versions too.
+      const { useWatchedUsage } = await import('../../shared/stores/watched-usage.ts')
+      if (isMounted) useWatchedUsage(stores)
     },
     { immediate: true },
   )

@@ -26,7 +26,7 @@ import { conditionSection } from '../../parts/sections/conditions.ts'
 import { columnSection } from './sections/generic.ts'
 import { metadataSections } from './sections/metadata.ts'
 import { relationSections } from '../../parts/sections/related.ts'
-import { useNodeDisk, useSelectedUsage, useUsage } from '../../parts/use-usage.ts'
+import { useNodeDisk, useUsage } from '../../parts/use-usage.ts'
 import { podOf } from '../../../../main/explain/objects/relations/pod-template.ts'
 
 /** An object's settings and status, and the objects that are related to it. What Orrery assumes never folds. */
@@ -35,7 +35,7 @@ const lab = useLab()
 const navigation = useNavigation()
 const visibility = useDiagnosisVisibility()
 const { reader, loading, gaps } = useLists()
-const usage = useUsage(props.object)
+const usage = useUsage(() => [props.object])
 const disk = useNodeDisk(props.object)
 const reference = referenceTo(props.object)
 const type = typeOf(props.object)
@@ -52,7 +52,7 @@ const own = computed(() => [
     reader,
     verdicts: visibility.visible,
     redacted: lab.hidesSecrets,
-    usage: usage.value,
+    usage: usage.value.get(reference.name),
     disk: disk.value,
   }),
 ])
@@ -63,9 +63,8 @@ const painted = useAfterPaint(() => true)
 const relations = computed(() =>
   painted.value && !kindsLoading.value ? findRelations(props.object, reader) : undefined,
 )
-const podUsage = useSelectedUsage(
-  () => props.object,
-  () => relations.value?.selects.length ?? 0,
+const podUsage = useUsage(
+  () => relations.value?.selects.flatMap(({ object }) => (object?.kind === 'Pod' ? object : [])) ?? [],
 )
 const podNotes = computed(() => (visibility.visible ? declared?.podNotes?.(props.object, reader) : undefined))
 const links = computed(

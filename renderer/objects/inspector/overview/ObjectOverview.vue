@@ -6,6 +6,7 @@ import type { Resource } from '../../../shared/api/discovery.ts'
 import { isOffered } from '../../../shared/bridge/availability.ts'
 import { useCountdowns } from '../../../shared/stores/countdowns.ts'
 import type { Filled } from '../../../shared/stores/navigation.ts'
+import { hasUsage } from '../../answers/answers.ts'
 import { pictureOf } from '../../pictures/pictures.ts'
 import CountdownRow from '../CountdownRow.vue'
 import { hasFiles } from '../has-files.ts'
@@ -45,6 +46,9 @@ const isFolded = computed(() => props.hasFinding && !wantsFacts.value)
         >
           Files
         </FoldedEntry>
+        <FoldedEntry v-if="hasUsage(object)" title="Look closer" @click="$emit('ask', 'usage')"
+          >Usage over time</FoldedEntry
+        >
         <FoldedEntry data-entry="questions" :aria-expanded="showsQuestions" @click="showsQuestions = !showsQuestions">
           Ask a question about this {{ noun }}
         </FoldedEntry>
@@ -54,6 +58,9 @@ const isFolded = computed(() => props.hasFinding && !wantsFacts.value)
         </FoldedEntry>
       </div>
     </template>
+    <FoldedEntry v-else-if="hasUsage(object)" title="Look closer" @click="$emit('ask', 'usage')"
+      >Usage over time</FoldedEntry
+    >
     <ObjectFacts
       :folded="isFolded"
       :object="object"

@@ -1,3 +1,4 @@
+import { throttledShareMax } from '../../../../preload/contract/topics/pod-interior.ts'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { failingStage } from '../../../../main/explain/diagnosis/judges/container.ts'
@@ -166,9 +167,6 @@ const recentRestart: Rule = (container, circumstances) => {
   const isRecent = last && last.end === undefined && last.start > circumstances.now - recentMs
   return isRecent && container.status?.restartCount ? ended(container, circumstances, container.mark) : undefined
 }
-
-/** As in the CPUThrottlingHigh alert of kube-prometheus. */
-const throttledShareMax = 0.25
 
 const throttled: Rule = (container) => {
   const share = container.interior?.usage?.throttledShare ?? 0

@@ -174,6 +174,9 @@ answer.capacity: how full is the cluster, node capacity, free cpu, memory left, 
 answer.eviction: who is evicted first, eviction order, which pod gets killed first, memory pressure victims,
   qos ranking, why was it evicted, what if the node runs out of memory, node pressure, who gets kicked out,
   will my pod be evicted, pods at risk, eviction priority
+answer.usage: usage over time, usage chart, memory graph, cpu graph, cpu history, memory history, is memory growing,
+  is there a memory leak, is it throttled, cpu throttling, plot cpu and memory, usage against its limit, cpu spike,
+  how much memory has the pod used, how much cpu has the pod used, memory trend, peak memory, metrics over time
 answer.quota: who uses the quota, quota exceeded, how much quota is left, namespace budget, quota usage, quota is full,
   what counts against the quota, over the limit in my namespace, remaining allowance, what eats the quota,
   quota breakdown, hit the quota

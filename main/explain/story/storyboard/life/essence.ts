@@ -1,4 +1,4 @@
-/** Reduces an object to what its states and edits need, so that a heartbeat makes no new version. */
+/** Reduces an object to what its states, edits and usage chart need, so that a heartbeat makes no new version. */
 import type * as Api from '../../../../api/generated/types.ts'
 import { conditionsOf } from '../../../objects/health.ts'
 import type { ApiObject } from '../../../objects/object.ts'
@@ -15,30 +15,36 @@ const conditionsIn = (object: ApiObject): object[] =>
 const containersIn = (spec: Api.PodSpec | undefined): object[] | undefined =>
   spec?.containers?.map(({ name, image, resources }) => ({ name, image, resources }))
 
+const exitIn = ({ terminated }: Api.ContainerState = {}): object | undefined =>
+  terminated && { reason: terminated.reason, exitCode: terminated.exitCode, finishedAt: terminated.finishedAt }
+
 function containerStatus({
   name,
   restartCount,
   ready,
   started,
-  state: { running, waiting, terminated } = {},
+  resources,
+  state = {},
+  lastState,
 }: Api.ContainerStatus): object {
-  const exit = terminated && {
-    reason: terminated.reason,
-    exitCode: terminated.exitCode,
-    finishedAt: terminated.finishedAt,
-  }
+  const { running, waiting } = state
   return {
     name,
     restartCount,
     ready,
     started,
-    state: { running, waiting: waiting && { reason: waiting.reason }, terminated: exit },
+    resources,
+    state: { running, waiting: waiting && { reason: waiting.reason }, terminated: exitIn(state) },
+    lastState: lastState?.terminated && { terminated: exitIn(lastState) },
   }
 }
 
 function bodyOf(object: ApiObject): object {
   const type = typeOf(object)
-  if (type === 'Node') return { spec: object.spec, status: { conditions: conditionsIn(object) } }
+  if (type === 'Node') {
+    const { cpu, memory } = (object as Api.Node).status?.allocatable ?? {}
+    return { spec: object.spec, status: { conditions: conditionsIn(object), allocatable: { cpu, memory } } }
+  }
   if (type === 'Pod') {
     const { spec, status = {} } = object as Api.Pod
     return {
@@ -46,7 +52,12 @@ function bodyOf(object: ApiObject): object {
         nodeName: spec?.nodeName,
         schedulingGates: spec?.schedulingGates,
         containers: containersIn(spec),
-        initContainers: spec?.initContainers?.map(({ name, restartPolicy }) => ({ name, restartPolicy })),
+        initContainers: spec?.initContainers?.map(({ name, restartPolicy, resources }) => ({
+          name,
+          restartPolicy,
+          resources,
+        })),
+        resources: spec?.resources,
       },
       status: {
         phase: status.phase,
