@@ -7,9 +7,8 @@ import { typeName } from '../objects/relations/object-reader.ts'
 import { trailKey, type LifeSource, type SeenVersion } from '../story/storyboard/life/source.ts'
 import { sumBounds } from './bounds.ts'
 import { findPodMarks, findScalings } from './marks.ts'
-import { usageRetention, type UsageLog } from './usage-log.ts'
+import { usageRetention, type UsageLog } from '../objects/usage-log.ts'
 
-export const metricsService = 'v1beta1.metrics.k8s.io'
 const marksMax = 300
 
 export interface UsageSource extends Pick<LifeSource, 'trails' | 'since'> {

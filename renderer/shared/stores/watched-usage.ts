@@ -4,7 +4,7 @@ import type { NodeMetrics, PodMetrics } from '../../../main/api/generated/types.
 import { bytesOf, parseQuantity } from '../../../main/api/machinery/quantity.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { trailKey } from '../../../main/explain/story/storyboard/life/source.ts'
-import { UsageLog } from '../../../main/explain/usage/usage-log.ts'
+import { UsageLog } from '../../../main/explain/objects/usage-log.ts'
 import type { UsageReading } from '../../../preload/contract/topics/usage.ts'
 import { ApiError, readJson } from '../api/client.ts'
 import { resourcePath, useDiscovery, type Resource } from '../api/discovery.ts'
@@ -21,7 +21,7 @@ export const polledPodsMax = 2_000
 function listReadings({ metadata, usage, containers }: Metrics): UsageReading[] {
   return (containers ?? [{ name: '', usage }]).map((part) => ({
     key: trailKey(metadata.namespace, metadata.name),
-    container: part.name,
+    container: part.name ?? '',
     cpu: Number(parseQuantity(part.usage?.['cpu'] ?? 0)?.nano ?? 0),
     memory: bytesOf(part.usage?.['memory']),
   }))

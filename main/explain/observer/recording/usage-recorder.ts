@@ -7,8 +7,7 @@ import { objectKey } from '../../../api/machinery/object.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Machine } from '../../../kernel/machine.ts'
 import { knownRuntimeState } from '../../../node/runtime/state.ts'
-import { metricsService } from '../../usage/usage-chart.ts'
-import { UsageLog, type Throttling } from '../../usage/usage-log.ts'
+import { metricsService, UsageLog, type Throttling } from '../../objects/usage-log.ts'
 import { UsageMeter } from '../pod-interior/usage-meter.ts'
 
 const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }

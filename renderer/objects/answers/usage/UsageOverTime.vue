@@ -168,8 +168,9 @@ function move(event: KeyboardEvent): void {
   outline: none;
 }
 .answer > .usage {
-  height: 480px;
-  padding: 0;
+  height: 500px;
+  margin-inline: -6px;
+  padding: 0 6px;
 }
 figcaption {
   display: flex;
@@ -191,6 +192,8 @@ figcaption :is(.button, .field) {
   display: flex;
   flex: 1;
   flex-direction: column;
+  margin-inline: -6px;
+  padding-inline: 6px;
   outline-offset: -1px;
 }
 .readout {

@@ -3,7 +3,7 @@ import { computed, useTemplateRef } from 'vue'
 import { clockText } from '../../../../main/text/time.ts'
 import type { UsageChart, UsageMark, UsageSample } from '../../../../preload/contract/topics/usage.ts'
 import { useSize } from '../../../dashboards/picture/use-size.ts'
-import { cpuText, memoryText } from '../../../shared/format/resources.ts'
+import { memoryText } from '../../../shared/format/resources.ts'
 import { buildTimeAxis, drawSteps, figureText, findTop, labelMarks, splitRuns, type Resource } from './plot.ts'
 
 /** One resource over time, from zero, with its request, its limit and what happened. */
@@ -17,12 +17,13 @@ const props = defineProps<{
 const emit = defineEmits<{ point: [time: number | undefined, msPerPixel: number] }>()
 const size = useSize(useTemplateRef('plot'))
 /** In pixels. */
-const labelSize = { width: 96, height: 16 }
+const labelSize = { width: 104, height: 16 }
 const axis = computed(() => buildTimeAxis(props.chart))
 const top = computed(() => findTop(props.chart, props.resource))
 const x = (time: number): number => axis.value.x(time)
 const y = (amount: number): number => 100 - (100 * amount) / top.value
-const boundText = (amount: number): string => (props.resource === 'cpu' ? cpuText(amount / 1e6) : memoryText(amount))
+const boundText = (amount: number): string =>
+  props.resource === 'cpu' ? figureText('cpu', amount) : memoryText(amount)
 
 const runs = computed(() => {
   // A pod's next run does not continue the one that ended.
@@ -144,7 +145,7 @@ function point({ currentTarget, clientX }: PointerEvent): void {
 }
 .plot {
   position: relative;
-  margin: 24px 132px 24px 56px;
+  margin: 24px 140px 24px 56px;
   border-bottom: 1px solid var(--hairline-strong);
 }
 .plot > *,

@@ -87,11 +87,12 @@ export function labelMarks(
   }
   return groups.map((group) => {
     const { kind, label } = group.at(-1)!
-    const isAlike = group.every((each) => each.kind === kind)
-    const several = isAlike ? `${kind} ×${group.length}` : `${group.length} events`
+    const kinds = [...new Set(group.map((each) => each.kind))]
+    const several = kinds.length === 1 ? `${kind} ×${group.length}` : kinds.join(', ')
     return {
       left: x(group[0]!.time),
-      text: group.length === 1 ? label : several,
+      // Several scalings are named by where they ended.
+      text: group.length === 1 || kinds.join() === 'scaled' ? label : several,
       isTrouble: group.some((each) => each.kind !== 'scaled'),
     }
   })

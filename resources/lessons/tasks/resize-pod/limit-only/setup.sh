@@ -7,7 +7,10 @@ metadata: {name: render}
 spec:
   terminationGracePeriodSeconds: 1
   containers:
-  - {name: main, image: busybox, command: [sleep, infinity], resources: {limits: {cpu: 100m, memory: 64Mi}}}
+  - {name: main, image: polinux/stress, command: [stress, --cpu, '1'], resources: {limits: {cpu: 100m, memory: 64Mi}}}
 EOF
 kubectl wait --for=condition=Ready pod/render
+# The chart of the next step needs a few samples.
+eventually kubectl top pod render
+sleep 30
 forget_history
