@@ -9,6 +9,7 @@ import { coalesce } from '../../shared/api/shared.ts'
 import { isAvailable, isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useWatchedPast } from '../../shared/stores/watched-past.ts'
@@ -19,8 +20,9 @@ import type { DiskUsage, Usage } from './usage.ts'
 const refreshMs = 5_000
 const diskPollMs = 15_000
 
-/** Reads again when `inputs` change, and as the shown instant moves. Nothing is read while they are undefined. */
+/** Reads again when `inputs` or pods change, and as the shown instant moves. Undefined inputs read nothing. */
 function useReading<T>(inputs: () => string | undefined, read: () => Promise<T>): ShallowRef<T | Error | undefined> {
+  const cluster = useCluster()
   const time = useTime()
   const answer = shallowRef<T | Error>()
   let reads = 0
@@ -37,7 +39,8 @@ function useReading<T>(inputs: () => string | undefined, read: () => Promise<T>)
     () => Math.min(refreshMs, Math.max(300, 10 * tookMs)),
     () => void refresh(),
   )
-  watch([inputs, viewedAt, () => Math.floor(time.now / refreshMs), () => time.paused], () => reload.schedule())
+  const period = (): number => Math.floor(time.now / refreshMs)
+  watch([inputs, viewedAt, period, () => time.paused, () => cluster.pods], () => reload.schedule())
   void refresh()
   onScopeDispose(() => reload.cancel())
   return answer

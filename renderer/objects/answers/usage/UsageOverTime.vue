@@ -55,12 +55,12 @@ const plots = computed(() => {
 const status = computed(() => {
   const failure = watched?.failures.get(props.object.kind === 'Node' ? 'NodeMetrics' : 'PodMetrics')
   if (failure) return `The metrics API could not be read: ${failure.message}`
-  const { state = 'measured', samples = [] } = chart.value ?? {}
+  const { state = 'unsampled', samples = [] } = chart.value ?? {}
   const latest = samples.at(-1)
-  return (
-    describeState(state, props.object.kind) ??
-    (latest ? `Last sample: ${describeSample(latest, props.object.kind)}` : '')
-  )
+  if (state !== 'measured') return describeState(state, props.object.kind)
+  return latest
+    ? `Last sample: ${describeSample(latest, props.object.kind)}`
+    : describeState('unsampled', props.object.kind)
 })
 const gaps = computed(() => {
   if (!watched) return []
@@ -111,18 +111,10 @@ function move(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <figure class="usage" aria-label="Usage over time" tabindex="-1" :aria-busy="!answer">
+  <figure class="usage answer-frame" aria-label="Usage over time" tabindex="-1" :aria-busy="!answer">
     <DiagnosisGate>
       <template v-if="chart">
-        <figcaption>
-          <p class="second">Usage in the {{ buildTimeAxis(chart).minutes }} minutes up to {{ clockText(chart.at) }}</p>
-          <select v-if="containers.length > 1" v-model="container" class="field" aria-label="Container">
-            <option value="">All containers</option>
-            <option v-for="name in containers" :key="name">{{ name }}</option>
-          </select>
-          <WholePictureButton />
-          <CommandHint :command="buildTopCommand(query)" />
-        </figcaption>
+        <p class="verdict selectable">{{ readout }}</p>
         <PartialNotice :gaps="gaps" />
         <div
           class="plots"
@@ -146,7 +138,15 @@ function move(event: KeyboardEvent): void {
             @point="point"
           />
         </div>
-        <p class="readout selectable">{{ readout }}</p>
+        <figcaption>
+          <p class="second">Usage in the {{ buildTimeAxis(chart).minutes }} minutes up to {{ clockText(chart.at) }}</p>
+          <select v-if="containers.length > 1" v-model="container" class="field" aria-label="Container">
+            <option value="">All containers</option>
+            <option v-for="name in containers" :key="name">{{ name }}</option>
+          </select>
+          <WholePictureButton />
+          <CommandHint :command="buildTopCommand(query)" />
+        </figcaption>
       </template>
       <EmptyState v-else-if="answer" title="Usage could not be read">{{ (answer as Error).message }}</EmptyState>
       <EmptyState v-else title="Reading" busy />
@@ -195,9 +195,6 @@ figcaption :is(.button, .field) {
   margin-inline: -6px;
   padding-inline: 6px;
   outline-offset: -1px;
-}
-.readout {
-  min-height: 1.4em;
 }
 @container usage (height < 330px) and (width >= 760px) {
   .plots {

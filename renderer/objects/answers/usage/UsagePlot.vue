@@ -30,7 +30,7 @@ const runs = computed(() => {
   const breaks = props.kind === 'Pod' ? props.chart.marks : []
   return splitRuns(props.chart.samples, breaks).map((run) => {
     const line = `M${run.map((sample) => `${x(sample.time)} ${y(sample[props.resource])}`).join('L')}h0`
-    return { line, area: `${line}V100H${x(run[0]!.time)}Z` }
+    return { line, isDot: run.length === 1, area: `${line}V100H${x(run[0]!.time)}Z` }
   })
 })
 /** A share is measured since the sample before. */
@@ -92,7 +92,7 @@ function point({ currentTarget, clientX }: PointerEvent): void {
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         <path v-for="({ area }, index) in runs" :key="index" class="area" :d="area" />
         <path v-for="{ part, path } in lines" :key="part" :class="part" :d="path" />
-        <path v-for="({ line }, index) in runs" :key="index" class="used" :d="line" />
+        <path v-for="({ line, isDot }, index) in runs" :key="index" class="used" :class="{ dot: isDot }" :d="line" />
       </svg>
       <span class="amount" style="top: 0">{{ boundText(top) }}</span>
       <span class="amount" style="top: 100%">0</span>
@@ -173,6 +173,9 @@ path.request {
   stroke-width: 2.5;
   stroke-linecap: round;
   stroke-linejoin: round;
+}
+.used.dot {
+  stroke-width: 6;
 }
 .area {
   fill: var(--workload-0);

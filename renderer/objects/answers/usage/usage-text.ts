@@ -24,9 +24,8 @@ export function describeSample({ cpu, memory, count, throttled }: UsageSample, k
 }
 
 /** Says why there is no figure for the chart's last instant. */
-export function describeState(state: UsageChart['state'], kind: string): string | undefined {
+export function describeState(state: Exclude<UsageChart['state'], 'measured'>, kind: string): string {
   return {
-    measured: undefined,
     unsampled:
       'There is no current sample. metrics-server needs up to a minute after a start, and a kubelet that answers.',
     stopped: kind === 'Pod' ? 'The pod is not running, so it has no usage.' : 'None of its pods is running.',

@@ -6,4 +6,4 @@ kubectl scale deployment encoder --replicas=1
 kubectl rollout status deployment/encoder
 # The chart needs a few samples.
 eventually prints encoder kubectl top pods
-sleep 30
+sleep 90

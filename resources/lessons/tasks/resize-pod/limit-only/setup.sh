@@ -12,5 +12,5 @@ EOF
 kubectl wait --for=condition=Ready pod/render
 # The chart of the next step needs a few samples.
 eventually kubectl top pod render
-sleep 30
+sleep 90
 forget_history
