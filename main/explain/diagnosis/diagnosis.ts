@@ -5,6 +5,7 @@ import { typeWord } from '../objects/change-commands.ts'
 import type { ApiObject } from '../objects/object.ts'
 import { buildCommand, type Flags } from '../../text/build-command.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
+import { cutShort } from '../../text/cut.ts'
 import { code } from '../../text/marked-text.ts'
 import type { Assumption } from '../../api/machinery/assumption.ts'
 
@@ -86,7 +87,7 @@ export function reportText({
   message,
 }: { readonly reason?: string | undefined; readonly message?: string | undefined } = {}): string {
   const text = (message ?? '').trim()
-  const words = text.length > messageLengthMax ? `${text.slice(0, messageLengthMax)}…` : text
+  const words = cutShort(text, messageLengthMax)
   return `${reason ? ` (${code(reason)})` : ''}${words && `: ${code(words)}`}.`
 }
 

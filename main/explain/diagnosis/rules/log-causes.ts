@@ -1,5 +1,6 @@
 /** The only place that reads applications' logs. A log is evidence, so a field that it points to is only suspected. */
 import { isNear } from '../../../api/machinery/nearest-name.ts'
+import { cutShort } from '../../../text/cut.ts'
 import { code } from '../diagnosis.ts'
 import { withoutValue } from './advice.ts'
 import { commandInputs, mountedFiles, occurrences, pathsIn, variablesOf, type Occurrence } from './container-inputs.ts'
@@ -47,7 +48,7 @@ function messageInJson(line: string): string | undefined {
 /** Quotes the error without a timestamp and process ID, so that the finding stays the same from one run to the next. */
 export function quoted(error: string): string {
   const text = messageInJson(error) ?? error.replace(/^.*\d\d:\d\d:\d\d\S* (\[\w+\] )?(\d+#\d+: )?/, '')
-  return code(text.length > quoteMax ? `${text.slice(0, quoteMax)}…` : text.trim())
+  return code(cutShort(text.trim(), quoteMax))
 }
 
 function isPrinted({ line }: Occurrence, word: string): boolean {

@@ -50,7 +50,7 @@ export function admissionText(
     }
     case 'pod-security':
       return {
-        text: `namespace ${code(namespace)} enforces the Pod Security level ${code(refusal.level)}, which this pod does not meet. Correct the pod's settings for ${listOf(refusal.checks, 'and', 4)}`,
+        text: `namespace ${code(namespace)} enforces the Pod Security level ${code(refusal.level)}, which this pod does not meet. To be admitted, a pod needs other settings for ${listOf(refusal.checks, 'and', 4)}`,
       }
     case 'missing-object': {
       const { kind, name } = refusal

@@ -5,6 +5,8 @@ import type { KubectlRun } from './run.ts'
 
 /** Flags whose values often have spaces. */
 const textFlags = ['schedule', 'from-literal', 'env', 'description', 'annotations', 'annotation']
+/** Flags whose values are JSON or YAML, in which double quotes are part of the value. */
+const documentFlags = ['patch', 'overrides']
 
 /** Quotes a value that the shell has split. It reads the typed words, because the shell has expanded `*` in `argv`. */
 export function unquotedValue({ root, typedWords, end, argv }: KubectlRun): SyntaxRepairs | undefined {
@@ -13,17 +15,21 @@ export function unquotedValue({ root, typedWords, end, argv }: KubectlRun): Synt
   const typed = read(root, words)
   for (const { flag, index, length, value } of typed.flags) {
     const last = index + length - 1
-    if (!flag || !textFlags.includes(flag.name) || !value || /["']/.test(typedWords[last]?.text ?? '')) continue
+    if (!flag || !value) continue
+    const start = typedWords[last]?.text ?? ''
+    const isDocument = documentFlags.includes(flag.name) && /^[^']*[:,{[]$/.test(start)
+    if (!isDocument && (!textFlags.includes(flag.name) || /["']/.test(start))) continue
     let count = 0
     while (typed.args.some((word) => word.index === last + count + 1)) count++
-    const rest = words.slice(last + 1, last + 1 + count)
+    const parts = isDocument ? typedWords.map(({ text }) => text) : words
+    const rest = parts.slice(last + 1, last + 1 + count)
     const isWhole = flag.name === 'schedule' ? count === 4 : count > 0 && count < typed.args.length
     // Another pair needs a flag of its own.
-    if (!isWhole || rest.some((word) => word.includes('='))) continue
+    if (!isWhole || rest.some((word) => word.includes(isDocument ? "'" : '='))) continue
     const files = end === typed.end ? '' : `, and replaced ${code('*')} with file names`
     const certain = syntax(
-      `The shell split the value of ${code(`--${flag.name}`)} at its spaces${files}. Put the value in quotes`,
-      words.toSpliced(last, count + 1, [words[last], ...rest].join(' ')),
+      `The shell split the value of ${code(`--${flag.name}`)} at its spaces${files}. Put the value in ${isDocument ? 'single ' : ''}quotes`,
+      words.toSpliced(last, count + 1, [parts[last], ...rest].join(' ')),
     )
     return { repairs: [[certain]], certain, otherwise: syntax(certain.text) }
   }

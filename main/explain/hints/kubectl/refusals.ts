@@ -1,7 +1,5 @@
 /** A request that the API server refused. */
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
-import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
-import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { controllerOf } from '../../../api/machinery/object.ts'
 import { hasCause, StatusError } from '../../../api/machinery/status-error.ts'
 import { failureIn } from '../../../api/machinery/typed-failure.ts'
@@ -11,19 +9,19 @@ import { causeOf } from '../../../kernel/failure-cause.ts'
 import { code, plain, state, syntax, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
-import { entryNear, examine } from '../manifest/document.ts'
-import { misspelling, schemaProblem } from '../manifest/fields.ts'
+import { entryNear } from '../manifest/document.ts'
 import { invalidField, serverSays } from '../manifest/invalid.ts'
 import { layoutMistake } from '../manifest/layout.ts'
 import { atField, atLine, nameIn, type Manifest } from '../manifest/manifests.ts'
 import { withoutRepairs, type SyntaxRepairs } from '../syntax/diagnosis.ts'
-import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import { forbidden, unauthenticated } from './access.ts'
 import { admissionText } from './admission.ts'
 import { wrongSelector } from './empty.ts'
 import { missingObject } from './names.ts'
 import { missingNamespace, pathWithoutNamespace } from './namespaces.ts'
-import type { KubectlRun } from './run.ts'
+import { unknownContainer, wrongPatch } from './patches.ts'
+import { wrongResize } from './resize.ts'
+import { scopeWords, type KubectlRun } from './run.ts'
 import { unsupportedKind } from './types.ts'
 import { objectOf } from '../base/resource-objects.ts'
 
@@ -60,7 +58,12 @@ function alreadyExists(run: KubectlRun, resource: DiscoveredResource, namespace:
     )
   const object = objectOf(run.cluster.snapshot, resource, namespace, name)
   if (object?.metadata.deletionTimestamp) return state(`${fact}, and is still being deleted. Wait until it is gone`)
-  if (run.verb === 'expose') return state(`${fact}. Give the new Service another name with ${code('--name')}`)
+  if (run.verb === 'expose') {
+    const remove = ['kubectl', 'delete', 'service', name, ...scopeWords(run)].join(' ')
+    return state(
+      `${fact}. To replace it, run ${code(remove)} first. To add a second Service, choose its name with ${code('--name')}`,
+    )
+  }
   if (resource.kind === 'Namespace') return state(`${fact}. You can use it as it is`)
   const change =
     object && !controllerOf(object)
@@ -69,8 +72,11 @@ function alreadyExists(run: KubectlRun, resource: DiscoveredResource, namespace:
   return state(`${fact}. Choose another name${change}`)
 }
 
-function invalid(run: KubectlRun, resource: DiscoveredResource, { error }: Refusal): SyntaxRepairs | undefined {
+function invalid(run: KubectlRun, resource: DiscoveredResource, { error, info }: Refusal): SyntaxRepairs | undefined {
   const write = rejectedWriteOf(error)
+  const ofContainers =
+    write && (unknownContainer(run, resource, write) ?? wrongResize(run, resource, write, info.subresource))
+  if (ofContainers) return ofContainers
   const [cause] = error.status.details?.causes ?? []
   // Allocators, such as that of node ports, report a field without the object.
   const allocated = cause?.field
@@ -84,61 +90,18 @@ function invalid(run: KubectlRun, resource: DiscoveredResource, { error }: Refus
     const repairs = typo ? replacements(run.argv, ...typo).map((argv) => syntax(capitalized(text), argv)) : []
     return { repairs: [repairs], otherwise: (isImmutable ? state : syntax)(capitalized(text)) }
   }
+  if (entryNear(manifest, field)?.node.tag.startsWith('!'))
+    return withoutRepairs(
+      atField(
+        manifest,
+        field,
+        'YAML reads a word that starts with `!` as a tag, not as text. Put the whole value in double quotes',
+      ),
+    )
   const near = manifest.problems[0]?.line ?? entryNear(manifest, field)?.line ?? 0
   const layout = isImmutable || typo ? undefined : layoutMistake(run.cluster, manifest, near)
   return withoutRepairs(
     layout ? atLine(manifest, layout) : atField(manifest, field, text, isImmutable || !write ? 'cluster' : 'syntax'),
-  )
-}
-
-/** Explains a patch that is not JSON, is of another type, or does not fit the schema. */
-export function wrongPatch(run: KubectlRun, resource: DiscoveredResource): SyntaxRepairs | undefined {
-  const text = useOf(run, 'patch')?.value
-  const type = useOf(run, 'type')?.value ?? 'strategic'
-  if (run.verb !== 'patch' || text === undefined) return undefined
-  if (/^[^{[\n]*\\n/.test(text) && !text.includes('\n'))
-    return withoutRepairs(
-      syntax(
-        `The shell passes ${code('\\n')} on as two characters, not as a line break. Write the patch as JSON, or on several lines`,
-      ),
-    )
-  let patch: unknown
-  try {
-    patch = /^\s*\{/.test(text) ? parseJson(text) : parseYaml(text)
-  } catch (error) {
-    if (!(error instanceof DecodeError)) throw error
-    const open = text.split('{').length - text.split('}').length
-    if (!text.includes('"'))
-      return withoutRepairs(
-        syntax(
-          'The patch must be JSON, with its keys in double quotes. Put single quotes around the whole patch, so that the shell keeps the double quotes',
-        ),
-      )
-    if (open <= 0) return withoutRepairs(syntax('The patch is not valid JSON. Check its quotes, commas and brackets'))
-    const lacking = `The patch is missing ${open === 1 ? 'a closing brace' : `${open} closing braces`}. Add ${code('}'.repeat(open))} at the end`
-    return { repairs: [[syntax(lacking, withFlag(run, 'patch', text + '}'.repeat(open)))]], otherwise: syntax(lacking) }
-  }
-  const retyped = (sentence: string, to: string): SyntaxRepairs => ({
-    repairs: [[syntax(sentence, withFlag(run, 'type', to))]],
-    otherwise: syntax(sentence),
-  })
-  if (Array.isArray(patch))
-    return type === 'json'
-      ? undefined
-      : retyped(`This patch is a list of operations, which makes it a JSON patch. Add ${code('--type=json')}`, 'json')
-  if (type === 'json')
-    return retyped(
-      `${code('--type=json')} expects a list of operations, but this is a merge patch. Use ${code('--type=merge')}`,
-      'merge',
-    )
-  if (type === 'strategic' && !resource.builtIn)
-    return retyped(`Custom resources do not support the default patch type. Add ${code('--type=merge')}`, 'merge')
-  const apiVersion = [resource.group, resource.version].filter(Boolean).join('/')
-  const document = examine(run.cluster, [JSON.stringify({ apiVersion, kind: resource.kind, ...(patch as object) })])
-  const problem = document.problems.find(({ key }) => !key.startsWith('$'))
-  return (
-    problem &&
-    withoutRepairs(syntax(`In the patch, ${(misspelling(problem) ?? schemaProblem(document, problem)).text}`))
   )
 }
 
@@ -160,9 +123,13 @@ export function refused(run: KubectlRun, refusal: Refusal): SyntaxRepairs | unde
     )
   const admission = failureIn(error, 'admission')
   const rule = admission && admissionText(cluster, namespace, admission)
+  // A mistake in a patch may leave in place the very value that admission refuses.
   if (rule)
-    return withoutRepairs(
-      manifest && rule.field ? atField(manifest, rule.field, rule.text, 'cluster') : state(capitalized(rule.text)),
+    return (
+      wrongPatch(run, resource) ??
+      withoutRepairs(
+        manifest && rule.field ? atField(manifest, rule.field, rule.text, 'cluster') : state(capitalized(rule.text)),
+      )
     )
   switch (error.reason) {
     case 'NotFound':

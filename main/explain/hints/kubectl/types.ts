@@ -1,5 +1,6 @@
 /** A word that is not a resource type, and a kind that a command does not work on. */
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code, didYouMean, listOf, only, plain, state, syntax, withArticle, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
@@ -34,6 +35,12 @@ export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
   const problem = `There is no resource type ${code(typed)}`
   const missing = run.files.kindOf(typed) === 'file' ? undefined : missingType(cluster, typed)
   if (missing) return { repairs: [], otherwise: state(`${problem}. ${missing}`) }
+  if (run.name === 'kubectl create job' && useOf(run, 'from')?.value === typed) {
+    const otherwise = syntax(
+      `${code('--from')} needs the type before the name. Write ${code(`--from=cronjob/${typed}`)}`,
+    )
+    return { repairs: [[{ ...otherwise, argv: withFlag(run, 'from', `cronjob/${typed}`) }]], otherwise }
+  }
   const known = [...cluster.resources.flatMap(namesOf), 'all']
   // Every two-letter word is one typo away from some short name, so the types that it begins are likelier.
   const begun =

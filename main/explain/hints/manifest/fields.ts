@@ -80,12 +80,20 @@ export function typeProblem(cluster: ClusterState, { value, entries }: Document)
   return { line: lineOf('kind'), text: `this cluster has no kind ${code(kind)}. ${remedy}` }
 }
 
+/** Finds each `a:1` between braces, which YAML reads as a key without a value. In a map, the schema allows such a key. */
+export function unspacedKeys({ entries }: Document): (LineAdvice & { readonly key: string })[] {
+  return entries
+    .filter(({ key, node }) => /^[\w./-]+:\S/.test(key) && node.kind === 'plain' && /^(?:null)?$/.test(node.text))
+    .map(({ key, line }) => ({ key, line, text: spaceAfterColon(key) }))
+}
+
+const spaceAfterColon = (key: string): string =>
+  `YAML needs a space after each colon. Write ${code(key.replace(':', ': '))}`
+
 /** Finds the field that an unknown field is a typo for. */
 export function misspelling(problem: SchemaViolation): LineAdvice | undefined {
   if (problem.type !== 'unknown-field') return undefined
-  // Between braces, YAML reads `a:1` as one key.
-  const [, key, value] = /^([\w./-]+):(\S.*)$/.exec(problem.key) ?? []
-  if (key) return { line: problem.line, text: `YAML needs a space after each colon. Write ${code(`${key}: ${value}`)}` }
+  if (/^[\w./-]+:\S/.test(problem.key)) return { line: problem.line, text: spaceAfterColon(problem.key) }
   const meant = only(nearestNames(problem.key, problem.within.fields.keys()))
   const owner = problem.parent ? code(problem.parent) : 'the object'
   return meant

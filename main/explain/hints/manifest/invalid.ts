@@ -12,6 +12,7 @@ import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { changeAtSource } from '../base/owners.ts'
 import { anyShape, type Shape } from '../base/shape.ts'
 import { validationErrors } from '../base/validation.ts'
+import { celMistake } from './cel.ts'
 
 export interface InvalidField {
   readonly field: string
@@ -144,6 +145,8 @@ function validName(
   return { field, text, typo: [typed, name] }
 }
 
+const cronFields = 'Write the minute first, and then the hour, the day of the month, the month and the day of the week'
+
 export function invalidField(
   cluster: ClusterState,
   resource: DiscoveredResource,
@@ -158,7 +161,7 @@ export function invalidField(
     const change = errors.find((each) => !asNew.some((other) => other.field === each.field && other.type === each.type))
     if (change) return immutable(cluster, resource, object, old, change)
   }
-  const related = mismatch(object as Workload, error)
+  const related = mismatch(object as Workload, error) ?? celMistake(field, badValue)
   if (related) return { field, text: related }
   const shape = stepsOf(field).reduce(shapeAt, resource.shape())
   const values = shape.is === 'scalar' ? shape.values : undefined
@@ -182,8 +185,9 @@ export function invalidField(
   if (renamed) return renamed
   const isShown =
     (typeof badValue === 'string' || typeof badValue === 'number') && badValue !== '' && resource.kind !== 'Secret'
+  const form = field === 'spec.schedule' && resource.kind === 'CronJob' ? `. ${cronFields}` : ''
   return {
     field,
-    text: `${code(field)} ${isShown ? `cannot be ${shown(badValue)}` : 'is not valid'}${why}`,
+    text: `${code(field)} ${isShown ? `cannot be ${shown(badValue)}` : 'is not valid'}${why}${form}`,
   }
 }

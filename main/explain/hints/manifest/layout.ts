@@ -126,6 +126,35 @@ export function typographicQuotes(cluster: ClusterState, document: Document): Li
     : { line, text: 'typographic quotes count as part of the text. Type straight quotes instead' }
 }
 
+interface Repair {
+  readonly edit: Edit
+  readonly result: Document
+}
+
+/** Explains a line that every repair makes part of the text that began above it. */
+function continuation(lines: readonly string[], line: number, repairs: readonly Repair[]): string | undefined {
+  const isText = ({ edit, result }: Repair): boolean =>
+    !edit.isPunctuation && !result.entries.some((entry) => entry.line === line)
+  const owner = repairs[0]?.result.entries.findLast((entry) => entry.line < line)
+  if (!owner?.key || !repairs.every(isText) || /^[ -]*[\w./-]+:(?: |$)/.test(lines[line] ?? '')) return undefined
+  const above = lines.slice(owner.line + 1, line).findLast(isContent)
+  const indent = above === undefined ? (lines[owner.line] ?? '').indexOf(owner.key) + 2 : indentOf(above)
+  return `this line continues the value of ${code(owner.key)}, so it must be further right than that key. Indent each line of the value by ${spaces(indent)}`
+}
+
+/** Names the indentation for each parent that a line could have. */
+function possibleParents(lines: readonly string[], line: number, repairs: readonly Repair[]): string {
+  const choices = new Map<string, number>()
+  for (const { edit, result } of repairs) {
+    const parent = result.entries.find((entry) => entry.line === line)?.parent
+    if (parent && !edit.isPunctuation) choices.set(parent, indentOf(result.lines[line] ?? ''))
+  }
+  const ways = [...choices].map(([parent, indent]) => `by ${spaces(indent)} for ${code(parent)}`)
+  const remedy =
+    ways.length === 2 ? `Indent it ${ways.join(', or ')}` : 'Line it up with the other fields of the same parent'
+  return `${labelOf(lines[line] ?? '')} is not indented correctly. ${remedy}`
+}
+
 /** Finds the one edit near a line that improves the document most. */
 export function layoutMistake(cluster: ClusterState, document: Document, near: number): LineAdvice | undefined {
   const { lines } = document
@@ -154,15 +183,11 @@ export function layoutMistake(cluster: ClusterState, document: Document, near: n
   // An edit that only trades one validation error for another explains nothing.
   if (!first || (before < 100 && first.cost >= 2)) return undefined
   const { line, text, isShift } = first.edit
-  if (new Set(best.map(({ result }) => JSON.stringify(result.value))).size > 1) {
-    const isOneLine = best.every(({ edit }) => edit.line === line)
-    return isOneLine
-      ? {
-          line,
-          text: `${labelOf(lines[line] ?? '')} is not indented correctly. Line it up with the other fields of the same parent`,
-        }
-      : undefined
-  }
+  const isOneLine = best.every(({ edit }) => edit.line === line)
+  const continued = isOneLine ? continuation(lines, line, best) : undefined
+  if (continued) return { line, text: continued }
+  if (new Set(best.map(({ result }) => JSON.stringify(result.value))).size > 1)
+    return isOneLine ? { line, text: possibleParents(lines, line, best) } : undefined
   const parent = first.result.entries.find((entry) => entry.line === line)?.parent
   return { line, text: isShift && parent ? `${text}, so that it belongs to ${code(parent)}` : text }
 }

@@ -8,7 +8,7 @@ import { code, withArticle, type Advice } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import type { Scene } from '../base/scene.ts'
 import { entryNear, examine, type Document } from './document.ts'
-import { misspelling, schemaProblem, typeProblem } from './fields.ts'
+import { misspelling, schemaProblem, typeProblem, unspacedKeys } from './fields.ts'
 import { layoutMistake, typographicQuotes, type LineAdvice } from './layout.ts'
 
 export interface Manifest extends Document {
@@ -162,7 +162,7 @@ export function unreadable(cluster: ClusterState, document: Document): LineAdvic
   if (second) return { line: second.line, text: 'a second object starts here. Put a line with `---` above it' }
   // kubectl accepts a repeated key.
   const problem = problems.find(({ type }) => type !== 'repeated')
-  if (!problem) return wrongQuantity(document) ?? notBase64(document) ?? unnamed(document)
+  if (!problem) return unspacedKeys(document)[0] ?? wrongQuantity(document) ?? notBase64(document) ?? unnamed(document)
   if (problem.type === 'wrong-type' && problem.key === 'matchLabels' && problem.wanted.is === 'scalar')
     return {
       line: problem.line,

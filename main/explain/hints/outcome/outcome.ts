@@ -7,7 +7,7 @@ import { pathText } from '../../objects/field-path.ts'
 import { code, plain, syntax, withFullStop, type Advice } from '../base/advice.ts'
 import type { Scene, Write } from '../base/scene.ts'
 import { kindAfterRun } from '../kubectl/extra-words.ts'
-import { wrongPatch } from '../kubectl/refusals.ts'
+import { wrongPatch } from '../kubectl/patches.ts'
 import { filenamesIn, kubectlRun, resourceIn, scopeWords, type KubectlRun } from '../kubectl/run.ts'
 import { tryKubectl } from '../kubectl/trial.ts'
 import { atField, manifestsOf, nameIn } from '../manifest/manifests.ts'
@@ -110,7 +110,9 @@ async function repaired(
 /** Explains a patch with a field that the API server drops. */
 function ignoredPatch(run: KubectlRun): Advice | undefined {
   const resource = run.verb === 'patch' ? resourceIn(run) : undefined
-  if (!resource || useOf(run, 'subresource')) return undefined
+  const subresource = useOf(run, 'subresource')?.value
+  // A resize takes a whole pod, but another subresource may have a schema of its own.
+  if (!resource || (subresource && subresource !== 'resize')) return undefined
   const isStatus =
     run.writes.length === 0 && /^\s*\{\s*"status"\s*:|"path"\s*:\s*"\/status\//.test(useOf(run, 'patch')?.value ?? '')
   if (isStatus && resource.subresources.includes('status'))

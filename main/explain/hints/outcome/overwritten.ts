@@ -2,13 +2,15 @@
 import type { Container, HorizontalPodAutoscaler, Pod } from '../../../api/generated/types.ts'
 import { spelling, useOf, withFlag, without } from '../../../api/machinery/flags/reading.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
-import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
+import { controllerOf } from '../../../api/machinery/object.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 import { fieldAt, valueAt } from '../../objects/field-path.ts'
 import { code, listOf, only, plain, syntax, type Advice } from '../base/advice.ts'
+import { containersOf } from '../base/containers.ts'
 import { changeAtSource, staticManifestOf } from '../base/owners.ts'
 import type { KubectlRun } from '../kubectl/run.ts'
+import { unspacedKeys } from '../manifest/fields.ts'
 import { atField, atLine, nameIn, unreadable } from '../manifest/manifests.ts'
 import { firstOf } from '../base/first-of.ts'
 import type { WriteMistake, WriteRule } from './write-rule.ts'
@@ -40,7 +42,7 @@ export function lostInManifest({ manifests, cluster, verb }: KubectlRun): Advice
       resource?.builtIn && problems.some(({ type }) => type === 'unknown-field')
         ? unreadable(cluster, manifest)
         : undefined
-    const found = lost ?? dropped
+    const found = lost ?? dropped ?? (resource?.builtIn && unspacedKeys(manifest)[0])
     if (found) return atLine(manifest, found)
     const idOf = (each: typeof value): string =>
       JSON.stringify([each['kind'], valueAt(each, 'metadata.namespace'), valueAt(each, 'metadata.name')])
@@ -75,12 +77,6 @@ export function ignoredFlag(run: KubectlRun): Advice | undefined {
     )
   })
 }
-
-const containersOf = (object: KubeObject | undefined): readonly Container[] =>
-  firstOf(
-    ['spec.template.spec', 'spec.jobTemplate.spec.template.spec'],
-    (path) => valueAt(object, `${path}.containers`) as Container[] | undefined,
-  ) ?? []
 
 const repositoryOf = ({ image = '' }: Container): string => image.replace(/[:@][^/]*$/, '')
 

@@ -7,6 +7,7 @@ import { programOf, type WatchedRequest } from './api-calls.ts'
 /** Beyond this, the oldest is forgotten. */
 const writesMax = 20
 const textMax = 400
+const specSubresources = ['resize', 'ephemeralcontainers']
 /** The error for a patch repeats the whole patch or object before it gives the reason. */
 const echoedPatch = /\bpatch: Invalid value: "(?:[^"\\]|\\.)*": /
 
@@ -26,11 +27,14 @@ export class RefusedWrites {
   /** Returns whether the list changed. */
   ended({ record, span, userRoot }: WatchedRequest, time: number): boolean {
     const { attributes, refusedName, admission, error } = record
-    if (!userRoot || !attributes || attributes.subresource || record.dryRun) return false
+    if (!userRoot || !attributes || record.dryRun) return false
     const { verb, group, resource, namespace } = attributes
     const name = shortText(refusedName || attributes.name, textMax)
     const code = Number(span.attributes.code)
     if (!['create', 'update', 'patch', 'delete'].includes(verb) || !name) return false
+    // These subresources change the spec, so a request to one is a newer attempt, whether or not it is accepted.
+    if (attributes.subresource)
+      return specSubresources.includes(attributes.subresource) && this.forget(group, resource, namespace, name)
     // A write that changes nothing is not stored, and yet replaces the refused one.
     if (code < 400) return this.forget(group, resource, namespace, name)
     const kind = this.#objects.kinds().find((each) => each.group === group && each.plural === resource)

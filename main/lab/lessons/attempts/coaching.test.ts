@@ -28,6 +28,8 @@ test.each([
   ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', { code: 'write-refused' }, true],
   ['Namespace shop has no label.', { code: 'write-refused', sentence: 'Namespace `shop` was not changed.' }, true],
   ['Namespace shop has no label.', { code: 'write-refused', sentence: 'Namespace `logs` was not changed.' }, false],
+  ['web.yaml is not valid YAML. Indent with spaces.', { code: 'write-refused' }, false],
+  ['Your changes to web.yaml are not in the cluster yet. Apply it.', { code: 'write-refused' }, false],
   ['The Gateway does not serve the wiki yet. Describe it.', {}, true],
   ['A request from frontend in shop times out.', dropped('`frontend` in namespace `shop`'), true],
   ['A request from frontend in shop times out.', dropped('`frontend` in namespace `default`'), false],

@@ -26,8 +26,9 @@ function isAboutAnother({ found = '' }: CheckLine, sentence: string): boolean {
 }
 
 function mayExplain({ code, culprit, sentence }: CheckFinding, line: CheckLine): boolean {
-  // The learner's correction may be what was refused.
-  if (code === 'write-refused') return !isAboutAnother(line, sentence)
+  // The learner's correction may be what was refused, unless the file has a newer one that the API server has not seen.
+  if (code === 'write-refused')
+    return !isAboutAnother(line, sentence) && !/is not valid YAML|are not in the cluster yet/.test(line.found ?? '')
   // A policy is meant to drop some calls, and the checks make those calls too.
   const isPlainDrop = code === 'dropped' && /^spec\.(?:in|e)gress$/.test(culprit?.field ?? '')
   return !hasOwnAdvice(line) && (!isPlainDrop || namesCaller(line, sentence))

@@ -51,7 +51,7 @@ export const setResourcesCommand: Command = {
           unknownChoice(
             'container',
             flags.text('containers'),
-            containers.map(({ name }) => name),
+            [...containers, ...(initContainers ?? [])].map(({ name }) => name),
           ),
         )
       const update = (list: readonly Container[]): Container[] =>

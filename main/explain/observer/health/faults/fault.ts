@@ -2,6 +2,7 @@ import type { CauseCode } from '../../../../../preload/contract/cause-codes.ts'
 import type { ComponentFault } from '../../../../../preload/contract/component-health.ts'
 import type { ShellCommand } from '../../../../../preload/contract/finding.ts'
 import { componentDeclarations, type ComponentName } from '../../../../../preload/contract/components.ts'
+import { firstWords, lastWords } from '../../../../text/cut.ts'
 import { commandText } from '../../../../text/shell-command.ts'
 import { bootedAt, type ObservedCluster } from '../facts/cluster.ts'
 import { flagsCommand, kubectl, kubeletLogAbout } from '../facts/commands.ts'
@@ -61,7 +62,7 @@ const quoteMax = 170
 /** Shortens a long message in the middle. The end stays, because that is where Go puts the innermost error. */
 function shortened(value: string | number): string {
   const text = String(value).replaceAll('`', "'").replace(/\s+/g, ' ').trim()
-  return text.length > quoteMax ? `${text.slice(0, 60)} … ${text.slice(63 - quoteMax)}` : text
+  return text.length > quoteMax ? `${firstWords(text, 60)} … ${lastWords(text, quoteMax - 63)}` : text
 }
 
 /** Marks a name or a message. */
