@@ -12,6 +12,7 @@ import { homeFolder, labNameProblem, productFolder } from './host/paths.ts'
 import {
   bareSpec,
   emptySpec,
+  exampleSpec,
   defaultSeed,
   haSpec,
   markExplicitSeed,
@@ -69,10 +70,11 @@ Flags:
   --safe               start with workloads stopped, to remove one that hangs or crashes the lab
   --lab NAME           name of the lab (default "standard"); its files are kept under that name
   --resume             open the last-used lab, unless other flags name or describe one
-  --spec FILE|standard|single|ha|bare|empty
+  --spec FILE|standard|single|ha|bare|empty|example
                        the cluster's nodes: a spec file or kind configuration, three workers, a single node,
                        three control-plane nodes and three workers, those six machines before kubeadm init,
-                       or a jump box, a server and two nodes with nothing installed
+                       a jump box, a server and two nodes with nothing installed,
+                       or a cloud that runs the example shop (in the lab "example", unless --lab names another)
   --nodes N            number of worker nodes of the standard, ha, bare and empty specs, up to ${workersMax}
   --kubernetes-version ${releases.join('|')}
                        the release that a new lab starts with (default ${defaultRelease}), or one of its patch versions
@@ -145,7 +147,7 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
   const lab =
     text('lab') ??
     (resume ? lastUsedLab(homeFolder()) : undefined) ??
-    (values.ephemeral ? ephemeralName(text('spec')) : 'standard')
+    (values.ephemeral ? ephemeralName(text('spec')) : text('spec') === 'example' ? 'example' : 'standard')
   const problem = labNameProblem(lab)
   if (problem) throw new UsageError(`--lab: ${problem}`)
   const seed = whole(text('seed'), 'seed', 0, 2 ** 32 - 1) ?? defaultSeed
@@ -240,7 +242,7 @@ async function checkReplay(path: string, headless: boolean): Promise<void> {
 }
 
 function ephemeralName(spec = 'standard'): string {
-  return ['standard', 'single', 'ha', 'bare', 'empty'].includes(spec) ? spec : 'custom'
+  return ['standard', 'single', 'ha', 'bare', 'empty', 'example'].includes(spec) ? spec : 'custom'
 }
 
 async function specOf(
@@ -255,6 +257,7 @@ async function specOf(
   if (spec === 'ha') return haSpec(lab, seed, nodes)
   if (nodes !== undefined) throw new UsageError('--nodes applies only to the standard, ha, bare and empty specs')
   if (spec === 'single') return singleSpec(lab, seed)
+  if (spec === 'example') return exampleSpec(lab, seed)
   // The parser takes a while to load, and few starts read a file.
   const { readSpecFile } = await import('./specs/read-spec-file.ts')
   try {

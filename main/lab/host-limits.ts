@@ -18,6 +18,7 @@ const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   downloads: 'downloads',
   etcd: null,
   exam: null,
+  example: null,
   exercise: 'exercises',
   faults: null,
   files: null,

@@ -75,7 +75,9 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     'lab.reset': () => restart(false, (lab) => lab.erase()),
     'lab.create': (request) =>
       change(async () => {
-        if (missingOn(launch.host, 'savedLabs')) return replace(request)
+        // Looking at the example must not cost the user their only lab.
+        const isExample = 'template' in request && request.template === 'example'
+        if (missingOn(launch.host, 'savedLabs') && !isExample) return replace(request)
         const workspace = 'kindConfig' in request && request.copiesWorkspace ? current.own.workspace : undefined
         await store.create(request.name, await specOf(request), workspace)
         await open(request.name)

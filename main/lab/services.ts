@@ -17,6 +17,7 @@ import { checkpointCalls } from './checkpoints/calls.ts'
 import type { CurrentLab } from './lifecycle/current-lab.ts'
 import { debuggerServices } from './debugger-services.ts'
 import { downloadServices } from './download-services.ts'
+import { exampleCalls } from './example-calls.ts'
 import type { ExerciseServices } from './exercises/services.ts'
 import type { FileDialogs } from './host/file-dialogs.ts'
 import type { AppLog } from './help/app-log.ts'
@@ -173,6 +174,7 @@ export function labServices(
       'forward.start': (target) => (forwards().start(thread(), target), null),
       'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),
+      ...exampleCalls(() => current.lab),
       ...labs,
       ...cards.labCalls,
       ...branch.calls,

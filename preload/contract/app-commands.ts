@@ -64,6 +64,8 @@ const declared = {
 
   'lab.manage': { title: 'Switch or manage labs' },
   'lab.new': { title: 'New lab' },
+  'lab.example': { title: 'Open the example shop' },
+  'lab.suggestions': { title: 'Things to try in the shop' },
   'lab.checkpoints': { title: 'Save, restore, export or import a checkpoint', needs: 'savedLabs' },
   'lab.addons': { title: 'Enable or disable add-ons' },
   'lab.traffic': { title: 'Send traffic' },
@@ -212,6 +214,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   ],
   Lab: [
     ['lab.new', 'lab.manage', 'lab.addons', 'lab.restart', 'lab.reset'],
+    ['lab.example', 'lab.suggestions'],
     ['lab.traffic', 'lab.notes', 'lab.exercise'],
     ['lab.connect', 'lab.copyNamespace', 'lab.disconnect'],
   ],

@@ -37,6 +37,8 @@ export interface LabState {
   readonly kubeconfigPath: string
   /** In a bare lab, the command that creates its cluster. */
   readonly initCommand?: string
+  /** The lab was created with the example shop. */
+  readonly example?: boolean
   /** Names of the machines. */
   readonly nodes: readonly string[]
   /** Wall ms from launch to all nodes Ready; absent until then. */
@@ -67,12 +69,13 @@ export interface LabSummary {
     readonly runtimes: readonly string[]
     readonly cloud: boolean
     readonly dualStack: boolean
+    readonly example?: boolean
   }
 }
 
 export interface NewLab {
   readonly name: string
-  readonly template: 'standard' | 'single' | 'ha' | 'cloud' | 'bare' | 'empty'
+  readonly template: 'standard' | 'single' | 'ha' | 'cloud' | 'example' | 'bare' | 'empty'
   readonly workers?: number
   readonly containerRuntime?: string
   readonly dualStack?: boolean
@@ -96,7 +99,7 @@ interface LabChange<Argument> {
 
 export interface LabCalls {
   'lab.list': { readonly argument: null; readonly result: readonly LabSummary[] }
-  /** Creates a lab and switches to it. On a host without saved labs, it replaces the cluster of the only one. */
+  /** Creates a lab and switches to it. On a host without saved labs, it replaces the current one's cluster, unless it is the example. */
   'lab.create': LabChange<NewLab | NewKindLab>
   'lab.switch': LabChange<{ readonly name: string }>
   'lab.rename': LabChange<{ readonly name: string; readonly to: string }>

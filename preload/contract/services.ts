@@ -34,6 +34,7 @@ import type { TerminalCalls, TerminalStreams } from './terminal.ts'
 import type { ComponentHealthCalls } from './component-health.ts'
 import type { TimeCalls, TimeStreams } from './time.ts'
 import type { TrafficCalls, TrafficStreams } from './traffic.ts'
+import type { ExampleCalls } from './example.ts'
 import type { WorkspaceCalls } from './workspace.ts'
 
 /** Every call by name, with its argument and result types. */
@@ -69,6 +70,7 @@ export interface Calls
     ImageCalls,
     ForwardCalls,
     WorkspaceCalls,
+    ExampleCalls,
     RehearsalCalls,
     RemoteCalls,
     ResultCalls,

@@ -256,6 +256,8 @@ export function fakeLab(
       'files.close': () => null,
       'forward.start': unsupported,
       'forward.stop': unsupported,
+      'example.editedFiles': unsupported,
+      'example.restoreFiles': unsupported,
       'workspace.list': unsupported,
       'workspace.read': unsupported,
       'workspace.write': unsupported,

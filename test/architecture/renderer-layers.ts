@@ -71,6 +71,7 @@ const ordered: readonly string[] = [
   'learning/cards',
   'learning/quiz',
   'learning/exercises',
+  'learning/example',
 ]
 
 /** The folders in `renderer`'s groups, lowest first. Each imports only earlier ones. A subfolder counts as its parent. */

@@ -166,8 +166,14 @@ export const benchmarks = [
     name: 'reading',
     file: 'reading.ts',
     baseline: 'optional',
-    measures: "CPU by process from 25 s after a launch, on the guide's first page and on a still map",
-    args: '[guide|map [SECONDS]]',
+    measures: "CPU by process from 25 s after a launch, on the guide's first page, a still map and the example shop",
+    args: '[guide|map|shop,… [SECONDS]]',
+  },
+  {
+    name: 'first-order',
+    file: 'first-order.ts',
+    measures: "Launch to the example shop's first order, against a standard lab's start",
+    args: '[ROUNDS]',
   },
   { name: 'follow', file: 'follow.ts', measures: 'Redraws after a change of subject or time, against a change of tab' },
   {

@@ -9,10 +9,11 @@ import { cpuPercent, type CpuPercent } from './process-cost.ts'
 const screens = [
   { name: 'guide', title: "The guide's first page", flags: [], text: 'a second' },
   { name: 'map', title: 'A still map', flags: ['--lab', 'standard'], text: '4/4' },
+  { name: 'shop', title: 'The example shop', flags: ['--spec', 'example'], text: '~/workspace/shop' },
 ]
 const [only, seconds = '35'] = process.argv.slice(2)
-const chosen = screens.filter(({ name }) => only === undefined || name === only)
-if (chosen.length === 0) throw new Error(`the screen must be guide or map, not ${only}`)
+const chosen = screens.filter(({ name }) => only === undefined || only.split(',').includes(name))
+if (chosen.length === 0) throw new Error(`the screen must be guide, map or shop, not ${only}`)
 const fromMs = 25_000
 const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'))
 const display = await XDisplay.start()
@@ -29,8 +30,11 @@ async function measure(checkout: string, { flags, text }: (typeof screens)[numbe
 }
 
 try {
+  let guide: number | undefined
   for (const screen of chosen) {
     const ours = await measure('.', screen)
+    if (screen.name === 'guide') guide = ours.all
+    else if (guide) console.log(`${screen.title}: ${(ours.all / guide).toFixed(2)} times the guide's first page`)
     const theirs = process.env.BASELINE ? await measure(process.env.BASELINE, screen) : undefined
     for (const part of ['all', 'compositor', 'page', 'main'] as const) {
       const old = theirs?.[part]

@@ -38,6 +38,8 @@ export interface ClusterSpec extends Seeded {
   readonly bare?: boolean
   /** The machines have no Kubernetes packages either: the user installs each component. Implies `bare`. */
   readonly empty?: boolean
+  /** The lab installs the example shop once the cluster is ready. The cluster itself does not read this. */
+  readonly example?: boolean
   /** Preinstalled add-ons to leave out. */
   readonly omitAddons?: readonly string[]
   /** The kind configuration that the lab was created from. */
@@ -176,6 +178,11 @@ export function emptySpec(name: string, seed: number, workers = 2): ClusterSpec 
 /** One node that runs both the control plane and workloads. Without workers, it has no control-plane taint. */
 export function singleSpec(name: string, seed: number): ClusterSpec {
   return standardSpec(name, seed, 0)
+}
+
+/** A worker in each of the default cloud's zones, for the example shop. */
+export function exampleSpec(name: string, seed: number): ClusterSpec {
+  return { ...withCloud(standardSpec(name, seed)), example: true }
 }
 
 /** Adds the default cloud, unless the spec has a cloud or `wanted` is false. */

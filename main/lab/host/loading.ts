@@ -6,3 +6,6 @@ export const loadLessonFiles = (_id?: string): Promise<void> => Promise.resolve(
 
 /** Resolves once the exam tasks' files can be read. The site fetches them on first use. */
 export const loadExamTasks = (): Promise<void> => Promise.resolve()
+
+/** Resolves once the example shop's files can be read. The site fetches them on first use. */
+export const loadExampleFiles = (): Promise<void> => Promise.resolve()

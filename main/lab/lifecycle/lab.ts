@@ -2,6 +2,7 @@ import { removePath, removePathSync } from '../../kernel/busy-files.node.ts'
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve as resolvePath } from 'node:path'
 import type { Worker } from 'node:worker_threads'
+import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { versionOfSpec } from '../../cluster/spec/version-spec.ts'
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
@@ -14,6 +15,7 @@ import { missingOn } from '../../../preload/contract/hosts.ts'
 import { BranchError } from '../errors/branch-error.ts'
 import { explainDiskFull } from '../errors/disk-full.ts'
 import { promoteThread, sendReplayTarget, startThread } from './cluster-thread.ts'
+import { installExample } from './install-example.ts'
 import { expectedHeapMiB } from './heap-budget.ts'
 import { DownloadGate, type DownloadFlags } from '../downloads/gate.ts'
 import { serveDownloads } from '../downloads/thread-link.ts'
@@ -309,6 +311,7 @@ export class Lab {
       server: '',
       nodes: spec.machines.map((machine) => machine.name),
       initCommand: initCommand(spec),
+      example: spec.example,
       seed: spec.seed,
       kubernetesVersion: versionOfSpec(spec),
       safe: this.safe,
@@ -345,6 +348,11 @@ export class Lab {
         onHung: fail,
       })
       worker.on('exit', () => watchdog.stop())
+      const becomeReady = (startupMs: number): void => {
+        if (!isActive()) return
+        this.#update({ phase: 'ready', startupMs, progress: undefined, cause: undefined, causeProcessId: undefined })
+        if (!branch) resolve(this.#state)
+      }
       const receive = (message: FromThread): void => {
         if (message.type === 'heartbeat') watchdog.heartbeat()
         else if (message.type === 'warning') this.warn(message.message)
@@ -375,14 +383,9 @@ export class Lab {
           this.#update({ server, restarted: message.isRestart })
         } else if (message.type === 'etcd') writePrivate(this.etcdPath, JSON.stringify(message.access))
         else if (message.type === 'ready' && isActive()) {
-          this.#update({
-            phase: 'ready',
-            startupMs: message.startupMs,
-            progress: undefined,
-            cause: undefined,
-            causeProcessId: undefined,
-          })
-          if (!branch) resolve(this.#state)
+          // A branch replays its original's installation.
+          if (!spec.example || branch || this.safe) becomeReady(message.startupMs)
+          else void this.#installExample(isActive).then(() => becomeReady(Date.now() - launchedAt))
         } else if (message.type === 'failed' && isActive()) {
           // The remembered port is taken. Without `locking`, an older release may be running this very lab on it.
           if (message.usage && options.port !== this.options.port && kept?.locking) {
@@ -404,6 +407,17 @@ export class Lab {
       })
       worker.on('exit', (code) => fail(new Error(`the cluster's thread ended (code ${code})`)))
     })
+  }
+
+  /** A failure leaves a working cluster, so it is only a warning. */
+  async #installExample(isActive: () => boolean): Promise<void> {
+    const bridge = this.#bridge as unknown as ConsoleBridge
+    this.#update({ progress: 'installing the shop' })
+    try {
+      await installExample((command) => bridge.call('console.run', command), this.workspace, this.options.product)
+    } catch (error) {
+      if (isActive()) this.warn(`shop/install.sh failed, and runs again at the next start: ${(error as Error).message}`)
+    }
   }
 
   /** Stops the cluster in order: containers save their data, and every acknowledged write is on disk. */

@@ -2,6 +2,7 @@
 export {
   bareSpec,
   emptySpec,
+  exampleSpec,
   haSpec,
   runtimeNamed,
   singleSpec,

@@ -8,6 +8,7 @@ const templates = {
   single: { nodes: 0 },
   ha: { controlPlanes: 3 },
   cloud: { cloud: true },
+  example: { cloud: true },
   bare: { controlPlanes: 3, bare: true },
   empty: { empty: true, jumpBox: true },
 }
@@ -25,6 +26,8 @@ export function specFromTemplate(lab: NewLab): ClusterSpec {
     throw new LabUsageError(`the template must be one of ${Object.keys(templates).join(', ')}`)
   }
   if (template === 'single' && workers) throw new LabUsageError('a single-node lab has no workers')
+  if (template === 'example' && (workers ?? 3) < 3) throw new LabUsageError('the example needs at least three workers')
   const ipFamily = dualStack ? 'dual' : 'ipv4'
-  return parseSpec({ nodes: workers, containerRuntime, ipFamily, kubernetesVersion, ...templates[template] }, name, 1)
+  const given = { nodes: workers, containerRuntime, ipFamily, kubernetesVersion, ...templates[template] }
+  return { ...parseSpec(given, name, 1), ...(template === 'example' && { example: true }) }
 }

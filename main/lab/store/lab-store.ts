@@ -156,6 +156,7 @@ export class LabStore {
         runtimes: [...new Set(spec.machines.map((machine) => machine.containerRuntime))],
         cloud: spec.cloud !== undefined,
         dualStack: spec.podCidr.includes(','),
+        ...(spec.example && { example: true }),
       }
       return { ...base, cluster }
     } catch (error) {

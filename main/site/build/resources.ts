@@ -5,7 +5,9 @@ import { gzipSync } from 'node:zlib'
 import type { ResourcePart } from '../files/resources.ts'
 
 /** What the lab reads from the product's folder. */
-const folders = ['applications', 'cards', 'lessons', 'manifests', 'quiz', 'shell'].map((name) => `resources/${name}`)
+const folders = ['applications', 'cards', 'example', 'lessons', 'manifests', 'quiz', 'shell'].map(
+  (name) => `resources/${name}`,
+)
 
 /** Gzipped JSON with each file's text by its path. */
 interface Archive {
@@ -15,6 +17,7 @@ interface Archive {
 
 /** A start lists every lesson from its index, and may open the tour. The other files of lessons wait until one opens. */
 function partOf(name: string): ResourcePart {
+  if (name.startsWith('resources/example/')) return 'example'
   const [, group, file] = /^resources\/lessons\/([^/]+)\/[^/]+\/(.+)/.exec(name) ?? []
   if (group === 'exam') return 'exam'
   return file === undefined || file === 'index.json' || group === 'tour' ? 'start' : 'lessons'
@@ -33,7 +36,7 @@ export function packResources(root: string): Record<ResourcePart, Archive> {
       root,
       ['package.json', ...names].filter((name) => partOf(name) === part),
     )
-  return { start: archive('start'), lessons: archive('lessons'), exam: archive('exam') }
+  return { start: archive('start'), lessons: archive('lessons'), exam: archive('exam'), example: archive('example') }
 }
 
 function pack(root: string, names: readonly string[]): Archive {

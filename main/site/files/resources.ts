@@ -2,7 +2,7 @@ import { fetchSiteFile } from '../../../preload/contract/site-files.ts'
 import { productFolder } from '../folders.ts'
 import { files } from './memory-files.ts'
 
-export type ResourcePart = 'start' | 'lessons' | 'exam'
+export type ResourcePart = 'start' | 'lessons' | 'exam' | 'example'
 
 /** The archives' names beside the workers' chunks, from the build. */
 declare const RESOURCE_FILES: Readonly<Record<ResourcePart, string>>

@@ -9,3 +9,5 @@ export const loadLessonFiles = (id?: string): Promise<void> =>
 /** A review also shows the lessons' notes on its subjects. */
 export const loadExamTasks = async (): Promise<void> =>
   void (await Promise.all([loadResources('exam'), loadLessonFiles()]))
+
+export const loadExampleFiles = (): Promise<void> => loadResources('example')

@@ -9,6 +9,8 @@ import { describeFailures } from '../../shared/api/watched-lists.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import SidePanel from '../canvas/SidePanel.vue'
@@ -178,6 +180,9 @@ const draft = (): void =>
       Your workloads appear here with their Services, their data, and who calls whom.
       <template v-if="isOffered('terminal.open') && !lesson.isPractising" #actions>
         <CommandHint command="kubectl create deployment web --image=nginx --replicas=3" />
+        <button v-if="!useLab().state?.example" class="button" @click="useAppCommands().run('lab.example')">
+          Open the example shop
+        </button>
       </template>
     </EmptyState>
     <template v-if="application">

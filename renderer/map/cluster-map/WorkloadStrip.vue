@@ -3,6 +3,8 @@ import { computed } from 'vue'
 import ShortName from '../../dashboards/picture/ShortName.vue'
 import { usePath } from '../../shared/api/collection.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { useAppCommands } from '../../shared/stores/app-commands.ts'
+import { useLab } from '../../shared/stores/lab.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -22,6 +24,8 @@ import { isOffered } from '../../shared/bridge/availability.ts'
 const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined; pastPods: PastPods | undefined }>()
 const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
 const cluster = useCluster()
+const commands = useAppCommands()
+const lab = useLab()
 const components = useComponents()
 const lesson = useLesson()
 const navigation = useNavigation()
@@ -65,6 +69,9 @@ function swatchOf(item: ApiObject): string | undefined {
     <template v-if="empty && !lesson.isPractising && isOffered('terminal.open') && !components.assembly?.byHand">
       <span class="second">Start a workload:</span>
       <CommandHint command="kubectl create deployment web --image=nginx --replicas=3" />
+      <button v-if="!lab.state?.example" class="button" @click="commands.run('lab.example')">
+        Open the example shop
+      </button>
     </template>
     <button
       v-for="item in split.shown"

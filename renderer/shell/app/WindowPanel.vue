@@ -20,9 +20,11 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
+import { suggestionsEntry } from '../labs/example.ts'
 import PanelHistory from './PanelHistory.vue'
 
 const BreakpointPanel = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointPanel.vue'))
+const ExamplePanel = defineAsyncComponent(() => import('../../learning/example/ExamplePanel.vue'))
 const ExercisePanel = defineAsyncComponent(() => import('../../learning/exercises/ExercisePanel.vue'))
 const FieldReference = defineAsyncComponent(() => import('../../objects/field-reference/FieldReference.vue'))
 const Inspector = lazyView(() => import('../../objects/inspector/Inspector.vue'))
@@ -61,6 +63,12 @@ watch(
   { immediate: true },
 )
 
+watch(
+  () => lab.state?.example,
+  (isExample) => (isExample ? panel.offer(suggestionsEntry) : panel.remove('example')),
+  { immediate: true },
+)
+
 // An element that is hidden or removed drops the focus, so it passes to what takes its place.
 const parts = useTemplateRef('parts')
 watch([() => panel.shown, () => panel.previous], async () => {
@@ -86,6 +94,7 @@ watch([() => panel.shown, () => panel.previous], async () => {
       <ReplayPanel v-if="replay.exists" />
       <BreakpointPanel v-if="hit" v-show="panel.shown === 'breakpoint'" :hit="hit" />
       <ExercisePanel v-if="exercise.state" v-show="panel.shown === 'exercise'" :state="exercise.state" />
+      <ExamplePanel v-if="lab.state?.example" v-show="panel.shown === 'example'" />
       <div :ref="setSlot" class="slot" />
       <FieldReference v-if="fieldReference.isOpen" v-show="panel.shown === 'fields'" />
       <ManualPanel v-if="panel.shown === 'manual'" />

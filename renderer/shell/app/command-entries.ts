@@ -33,6 +33,7 @@ const icons: Readonly<Record<string, Component>> = {
 
 const warnings: Readonly<Partial<Record<CommandId, string>>> = {
   'lab.restart': 'Every machine restarts.',
+  'lab.example': leavesLab('the example'),
   'lab.disconnect': 'This leaves the real cluster for your lab.',
   'file.quit': 'Orrery closes.',
   'branch.here': leavesLab('a branch of it'),

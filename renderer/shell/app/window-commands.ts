@@ -24,6 +24,7 @@ import { useTime } from '../../shared/stores/time.ts'
 import { chooseAndOpen } from '../files/open.ts'
 import { useManual } from '../help/store.ts'
 import { storyCommands } from '../story/story-commands.ts'
+import { openExampleOrWarn, suggestionsEntry } from '../labs/example.ts'
 import { showLabs } from '../labs/labs.ts'
 import { useTimeline } from '../timeline/store.ts'
 import { leaveOrEnterTerminal } from './leave-terminal.ts'
@@ -117,6 +118,8 @@ function labCommands(): CommandHandlers {
     'lab.manage': { run: () => showLabs() },
     'lab.checkpoints': { run: () => showLabs() },
     'lab.new': { run: () => showLabs('standard') },
+    'lab.example': { run: openExampleOrWarn },
+    'lab.suggestions': { when: () => useLab().state?.example === true, run: () => usePanel().show(suggestionsEntry) },
     'lab.addons': { run: () => navigation.go('settings') },
     'lab.traffic': { when: () => isAvailable('traffic.start'), run: () => openTrafficDialog({}) },
     'lab.notes': { run: () => (overlay.value = 'notes') },

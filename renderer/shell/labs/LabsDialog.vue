@@ -21,6 +21,7 @@ import { useBranches } from '../../shared/stores/branches.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { chooseAndOpen } from '../files/open.ts'
+import { openExample } from './example.ts'
 import LabRow from './LabRow.vue'
 import { creating } from './labs.ts'
 import NewLabForm from './NewLabForm.vue'
@@ -98,7 +99,7 @@ useIntervalFn(() => void refresh(), refreshMs)
           <DialogClose class="icon-button" aria-label="Close"><X :size="16" /></DialogClose>
         </div>
         <DialogDescription v-if="!hostHas('savedLabs')" :class="creating ? 'problem' : 'second'">
-          {{ creating ? 'This erases your lab’s cluster.' : 'This browser keeps one lab.' }}
+          {{ creating ? 'This erases your lab’s cluster.' : 'This browser keeps one lab, and the example.' }}
           {{ whyMissing('savedLabs') }}
         </DialogDescription>
         <DialogDescription v-else-if="branches.branch && !branches.inLesson" class="second">
@@ -132,9 +133,14 @@ useIntervalFn(() => void refresh(), refreshMs)
           </ul>
           <p v-else-if="hostHas('savedLabs')" class="second">No stored labs.</p>
         </fieldset>
-        <button v-if="!creating && commands.isEnabled('lab.exercise')" class="button exercise" @click="makeExercise">
-          {{ appCommands['lab.exercise'].title }}
-        </button>
+        <div v-if="!creating" class="heading">
+          <button class="button" :disabled="busy" @click="run(openExample)">
+            {{ appCommands[lab.state?.example ? 'lab.suggestions' : 'lab.example'].title }}
+          </button>
+          <button v-if="commands.isEnabled('lab.exercise')" class="button" @click="makeExercise">
+            {{ appCommands['lab.exercise'].title }}
+          </button>
+        </div>
       </DialogContent>
     </DialogPortal>
   </DialogRoot>
@@ -157,10 +163,6 @@ useIntervalFn(() => void refresh(), refreshMs)
 }
 .labs-dialog h1 {
   flex: 1;
-}
-.labs-dialog .exercise {
-  flex: none;
-  align-self: start;
 }
 .labs-dialog .problem {
   color: var(--danger);

@@ -35,6 +35,7 @@ export function describeLab({ cluster, error }: LabSummary): string {
     counted(cluster.workers.length, 'worker'),
     cluster.runtimes.join(', '),
     cluster.cloud && 'cloud',
+    cluster.example && 'example shop',
     cluster.dualStack && 'dual-stack',
   ]
     .filter(Boolean)

@@ -5,42 +5,25 @@ import { button, region, runInPalette, typeCommand } from '../branches/branch-st
 import { connectBridge } from '../support/bridge-client.ts'
 import { chooseFromMenu } from '../support/frame.ts'
 import { root, type LabProcess } from '../support/lab-process.ts'
-import { closeStory, goToOutcome, storyLine } from '../window/walk-story.ts'
+import { closeStory } from '../window/walk-story.ts'
 import { application } from './application-scene.ts'
 import { animation, isReview, manualSize, picture, reviewPicture, settleMs } from './camera.ts'
 import { openWindow, type Scene } from './scene.ts'
 
-/** The README's animation: a rolling update, and then a node's death. */
-async function stories(lab: LabProcess, page: Page): Promise<void> {
+/** The README's animation: the example shop, an order's way through it, and a zone's death. */
+async function shop(lab: LabProcess, page: Page): Promise<void> {
   const { go, click, skip } = await openWindow(lab, page)
-  const chapters = page.getByRole('list', { name: 'Chapters' }).locator('[data-chapter]')
-  await skip(30_000)
-  const create = 'kubectl create deployment web --image=nginx:1.26 --replicas=3'
-  await typeCommand(page, `${create}; kubectl expose deployment web --port=80`, 'exposed')
+  await go('map/application')
   await skip(70_000)
+  await page.getByRole('main').getByText('storefront').first().waitFor()
   await animation(page, 'overview', async (frame) => {
-    await typeCommand(page, 'clear; kubectl set image deployment web nginx=nginx:1.27', 'updated')
-    await skip(70_000)
-    await storyLine(page).filter({ hasText: 'nginx:1.27' }).locator('.outcome.done').waitFor()
-    await click('Look closer at the story')
-    await chapters.first().waitFor()
-    for (const chapter of await chapters.all()) {
-      await chapter.click()
-      await frame()
-    }
+    await frame()
+    await click('Order: Follow one order')
+    await page.getByRole('list', { name: 'Chapters' }).waitFor()
+    await frame()
     await closeStory(page)
-    await typeCommand(page, 'clear', '#')
-    await go('map/faults/worker-2')
-    await click('Power off')
-    await page.getByRole('button', { name: 'Story of Power off worker-2' }).waitFor()
-    await click('Look closer at the story')
-    await goToOutcome(page)
-    for (const event of [/^Skip to (?!the eviction)/, /^Skip to the eviction/]) {
-      await button(page, event).waitFor()
-      await frame()
-      await click(event)
-    }
-    await page.getByText('joins Service web').first().waitFor()
+    await click('Power off: Power off a zone')
+    await skip(60_000)
     await frame()
   })
 }
@@ -153,7 +136,7 @@ async function objectPictures(lab: LabProcess, page: Page): Promise<void> {
 }
 
 export const referenceScenes: Readonly<Record<string, Scene>> = {
-  overview: { play: stories },
+  overview: { play: shop, flags: ['--ephemeral', '--spec', 'example'] },
   components: { play: components, flags: ['--ephemeral', '--cloud'] },
   application: { play: application },
   diagnosis: { play: diagnosis },

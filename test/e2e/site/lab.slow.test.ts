@@ -3,6 +3,7 @@ import { examPool, planExam } from '../../../main/lab/lessons/exam/plan.ts'
 import { until } from '../../support/until.ts'
 import { chromiumPath, launchBrowser } from '../support/browser.ts'
 import { shownSide } from '../support/frame.ts'
+import { walkExample } from '../window/example-walk.ts'
 import { newProfile } from './support/chromium.ts'
 import { limitMs } from './support/driver.ts'
 import { openWithBridge } from './support/site-bridge.ts'
@@ -158,5 +159,10 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     await button(/^1\. /).click()
     await button('Show the request').first().click()
     await page.getByRole('dialog').locator('.decision.failed').waitFor()
+  })
+
+  test('the example opens beside the only lab, and can be put back', async () => {
+    await bridge.call('lesson.close', null)
+    await walkExample(page, bridge)
   })
 })

@@ -49,6 +49,7 @@ export function createLab(
     backingOf?: (machine: string) => DiskBacking
     performOutbound?: OutboundTransport
     pki?: Pki
+    host?: ClusterOptions['host']
   } & Pick<
     ClusterOptions,
     'unknownImages' | 'workspace' | 'publishPort' | 'download' | 'commandGate' | 'randomness' | 'warn' | 'keepsHistory'
@@ -57,7 +58,7 @@ export function createLab(
   const pki = options.pki ?? standardPki
   const cluster = new Cluster({
     spec: options.spec ?? standardSpec('test', options.seed ?? 1, options.workers ?? 3),
-    host: nodeHost,
+    host: options.host ?? nodeHost,
     epoch: options.epoch ?? epoch,
     randomness: options.randomness,
     warn: options.warn,

@@ -68,6 +68,12 @@ lab.traffic: load test, generate load, simulate users, stress test, send request
 lab.notes: what is not simulated, what is fake here, unsupported features, simulation gaps, what did it ignore,
   is this realistic, what was skipped, limitations that I hit, missing features, what is not real, not implemented,
   simulator notes, is this cluster real, is this real kubernetes, how accurate is the simulation
+lab.example: example cluster, demo application, sample app, open the shop, show me a real application, demo lab,
+  a cluster with something running, microservices demo, something to explore, example lab, ready-made application,
+  online store example
+lab.suggestions: what can I try in the shop, suggestions, ideas for the example, put the shop back, reset the shop,
+  restore the example, repair the shop, visit the shop, follow one order, shop experiments, place an order,
+  show the suggestions again
 lab.exercise: create homework, make an assignment, write a lesson for my students, turn this into an exercise,
   give this to my class, author a task, build a challenge for others, teacher tools, make a puzzle from this cluster,
   set an interview task, create my own lesson, hand this broken cluster to students, create training for my team,

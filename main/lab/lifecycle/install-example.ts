@@ -1,0 +1,14 @@
+import type { RunCommand } from '../../cluster/console/run-command.ts'
+import { addExampleFiles } from '../store/example-files.ts'
+
+/** On the first node's disk, so a reset installs the shop again, and a restart keeps what the user made of it. */
+const marker = '/var/lib/shop-installed'
+
+/** Runs the shop's own install script in a ready cluster, unless that was done before. Rejects if it fails. */
+export async function installExample(run: RunCommand, workspace: string, product: string): Promise<void> {
+  if ((await run({ machine: '', argv: ['test', '-e', marker], fast: false })).exitCode === 0) return
+  await addExampleFiles(workspace, product)
+  const argv = ['bash', '-c', `sh /root/workspace/shop/install.sh && touch ${marker}`]
+  const { exitCode, output } = await run({ machine: '', argv, fast: true })
+  if (exitCode !== 0) throw new Error(output.trim().split('\n').at(-1))
+}

@@ -1,0 +1,162 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import { computed, ref, shallowRef } from 'vue'
+import { isAvailable } from '../../shared/bridge/availability.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { hostHas } from '../../shared/bridge/host.ts'
+import CommandHint from '../../shared/components/CommandHint.vue'
+import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { useBranches } from '../../shared/stores/branches.ts'
+import { useLab } from '../../shared/stores/lab.ts'
+import { usePanel } from '../../shared/stores/panel.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { perform } from './perform.ts'
+import { suggestions, type Action, type Suggestion } from './suggestions.ts'
+
+/** The example shop's suggestions, of which one at a time shows what it does. */
+const namedFilesMax = 8
+const branches = useBranches()
+const lab = useLab()
+const panel = usePanel()
+const shown = suggestions.map((each): Suggestion =>
+  each.withoutPorts && !hostHas('hostPorts') ? { id: each.id, title: each.title, ...each.withoutPorts } : each,
+)
+const openId = ref<string>()
+/** The suggestions whose fault the user has not ended here yet. */
+const inForce = ref(new Set<string>())
+const isReady = computed(() => ['ready', 'degraded'].includes(lab.state?.phase ?? '') && isAvailable('api.request'))
+const actionOf = (each: Suggestion): Action => (inForce.value.has(each.id) && each.undo) || each
+
+function press(each: Suggestion): void {
+  const action = actionOf(each)
+  openId.value = each.id
+  if (!inForce.value.delete(each.id) && each.undo) inForce.value.add(each.id)
+  perform(action).catch(reportFailure('That did not work'))
+}
+
+/** Set while the user is asked to confirm. */
+const editedFiles = shallowRef<readonly string[]>()
+const notPutBack = reportFailure('The shop was not put back')
+const ask = (): void => void call('example.editedFiles', null).then((files) => (editedFiles.value = files), notPutBack)
+function putBack(): void {
+  inForce.value.clear()
+  call('example.restoreFiles', null)
+    .then(() => call('lab.reset', null))
+    .catch(notPutBack)
+}
+</script>
+
+<template>
+  <section class="panel-part example" aria-label="Things to try" tabindex="-1">
+    <header>
+      <h2>Things to try in the shop</h2>
+      <button class="icon-button" aria-label="Close" title="Close" @click="panel.remove('example')">
+        <X :size="16" />
+      </button>
+    </header>
+    <p v-if="lab.isStarting" class="second" role="status">The shop is starting…</p>
+    <p v-else class="second">Its source and manifests are in <code class="fact">~/workspace/shop</code>.</p>
+    <ul>
+      <li v-for="each in shown" :key="each.id" :class="{ open: openId === each.id }">
+        <button
+          class="title"
+          :aria-expanded="openId === each.id"
+          @click="openId = openId === each.id ? undefined : each.id"
+        >
+          {{ each.title }}
+        </button>
+        <button
+          class="button"
+          :class="{ primary: inForce.has(each.id) }"
+          :aria-label="`${actionOf(each).label}: ${each.title}`"
+          :title="actionOf(each).command"
+          :disabled="!isReady"
+          @click="press(each)"
+        >
+          {{ actionOf(each).label }}
+        </button>
+        <div v-if="openId === each.id" class="detail">
+          <p class="second">
+            <component :is="at % 2 ? 'code' : 'span'" v-for="(part, at) in each.watch.split('`')" :key="at">{{
+              part
+            }}</component>
+          </p>
+          <CommandHint v-if="actionOf(each).command" :command="actionOf(each).command!" wrap />
+        </div>
+      </li>
+    </ul>
+    <button
+      class="button put-back"
+      :disabled="lab.isStarting || Boolean(branches.branch)"
+      :title="branches.branch ? 'Keep or discard the branch first' : undefined"
+      @click="ask"
+    >
+      Put the shop back…
+    </button>
+    <ConfirmDialog
+      v-if="editedFiles"
+      title="Put the shop back?"
+      action="Put it back"
+      danger
+      @confirm="putBack"
+      @close="editedFiles = undefined"
+    >
+      <p>This erases the lab’s cluster, with its orders and everything that you added, and installs the shop again.</p>
+      <template v-if="editedFiles.length > 0">
+        <p>It also discards your edits in <code class="fact">~/workspace/shop</code>:</p>
+        <ul>
+          <li v-for="file in editedFiles.slice(0, namedFilesMax)" :key="file" class="fact">{{ file }}</li>
+        </ul>
+        <p v-if="editedFiles.length > namedFilesMax">And {{ editedFiles.length - namedFilesMax }} more.</p>
+      </template>
+    </ConfirmDialog>
+  </section>
+</template>
+
+<style scoped>
+.example {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+  padding: var(--space-3) 20px var(--space-4);
+  border: 0;
+  outline: none !important;
+}
+header {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+}
+h2 {
+  font-size: var(--size-lead);
+}
+.example li {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: var(--space-1) var(--space-2);
+  align-items: center;
+  padding: 5px 0;
+  border-top: 1px solid var(--hairline);
+}
+.title {
+  align-self: stretch;
+  font-size: 14px;
+  text-align: left;
+}
+.title:hover {
+  text-decoration: underline;
+}
+.open .title {
+  font-weight: 600;
+}
+li > .button {
+  justify-content: center;
+  min-width: 84px;
+}
+.detail {
+  grid-column: 1 / -1;
+}
+.put-back {
+  justify-self: start;
+}
+</style>

@@ -1,0 +1,135 @@
+import { expect, test } from 'vitest'
+import { suggestions, type Action } from '../../../renderer/learning/example/suggestions.ts'
+import { runInSequence } from '../../support/sequence.ts'
+import { lastCommand, storyOf } from '../support/history.ts'
+import { TestTerminal } from '../support/test-terminal.ts'
+import { useShop } from './shop-lab.ts'
+
+runInSequence()
+const shop = useShop()
+const { ok, fails, eventually } = shop
+const curl = 'curl -fsS -m 5 --cacert ~/shop.crt https://shop.example'
+const order = `${curl}/orders -d product=moon`
+const limitMs = 300_000
+
+async function perform({ command, power }: Action): Promise<string> {
+  if (!power) return ok(command!)
+  const names = await ok(`kubectl get nodes -l topology.kubernetes.io/zone=${power.zone} -o jsonpath={..metadata.name}`)
+  for (const machine of names.split(' '))
+    shop.stored.lab.cluster.fault({ type: power.isOn ? 'powerOn' : 'powerOff', machine })
+  return names
+}
+const lastStory = (): string => JSON.stringify(storyOf(shop.stored.lab, lastCommand(shop.stored.lab)))
+
+async function expectHealthy(): Promise<void> {
+  for (let waits = 0; waits < 12 && shop.flaws().length > 0; waits++) await ok('sleep 15')
+  expect(shop.flaws()).toEqual([])
+  await ok(order)
+}
+
+/** Each runs a suggestion, and checks what its text promises. */
+const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promise<void>> = {
+  async open({ page, withoutPorts }) {
+    expect(await perform(withoutPorts!)).toContain('Telescope')
+    const port = await ok(`kubectl -n ${page!.namespace} get ${page!.object} -o jsonpath={.spec.ports[0].port}`)
+    expect(Number(port)).toBe(page!.port)
+    expect(await ok(`${curl}/checkout -d product=chart`)).toContain('Star chart, €12')
+    await fails(`${curl}/orders -d product=comet`)
+  },
+  async order({ command }) {
+    // Only a call that is typed has a story.
+    const terminal = new TestTerminal(shop.stored.lab, { machine: '' })
+    const placed = /{.*}/.exec(await terminal.type(`${command}\r`))![0]
+    const story = lastStory()
+    for (const party of ['storefront', 'orders', 'catalogue', 'database']) expect(story).toContain(party)
+    expect(await ok('kubectl -n shop exec database-0 -- valkey-cli LRANGE orders 0 5')).toContain(placed)
+  },
+  async rush(suggestion) {
+    await perform(suggestion)
+    await ok('sleep 70')
+    expect(await shop.replicas('storefront')).toBeGreaterThan(2)
+    await ok('sleep 260')
+    expect(await shop.replicas('storefront')).toBe(2)
+    expect(await shop.failedVisits('6m')).toEqual([])
+  },
+  async cache(suggestion) {
+    await perform(suggestion)
+    await ok(`sleep 30; ${order}`)
+    expect(await ok('kubectl -n shop logs -l app=catalogue')).toContain('without the cache')
+    expect(await shop.failedVisits('1m')).toEqual([])
+  },
+  async database(suggestion) {
+    const placed = await ok(order)
+    await perform(suggestion)
+    await eventually(order)
+    expect(await ok('kubectl -n shop exec database-0 -- valkey-cli LRANGE orders 0 -1')).toContain(placed)
+  },
+  async backup(suggestion) {
+    const before = await shop.orders()
+    const job = (await perform(suggestion)).split(' ')[0]
+    const log = await ok(`kubectl -n shop wait ${job} --for=condition=Complete; kubectl -n shop logs ${job}`)
+    expect(Number(log.split(' ').at(-1))).toBeGreaterThanOrEqual(before)
+  },
+  async policy({ command }) {
+    await fails(command!)
+    expect(lastStory()).toContain('NetworkPolicy')
+    await ok(command!.replace('storefront', 'orders'))
+  },
+  async zone(suggestion) {
+    expect(await perform(suggestion)).toBe('worker-3')
+    await ok('sleep 120')
+    expect(shop.flaws()).not.toEqual([])
+    expect(await shop.failedVisits('45s')).toEqual([])
+    await ok(order)
+  },
+  async 'bad-release'(suggestion) {
+    await perform(suggestion)
+    await ok(`sleep 60; ${order}`)
+    expect(JSON.stringify(shop.flaws())).toContain('PAYMENT_HOST')
+    expect(await shop.replicas('orders')).toBe(2)
+    expect(await shop.failedVisits('1m')).toEqual([])
+  },
+  async change(suggestion) {
+    await perform(suggestion)
+    await ok('kubectl -n shop rollout status deployment/storefront; sleep 10')
+    expect(await ok(curl)).toContain('a starry night')
+    expect(await shop.failedVisits('40s')).toEqual([])
+  },
+}
+
+test('there are ten suggestions, and the new shop is healthy', async () => {
+  expect(suggestions.map(({ id }) => id)).toEqual(Object.keys(checks))
+  expect(suggestions).toHaveLength(10)
+  await ok('sleep 30')
+  expect(shop.flaws()).toEqual([])
+})
+
+test.each(suggestions)(
+  '$id does what it says, and leads back to health',
+  async (suggestion) => {
+    await checks[suggestion.id]!(suggestion)
+    if (suggestion.undo) await perform(suggestion.undo)
+    await expectHealthy()
+  },
+  limitMs,
+)
+
+test(
+  'a restart keeps the orders and the release, installs nothing, and the visitors come back',
+  async () => {
+    const placed = await ok(order)
+    await ok('kubectl -n shop delete role support')
+    await shop.stored.reopen()
+    await shop.install()
+    await eventually(order)
+    expect(await ok('kubectl -n shop exec database-0 -- valkey-cli LRANGE orders 0 -1')).toContain(placed)
+    await fails('kubectl -n shop get role support')
+    await ok('kubectl apply -f ~/workspace/shop/manifests/access.yaml')
+    expect(await ok(curl)).toContain('a starry night')
+    const before = await shop.orders()
+    await ok('sleep 120')
+    expect(await shop.orders()).toBeGreaterThan(before)
+    await expectHealthy()
+  },
+  limitMs,
+)
