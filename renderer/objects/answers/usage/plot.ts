@@ -73,24 +73,24 @@ export function drawSteps(
     .join('')
 }
 
-/** Gives one label to marks that are less than `room` apart. */
+/** Gives one label to marks that are less than `room` apart. It stands on the newest of them. */
 export function labelMarks(
   marks: readonly UsageMark[],
   x: Scale,
   room: number,
 ): { left: number; text: string; isTrouble: boolean }[] {
   const groups: UsageMark[][] = []
-  for (const mark of marks) {
-    const first = groups.at(-1)?.[0]
-    if (first && x(mark.time) - x(first.time) < room) groups.at(-1)!.push(mark)
-    else groups.push([mark])
+  for (const mark of marks.toReversed()) {
+    const newest = groups[0]?.at(-1)
+    if (newest && x(newest.time) - x(mark.time) < room) groups[0]!.unshift(mark)
+    else groups.unshift([mark])
   }
   return groups.map((group) => {
-    const { kind, label } = group.at(-1)!
+    const { time, kind, label } = group.at(-1)!
     const kinds = [...new Set(group.map((each) => each.kind))]
     const several = kinds.length === 1 ? `${kind} ×${group.length}` : kinds.join(', ')
     return {
-      left: x(group[0]!.time),
+      left: x(time),
       // Several scalings are named by where they ended.
       text: group.length === 1 || kinds.join() === 'scaled' ? label : several,
       isTrouble: group.some((each) => each.kind !== 'scaled'),

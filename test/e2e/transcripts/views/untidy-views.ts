@@ -136,8 +136,11 @@ export function untidyViews(): void {
           for (const question of await textsOf(questions)) {
             if (asked.has(question) && !pressing.includes(question)) continue
             asked.add(question)
+            const isChart = (await textsOf('[data-question=usage]')).includes(question)
             await click('[data-question]', question)
-            await reader.read(`${title}: ${question}`, `${inspector} .answer`)
+            // The chart covers the other questions, and its figures and ticks depend on the moment.
+            await reader.read(`${title}: ${question}`, isChart ? '.usage figcaption .hint' : `${inspector} .answer`)
+            if (isChart) await click('[aria-label="Return to the Overview"]')
           }
           if (/^(web|payments|worker-3)$/.test(name) && /^(deployments|pods|nodes)/.test(resource))
             for (const tab of (await textsOf(`${inspector} .inspector > [role=tablist] > *`)).slice(2)) {
