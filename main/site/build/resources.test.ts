@@ -23,3 +23,9 @@ test('a start has the tour and every index, and no other file of a lesson', () =
   }
   expect(lessons).toContain('resources/lessons/tasks/first-pod/finish.md')
 })
+
+test('packs the example shop apart from what a start reads', () => {
+  const { start, example } = packResources(process.cwd())
+  expect(namesIn(start.bytes).filter((name) => name.startsWith('resources/example/'))).toEqual([])
+  expect(namesIn(example.bytes)).toContain('resources/example/install.sh')
+})

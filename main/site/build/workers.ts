@@ -87,10 +87,11 @@ export async function bundleWorker(
 
 /** Builds the lab and the simulation for a browser's workers. */
 export async function buildWorkers(root: string, site: string): Promise<SiteFiles> {
-  const { start, lessons, exam } = packResources(root)
-  const define = { RESOURCE_FILES: JSON.stringify({ start: start.name, lessons: lessons.name, exam: exam.name }) }
+  const archives = packResources(root)
+  const names = Object.entries(archives).map(([part, { name }]) => [part, name])
+  const define = { RESOURCE_FILES: JSON.stringify(Object.fromEntries(names)) }
   const chunks = await bundleWorker(root, 'main/site/worker.ts', join(site, folder), define, startupParts)
-  for (const { name, bytes } of [start, lessons, exam]) writeFileSync(join(site, folder, name), bytes)
+  for (const { name, bytes } of Object.values(archives)) writeFileSync(join(site, folder, name), bytes)
   const startup = new Set(
     chunks.filter(({ name, isEntry }) => isEntry || name === 'worker.node' || name.startsWith('start-')),
   )
@@ -103,7 +104,7 @@ export async function buildWorkers(root: string, site: string): Promise<SiteFile
         path: `${folder}/${fileName}`,
         bytes: Buffer.byteLength(code),
       })),
-      { path: `${folder}/${start.name}`, bytes: start.bytes.length },
+      { path: `${folder}/${archives.start.name}`, bytes: archives.start.bytes.length },
     ],
   }
 }

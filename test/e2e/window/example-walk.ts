@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { until } from '../../support/until.ts'
 
-const limitMs = 240_000
+const limitMs = 120_000
 
 /** From the empty map of a stored lab: opens the example, orders, puts the shop back, and returns to both labs. */
 export async function walkExample(page: Page, bridge: Bridge): Promise<void> {
