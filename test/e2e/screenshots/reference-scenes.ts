@@ -15,7 +15,7 @@ async function shop(lab: LabProcess, page: Page): Promise<void> {
   const { go, click, skip } = await openWindow(lab, page)
   await go('map/application')
   await skip(70_000)
-  await page.getByRole('main').getByText('storefront').first().waitFor()
+  await page.getByRole('main').getByText('storefront', { exact: true }).first().waitFor()
   await animation(page, 'overview', async (frame) => {
     await frame()
     await click('Order: Follow one order')
