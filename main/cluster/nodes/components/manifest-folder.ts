@@ -1,4 +1,4 @@
-import type { Pod } from '../../../api/generated/types.ts'
+import type { Container, Pod, VolumeMount } from '../../../api/generated/types.ts'
 import { formatYaml } from '../../../api/machinery/codec/yaml-format.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
@@ -194,6 +194,12 @@ export function readPod(text: string): Pod {
     throw new Error('invalid pod: metadata.name: Required value: name or generateName is required')
   if (!Array.isArray(value.spec?.containers) || value.spec.containers.length === 0)
     throw new Error('invalid pod: spec.containers: Required value')
+  for (const list of ['initContainers', 'containers'] as const)
+    for (const [index, container] of (Array.isArray(value.spec[list]) ? value.spec[list] : []).entries()) {
+      const mounts: unknown = (container as Container | null)?.volumeMounts
+      const at = Array.isArray(mounts) ? mounts.findIndex((mount: VolumeMount | null) => !mount?.mountPath) : -1
+      if (at >= 0) throw new Error(`invalid pod: spec.${list}[${index}].volumeMounts[${at}].mountPath: Required value`)
+    }
   return value as Pod
 }
 
