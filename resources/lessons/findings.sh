@@ -580,7 +580,7 @@ _why_failed() {
     *'(NotFound)'* | *'o such file'*) reason=$(_absent '') ;;
   esac
   [ -n "$reason" ] || reason=$(_error) || return
-  ((${#reason} <= 220)) || reason="${reason:0:220}…”"
+  ((${#reason} <= 220)) || { reason=${reason:0:221} && reason="${reason% *} …”"; }
   case $reason in
     'The check got this error: '*) echo "$1 fails. $reason" ;;
     The* | An*) echo "$1 fails, because ${reason,}" ;;

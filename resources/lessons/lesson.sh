@@ -44,6 +44,7 @@ saying() {
 from_file() {
   local _refusal _unknown='unknown field "([^"]+)"'
   "${@:2}" && return
+  [ ! -f "$1" ] || valid_yaml "$1" || return
   [ "$1" -nt /opt/orrery/history ] || return 1
   if _refusal=$(kubectl apply --dry-run=server --request-timeout=3s -f "$1" 2>&1); then
     kubectl diff -f "$1" || found "Your changes to \`$1\` are not in the cluster yet. Run \`kubectl apply -f $1\`"
@@ -52,9 +53,32 @@ from_file() {
   elif [[ $_refusal == *'error parsing'* ]]; then
     found "\`$1\` is not valid YAML. Indent with spaces, and start the fields of one object in the same column"
   elif [[ $_refusal == *' is invalid'* || $_refusal == *'cannot unmarshal'* ]]; then
-    found "The API server refuses \`$1\`. Run \`kubectl apply -f $1\`, and read its error and the hint below it"
+    found "The API server refuses \`$1\`. \`kubectl apply -f $1\` shows the error, with a hint below it"
   fi
   return 1
+}
+
+# valid_yaml FILE: if it does not parse, gives the parser's line and reason.
+valid_yaml() {
+  local _error _place='line ([0-9]+): (.*)' _advice='Indent with spaces, and start the fields of one object in the same column'
+  _error=$(yq . "$1" 2>&1 >/dev/null) && return
+  [[ $_error =~ $_place ]] || found "\`${1##*/}\` is not valid YAML. $_advice" || return
+  found "\`${1##*/}\` is not valid YAML. The parser reports line ${BASH_REMATCH[1]}: \`${BASH_REMATCH[2]}\`. $_advice"
+}
+
+# valid_static_pod FILE: the manifest has none of the mistakes that editing it by hand tends to leave.
+valid_static_pod() {
+  local _name="\`${1##*/}\`" _line
+  _line=$(grep -Enm1 '^ *--[a-z]' "$1" | cut -d: -f1)
+  [ -z "$_line" ] || found "Line $_line of $_name has a flag without the dash of a list item. Start it with \`- --\`, like the other flags" || return
+  _line=$(awk '/^[a-z]/ { ended = /^status: *\{\}/; next } ended && /^ *[^ #]/ { print NR; exit }' "$1")
+  [ -z "$_line" ] || found "Line $_line of $_name is below \`status: {}\`, and so outside \`spec\`. Move your lines above \`status\`" || return
+  valid_yaml "$1" && json_conforms "$_name" '
+    (.spec.containers[].command[] | must(type == "string" and (contains(" - --") | not);
+      "has \(tojson) as one item of `command`. Start each flag in the same column, and put no space after a colon")),
+    ((.. | objects | keys[]) as $key | ("mountPath", "hostPath", "readOnly", "subPath", "volumeMounts", "name", "path", "type")
+      | must(. == $key or ascii_downcase != ($key | ascii_downcase); "has the key `\($key)`. Write `\(.)`, with exactly these capital and small letters"))' \
+    "$(yq -o json "$1")"
 }
 
 # A failing helper only notes which function of findings.sh can explain it. That runs if the whole line fails. The

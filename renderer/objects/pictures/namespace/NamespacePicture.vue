@@ -136,12 +136,11 @@ function open({ object }: NamespaceDefault): void {
           <button
             v-for="each in model.defaults.slice(0, most.defaults)"
             :key="each.label"
-            class="clip"
             :title="`${each.label}: ${each.text}`"
             v-bind="tie(each)"
             @click="open(each)"
           >
-            <span class="second">{{ each.label }}</span> <span class="fact">{{ each.text }}</span>
+            <span class="second">{{ each.label }}</span> <span class="fact clip">{{ each.text }}</span>
           </button>
         </section>
       </div>
@@ -180,6 +179,10 @@ function open({ object }: NamespaceDefault): void {
 .outside-title {
   grid-area: 1 / start / 2 / arrow;
   padding-top: 5px;
+  white-space: normal;
+}
+.outside-title small {
+  display: inline-block;
 }
 .title {
   grid-area: 1 / edge / 2 / own;
@@ -238,6 +241,10 @@ function open({ object }: NamespaceDefault): void {
   grid-template-columns: minmax(0, 1fr);
 }
 .defaults button {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  column-gap: 4px;
   text-align: left;
 }
 .defaults button:hover .fact {

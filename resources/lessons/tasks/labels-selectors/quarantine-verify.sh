@@ -1,7 +1,7 @@
 . /opt/orrery/lesson.sh
 pod=$(cat /opt/orrery/suspect)
 released() {
-  saying 'Its labels still match the selector of the Deployment: \(.metadata.labels | words)' \
+  saying 'Its labels still match the selector of the Deployment, `app=shop,env=prod`. Change one of those two labels' \
     equals '' "$pod" .metadata.ownerReferences
 }
 replaced() {

@@ -6,7 +6,7 @@ selected() {
   # The flag, the command before it and quotes are no part of the selector.
   selector=$(tr -d "\"'\r" < selector.txt | sed -E 's/^(.* )?(-l|--selector)[ =]*//')
   pods=$(field pods '.items[*].metadata.name' -l "$selector") ||
-    found "kubectl cannot read \"$selector\" as a selector. Join conditions such as KEY=VALUE with commas." || return
+    found "kubectl cannot read \"$selector\" as a selector. Write each condition like KEY=VALUE or KEY!=VALUE, and join them with commas." || return
   for pod in $pods; do [[ " $wanted " == *" $pod "* ]] || extra+=", $pod"; done
   for pod in $wanted; do [[ " $pods " == *" $pod "* ]] || missing+=", $pod"; done
   if [ -n "$extra" ]; then found "$selector also selects ${extra#, }. Compare their labels with your conditions."

@@ -20,9 +20,9 @@ streams() {
   lines=$(kubectl exec "$pod" -c busybox -- tail -3 /var/log/app/app.log)
   [ "$(wc -l <<< "$lines")" = 3 ] || found 'The new pod has only just started to write its file' || return
   kubectl logs "$pod" -c logs --tail=50 | grep -F -- "$(sed -n 2p <<< "$lines")" ||
-    found 'Container `logs` does not print the latest lines of app.log. Its command must follow that file, below its own mountPath'
+    found 'Container `logs` does not print the latest lines of app.log. Give `tail -F` the full path: the `mountPath` of `logs`, and then `/app.log`'
 }
-check 'The pod has a busybox sidecar named logs' added
+check 'The pod has a busybox sidecar named logs' from_file legacy.yaml added
 check 'Both containers mount the same emptyDir' shares
 check 'Container logs prints the new lines of the file' streams
 guard "The application's command is unchanged" \

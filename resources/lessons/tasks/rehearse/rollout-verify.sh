@@ -7,6 +7,6 @@ outlives() {
     satisfies deployment/web false
 }
 replace_pod
-check 'A deleted pod answers for 3 more seconds' outlives
+check 'A deleted pod keeps answering' outlives
 guard 'The Service sends requests only to pods that listen' only_listening_pods_are_ready
 guard 'web has at least 3 replicas' enough_replicas

@@ -1,10 +1,7 @@
 . /opt/orrery/lesson.sh
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 
-manifest_is_valid() {
-  yq -o json $manifest | jq -e '.spec.containers[].command | all(type == "string" and (contains(" - --") | not))' ||
-    found '`kube-apiserver.yaml` is not a valid manifest. Put each new line in the same column as the lines like it'
-}
+manifest_is_valid() { valid_static_pod $manifest; }
 
 # flag NAME: prints its value in the manifest.
 flag() { yq -o json $manifest | jq -r --arg flag "$1=" '[.spec.containers[0].command[] | select(startswith($flag))] | last // "" | ltrimstr($flag)'; }
@@ -17,7 +14,7 @@ is_up() {
   log=$(crictl logs --tail=5 "$(crictl ps -aq --name kube-apiserver | head -1)" 2>&1)
   [[ ! $log =~ $unknown ]] || found "The API server does not know the flag \`${BASH_REMATCH[1]}\`. Correct it in \`kube-apiserver.yaml\`, and wait" || return
   [[ ! $log =~ $missing ]] || found "The API server cannot start, because it finds no file \`${BASH_REMATCH[1]}\`. Correct or remove its flag in \`kube-apiserver.yaml\`, and wait" || return
-  found 'The API server does not answer. A restart takes up to a minute. If it stays down, find its container with `crictl ps -a`, and read `crictl logs ID`'
+  found 'The API server does not answer. A restart takes up to a minute, or longer after several in a row. If it stays down, find its container with `crictl ps -a`, and read `crictl logs ID`'
 }
 
 # has_flag NAME VALUE
@@ -44,9 +41,11 @@ log=/var/log/kubernetes/audit.log
 
 policy_conforms() {
   local json
-  json=$(yq -o json $policy) || found '`audit.yaml` is not valid YAML. Start each `- level:` in the first column, and keep the indentation of the example' || return
+  valid_yaml $policy && json=$(yq -o json $policy) || return
   json_conforms '`audit.yaml`' '(.rules[]?.level | must(. != "LEVEL"; "still has the word `LEVEL`. Replace it, and save"),
-    must(IN("None", "Metadata", "Request", "RequestResponse"); "has the level `\(.)`. Write `Metadata`, `Request` or `RequestResponse`, with these capital letters")), '"$1" "$json"
+    must(IN("None", "Metadata", "Request", "RequestResponse"); "has the level `\(.)`. Write `Metadata`, `Request` or `RequestResponse`, with these capital letters")),
+    (.rules[]?.resources[]? | must(type == "object";
+      "has `\(.)` directly in the `resources` of a rule. Indent the inner `resources:` as far as the word `group`")), '"$1" "$json"
 }
 
 # mount_path: prints where the API server's container sees the node's /var/log/kubernetes.

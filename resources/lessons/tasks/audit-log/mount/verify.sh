@@ -5,7 +5,7 @@ mounted() {
     | [.volumes[].name] as $names | .containers[0].volumeMounts as $mounts
     | must($volume; (.volumes | named("audit")) as $audit | if $audit
         then "has the path `\($audit.hostPath.path // "none")` in the volume `audit`. Write `/var/log/kubernetes` under `hostPath`"
-        else "has no volume for `/var/log/kubernetes` yet. Add it under `volumes`, at the end of the file" end),
+        else "has no volume for `/var/log/kubernetes` yet. Add it under `volumes`, above the line `status: {}`" end),
       must(any($mounts[]; .name == $volume.name); "does not mount the volume `\($volume.name)`. Add an entry with that name under `volumeMounts`"),
       ($mounts | named($volume.name) | must(.mountPath | startswith("/"); "has the `mountPath` `\(.mountPath)`. Write `/var/log/kubernetes`"),
         must(.readOnly | not; "mounts `\(.name)` with `readOnly`. Remove that field, because the API server must write its log"))' "$(yq -o json $manifest)"

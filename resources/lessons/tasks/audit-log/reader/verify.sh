@@ -6,7 +6,7 @@ named() {
   name=${name#system:serviceaccount:staff:}
   case $name in
     dev) ;;
-    ben | cho) found "\`$name\` asked for the Secret, but got 403, which is a refusal. Look for the code 200" ;;
+    ben | cho) found "\`$file\` holds \`$name\`, who asked for the Secret but got 403, which is a refusal. Look for the code 200" ;;
     *) found "\`$file\` has \`${name:0:60}\`. Write only the last part of the name of the \`staff\` account that got the code 200" ;;
   esac
 }

@@ -6,8 +6,8 @@ named() {
   name=${name#system:serviceaccount:staff:}
   case $name in
     eli) ;;
-    ana) found '`ana` is the `impersonatedUser` of that request. Write the account in `user`, whose credentials were used' ;;
-    dev) found '`dev` is the subject, who received the rights. Write the account in `user`, which sent the request' ;;
+    ana) found '`/root/granter.txt` holds `ana`, who is the `impersonatedUser` of that request. Write the account in `user`, whose credentials were used' ;;
+    dev) found '`/root/granter.txt` holds `dev`, the subject who received the rights. Write the account in `user`, which sent the request' ;;
     *) found "\`$file\` has \`${name:0:60}\`. Write only the last part of \`user\`, from the line whose subject is the reader" ;;
   esac
 }

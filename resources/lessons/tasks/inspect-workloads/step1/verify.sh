@@ -6,9 +6,9 @@ named() {
     indexer) ;;
     '') found 'The file names no pod.' ;;
     *' '*) found "The file holds $(wc -w <<< "$answer") words, not one name." ;;
-    search) found 'search is busy, but does not have the label tier=batch.' ;;
-    archiver | exporter | mailer) found "Another batch pod uses more CPU than $answer does now." ;;
-    *) found "There is no pod named $answer." ;;
+    search) found 'The file holds search, which is busy but does not have the label tier=batch.' ;;
+    archiver | exporter | mailer) found "The file holds $answer, but another batch pod uses more CPU now." ;;
+    *) found "The file holds $answer, and no pod has that name." ;;
   esac
 }
 check '/root/busiest.txt is not empty' test -s busiest.txt

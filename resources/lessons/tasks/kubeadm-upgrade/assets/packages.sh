@@ -27,7 +27,9 @@ installed() {
 # restarted NODE: its new kubelet started during a drain, and reports its version.
 restarted() {
   installed "$1" kubelet "$version" || return
-  saying "Node \`$1\` still reports the kubelet \\(.status.nodeInfo.kubeletVersion). Run \`systemctl restart kubelet\` there" \
+  local advice='Run `systemctl restart kubelet` there'
+  equals true "node/$1" .spec.unschedulable || advice='It is not drained now. Drain it first, and then run `systemctl restart kubelet` there'
+  saying "Node \`$1\` still reports the kubelet \\(.status.nodeInfo.kubeletVersion). $advice" \
     equals "$version" "node/$1" .status.nodeInfo.kubeletVersion || return
   while_drained "$1" "^start $1 kubelet $version" ||
     found "The new kubelet started while \`$1\` was not drained. Drain the node, and restart its kubelet once more"

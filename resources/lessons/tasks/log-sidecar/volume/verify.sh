@@ -1,5 +1,5 @@
 . /opt/orrery/lesson.sh
-check 'The application writes its log to an emptyDir' conforms deployment/legacy 'pod | .volumes as $volumes
+check 'The application writes its log to an emptyDir' from_file legacy.yaml conforms deployment/legacy 'pod | .volumes as $volumes
   | (.containers | named("busybox").volumeMounts) as $mounts | one($mounts[] | select(.mountPath | test("^/var/log(/app)?/?$")).name) as $name
   | must($mounts; "mounts no volume in container `busybox` yet. Save the file, and run `kubectl apply -f legacy.yaml`"),
     must($name; "mounts a volume at \($mounts[0].mountPath), and not at the directory /var/log/app"),

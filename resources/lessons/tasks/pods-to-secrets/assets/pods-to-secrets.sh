@@ -21,7 +21,7 @@ has_new_key() {
       "has no volume from Secret `bank`")' -n billing || return
   if ! key=$(kubectl -n billing exec deployment/billing -- cat /etc/bank/key); then
     rolled_out deployment/billing 1 -n billing &&
-      conforms secret/bank '"has the entry \(.data | keys | shown), so the pod has no file `/etc/bank/key`. Create it again with `--from-file=key=new-key`"' -n billing
+      conforms secret/bank '"has the entry \(.data | keys | shown), so the pod has no file `/etc/bank/key`. Delete it, and create it again with `--from-file=key=new-key`"' -n billing
     return 1
   fi
   [ "$key" = practice-new-8135 ] || found 'The pod still has another key in `/etc/bank/key`. Restart it with `kubectl -n billing rollout restart deployment billing`'

@@ -1,0 +1,1 @@
+echo ' - level: Metadata' >> /etc/kubernetes/pki/audit.yaml
