@@ -1,8 +1,8 @@
 import { formatTime } from '../../../api/machinery/time.ts'
 import type { ContainerUsage, CpuThrottling } from '../../cri.ts'
-import { systemCpuMillis, systemMemoryBytes } from '../../machine-usage.ts'
 import { observe } from '../eviction/thresholds.ts'
 import { actualResources } from '../allocation/pod-resize.ts'
+import { nodeUsage } from './node-usage.ts'
 import type { KubeletServerParts } from './request.ts'
 
 /** /metrics/probes: probe counts by result. */
@@ -53,7 +53,7 @@ export async function resourceMetricsText({ dependencies, registry }: KubeletSer
     podCpu.push([labels, sum(inPod, (each) => each.cpuNanoSeconds) / 1e9, time])
     podMemory.push([labels, sum(inPod, (each) => each.memoryWorkingSetBytes), time])
   }
-  const node = nodeUsage([...usage.values()], time - dependencies.process.startedAt)
+  const node = nodeUsage(dependencies.process, usage)
   return lines(
     metric(
       'container_cpu_usage_seconds_total',
@@ -138,7 +138,7 @@ export async function cadvisorMetricsText({ dependencies, registry }: KubeletSer
       processes.push([labels(), held.processes, time])
     }
   }
-  const whole = nodeUsage([...usage.values()], time - dependencies.process.startedAt)
+  const whole = nodeUsage(dependencies.process, usage)
   cpu.push(['{container="",cpu="total",id="/",image="",name="",namespace="",pod=""}', whole.cpuNanoSeconds / 1e9, time])
   memory.push(['{container="",id="/",image="",name="",namespace="",pod=""}', whole.memoryWorkingSetBytes, time])
   const cfs = (name: string, help: string, value: (counts: CpuThrottling) => number) =>
@@ -173,15 +173,6 @@ export async function cadvisorMetricsText({ dependencies, registry }: KubeletSer
       ['', dependencies.capacity.memoryBytes, time],
     ]),
   )
-}
-
-/** The node's total usage: its containers plus the system, which has been up for `ageMs`. */
-function nodeUsage(containers: readonly ContainerUsage[], ageMs: number): Omit<ContainerUsage, 'id'> {
-  return {
-    cpuNanoCores: sum(containers, (each) => each.cpuNanoCores) + systemCpuMillis * 1e6,
-    cpuNanoSeconds: sum(containers, (each) => each.cpuNanoSeconds) + ageMs * systemCpuMillis * 1000,
-    memoryWorkingSetBytes: sum(containers, (each) => each.memoryWorkingSetBytes) + systemMemoryBytes,
-  }
 }
 
 /** /stats/summary: node, pod and container usage, for metrics-server and `kubectl top`. */
@@ -239,7 +230,7 @@ export async function statsSummary({ dependencies, registry }: KubeletServerPart
     node: {
       nodeName: dependencies.nodeName,
       startTime: formatTime(dependencies.process.startedAt),
-      ...of([nodeUsage([...usage.values()], dependencies.process.clock.now() - dependencies.process.startedAt)]),
+      ...of([nodeUsage(dependencies.process, usage)]),
       fs: { ...disk, usedBytes: disk.capacityBytes - disk.availableBytes },
       runtime: { imageFs: { ...disk, usedBytes: footprint.imageBytes } },
       rlimit: {
