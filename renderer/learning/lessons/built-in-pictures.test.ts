@@ -18,10 +18,13 @@ const pages = Object.entries(lessons).flatMap(([file, { intro, steps = [], finis
   [intro, ...steps, finish].flatMap((page) => (page?.inspect || page?.ask ? { file, ...page } : [])),
 )
 
-/** A new object of the inspected kind. */
+/** A new object of the inspected kind. Admission gives every pod an account, and lessons inspect TLS Secrets. */
 function objectOf(inspect: string) {
   const { group, kind, name } = parseInspected(inspect)
-  return { apiVersion: group ? `${group}/v1` : 'v1', kind, metadata: { name }, spec: {}, status: { phase: 'Pending' } }
+  const spec = kind === 'Pod' ? { serviceAccountName: 'default' } : {}
+  const data = kind === 'Secret' ? { 'tls.crt': '' } : {}
+  const apiVersion = group ? `${group}/v1` : 'v1'
+  return { apiVersion, kind, metadata: { name }, spec, data, status: { phase: 'Pending' } }
 }
 
 test('each built-in page inspects a kind that has a picture, or asks a question that fits its kind', () => {
