@@ -84,5 +84,7 @@ export default tseslint.config(
   },
   { files: ['main/explain/story/{words,outcome,storyboard}/**/*.ts'], ignores: ['**/*.test.ts'], rules: plainCode },
   { files: ['**/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
+  // The example shop's services are plain Node programs, which log to their container's output.
+  { files: ['resources/example/**/*.js'], rules: { '@typescript-eslint/no-require-imports': 'off', 'no-console': 'off' } },
   { files: ['test/**', 'main/cli/**', 'main/server/**', 'main/desktop/**', '**/*bench*.test.ts', '**/testing/**'], rules: { 'no-console': 'off' } },
 )
