@@ -22,7 +22,7 @@ export const quickTests: readonly string[] = [
   ...tests('preload/contract', 'bridge json-frames'),
   ...tests('renderer', 'shell/app/app map/canvas/wiring dashboards/charts/series learning/lessons/step-checks'),
   ...tests('renderer', 'objects/list/table-columns shared/bridge/stream'),
-  ...tests('test/architecture', 'docs-links import-cycles layers renderer-layers'),
+  ...tests('test/architecture', 'docs-links generated-docs import-cycles layers renderer-layers'),
   ...tests('test', 'runner/tiers simulation/network/service e2e/app/built-app e2e/window/window'),
 ]
 

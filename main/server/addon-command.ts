@@ -16,7 +16,7 @@ import { errorText } from '../lab/errors/error-text.ts'
 const defaultTimeoutSeconds = 90
 const pollMs = 1_000
 
-const usage = `Manage the add-ons of a lab. A stopped lab is started for a moment.
+export const usage = `Manage the add-ons of a lab. A stopped lab is started for a moment.
 
 Usage:
   orrery addon list LAB [--json]

@@ -11,7 +11,7 @@ import { formatTable } from './table.ts'
 import { startWindowServer, type WindowServer } from './window-server.ts'
 import { writeEscaped } from '../lab/host/write-escaped.ts'
 
-const usage = `Show a real cluster in the window, read-only.
+export const usage = `Show a real cluster in the window, read-only.
 
 Usage:
   orrery connect [flags]

@@ -8,7 +8,7 @@ import { checkpointCommands } from './checkpoint-commands.ts'
 import { formatTable } from './table.ts'
 import { errorText } from '../lab/errors/error-text.ts'
 
-const usage = `Manage stored labs. Start one with "orrery serve --lab NAME", or open it in the window.
+export const usage = `Manage stored labs. Start one with "orrery serve --lab NAME", or open it in the window.
 
 Usage:
   orrery lab list [--json]

@@ -15,7 +15,7 @@ import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { writeEscaped } from '../lab/host/write-escaped.ts'
 import { errorText } from '../lab/errors/error-text.ts'
 
-const usage = `List, create and test lessons, and export your results. Take lessons in the window.
+export const usage = `List, create and test lessons, and export your results. Take lessons in the window.
 
 Usage:
   orrery lesson list            the built-in lessons, one a line

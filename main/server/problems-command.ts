@@ -9,7 +9,7 @@ import { validNamespace } from '../lab/remote/client/connection.ts'
 import { kubeconfigPaths } from '../lab/remote/client/kubeconfig.ts'
 import { answerTimeoutMs, labBeside, runningLab, type RunningLab } from './running-lab.ts'
 
-const usage = `Print what is broken, with its cause and its fix, as the window's Problems does.
+export const usage = `Print what is broken, with its cause and its fix, as the window's Problems does.
 
 Usage:
   orrery problems [LAB] [flags]                 a running lab

@@ -37,7 +37,7 @@ export async function serve(argv: readonly string[], command = 'serve'): Promise
   return run(flags, launchedAt)
 }
 
-const replayUsage = `Open a rehearsal's replay file in the window, paused just before its finding.
+export const replayUsage = `Open a rehearsal's replay file in the window, paused just before its finding.
 
 Usage:
   orrery replay FILE [flags]

@@ -7,7 +7,7 @@ import { clockText } from '../text/time.ts'
 import { answerTimeoutMs, runningLab } from './running-lab.ts'
 import { formatTable } from './table.ts'
 
-const usage = `Print a story of a running lab as Markdown, as the window's Share saves it.
+export const usage = `Print a story of a running lab as Markdown, as the window's Share saves it.
 
 Usage:
   orrery story [LAB]            the last story

@@ -66,3 +66,28 @@ export const passesTerminal = (chord: string, isMac: boolean): boolean =>
 
 /** Whether a browser acts on the chord without telling the page. Ctrl+Shift+P is Firefox's private window. */
 export const isKeptByBrowsers = (chord: string): boolean => /^mod\+((shift\+)?[wtnq]|shift\+p)$/.test(chord)
+
+const labelsOn = (isMac: boolean): Readonly<Record<string, string>> => ({
+  mod: isMac ? '⌘' : 'Ctrl',
+  ctrl: '⌃',
+  alt: isMac ? '⌥' : 'Alt',
+  shift: isMac ? '⇧' : 'Shift',
+  Enter: isMac ? '↩' : 'Enter',
+  ArrowRight: '→',
+  ArrowLeft: '←',
+  ArrowUp: '↑',
+  ArrowDown: '↓',
+  Escape: 'Esc',
+  ' ': 'Space',
+})
+
+/** A key as a platform writes it, such as `Ctrl+K`, `⌘K` or `G then M`. */
+export const keyTextOn = (keys: string, isMac: boolean): string =>
+  keys
+    .split(' then ')
+    .map((chord) =>
+      chordParts(chord)
+        .map((part) => labelsOn(isMac)[part] ?? part.toUpperCase())
+        .join(isMac ? '' : '+'),
+    )
+    .join(' then ')

@@ -35,16 +35,14 @@ test('no two programs or catalogue entries have the same name', () => {
   expect([...addonPrograms.keys()].filter((name) => standardPrograms.has(name))).toEqual([])
 })
 
-test('each published image of an add-on states the oldest release that it follows, as the manual does', () => {
+test('each published image of an add-on states the oldest release that it follows', () => {
   // Their controllers choose the proxies' tags, and the error pages are the same in every release.
   const unversioned = /^(?:envoy|nginx-gateway-(?:cli|proxy)|custom-error-pages)$/
-  const manual = readFileSync(join(root, 'docs/addons.md'), 'utf8')
   const images = imageCatalogue.repositories.filter(({ name }) => !/^docker\.io\/orrery\/|\/agnhost$/.test(name))
   for (const { name, programs = {}, simulates } of images)
     for (const program of Object.values(programs).map((each) => (typeof each === 'string' ? each : each.program))) {
       if (!addonPrograms.has(program) || unversioned.test(program)) continue
       expect(simulates?.programs ?? [], name).toContain(program)
-      expect(manual).toContain(`| ${simulates!.name} | ${simulates!.version} | ${simulates!.since} |`)
     }
 })
 

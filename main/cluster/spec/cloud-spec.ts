@@ -20,6 +20,9 @@ export interface NodeGroupSpec {
 }
 
 const gibibyte = 1024 ** 3
+export const cloudFields = ['region', 'zones', 'nodeGroups']
+export const nodeGroupFields = ['name', 'min', 'max', 'cpu', 'memoryGiB', 'pods', 'labels']
+export const groupNodesMax = 500
 
 /** The default cloud: one region with three zones, and no node groups. */
 export const defaultCloud: CloudSpec = {
@@ -31,7 +34,7 @@ export const defaultCloud: CloudSpec = {
 /** Parses a spec's `cloud` field: `true`, or the fields that differ from the default cloud. Throws SpecError. */
 export function parseCloud(value: unknown): CloudSpec {
   if (value === true) return defaultCloud
-  const given = mapping(value, 'cloud', ['region', 'zones', 'nodeGroups'])
+  const given = mapping(value, 'cloud', cloudFields)
   const region = given.region === undefined ? defaultCloud.region : label(given.region, 'cloud.region')
   const zones =
     given.zones === undefined
@@ -47,15 +50,15 @@ export function parseCloud(value: unknown): CloudSpec {
 
 function parseGroup(value: unknown, index: number): NodeGroupSpec {
   const where = `cloud.nodeGroups[${index}]`
-  const given = mapping(value, where, ['name', 'min', 'max', 'cpu', 'memoryGiB', 'pods', 'labels'])
+  const given = mapping(value, where, nodeGroupFields)
   const number = (field: string, usual: number, max: number): number => {
     const found = given[field] ?? usual
     if (!Number.isInteger(found) || (found as number) < 0 || (found as number) > max)
       throw new SpecError(`${where}.${field} must be a whole number from 0 to ${max}, not ${JSON.stringify(found)}`)
     return found as number
   }
-  const min = number('min', 0, 500)
-  const max = number('max', 3, 500)
+  const min = number('min', 0, groupNodesMax)
+  const max = number('max', 3, groupNodesMax)
   if (max < min) throw new SpecError(`${where}.max must be at least its min`)
   return {
     name: label(given.name, `${where}.name`),

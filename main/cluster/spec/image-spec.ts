@@ -16,7 +16,7 @@ export type ImageSpec = Pick<RepositoryDeclaration, 'name'> &
 const stringFields = ['workingDir', 'user', 'stopSignal'] as const
 const lists = ['cmd', 'entrypoint', 'packages'] as const
 const tables = ['files', 'env'] as const
-const known = ['name', 'like', 'tags', ...stringFields, ...lists, ...tables, 'ports']
+export const imageFields = ['name', 'like', 'tags', ...stringFields, ...lists, ...tables, 'ports']
 
 /** Parses a spec's `images` field. Throws SpecError. */
 export function parseImages(value: unknown): readonly ImageSpec[] {
@@ -29,8 +29,8 @@ function parseImage(entry: unknown, where: string): ImageSpec {
     throw new SpecError(`${where} must be a mapping`)
   const given = entry as Record<string, unknown>
   for (const key of Object.keys(given))
-    if (!known.includes(key))
-      throw new SpecError(`unknown field "${key}" in ${where}; valid fields are ${known.join(', ')}`)
+    if (!imageFields.includes(key))
+      throw new SpecError(`unknown field "${key}" in ${where}; valid fields are ${imageFields.join(', ')}`)
   const check = (isValid: boolean, field: string, what: string): void => {
     if (!isValid) throw new SpecError(`${where}.${field} must be ${what}`)
   }

@@ -231,6 +231,23 @@ export function addressesOfMachine(spec: ClusterSpec, { address }: MachineSpec):
     : [address]
 }
 
+export const specFields = [
+  'seed',
+  'kubernetesVersion',
+  'controlPlanes',
+  'nodes',
+  'machines',
+  'cloud',
+  'ipFamily',
+  'containerRuntime',
+  'images',
+  'bare',
+  'empty',
+  'jumpBox',
+  'rateLimits',
+]
+export const machineFields = ['name', 'role', 'cpu', 'memoryGiB', 'pods', 'containerRuntime', 'labels']
+
 /**
  * Parses a spec file: a count of control-plane nodes, and either a count of workers or a list of further machines.
  * Unknown fields are errors.
@@ -239,24 +256,9 @@ export function parseSpec(value: unknown, name: string, seed: number): ClusterSp
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new SpecError('a cluster spec must be a mapping')
   const given = value as Record<string, unknown>
-  const known = [
-    'seed',
-    'kubernetesVersion',
-    'controlPlanes',
-    'nodes',
-    'machines',
-    'cloud',
-    'ipFamily',
-    'containerRuntime',
-    'images',
-    'bare',
-    'empty',
-    'jumpBox',
-    'rateLimits',
-  ]
   for (const key of Object.keys(given))
-    if (!known.includes(key))
-      throw new SpecError(`unknown field "${key}" in the cluster spec; valid fields are ${known.join(', ')}`)
+    if (!specFields.includes(key))
+      throw new SpecError(`unknown field "${key}" in the cluster spec; valid fields are ${specFields.join(', ')}`)
   const effectiveSeed = given.seed === undefined ? seed : integer(given.seed, 'seed', 0, 2 ** 32 - 1)
   const controlPlanesMin = given.machines === undefined ? 1 : 0
   const controlPlanes =
@@ -353,10 +355,9 @@ function parseMachine(
   if (typeof entry !== 'object' || entry === null || Array.isArray(entry))
     throw new SpecError(`${where} must be a mapping`)
   const given = entry as Record<string, unknown>
-  const known = ['name', 'role', 'cpu', 'memoryGiB', 'pods', 'containerRuntime', 'labels']
   for (const key of Object.keys(given))
-    if (!known.includes(key))
-      throw new SpecError(`unknown field "${key}" in ${where}; valid fields are ${known.join(', ')}`)
+    if (!machineFields.includes(key))
+      throw new SpecError(`unknown field "${key}" in ${where}; valid fields are ${machineFields.join(', ')}`)
   const role = given.role ?? 'worker'
   if (role !== 'control-plane' && role !== 'worker')
     throw new SpecError(`${where}.role must be control-plane or worker, not ${JSON.stringify(role)}`)

@@ -17,7 +17,7 @@ import { checkedLines } from './checked-lines.ts'
 import { LabLink } from './lab-link.ts'
 import { instructions, tutorPrompt } from './prompts.ts'
 
-const usage = `Let your own AI assistant see a running lab, through the Model Context Protocol on stdin and stdout.
+export const usage = `Let your own AI assistant see a running lab, through the Model Context Protocol on stdin and stdout.
 
 Usage:
   orrery mcp [LAB]

@@ -1,5 +1,5 @@
 import { keysOf, type CommandId } from '../../../preload/contract/app-commands.ts'
-import { chordParts, chordsOf, isKeptByBrowsers, passesTerminal } from '../../../preload/contract/key-chords.ts'
+import { chordsOf, isKeptByBrowsers, keyTextOn, passesTerminal } from '../../../preload/contract/key-chords.ts'
 import { hostHas } from '../bridge/host.ts'
 
 export const isMac = /mac|iphone|ipad/i.test(navigator.platform)
@@ -28,30 +28,7 @@ export function eventChords(event: KeyboardEvent): string[] {
 export const pressesKeyOf = (id: CommandId, event: KeyboardEvent): boolean =>
   eventChords(event).some((chord) => keysOf(id, isMac).includes(chord))
 
-const labels: Readonly<Record<string, string>> = {
-  mod: isMac ? '⌘' : 'Ctrl',
-  ctrl: '⌃',
-  alt: isMac ? '⌥' : 'Alt',
-  shift: isMac ? '⇧' : 'Shift',
-  Enter: isMac ? '↩' : 'Enter',
-  ArrowRight: '→',
-  ArrowLeft: '←',
-  ArrowUp: '↑',
-  ArrowDown: '↓',
-  Escape: 'Esc',
-  ' ': 'Space',
-}
-
-/** A key as this platform writes it, such as `Ctrl+K`, `⌘K` or `G then M`. */
-export const keyText = (keys: string): string =>
-  keys
-    .split(' then ')
-    .map((chord) =>
-      chordParts(chord)
-        .map((part) => labels[part] ?? part.toUpperCase())
-        .join(isMac ? '' : '+'),
-    )
-    .join(' then ')
+export const keyText = (keys: string): string => keyTextOn(keys, isMac)
 
 /** Those of a command's keys that reach this window. */
 export const shownKeysOf = (id: CommandId): readonly string[] =>

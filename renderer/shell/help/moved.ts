@@ -49,7 +49,6 @@ export const moved: ReadonlyMap<string, string> = new Map(
     'getting-started#tested-platforms': 'installers#tested-platforms',
     'images#pull-limits': 'images#pulling-from-a-registry',
     'index#get-started': 'index#tutorial',
-    'index#look-up': 'index#limits-and-differences',
     install: 'installers#installers-and-platforms',
     'installing#other-ways-to-install': 'installers',
     killercoda: 'writing-lessons#killercoda-compatibility',

@@ -1,5 +1,5 @@
 /** Which settings are simulated. Whatever is not listed gives a "not simulated" warning. This table also generates
- *  docs/settings.md: run `npx vitest run -u test/architecture/settings-docs.test.ts` after changing it. */
+ *  docs/settings.md: run `npm run docs` after changing it. */
 
 /** Lists are separated by white space. An entry is a `--flag` or a `field.path`, and covers the fields below it.
  *  `*` matches any text. */

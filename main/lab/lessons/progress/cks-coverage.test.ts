@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { lessonsOn } from '../../../../preload/contract/study.ts'
 import { builtInRepairs } from '../format/drill.ts'
@@ -17,18 +16,6 @@ const own = lessonsOn(security).filter((lesson) => !elsewhere.includes(lesson))
 test('each CKS competency has a lesson, or says why not', () => {
   expect(competencies).toHaveLength(26)
   expect(competencies.filter(({ lessons, gap }) => lessons.length === 0 && !gap)).toEqual([])
-})
-
-test('docs/lessons.md lists the same lessons and gaps', () => {
-  const page = readFileSync(new URL('../../../../docs/lessons.md', import.meta.url), 'utf8')
-  const rows = page
-    .split('## CKS coverage')[1]!
-    .split('\n## ')[0]!
-    .match(/^\|.*\|/gm)!
-  const cells = (row: string) => row.split('|').map((cell) => cell.trim())
-  expect(rows.slice(2).map((row) => cells(row).slice(2, 5))).toEqual(
-    competencies.map(({ title, lessons, gap = '' }) => [title, lessons.map(({ id }) => `\`${id}\``).join(', '), gap]),
-  )
 })
 
 test("the path's own lessons are in its coverage, and change neither drills nor CKA and CKAD progress", () => {

@@ -1,10 +1,7 @@
-import { expect, it } from 'vitest'
 import { entriesOf } from '../../main/api/machinery/settings/settings.ts'
 import { settingsTable } from '../../main/api/machinery/settings/table.ts'
 
-const introduction = `<!-- Generated from main/api/machinery/settings/table.ts: npx vitest run settings-docs -u -->
-
-# Simulated settings
+const introduction = `# Simulated settings
 
 This page lists the flags and configuration fields that Orrery simulates. Look a setting up here before you
 [change a component](component-configuration.md).
@@ -29,12 +26,12 @@ function paragraph(title: string, list: string | undefined): string[] {
   return entries.length === 0 ? [] : [`**${title}:** ${entries.join(', ')}`.replace(/(.{1,120})(?: |$)/g, '$1\n')]
 }
 
-it('docs/settings.md matches the settings table', async () => {
+export function page(): string {
   const sections = Object.entries(settingsTable).flatMap(([name, { simulated, fixed, files }]) => [
     `## ${name === 'pod' ? 'Pod security fields' : name}\n`,
     ...paragraph('Simulated', simulated),
     ...paragraph('Fixed', fixed),
     ...paragraph('Required files', files),
   ])
-  await expect([introduction, ...sections].join('\n')).toMatchFileSnapshot('../../docs/settings.md')
-})
+  return [introduction, ...sections].join('\n')
+}
