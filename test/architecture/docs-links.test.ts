@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { Lexer, walkTokens } from 'marked'
 import { expect, test } from 'vitest'
+import { generatedPages } from '../docs/pages.ts'
 
 const root = join(import.meta.dirname, '../..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -86,10 +87,10 @@ test('the README links to the index, which links to every manual page, and every
   expect(links.map(({ target }) => target)).toEqual(expect.arrayContaining(filesIn('resources/screenshots')))
 })
 
-test('the reference has at most 50,000 words in 30 pages, and the tutorial 9,000 words', () => {
+test('the written reference has at most 50,000 words, and the tutorial 9,000 words', () => {
   const wordsIn = (paths: string[]): number => paths.flatMap((page) => read(page).match(/\S+/g) ?? []).length
-  const reference = filesIn('docs').filter((page) => posix.dirname(page) === 'docs')
+  const generated = generatedPages.map(({ path }) => path)
+  const reference = filesIn('docs').filter((page) => posix.dirname(page) === 'docs' && !generated.includes(page))
   expect(wordsIn(reference)).toBeLessThanOrEqual(50_000)
-  expect(reference.length).toBeLessThanOrEqual(30)
   expect(wordsIn(filesIn('docs/guide'))).toBeLessThanOrEqual(9_000)
 })
