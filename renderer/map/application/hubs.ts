@@ -11,7 +11,7 @@ export interface Hub {
   readonly calls: ReadonlyMap<string, Call>
 }
 
-/** These three are stated in docs/application.md. */
+/** When a card counts as called by many workloads, and how many such cards a picture may have. */
 const callersMin = 6
 const callerShareMin = 1 / 3
 const hubsMax = 3
