@@ -12,16 +12,26 @@ const targets = new Set(
 )
 
 it('lists the pages of the index under unique names, and the tutorial first', () => {
-  const listed = found(readFileSync('docs/index.md', 'utf8'), /^(?:-|\d\.) \[.*?([\w-]+)\.md\)/gm)
-  expect(listedPages.map(({ name }) => name)).toEqual(listed)
+  const listed = found(readFileSync('docs/index.md', 'utf8'), /^(?:-|\d\.) \[.*?\]\((.+?\.md)\)/gm)
+  expect(listedPages.map(({ path }) => path)).toEqual(listed)
   expect(pages.size).toBe(listed.length + 1)
-  expect([groups[0]!.title, listed[0]]).toEqual(['Tutorial', 'installing'])
+  expect([groups[0]!.title, listedPages[0]!.name]).toEqual(['Tutorial', 'installing'])
 })
 
 it('leads from each page of the tutorial to the next', () => {
   const tutorial = groups[0]!.pages.map(({ name }) => name)
   const next = tutorial.flatMap((name) => found(html.get(name)!, /Next: <a href="(.*?)"/g))
   expect(next).toEqual(tutorial.slice(1).map((name) => manualLink(name)))
+})
+
+it.each([
+  ['guide/faults.md', 'problems.md', 'problems'],
+  ['guide/faults.md', '../problems.md', 'problems-reference'],
+  ['time.md', 'problems.md', 'problems-reference'],
+  ['time.md', 'guide/problems.md', 'problems'],
+])('leads from %s by the link %s to the page %s', (path, link, name) => {
+  const text = renderPage({ name: 'page', path, title: '', markdown: `[link](${link})` })
+  expect(found(text, /href="(.*?)"/g)).toEqual([manualLink(name)])
 })
 
 const releasedPages = `addons administration building-images checkpoints cli component-configuration conformance
@@ -54,8 +64,8 @@ it.each([
   ['vim', 'commands', 'node-shell/vim'],
   ['upgrading', 'limits', 'administration/upgrade-limits'],
   ['upgrading', 'change-the-package-repository', 'administration/change-the-package-repository'],
-  ['dashboards', 'kubelet', 'window/dashboards'],
-  ['dashboards', 'hold-and-step', 'window/hold-and-step'],
+  ['dashboards', 'kubelet', 'dashboards/kubelet'],
+  ['dashboards', 'hold-and-step', 'dashboards/hold-and-step'],
   ['traffic', 'causes', 'application/causes'],
   ['traffic', 'from-a-test', 'testing/send-traffic'],
   ['images', 'placeholders', 'images/placeholders'],
@@ -65,7 +75,9 @@ it.each([
   ['getting-started', 'roll-out-under-traffic', 'faults/send-traffic'],
   ['storage-format', 'what-survives-a-restart', 'saved-data/what-survives-a-restart'],
   ['storage-format', 'exam-files', 'storage-format/exam-files'],
-  ['window', 'explain-a-command', 'window/inside-a-chapter'],
+  ['window', 'explain-a-command', 'stories-reference/inside-a-chapter'],
+  ['objects', 'try-the-fix', 'problems-reference/try-the-fix'],
+  ['problems', 'try-the-fix', 'problems/try-the-fix'],
   ['program-limits', 'cpu', 'limits/cpu'],
   ['differences', 'embedded-engines', 'limits/embedded-engines'],
   ['time', 'branch-limits', 'limits/the-timeline-and-branches'],
@@ -94,7 +106,7 @@ it('has no broken link or missing picture', () => {
 it('shows HTML as text, and links only to pages and the web', () => {
   const markdown =
     '<!-- note -->\n\n# A `b`\n\n# A b\n\n<img src=x> [run](javascript:run()) [web](https://k8s.test) [up](#a-b)'
-  const text = renderPage({ name: 'page', title: '', markdown })
+  const text = renderPage({ name: 'page', path: 'page.md', title: '', markdown })
   expect(found(text, /data-anchor="(.*?)"/g)).toEqual(['a-b', 'a-b-1'])
   expect(found(text, /href="(.*?)"/g)).toEqual(['https://k8s.test', '#/manual/page/a-b'])
   expect(text).not.toMatch(/<img|note/)
@@ -107,7 +119,7 @@ it.each([
   ['sh', undefined, ['Copy']],
   ['yaml', undefined, ['Copy']],
 ])('gives a block fenced as %s (%s) the actions %j', (fence, whyNoRun, actions) => {
-  const text = renderPage({ name: 'page', title: '', markdown: `~~~${fence}\nls\n~~~` }, whyNoRun)
+  const text = renderPage({ name: 'page', path: 'page.md', title: '', markdown: `~~~${fence}\nls\n~~~` }, whyNoRun)
   expect(found(text.split('</pre>')[1]!, />([^<]+)</g)).toEqual(actions)
 })
 

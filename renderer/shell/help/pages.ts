@@ -6,19 +6,29 @@ const pictureUrls = import.meta.glob<string>(
 )
 
 export interface ManualPage {
-  /** The file's name, without its folder and `.md`. */
+  /** Its name in routes, from `pageNameOf`. */
   readonly name: string
+  /** The file's path inside docs/. */
+  readonly path: string
   readonly title: string
   readonly markdown: string
 }
 
 const fileNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
-export const pageNameOf = (path: string): string => fileNameOf(path).replace(/\.md$/, '')
+
+/**
+ * Names the page at a path inside docs/ after its file. Where the tutorial has a file of the same name, the tutorial
+ * keeps that name, because released routes lead to it.
+ */
+export function pageNameOf(path: string): string {
+  const name = fileNameOf(path).replace(/\.md$/, '')
+  return `../../../docs/guide/${path}` in sources ? `${name}-reference` : name
+}
 
 function pageAt(path: string): ManualPage {
   const markdown = sources[`../../../docs/${path}`]!
   const name = pageNameOf(path)
-  return { name, title: /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown }
+  return { name, path, title: /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown }
 }
 
 export const indexPage = pageAt('index.md')

@@ -8,6 +8,9 @@ const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (character)
 export const manualLink = (page: string, anchor = ''): string =>
   hashOf({ view: 'manual', path: anchor ? [page, anchor] : [page] })
 
+/** Turns a link in the page at `from` into a path inside docs/. */
+const resolvePath = (link: string, from: string): string => new URL(link, `file:///${from}`).pathname.slice(1)
+
 /** Generates a page's heading anchors as GitHub does, so that the same links work in both places. */
 export function anchorMaker(): (heading: string) => string {
   const counts = new Map<string, number>()
@@ -50,7 +53,7 @@ const browserPage = 'site'
 const desktopNote = `*The manual describes the desktop app. [Some of it is missing in a browser](${browserPage}.md).*`
 
 /** HTML in the source is shown as text, so the result needs no sanitizing. */
-export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): string {
+export function renderPage({ name, path: ownPath, markdown }: ManualPage, whyNoRun?: string): string {
   const anchorOf = anchorMaker()
   const marked = new Marked({
     renderer: {
@@ -68,8 +71,8 @@ export function renderPage({ name, markdown }: ManualPage, whyNoRun?: string): s
         const text = this.parser.parseInline(tokens)
         if (/^https?:\/\//.test(href)) return `<a href="${escapeHtml(href)}" rel="external">${text}</a>`
         const [path, anchor] = href.split('#') as [string, string?]
-        if (path === '' || pages.has(pageNameOf(path)))
-          return `<a href="${manualLink(pageNameOf(path) || name, anchor)}">${text}</a>`
+        const target = path.endsWith('.md') ? pageNameOf(resolvePath(path, ownPath)) : path || name
+        if (path === '' || pages.has(target)) return `<a href="${manualLink(target, anchor)}">${text}</a>`
         // Links to source files become plain text, because the manual does not include them.
         return `<span title="${escapeHtml(href.replaceAll('../', ''))} in the source code">${text}</span>`
       },
