@@ -13,7 +13,7 @@ import {
 } from './hop.ts'
 import { addressesOf, type Lookup } from './lookup.ts'
 
-/** The calls and servers' decisions inside one call, at any depth. This limit is stated in docs/window.md. */
+/** The calls and servers' decisions inside one call, at any depth. */
 const partsMax = 40
 const textMax = 200
 const noHops: readonly Hop[] = []

@@ -10,10 +10,10 @@ import type { Party } from './hop.ts'
 
 /** The addresses whose names a process is known to have looked up. */
 const lookupsMax = 16
-/** The calls that worked: for so many names or addresses, the last few different ones. See docs/window.md. */
+/** The calls that worked: for so many names or addresses, the last few different ones. */
 const targetsMax = 300
 const variantsMax = 6
-/** The calls that a finding, a probe or a line of the Application picture can open. See docs/window.md. */
+/** The calls that a finding, a probe or a line of the Application picture can open. See docs/stories.md. */
 const keptMax = 2_500
 
 interface Request {

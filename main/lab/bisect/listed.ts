@@ -7,7 +7,7 @@ import { provenCause } from '../../explain/diagnosis/proven-cause.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'
 
-/** Stated in docs/objects.md. */
+/** Stated in docs/problems.md. */
 const searchesMax = 5
 
 export interface SearchOptions {

@@ -23,7 +23,7 @@ import { computerName, trafficName, withoutClient } from './traffic.ts'
 import { explainUrl } from './url.ts'
 import { detourText } from './detours.ts'
 
-// These limits are stated in docs/objects.md.
+// These limits are stated in main/explain/diagnosis/thresholds.md.
 const attemptsMin = 3
 const spanMinMs = 10_000
 

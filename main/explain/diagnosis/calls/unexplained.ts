@@ -7,7 +7,7 @@ import { present } from '../present.ts'
 import { logStep } from '../wording.ts'
 import { podNamed, type JudgedCall } from './call.ts'
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 const failingMs = 90_000
 /** A correction reaches every node and cache within this time. */
 const settlesMs = 35_000

@@ -2,7 +2,7 @@ import type { LogSource } from '../diagnosis.ts'
 import { logKey, logPath } from '../log-path.ts'
 import type { Sources, Stored } from '../snapshot.ts'
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 const logsMax = 30
 const linesMax = 20
 

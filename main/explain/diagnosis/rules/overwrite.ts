@@ -9,7 +9,7 @@ import { isKindName, type Snapshot } from '../snapshot.ts'
 import { titleOf } from '../wording.ts'
 import { autoscalersOf } from './autoscalers.ts'
 
-// These limits are stated in docs/objects.md.
+// These limits are stated in main/explain/diagnosis/thresholds.md.
 const shownMs = 5 * 60_000
 const flapsMin = 3
 /** A fight has ended after this many of its own intervals. */

@@ -212,7 +212,7 @@ export function probeFinding(subject: ContainerSubject, type: ProbeType, effect:
   }
 }
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 const slowStartSeconds = 300
 
 /**

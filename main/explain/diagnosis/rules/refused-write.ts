@@ -7,7 +7,7 @@ import { titleOf } from '../wording.ts'
 import { quoted } from './log-causes.ts'
 import { backendErrorIn } from './failure-messages.ts'
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 const shownMs = 5 * 60_000
 
 /** Reports a user's write that the API server refused. The cluster still runs the old version, or nothing. */

@@ -11,7 +11,7 @@ import { containerInHook, isUnreadyByDesign } from './waiting.ts'
 import { containersOf } from '../pod-settings.ts'
 import { fixStep } from './advice.ts'
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 export const stalledSeconds = 90
 
 /**

@@ -6,7 +6,7 @@ import type { Snapshot, Stored } from '../snapshot.ts'
 
 type Pod = Stored<'Pod'>
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 const lastContainerSeconds = 900
 const endlessCommand = /\bsleep (inf|\d{5,}|\d+d)|\btail -[fF]\b|\bwhile (true|:)/
 const sidecarName = /proxy|sidecar|envoy|agent|fluent|exporter/

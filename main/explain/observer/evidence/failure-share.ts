@@ -1,6 +1,6 @@
 import type { Share } from '../../../../preload/contract/evidence.ts'
 
-// These limits are stated in docs/objects.md.
+// These limits are stated in main/explain/diagnosis/thresholds.md.
 const shareMin = 0.1
 const spanMinMs = 60_000
 const relapsesMin = 4

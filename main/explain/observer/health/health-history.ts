@@ -7,7 +7,7 @@ import type {
 } from '../../../../preload/contract/component-health.ts'
 import { VersionStore, type Retention } from '../../objects/version-store.ts'
 
-/** Nothing is claimed about the time between surveys that are further apart. This is stated in docs/time.md. */
+/** Nothing is claimed about the time between surveys that are further apart. */
 const gapMaxMs = 60_000
 const reportsMax = 50
 const logLines = 12

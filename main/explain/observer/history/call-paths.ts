@@ -2,7 +2,7 @@ import { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { endOf } from '../../../kernel/network/hop.ts'
 import { addressesOf } from '../../../kernel/network/lookup.ts'
 
-/** For those that worked, and again for those that failed. This limit is stated in docs/window.md. */
+/** For those that worked, and again for those that failed. */
 const pathsMax = 12
 const openMax = 64
 

@@ -11,7 +11,7 @@ import { code, repair, subjectOf, type HealthContext, type Fault } from './fault
 import { titleOf } from './places.ts'
 import { needsReload, restartStep } from './reread.ts'
 
-// This limit is stated in docs/objects.md.
+// This limit is stated in main/explain/diagnosis/thresholds.md.
 const restartWithinMs = 60_000
 
 const notice = { code: 'idle-edit', state: 'running', summary: 'running without the edit', warning: true } as const
