@@ -8,6 +8,6 @@ recorded() {
     must(.status.succeeded == 1; "has \(.status.succeeded) successful pods. It must succeed only once")' &&
     saying 'Pod `store-0` has \(if . == "" then "no key schema" else "schema: \(.)" end)' prints '^1$' in_redis store-0 get schema
 }
-check 'Job seed is retried, at most 2 times' seed 'must(IN(.spec.backoffLimit; 1, 2);
+check 'Job seed is retried, at most 2 times' from_file seed.yaml seed 'must(IN(.spec.backoffLimit; 1, 2);
   "has backoffLimit: \(.spec.backoffLimit). Set it to 2 in the file, and apply the file again")'
 check 'It has completed, and store-0 has the record' recorded

@@ -8,4 +8,4 @@ explained() {
         "has no termination message, and its terminationMessagePolicy is \($container.terminationMessagePolicy)."
         + " Correct the file, and run `kubectl replace --force -f export.yaml`")'
 }
-check 'The status of export gives the reason' explained
+check 'The status of export gives the reason' from_file export.yaml explained

@@ -1,10 +1,7 @@
 . /opt/orrery/lesson.sh
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 
-manifest_is_valid() {
-  yq -o json $manifest | jq -e '.spec.containers[].command | all(type == "string" and (contains(" - --") | not))' ||
-    found '`kube-apiserver.yaml` is not a valid manifest. Put each new line in the same column as the lines like it'
-}
+manifest_is_valid() { valid_static_pod $manifest; }
 
 # flag NAME: prints its value in the manifest.
 flag() { yq -o json $manifest | jq -r --arg flag "$1=" '[.spec.containers[0].command[] | select(startswith($flag))] | last // "" | ltrimstr($flag)'; }

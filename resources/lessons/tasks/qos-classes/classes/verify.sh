@@ -6,5 +6,5 @@ limited() {
     + ". Correct the file, and run `kubectl replace --force -f cache.yaml`"'
 }
 classed() { created && guaranteed pod/cache .spec && ready pod/cache; }
-check 'cache has limits of 50m and 64Mi' limited
+check 'cache has limits of 50m and 64Mi' from_file cache.yaml limited
 check 'It is Guaranteed, and runs' classed
