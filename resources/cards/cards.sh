@@ -1,4 +1,4 @@
-# Helpers for the scripts of command cards. CONTRIBUTING.md describes a card.
+# Helpers for the scripts of command cards. README.md describes a card.
 
 _cards=/opt/orrery/cards
 

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { compareQuantities, parseQuantity } from '../../../api/machinery/quantity.ts'
 
-/** Each fact's name, such as "the pod's address", and its lines of words. CONTRIBUTING.md describes a word. */
+/** Each fact's name, such as "the pod's address", and its lines of words. resources/cards/README.md describes a word. */
 export type Facts = Readonly<Record<string, string>>
 
 /** A card's `output`, with what its scripts printed. */
