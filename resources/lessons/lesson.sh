@@ -299,7 +299,7 @@ is_applied() {
 
 remembered_file() { echo "/opt/orrery/remembered-$(md5sum <<< "$*" | cut -c1-16)"; }
 
-# happened REGEX...: lines of the cluster's history match, in this order. docs/writing-lessons.md describes the lines.
+# happened REGEX...: lines of the cluster's history match, in this order. docs/lesson-format.md describes the lines.
 happened() {
   local pattern found seen=0
   for pattern in "$@"; do

@@ -1,6 +1,6 @@
 import type { ShownObject } from '../../../preload/contract/assistant.ts'
 
-/** These limits are stated in docs/assistant.md. */
+/** docs/assistant.md states the limits that a user meets. */
 export const assistantLimits = {
   answerLength: 24_000,
   /** Of one command's output, in a list of commands. */

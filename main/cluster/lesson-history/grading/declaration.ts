@@ -1,4 +1,4 @@
-/** The `mayChange` list of a lesson. docs/writing-lessons.md describes its entries. */
+/** The `mayChange` list of a lesson. docs/lesson-format.md describes its entries. */
 
 export interface ObjectName {
   readonly kind: string
