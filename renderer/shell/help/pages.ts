@@ -1,9 +1,5 @@
 const sources = import.meta.glob<string>('../../../docs/**/*.md', { query: '?raw', import: 'default', eager: true })
-const pictureUrls = import.meta.glob<string>(
-  // The README's animation is not in the manual.
-  ['../../../resources/screenshots/*', '!**/overview.gif'],
-  { import: 'default', eager: true },
-)
+const pictureUrls = import.meta.glob<string>('../../../resources/screenshots/*', { import: 'default', eager: true })
 
 export interface ManualPage {
   /** Its name in routes, from `pageNameOf`. */
