@@ -38,7 +38,7 @@ export function countingHost(access: SlotAccess): Host {
 }
 
 /** How many times slower than usual a busy computer may run before code is terminated. */
-const busyFactor = 5
+export const busyFactor = 5
 
 /** The CPU time of this thread, or before Node 23.9 that of the process, which is never less. */
 function cpuMs(): number {

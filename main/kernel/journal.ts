@@ -16,6 +16,7 @@ export interface LogLine {
 
 /** Lines are truncated to this length, because they may contain untrusted input. */
 const lineMax = 16_384
+export const linesKept = 2_000
 
 /** The newest log lines of a process, for `journalctl -u`, `kubectl logs` of control-plane pods, and the window. */
 export class Journal {
@@ -24,7 +25,7 @@ export class Journal {
   #lines: LogLine[] = []
   readonly #listeners = new Set<(line: LogLine) => void>()
 
-  constructor(now: () => number, capacity = 2_000) {
+  constructor(now: () => number, capacity = linesKept) {
     this.#now = now
     this.#capacity = capacity
   }

@@ -2,7 +2,7 @@ import { BridgeError, type Bridge } from '../../preload/contract/bridge.ts'
 import type { ForwardTarget, PortForward } from '../../preload/contract/port-forward.ts'
 import type { ConsoleBridge, LoginEvent } from '../cluster/console/console-services.ts'
 
-const forwardsMax = 32
+export const forwardsMax = 32
 
 /** The window's port forwards. Each is a `kubectl port-forward` on the first control-plane node. */
 export class PortForwards {

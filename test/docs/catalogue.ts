@@ -59,7 +59,7 @@ ${imageTable(running.filter(({ source }) => !source))}
 
 ## Demo applications
 
-These images from courses and tutorials run a simplified version of the application.
+These sample applications and load generators run as simplified versions.
 
 ${imageTable(running.filter(({ source }) => source))}
 

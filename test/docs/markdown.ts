@@ -10,3 +10,18 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n')
 }
+
+export const percent = (share: number): string => `${count(share * 100)}%`
+
+export function size(bytes: number): string {
+  const power = [3, 2, 1].find((each) => bytes % 1024 ** each === 0) ?? 0
+  return `${count(bytes / 1024 ** power)} ${['bytes', 'KiB', 'MiB', 'GiB'][power]}`
+}
+
+export function time(ms: number): string {
+  const [unit, length] = Object.entries({ hour: 3_600_000, minute: 60_000 }).find(([, each]) => ms % each === 0) ?? [
+    'second',
+    1_000,
+  ]
+  return `${count(ms / length)} ${unit}${ms === length ? '' : 's'}`
+}

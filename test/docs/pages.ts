@@ -13,6 +13,7 @@ export const generatedPages: readonly GeneratedPage[] = Object.entries({
   coverage: () => import('./coverage.ts'),
   glossary: () => import('./glossary.ts'),
   keys: () => import('./keys.ts'),
+  limits: () => import('./limits.ts'),
   settings: () => import('./settings.ts'),
   'spec-fields': () => import('./spec-fields.ts'),
 }).map(([name, load]) => ({ name, path: `docs/${name}.md`, load }))

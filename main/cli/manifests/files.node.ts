@@ -1,7 +1,7 @@
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs'
 import { InputError } from './manifest.ts'
 
-const fileMiBMax = 8
+export const fileMiBMax = 8
 const fileBytesMax = fileMiBMax * 2 ** 20
 
 const reasons: Readonly<Record<string, string>> = {

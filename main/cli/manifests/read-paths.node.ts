@@ -8,7 +8,7 @@ import type { KustomizationOptions } from './kustomization.node.ts'
 import { definedKinds, InputError, type Manifest } from './manifest.ts'
 
 const entriesMax = 10_000
-const totalMiBMax = 32
+export const totalMiBMax = 32
 /** The files that make a folder a chart or a kustomization. */
 export const entryNames: readonly string[] = ['Chart.yaml', 'kustomization.yaml', 'kustomization.yml', 'Kustomization']
 

@@ -10,11 +10,10 @@ import type { DiskRecord } from '../../kernel/memory-disks.ts'
 import type { WorkspaceRecord } from './workspace-history.node.ts'
 
 const mebibyte = 1_048_576
-// These limits are stated in docs/limits.md.
-const defaultBytesMax = 2_048 * mebibyte
+export const defaultBytesMax = 2_048 * mebibyte
 const bufferedBytesMax = mebibyte / 4
 /** The recording leaves this much disk space free for the lab's own files. */
-const reservedBytes = 256 * mebibyte
+export const reservedBytes = 256 * mebibyte
 const digestsPerRecord = 8_192
 
 /**

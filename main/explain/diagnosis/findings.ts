@@ -24,7 +24,7 @@ export interface Findings {
 }
 
 /** In a larger lab, a pass over every object would delay a hint or a story. */
-const wholePassPodsMax = 300
+export const wholePassPodsMax = 300
 
 const webhookKinds = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'] as const
 

@@ -3,7 +3,6 @@ import type { Retention } from './version-store.ts'
 
 /** The APIService through which `kubectl top` reaches metrics-server. */
 export const metricsService = 'v1beta1.metrics.k8s.io'
-// These limits are stated in docs/limits.md.
 export const usageRetention: Retention = { ageMs: 30 * 60_000, bytes: 16 * 1_048_576 }
 /** The estimated memory overhead of one round. */
 const overheadBytes = 300

@@ -9,7 +9,7 @@ import { sumBounds } from './bounds.ts'
 import { findPodMarks, findScalings } from './marks.ts'
 import { usageRetention, type UsageLog } from '../objects/usage-log.ts'
 
-const marksMax = 300
+export const marksMax = 300
 
 export interface UsageSource extends Pick<LifeSource, 'trails' | 'since'> {
   readonly log: UsageLog

@@ -21,8 +21,10 @@ export interface HeapClaim {
 /** From the `scale` benchmark. */
 export const expectedHeapMiB = ({ machines }: ClusterSpec): number => Math.ceil(100 + machines.length / 2)
 
-/** The largest cluster that is kept as a spare, in either host: a sixteenth of the computer's memory. */
-export const spareMiBMax = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity) / 2 ** 20 / 16
+export const spareShare = 1 / 16
+/** The largest cluster that is kept as a spare, in either host. */
+export const spareMiBMax = (): number =>
+  (Math.min(totalmem(), process.constrainedMemory() || Infinity) / 2 ** 20) * spareShare
 
 const sizeMiB = (claims: readonly HeapClaim[]): number =>
   claims.reduce((sum, claim) => sum + Math.max(claim.expectedMiB, claim.usedMiB), 0)

@@ -6,8 +6,8 @@ const scrollbackMax = 256 * 1024
 /** How many characters a viewer may have left to draw. Ctrl-C shows only after these, so it is small. */
 const undrawnMax = 8 * 1024
 /** Limits for programs that cannot be blocked, such as those behind `kubectl exec`. */
-const backlogMax = 16 * 1024 * 1024
-const backlogAfterInterruptMax = 32 * 1024
+export const backlogMax = 16 * 1024 * 1024
+export const backlogAfterInterruptMax = 32 * 1024
 const interruptMs = 500
 
 interface Viewer {

@@ -13,7 +13,7 @@ import { TerminalOutput } from './output.ts'
 import { ScreenMode } from './screen-mode.ts'
 import { SimulatedLogin } from './simulated-login.ts'
 
-const sessionsMax = 32
+export const sessionsMax = 32
 const screenIsTaken =
   'An editor or a pager is open there. Close it first: Esc and :wq (save) or :q! (discard) in vim, Ctrl+X in nano, ' +
   'q in a pager. Or open another terminal with +.'

@@ -41,7 +41,7 @@ import { authors } from './refusals/file-refusal.ts'
 import { RefusalRecorder } from './refusals/refusal-recorder.ts'
 
 /** The size that container runtimes give /dev/shm. */
-const shmBytes = 64 * 1_048_576
+export const shmBytes = 64 * 1_048_576
 
 /** A script that has not opened its port by then waits for something of the real image's. */
 const scriptMs = 15_000

@@ -5,8 +5,8 @@ import type { OpenFile } from './processes/open-file.ts'
 /** Longer lines are split (containerd's max_container_log_line_size). */
 const lineBytesMax = 16_384
 /** A container's log keeps two generations of this size. The older is dropped when the newer is full. */
-const generationBytesMax = 1_048_576
-const generationLinesMax = 20_000
+export const generationBytesMax = 1_048_576
+export const generationLinesMax = 20_000
 /** The combined cost per line of the kernel, shim and runtime. */
 const lineCostMs = 0.01
 const byteCostMs = 1 / 50_000

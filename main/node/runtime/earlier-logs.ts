@@ -4,8 +4,8 @@ import type { EarlierContainerLogs, LogLineOfContainer } from '../cri.ts'
 import type { Container } from './container.ts'
 
 const file = 'container-logs.json'
-const containerBytesMax = 256 * 1_024
-const nodeBytesMax = 4 * 1_048_576
+export const containerBytesMax = 256 * 1_024
+export const nodeBytesMax = 4 * 1_048_576
 /** About what a line's time and flags take in the file. */
 const lineOverheadBytes = 40
 /** A container's status names its last two runs. */

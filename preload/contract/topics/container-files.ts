@@ -2,7 +2,6 @@
 import type { RecordedRefusal } from '../../../main/api/machinery/refusal.ts'
 import type { PodInteriorQuery } from './pod-interior.ts'
 
-/** These are stated in docs/limits.md. */
 export const fileLimits = { bytes: 65_536, lines: 2_000, entries: 100, changedDirectories: 30 } as const
 
 /** `runtime` is what the container runtime mounts by itself, such as /proc and /etc/hosts. */

@@ -5,7 +5,7 @@ import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export type Manifest = ApiObject & JsonObject
 
-const charactersMax = 3 * 1_048_576
+export const charactersMax = 3 * 1_048_576
 export const objectsMax = 200
 
 const toolFiles = /^(Chart|values|kustomization|package|package-lock)\.\w+$/i

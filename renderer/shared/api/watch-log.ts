@@ -4,8 +4,7 @@ import { VersionStore, type Retention } from '../../../main/explain/objects/vers
 import { essenceOf } from '../../../main/explain/story/storyboard/life/essence.ts'
 import { trailKey, trailsIn, type LifeSource } from '../../../main/explain/story/storyboard/life/source.ts'
 
-// These limits are stated in docs/limits.md.
-const retention: Retention = { ageMs: 12 * 3_600_000, bytes: 16 * 1_048_576 }
+export const retention: Retention = { ageMs: 12 * 3_600_000, bytes: 16 * 1_048_576 }
 const outagesMax = 5
 
 /** The only kinds that are kept, with the lists that show them. None holds a Secret's value. */

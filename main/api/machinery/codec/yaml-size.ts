@@ -5,8 +5,8 @@ import { DecodeError } from './json.ts'
  * The parser cannot yield within a document, so these limits bound how long it blocks the cluster's thread. An object
  * that fits in etcd is well within them.
  */
-const lengthMax = 5 * 2 ** 20
-const tokensMax = 300_000
+export const lengthMax = 5 * 2 ** 20
+export const tokensMax = 300_000
 
 /** Spaces and the lexer's own markers cost almost nothing to parse. */
 const uncounted = new Set([' ', '\u0002', '\u0018', '\u001f'])

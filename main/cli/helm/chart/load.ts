@@ -12,7 +12,7 @@ import { archiveReader, chartBytesMax, fileBytesMax, namingArchive } from './arc
 import type { Chart, ChartFiles, Dependency, Metadata } from './chart.ts'
 
 const nestingMax = 20
-const filesMax = 20_000
+export const filesMax = 20_000
 const optionalNames = ['values.yaml', 'values.schema.json', 'templates', 'charts', 'crds', '.helmignore']
 const notFiles = /^(Chart\.yaml|Chart\.lock|values\.yaml|values\.schema\.json|templates\/.*|charts\/.*(?<!\.prov))$/
 

@@ -40,7 +40,7 @@ interface Accumulated {
 }
 
 /** On a node. Name references and patches are matched against every object, without yielding. */
-const objectsMax = 2_000
+export const objectsMax = 2_000
 /** Each clone has a new path, so a cycle among repositories shows only as depth. */
 const remoteDepthMax = 5
 /** Marks an object that only supplies values to others. */

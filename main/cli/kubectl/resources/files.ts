@@ -13,7 +13,7 @@ import type { Pace } from '../../streams.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 
 /** On a node. */
-const fileBytesMax = 32 * 2 ** 20
+export const fileBytesMax = 32 * 2 ** 20
 
 /** An object read from a file, with the file name to use in error messages. */
 export interface FileObject {

@@ -12,7 +12,7 @@ const megabyte = 1024 * 1024
 const bytesMaxDefault = 100 * megabyte
 const backupsMaxDefault = 3
 /** A node rotates larger logs itself, which would leave gaps between the backups. */
-const bytesLimit = 16 * megabyte
+export const bytesLimit = 16 * megabyte
 const dayMs = 24 * 3_600_000
 
 export interface AuditSettings {

@@ -1,13 +1,16 @@
 import type { Feed } from './feed.ts'
 
+export const podLimit = { base: 5_000, perNode: 110, max: 30_000 }
+export const eventLimit = 200_000
+
 /** Object count limits by storage prefix. A real cluster has none, but a lab runs in one heap. */
 const limits: ReadonlyMap<string, (nodes: number) => number> = new Map([
-  ['pods', (nodes: number) => Math.min(5_000 + 110 * nodes, 30_000)],
-  ['events', () => 200_000],
+  ['pods', (nodes: number) => Math.min(podLimit.base + podLimit.perNode * nodes, podLimit.max)],
+  ['events', () => eventLimit],
 ])
-const defaultLimit = 50_000
+export const defaultLimit = 50_000
 /** Extra capacity for kube-system objects, after workloads have reached the limit. */
-const systemReserve = 2_000
+export const systemReserve = 2_000
 
 /** The limit that one more object under `key` would exceed. Concurrent requests can overshoot it slightly. */
 export function exceededLimit(

@@ -7,10 +7,10 @@ const buckets = 6
 const windowMs = bucketMs * buckets
 /** A route expires after this many of its caller's pauses, within the two bounds. See docs/limits.md. */
 const silentPauses = 2.5
-const silenceMinMs = 2 * 60_000
-const silenceMaxMs = 60 * 60_000
+export const silenceMinMs = 2 * 60_000
+export const silenceMaxMs = 60 * 60_000
 /** A CronJob's first run does not show when the next will come. */
-const jobSilenceMs = 25 * 60 * 60_000
+export const jobSilenceMs = 25 * 60 * 60_000
 /** A longer gap ends a burst of calls. */
 const pauseMinMs = 10_000
 const longLivedMs = 5_000

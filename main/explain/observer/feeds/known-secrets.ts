@@ -9,10 +9,9 @@ import type { Trace } from '../../../kernel/trace.ts'
 import type { LineStart, RunStart } from '../../../node/runtime/processes/user-commands.ts'
 import { credentialsOf, isUnmistakable, namingKinds, secretMask } from '../../objects/secret-mask.ts'
 
-// These limits are stated in docs/limits.md.
-const earlierLengthMax = 1024 * 1024
-const credentialsMax = 200
-const credentialLengthMax = 4_096
+export const earlierLengthMax = 1024 * 1024
+export const credentialsMax = 200
+export const credentialLengthMax = 4_096
 
 /**
  * The lab's Secrets, their earlier values, which pods and the history still hold, and the credentials that commands

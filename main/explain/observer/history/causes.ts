@@ -11,7 +11,7 @@ import { Waits } from './waits.ts'
 import { isRemoval, type WriteFacts } from './write-facts.ts'
 
 /** A pod or a node that fails this soon after it has settled fails in the same story. */
-const lingerMs = 60_000
+export const lingerMs = 60_000
 /** After this long without a record, a story takes no more from the timers that it started. */
 const idleMs = 600_000
 /** An autoscaler notices a new client within this time. */

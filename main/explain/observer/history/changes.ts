@@ -1,7 +1,7 @@
 import type { Command } from './command.ts'
 
-/** Stated in docs/limits.md. Past this or `bytesMax`, the oldest go first. */
-const changesMax = 200
+/** Past this or `bytesMax`, the oldest go first. */
+export const changesMax = 200
 /** A change that wrote more objects and files has no undo. */
 const effectsMax = 200
 const bytesMax = 8 * 1024 * 1024

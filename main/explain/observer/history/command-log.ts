@@ -17,8 +17,7 @@ import { ObjectWrites, writeOf, type LoggedWrite } from './object-writes.ts'
 import { isClient, isKernelSetting, mayChangeUnseen } from './programs.ts'
 import { Stories } from './stories.ts'
 
-// This limit is stated in docs/limits.md.
-const marksMax = 500
+export const marksMax = 500
 const programsMax = 40
 const sessionsMax = 300
 /** Without a session, a client's requests are one command if they are at most this far apart. */

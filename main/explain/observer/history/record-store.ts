@@ -13,7 +13,7 @@ const overheadBytes = 500
  * Each pool drops its own oldest records, so that reads and the cluster's own work cannot push out a command's story,
  * and a large rollout cannot push out the request that began it. The sum is stated in docs/limits.md.
  */
-const poolBytes = { requests: 2 * mebibyte, effects: 13 * mebibyte, background: 4 * mebibyte, reads: mebibyte }
+export const poolBytes = { requests: 2 * mebibyte, effects: 13 * mebibyte, background: 4 * mebibyte, reads: mebibyte }
 
 const pendingMax = 200
 

@@ -10,9 +10,8 @@ import { Command, discoveryPath, textMax, titleOf } from './command.ts'
 import { CallPaths } from './call-paths.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 
-// These limits are stated in docs/limits.md.
-const notableMax = 200
-const othersMax = 100
+export const notableMax = 200
+export const othersMax = 100
 const wordsMax = 60
 const rootsMax = 40
 /** An adopted span's descendants are among this many of the newest spans. */

@@ -3,8 +3,8 @@ import type { Machine } from '../../../kernel/machine.ts'
 import type { Poller } from '../polling/poller.node.ts'
 import { readProcess, type Reading } from './readings.ts'
 
-const periodMs = 2_000
-const samplesMax = 150
+export const periodMs = 2_000
+export const samplesMax = 150
 /** In a larger lab only the charts on screen are sampled. */
 const machinesMax = 16
 

@@ -10,10 +10,10 @@ import { requireHistory } from '../history/require-history.ts'
 import { MachineryHistory } from './machinery-history.ts'
 import { ObjectHistory } from './object-history.ts'
 
-// These limits are stated in docs/limits.md.
 export const timelineAgeMs = 30 * 60_000
 const mebibyte = 1_048_576
-const changesMax = 10_000
+export const historyBytes = { objects: 96 * mebibyte, machinery: 4 * mebibyte }
+export const changesMax = 10_000
 
 const verbs = { ADDED: 'created', MODIFIED: 'updated', DELETED: 'deleted' } as const
 
@@ -39,8 +39,8 @@ export class Timeline {
     const { kernel } = network
     if (kernel.trace.keepsHistory)
       this.#states = {
-        objects: new ObjectHistory({ ageMs: timelineAgeMs, bytes: 96 * mebibyte }),
-        machinery: new MachineryHistory(network, machines, { ageMs: timelineAgeMs, bytes: 4 * mebibyte }),
+        objects: new ObjectHistory({ ageMs: timelineAgeMs, bytes: historyBytes.objects }),
+        machinery: new MachineryHistory(network, machines, { ageMs: timelineAgeMs, bytes: historyBytes.machinery }),
       }
     for (const machine of machines.values()) this.watchMachine(machine)
     this.machineryChanged()

@@ -21,7 +21,7 @@ import { memo, perObject } from '../../objects/memo.ts'
 /** The objects of one story that are diagnosed. */
 const diagnosedMax = 40
 /** In a larger cluster, a story does not search all problems for those that its command caused. See docs/limits.md. */
-const searchedPodsMax = 300
+export const searchedPodsMax = 300
 /** Problems and the history take a write's time at different moments. */
 const slackMs = 1_000
 

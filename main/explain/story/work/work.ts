@@ -8,8 +8,8 @@ import { deedsOf, type Deed } from './deeds.ts'
 import { idleReason } from './idle-reason.ts'
 import { lastWorkOf } from './last-work.ts'
 
-const itemsMax = 40
-const stepsMax = 200
+export const itemsMax = 40
+export const stepsMax = 200
 
 interface Done extends Deed {
   readonly record: StoredRecord

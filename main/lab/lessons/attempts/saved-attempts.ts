@@ -14,7 +14,7 @@ import { attemptsFolder } from './saved-folders.ts'
 
 const version = 1
 const fileName = 'attempt.json'
-const bytesMaxDefault = 2 ** 30
+export const bytesMaxDefault = 2 ** 30
 /** An attempt with less time than this and no step passed was only a look at the lesson. */
 const briefSeconds = 60
 

@@ -12,7 +12,7 @@ import { progressSchema } from '../progress/progress-file.ts'
 
 const type = 'orrery-progress'
 const format = 1
-const bytesMax = fileLimits.uploadBytes
+export const bytesMax = fileLimits.uploadBytes
 const entriesMax = 10_000
 const levelsMax = 12
 const timeMax = Date.UTC(9999, 0)

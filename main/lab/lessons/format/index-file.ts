@@ -11,10 +11,14 @@ import { concepts } from '../curriculum/concepts.ts'
 import { topicTitles, type Topic } from '../curriculum/curriculum.ts'
 import type { LessonFolder } from './lesson-folder.ts'
 
+export const entriesMax = 200
 const string = v.string('must be a string')
 const optionalString = v.optional(string)
 const list = <T extends v.GenericSchema>(item: T) =>
-  v.optional(v.pipe(v.array(item, 'must be a list'), v.maxLength(200, 'must have at most 200 entries')), [])
+  v.optional(
+    v.pipe(v.array(item, 'must be a list'), v.maxLength(entriesMax, `must have at most ${entriesMax} entries`)),
+    [],
+  )
 const oneOf = <T extends string>(values: readonly T[]) => v.picklist(values, `must be one of ${values.join(', ')}`)
 
 const wholeNumber = (max: number) => {

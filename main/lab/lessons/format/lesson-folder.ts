@@ -6,6 +6,8 @@ import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 
 const mebibyte = 2 ** 20
+export const fileMiBMax = 1
+export const totalMiBMax = 8
 /** A lesson with more is refused. */
 const assetsMax = 1_000
 
@@ -62,9 +64,9 @@ export class LessonFolder {
       const path = this.resolve(name)
       const stats = statSync(path)
       if (!stats.isFile()) throw new Error(`"${name}" is not a file`)
-      if (stats.size > mebibyte) throw new Error(`"${name}" is larger than 1 MiB`)
+      if (stats.size > fileMiBMax * mebibyte) throw new Error(`"${name}" is larger than ${fileMiBMax} MiB`)
       this.#bytesRead += stats.size
-      if (this.#bytesRead > 8 * mebibyte) throw new Error('the lesson is larger than 8 MiB')
+      if (this.#bytesRead > totalMiBMax * mebibyte) throw new Error(`the lesson is larger than ${totalMiBMax} MiB`)
       return readFileSync(path)
     })
   }

@@ -3,7 +3,7 @@ import { dirname, extname, join, relative } from 'node:path'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { LessonFolder } from './lesson-folder.ts'
 
-const bytesMax = 5 * 2 ** 20
+export const bytesMax = 5 * 2 ** 20
 const types: ReadonlyMap<string, string> = new Map([
   ['.png', 'image/png'],
   ['.jpg', 'image/jpeg'],

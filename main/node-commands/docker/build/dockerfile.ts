@@ -49,7 +49,7 @@ export class DockerfileError extends Error {
 }
 
 export const dockerfileBytesMax = 64 * 1024
-const instructionsMax = 500
+export const instructionsMax = 500
 
 /** The simulated instructions, each with its simulated flags. */
 const supportedFlags: ReadonlyMap<string, readonly string[]> = new Map([

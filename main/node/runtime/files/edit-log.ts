@@ -18,10 +18,10 @@ export interface FileEdited {
   readonly edit: FileEdit
 }
 
-/** Stated in docs/limits.md. Past this or `charactersMax`, older edits are forgotten. */
-const editsMax = 100
+/** Past this or `charactersMax`, older edits are forgotten. */
+export const editsMax = 100
 /** An edit of a larger file is not remembered. */
-const fileBytesMax = 65_536
+export const fileBytesMax = 65_536
 const charactersMax = 1_048_576
 const folderFilesMax = 40
 /** A command truncates, removes and renames in several steps. */

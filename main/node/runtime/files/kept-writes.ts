@@ -1,8 +1,7 @@
 import { fileLimits } from '../../../../preload/contract/topics/container-files.ts'
 import { FileInode, type DirectoryInode, type Inode } from './inode.ts'
 
-/** This limit is stated in docs/limits.md. */
-const keptBytesMax = 1_048_576
+export const keptBytesMax = 1_048_576
 const entryBytes = 200
 
 /**

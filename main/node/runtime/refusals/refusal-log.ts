@@ -1,7 +1,6 @@
 import type { RecordedRefusal, Refusal } from '../../../api/machinery/refusal.ts'
 
-/** This limit is stated in docs/limits.md. */
-const entriesMax = 8
+export const entriesMax = 8
 
 /** The last refusals of one run of a container. */
 export class RefusalLog {

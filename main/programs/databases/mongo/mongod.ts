@@ -33,7 +33,7 @@ import { failedStartWrite, startWrites } from '../../lib/start-writes.ts'
 /** Maximum delay before a write is saved to disk, matching MongoDB's journal commit interval. */
 const journalMs = 100
 /** The anonymous memory of an idle, empty mongod 8.0. The kernel can reclaim its other pages. */
-const memoryBytes = 87 * 1_048_576
+export const memoryBytes = 87 * 1_048_576
 
 /**
  * mongod: serves MongoDB's wire protocol, stores data in its data directory, and can join a replica set. Not modelled:

@@ -13,7 +13,7 @@ const stepsBetween = 1_000
 const stepMs = 0.000025
 const valueMs = 0.001
 /** Limit on SQLite's heap, which all simulated MySQL servers share. */
-const heapBytesMax = 192 * 1_048_576
+export const heapBytesMax = 192 * 1_048_576
 
 let loading: Promise<Sqlite3Static> | undefined
 

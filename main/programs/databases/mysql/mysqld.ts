@@ -24,6 +24,8 @@ import { serversManual } from '../directive-table.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
 import { lockAria, lockInnoDb } from './data-lock.ts'
 
+export const idleBytes = 380 * 1_048_576
+
 interface MysqldSettings {
   readonly version: string
   /** The product name printed in the server's log. */
@@ -73,7 +75,7 @@ export const mysqld: Program = async (context) => {
   if (refusal) return abort(refusal)
   if (configured) await entrypointNote(context, 'Initializing database files')
   const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
-  context.useMemory(380 * 1_048_576)
+  context.useMemory(idleBytes)
   await log(
     context,
     `[System] [MY-010116] [Server] /usr/sbin/mysqld (mysqld ${version}) starting as process ${context.pid}`,

@@ -8,14 +8,14 @@ import { memoryRefusal } from '../../lib/engine-memory.ts'
 import { threadReply } from '../../lib/thread-reply.ts'
 
 /** Wall-clock limit for a statement, after which the server is treated as hung. */
-const limitMs = 30_000
+export const limitMs = 30_000
 /** WAL size that triggers a checkpoint, like `max_wal_size`. */
 const checkpointBytes = 4 * 1_048_576
 /** Minimum simulated duration of a statement. */
 const statementMs = 0.4
 
 /** Delay after the last session closes before the engine's thread is stopped to free its memory. */
-const idleMs = 300_000
+export const idleMs = 300_000
 
 interface Reply {
   readonly answers: readonly Uint8Array[]

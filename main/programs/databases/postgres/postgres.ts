@@ -24,6 +24,8 @@ import { dataLock } from '../../../node/runtime/processes/file-lock.ts'
 import { layoutRefusal } from './data-layout.ts'
 import { failedStartWrite, startWrites } from '../../lib/start-writes.ts'
 
+export const idleBytes = 45 * 1_048_576
+
 /**
  * The embedded engine's version. It is reported regardless of the image tag, because clients choose their catalog
  * queries by version.
@@ -119,7 +121,7 @@ class PostgresServer {
     if (typeof options === 'string' || !('port' in options)) return this.#abort(options)
     if (!(await this.#lock())) return 1
     const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
-    context.useMemory(45 * 1_048_576)
+    context.useMemory(idleBytes)
     context.load(800)
     const named = (context.settings as { readonly version: string }).version
     await this.#log(`LOG:  starting PostgreSQL ${named} (Debian ${named}-1.pgdg12+1) on x86_64-pc-linux-gnu`)

@@ -3,7 +3,7 @@ import type { Position } from '../text-buffer.ts'
 import { fail } from './errors.ts'
 
 const undoLevels = 1_000
-const linesMax = 500_000
+export const linesMax = 500_000
 
 /** An undo record. Applying it replaces `count` lines at `row` with `lines`. */
 interface Edit {

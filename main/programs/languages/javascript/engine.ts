@@ -11,21 +11,21 @@ export type { HostCalls }
 /** Simulated CPU time per tick. A tick is one call of QuickJS's interrupt handler, every 10,000 steps. */
 const tickMs = 0.12
 /** A script that runs for this many ticks without yielding is treated as an infinite loop. */
-const ticksMax = 4_000
+export const ticksMax = 4_000
 const tickHostMs = 0.3
 /** A host call costs `callTicks`, plus the same again for every `callBytes` of its arguments and result. */
-const callTicks = 0.025
+export const callTicks = 0.025
 const callBytes = 4_000
 /** Reading the clock costs more than it really does, so that a loop which waits for a time needs few steps. */
 const clockReadMs = 0.01
 /** Compiling takes no steps, and is charged by the size of the source. */
 const compileBytesPerMs = 12_000
 /** Built-ins such as `repeat` run without ticks, so a turn also has a limit on the host's CPU time. */
-const turnHostMs = 3_000
+export const turnHostMs = 3_000
 const startHostMs = 30
 const pageBytes = 65_536
 const initialPages = 256
-const memoryBytesMax = 128 * 1_048_576
+export const memoryBytesMax = 128 * 1_048_576
 const stackBytesMax = 512 * 1024
 
 /** The result of a turn: one synchronous run of script code. */

@@ -8,7 +8,7 @@ import { printError, openInput } from '../../lib/text-input.ts'
 import { threadReply } from '../../lib/thread-reply.ts'
 
 /** Wall time that a filter may compute between two reads or writes. */
-const computeLimitMs = 3_000
+export const computeLimitMs = 3_000
 const loadLimitMs = 30_000
 /** Virtual time between two system calls. */
 const stepMs = 5
@@ -16,7 +16,7 @@ const stepHostMs = 2
 const loadHostMs = 40
 /** A further concurrent jq process on a node fails, since each uses a host thread. */
 const processLimit = 16
-const errorStatus = 5
+export const errorStatus = 5
 const headBytes = 400
 
 type Request = { readonly output: readonly { readonly fd: number; readonly bytes: Uint8Array }[] } & (

@@ -13,7 +13,7 @@ import { operators, prettyPrint } from './operators.ts'
 import { readYaml } from './read-yaml.ts'
 import { writeYaml, type Presentation } from './write-yaml.ts'
 
-const inputBytesMax = 2 * 1_048_576
+export const inputBytesMax = 2 * 1_048_576
 /** Estimated host cost of one byte of input. */
 const parseMs = 1 / 2_000
 const heapBytes = 40

@@ -4,7 +4,7 @@ import { parsePattern, pathCount, type PatternSyntax } from '../../../api/machin
 import { LimitExceeded } from '../../../node/runtime/processes/budget/limits.ts'
 
 /** V8's regexp engine cannot be interrupted, so it is used only when a match takes at most this many steps. */
-const nativeStepsMax = 1_000_000
+export const nativeStepsMax = 1_000_000
 const linearPathsMax = 16
 
 export const budget: MatchBudget = {

@@ -11,7 +11,7 @@ import { refusedCommand, toolRefusal } from './tools.ts'
 import { childOf, nameAt, parentOf, type Tree } from './tree.ts'
 
 /** It leaves room in a container's quota of files, and in an image. */
-const sizeMax = 112 * 2 ** 20
+export const sizeMax = 112 * 2 ** 20
 const installScripts = ['preinstall', 'install', 'postinstall']
 
 export class NodeModules {

@@ -3,7 +3,7 @@ import { sha256Digest } from '../../../node/runtime/images/image.ts'
 import { isDigest } from '../../../node/runtime/images/remote/oci-documents.ts'
 import { RegistryError } from './registry-error.ts'
 
-const blobBytesMax = 32 * 1024 ** 2
+export const blobBytesMax = 32 * 1024 ** 2
 
 /** The directories in which a repository links to shared blobs: one for layers and one for manifests. */
 export type LinkKind = '_layers' | '_manifests/revisions'

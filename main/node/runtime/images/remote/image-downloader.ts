@@ -14,7 +14,7 @@ import type { StoredImages } from './stored-images.ts'
 
 const mebibyte = 1024 ** 2
 
-const pullLimits = {
+export const pullLimits = {
   /** The compressed size of one layer. */
   layerBytes: 16 * mebibyte,
   imageBytes: 32 * mebibyte,
@@ -30,7 +30,7 @@ const pullLimits = {
 type ImageLimits = Readonly<Record<'layerBytes' | 'imageBytes' | 'unpackedBytes', number>>
 
 /** Whatever a lab can build and push, it can also pull. */
-const builtImageLimits: ImageLimits = {
+export const builtImageLimits: ImageLimits = {
   layerBytes: 32 * mebibyte,
   imageBytes: 64 * mebibyte,
   unpackedBytes: 128 * mebibyte,
