@@ -87,10 +87,10 @@ test('the README links to the index, which links to every manual page, and every
   expect(links.map(({ target }) => target)).toEqual(expect.arrayContaining(filesIn('resources/screenshots')))
 })
 
-test('the written reference has at most 50,000 words, and the tutorial 9,000 words', () => {
+test('the written reference has at most 36,000 words, and the tutorial 9,000 words', () => {
   const wordsIn = (paths: string[]): number => paths.flatMap((page) => read(page).match(/\S+/g) ?? []).length
   const generated = generatedPages.map(({ path }) => path)
   const reference = filesIn('docs').filter((page) => posix.dirname(page) === 'docs' && !generated.includes(page))
-  expect(wordsIn(reference)).toBeLessThanOrEqual(50_000)
+  expect(wordsIn(reference)).toBeLessThanOrEqual(36_000)
   expect(wordsIn(filesIn('docs/guide'))).toBeLessThanOrEqual(9_000)
 })

@@ -112,7 +112,7 @@ A lab's first number of nodes sets its pod address range, and so how far it can 
 
 ${growthTable()}
 
-An [exported lab](labs.md#export-and-import) may hold ${size(archive.archiveLimits.bytes)} in ${count(archive.archiveLimits.entries)} files and folders, once unpacked. A progress file may have ${size(progressFile.bytesMax)}.
+An [exported lab](saved-data.md#export-and-import) may hold ${size(archive.archiveLimits.bytes)} in ${count(archive.archiveLimits.entries)} files and folders, once unpacked. A progress file may have ${size(progressFile.bytesMax)}.
 
 ### Memory in the desktop app
 
