@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Ban, HardDrive, SprayCan, Tag } from '@lucide/vue'
+import { Ban, HardDrive, MapPin, SprayCan, Tag } from '@lucide/vue'
 import { computed } from 'vue'
 import { keyOf, referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { counted } from '../../../main/text/number.ts'
@@ -7,14 +7,15 @@ import ObjectLink from '../../shared/components/ObjectLink.vue'
 import PopoverButton from '../../shared/design/PopoverButton.vue'
 import { isCordoned } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { ownLabelsOf, taintsOf, taintText } from './node-tags.ts'
+import { ownLabelsOf, taintsOf, taintText, zoneOf } from './node-tags.ts'
 import { characterWidth } from './pod-layout.ts'
 
-/** What keeps pods off a node, and what ties them to it. It stands on the node's lower edge. */
+/** Where a node is, what keeps pods off it, and what ties them to it. It stands on the node's lower edge. */
 const props = defineProps<{ node: ApiObject | undefined; claims: readonly ObjectReference[]; width: number }>()
 const navigation = useNavigation()
 const taints = computed(() => taintsOf(props.node).map(taintText))
 const labels = computed(() => ownLabelsOf(props.node))
+const zone = computed(() => zoneOf(props.node))
 const cordonText = 'cordoned'
 /** The fullest words that fit: names, then counts, then only the numbers. */
 const texts = computed(() => {
@@ -26,6 +27,7 @@ const texts = computed(() => {
   const label = labels.value.length === 1 ? labels.value[0]! : count(labels.value, 'label')
   const numbers = {
     cordon: '',
+    zone: '',
     label: String(labels.value.length || ''),
     taint: String(all.length || ''),
     claim: String(claims.length || ''),
@@ -39,6 +41,8 @@ const texts = computed(() => {
       { cordon, taint: count(all, 'taint'), claim: count(claims, 'claim') },
     ]
       .flatMap((each) => [label, count(labels.value, 'label'), numbers.label].map((text) => ({ ...each, label: text })))
+      .concat({ cordon, taint: numbers.taint, claim: numbers.claim, label: numbers.label })
+      .map((each) => ({ ...each, zone: zone.value }))
       .find((each) => Object.values(each).reduce((sum, text) => sum + widthOf(text), 0) <= props.width - 24) ?? numbers
   )
 })
@@ -46,6 +50,9 @@ const texts = computed(() => {
 
 <template>
   <div class="tags">
+    <span v-if="texts.zone" class="tag zone" :title="`Zone ${zone}`">
+      <MapPin :size="12" aria-hidden="true" /><span class="visually-hidden">Zone </span>{{ zone }}
+    </span>
     <span v-if="isCordoned(node)" class="tag cordon" title="Cordoned: it takes no new pods">
       <Ban :size="12" aria-hidden="true" /><span :class="{ 'visually-hidden': !texts.cordon }">{{ cordonText }}</span>
     </span>
@@ -115,11 +122,12 @@ const texts = computed(() => {
   border-color: var(--state-pending);
   font-weight: 600;
 }
+.zone,
 .claims {
   color: var(--text-second);
 }
 .chosen,
-.tag:not(.cordon):hover {
+.tag:not(.cordon, .zone):hover {
   border-color: var(--accent);
 }
 </style>
