@@ -37,7 +37,7 @@ export function isLenient(
 ): boolean {
   if (context.image === '' || !isLabFromBefore(context.stack.network, since)) return false
   context.notSimulated(feature, `${instead} in a lab from before Orrery ${since}`, {
-    manual: 'upgrading.md#make-an-old-lab-strict',
+    manual: 'upgrade-orrery.md#make-an-old-lab-strict',
   })
   return true
 }
