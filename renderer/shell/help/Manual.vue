@@ -185,7 +185,7 @@ nav a[aria-current] {
   outline-offset: -2px;
   overflow: auto;
 }
-.content > * {
+.content > :deep(*) {
   max-width: 860px;
 }
 li {

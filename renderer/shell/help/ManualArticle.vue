@@ -1,8 +1,11 @@
 <script setup lang="ts">
-import { useTemplateRef, watch } from 'vue'
+import { shallowRef, useTemplateRef, watch } from 'vue'
+import { useSettings } from '../../shared/stores/settings.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { openLink } from '../../shared/bridge/open-link.ts'
 import type { ManualPage } from './pages.ts'
+import PictureDialog from './PictureDialog.vue'
+import { loadPicturesUpTo, stopAnimations } from './pictures.ts'
 import { positionIn, scrollToPosition } from './position.ts'
 import { renderPage } from './render.ts'
 import { useManual } from './store.ts'
@@ -19,24 +22,27 @@ const props = defineProps<{ visit: Visit; isNarrow?: boolean }>()
 const emit = defineEmits<{ moved: [position: number] }>()
 const root = useTemplateRef('root')
 const manual = useManual()
+const settings = useSettings()
 const toasts = useToasts()
+const enlarged = shallowRef<HTMLImageElement>()
 
 watch(
-  [root, () => props.visit, () => manual.whyNoRun],
-  async ([element, visit, whyNoRun], [oldElement, oldVisit], onCleanup) => {
+  [root, () => props.visit, () => manual.whyNoRun, () => settings.reducedMotion],
+  async ([element, visit, whyNoRun, reducedMotion], [oldElement, oldVisit], onCleanup) => {
     if (!element) return
     const listening = new AbortController()
     onCleanup(() => listening.abort())
     const isSame = element === oldElement && visit === oldVisit
     const { anchor, position = 0 } = isSame ? { anchor: undefined, position: positionIn(element) } : visit
     element.innerHTML = renderPage(visit.page, whyNoRun)
+    if (reducedMotion) stopAnimations(element)
     const headings = [...element.querySelectorAll<HTMLElement>('[data-anchor]')]
     const target = headings.find(({ dataset }) => dataset['anchor'] === anchor)
     const scroll = (): void => (target ? target.scrollIntoView() : scrollToPosition(element, position))
     scroll()
-    if (!props.isNarrow) {
-      // Waits for images, because loading one shifts the text.
-      await Promise.allSettled([...element.querySelectorAll('img')].map((picture) => picture.decode()))
+    const block = target ?? (position > 0 && element.children[Math.floor(position)])
+    if (block) {
+      await loadPicturesUpTo(element, block)
       if (listening.signal.aborted) return
       scroll()
     }
@@ -48,11 +54,15 @@ watch(
 )
 
 function onClick(event: MouseEvent): void {
-  const target = (event.target as Element).closest('a[rel=external], .code button')
+  const target = (event.target as Element).closest('a[rel=external], .code button, .picture')
   if (!target) return
   event.preventDefault()
   if (target instanceof HTMLAnchorElement) {
     openLink(target.href).catch((error) => toasts.failure('The browser did not open', error))
+    return
+  }
+  if (target.matches('.picture')) {
+    enlarged.value = target.querySelector('img')!
     return
   }
   const block = target.closest('.code')!
@@ -66,6 +76,7 @@ function onClick(event: MouseEvent): void {
 
 <template>
   <article ref="root" class="selectable" :class="{ narrow: isNarrow }" @click="onClick" />
+  <PictureDialog v-if="enlarged" :url="enlarged.src" :description="enlarged.alt" @close="enlarged = undefined" />
 </template>
 
 <style scoped>
@@ -98,7 +109,16 @@ article :deep(:is(ul, ol)) {
 article :deep(a) {
   text-decoration: underline;
 }
-article :deep(img) {
+article :deep(.picture) {
+  display: block;
+  max-width: 100%;
+  color: var(--accent-text);
+  text-align: left;
+  cursor: zoom-in;
+}
+article :deep(.picture :is(img, canvas):not([hidden])) {
+  display: block;
+  box-sizing: border-box;
   max-width: 100%;
   border: 1px solid var(--hairline-strong);
   border-radius: var(--radius);
@@ -167,10 +187,6 @@ article :deep([data-run]) {
 }
 .narrow :deep(h2) {
   font-size: var(--size-lead);
-}
-/* A screenshot is unreadable at this width, and the window itself is beside the text. */
-.narrow :deep(p:has(> img)) {
-  display: none;
 }
 .narrow :deep(table) {
   display: block;

@@ -64,7 +64,7 @@ function followLink(event: MouseEvent): void {
       <button
         class="icon-button"
         aria-label="Open at full size"
-        title="Open at full size, with pictures and search"
+        title="Open at full size, with search"
         @click="manual.openAsView"
       >
         <Maximize2 :size="15" />

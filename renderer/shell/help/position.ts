@@ -13,12 +13,7 @@ export function positionIn(article: Element): number {
 
 export function scrollToPosition(article: Element, position: number): void {
   const scroller = article.parentElement!
-  const rest = boxesOf(article).slice(Math.floor(position))
-  // The panel hides pictures.
-  const box = rest.find(({ height }) => height > 0)
+  const box = boxesOf(article)[Math.floor(position)]
   if (!box || position === 0) scroller.scrollTop = 0
-  else {
-    const within = box === rest[0] ? (position % 1) * box.height : 0
-    scroller.scrollTop += box.top + within - scroller.getBoundingClientRect().top
-  }
+  else scroller.scrollTop += box.top + (position % 1) * box.height - scroller.getBoundingClientRect().top
 }

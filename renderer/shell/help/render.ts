@@ -49,6 +49,14 @@ function codeBlock({ text, lang }: Tokens.Code, whyNoRun: string | undefined): s
   return `<div class="code"><pre><code>${lines.join('')}</code></pre><div class="actions">${actions.join('')}</div></div>`
 }
 
+function picture({ href, text }: Tokens.Image): string {
+  const url = pictureUrl(href)
+  if (!url) return `<em>${escapeHtml(text)}</em>`
+  const classes = href.endsWith('.gif') ? 'picture animation' : 'picture'
+  const image = `<img loading="lazy" src="${escapeHtml(url)}" alt="${escapeHtml(text)}">`
+  return `<button class="${classes}" aria-haspopup="dialog" title="Enlarge the picture">${image}</button>`
+}
+
 const browserPage = 'site'
 const desktopNote = `*The manual describes the desktop app. [Some of it is missing in a browser](${browserPage}.md).*`
 
@@ -63,10 +71,7 @@ export function renderPage({ name, path: ownPath, markdown }: ManualPage, whyNoR
         return `<h${token.depth} data-anchor="${anchor}">${this.parser.parseInline(token.tokens)}</h${token.depth}>`
       },
       code: (token) => codeBlock(token, whyNoRun),
-      image({ href, text }) {
-        const url = pictureUrl(href)
-        return url ? `<img src="${escapeHtml(url)}" alt="${escapeHtml(text)}">` : `<em>${escapeHtml(text)}</em>`
-      },
+      image: picture,
       link({ href, tokens }) {
         const text = this.parser.parseInline(tokens)
         if (/^https?:\/\//.test(href)) return `<a href="${escapeHtml(href)}" rel="external">${text}</a>`

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { root } from '../support/lab-process.ts'
 
 export const isReview = process.argv.includes('--review')
@@ -21,10 +21,19 @@ async function captureForReview(page: Page, name: string): Promise<void> {
   }
 }
 
-async function screenshot(page: Page): Promise<Buffer> {
-  await page.mouse.move(0, manualSize.height - 1)
+/** Finds the smallest rectangle that holds all the parts. */
+async function boxAround(parts: readonly Locator[]) {
+  const boxes = await Promise.all(parts.map(async (part) => (await part.boundingBox())!))
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
+  const right = Math.max(...boxes.map((box) => box.x + box.width))
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height))
+  return { x, y, width: right - x, height: bottom - y }
+}
+
+async function screenshot(page: Page, parts: readonly Locator[] = []): Promise<Buffer> {
+  await page.mouse.move(0, page.viewportSize()!.height - 1)
   await page.waitForTimeout(settleMs)
-  return page.screenshot()
+  return page.screenshot({ clip: parts.length > 0 ? await boxAround(parts) : undefined })
 }
 
 /** Writes a PNG, or a GIF of several frames. A palette makes the file about a third of the size. */
@@ -35,9 +44,10 @@ function save(file: string, frames: readonly Buffer[]): void {
   execFileSync('ffmpeg', ['-v', 'error', '-y', ...input, '-vf', palette, ...output], { input: Buffer.concat(frames) })
 }
 
-export async function picture(page: Page, name: string): Promise<void> {
+/** Takes a picture of the window, or only of these parts, which is easier to read in the narrow Help panel. */
+export async function picture(page: Page, name: string, ...parts: Locator[]): Promise<void> {
   if (isReview) await captureForReview(page, name)
-  else save(`${name}.png`, [await screenshot(page)])
+  else save(`${name}.png`, [await screenshot(page, parts)])
 }
 
 /** A picture that the manual does not show. */

@@ -8,6 +8,8 @@ import { root, type LabProcess } from '../support/lab-process.ts'
 import { closeStory } from '../window/walk-story.ts'
 import { application } from './application-scene.ts'
 import { animation, isReview, manualSize, picture, reviewPicture, settleMs } from './camera.ts'
+import { closeUps } from './close-ups.ts'
+import { realCluster, site } from './other-hosts.ts'
 import { openWindow, type Scene } from './scene.ts'
 
 /** The README's animation: the example shop, an order's way through it, and a zone's death. */
@@ -143,4 +145,7 @@ export const referenceScenes: Readonly<Record<string, Scene>> = {
   raft: { play: raft, flags: ['--ephemeral', '--spec', 'ha'] },
   rehearse: { play: rehearse },
   objects: { play: objectPictures },
+  'close-ups': { play: closeUps, flags: ['--lab', 'standard'] },
+  'real-cluster': { play: realCluster, flags: ['--ephemeral', '--spec', 'example'] },
+  site: { play: site, flags: ['--ephemeral', '--spec', 'single'] },
 }

@@ -30,15 +30,18 @@ export const mcpServer = (home: string, command: string = bundle): StdioServerPa
 })
 
 /** Starts `orrery mcp` with the SDK's client, as an assistant does. */
-export async function connectMcp(server: StdioServerParameters): Promise<McpClient> {
-  const client = new Client({ name: 'Test assistant', version: '1' })
+export async function connectMcp(server: StdioServerParameters, name = 'Test assistant'): Promise<McpClient> {
+  const client = new Client({ name, version: '1' })
   await client.connect(new StdioClientTransport(server))
-  const call: McpClient['call'] = async (name, input, signal) => {
-    const { content, isError } = await client.callTool({ name, arguments: { ...input } }, { signal, timeout: 120_000 })
+  const call: McpClient['call'] = async (tool, input, signal) => {
+    const { content, isError } = await client.callTool(
+      { name: tool, arguments: { ...input } },
+      { signal, timeout: 120_000 },
+    )
     const text = content.map((part) => (part.type === 'text' ? part.text : '')).join('')
     if (isError) throw new Error(text)
     // A trial on a busy machine takes several calls.
-    return text.startsWith('No verdict yet') ? call(name, input, signal) : text
+    return text.startsWith('No verdict yet') ? call(tool, input, signal) : text
   }
   return { client, call, kubectl: (words) => call('kubectl', { args: words.split(' ') }) }
 }

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { runInSequence } from '../../support/sequence.ts'
 import { expectAccessible } from '../support/accessibility.ts'
@@ -16,6 +16,7 @@ describe('Help in the browser', () => {
   const requested: string[] = []
   const problems: string[] = []
   const heading = (name: string) => page.getByRole('heading', { name, exact: true })
+  const panel = () => page.getByRole('region', { name: 'Manual', exact: true })
   async function fromPalette(title: string): Promise<void> {
     await page.getByRole('button', { name: 'Command palette' }).click()
     await page.getByRole('combobox', { name: 'Search' }).fill(title)
@@ -54,6 +55,10 @@ describe('Help in the browser', () => {
     expect(isLoaded()).toBe(true)
   })
 
+  test('no picture is loaded before a page shows it', () => {
+    expect(requested.filter((url) => /\.(png|gif)$/.test(url))).toEqual([])
+  })
+
   test('the palette opens a page, whose pictures load and whose links and back navigation work', async () => {
     await fromPalette('Manual: Run your first application')
     await expect
@@ -87,12 +92,52 @@ describe('Help in the browser', () => {
     for (const link of await page.getByRole('navigation', { name: 'Manual pages' }).getByRole('link').all()) {
       await link.click()
       await page.getByRole('heading', { level: 1, name: await link.innerText(), exact: true }).waitFor()
-      await page.evaluate('Promise.all([...document.querySelectorAll("article img")].map((image) => image.decode()))')
+      await page.locator('article img').evaluateAll(async (images: HTMLImageElement[]) => {
+        for (const image of images) await Object.assign(image, { loading: 'eager' }).decode()
+      })
       count += await page.locator('article img').count()
     }
     const files = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     const texts = files.filter((file) => file.endsWith('.md')).map((file) => readFileSync(join(root, 'docs', file)))
     expect(count).toBe(texts.join('\n').match(/^!\[/gm)!.length)
+  })
+
+  test('the panel shows a picture, which a click or a key enlarges', async () => {
+    await page.evaluate('location.hash = "#/manual/first-application"')
+    await heading('Run your first application').waitFor()
+    await page.getByRole('button', { name: 'Open beside the map' }).click()
+    const picture = panel().getByRole('button', { name: /^A new lab/ })
+    const enlarged = page.getByRole('dialog').getByRole('img', { name: /^A new lab/ })
+    const widthOf = async (part: Locator): Promise<number> => (await part.boundingBox())!.width
+    for (const open of [() => picture.click(), () => page.keyboard.press('Enter')]) {
+      await open()
+      await expect.poll(() => widthOf(enlarged)).toBeGreaterThan(2 * (await widthOf(page.locator('article'))))
+      await expectAccessible(page, '[role=dialog]')
+      await page.keyboard.press('Escape')
+      await enlarged.waitFor({ state: 'detached' })
+      await picture.and(page.locator(':focus')).waitFor()
+    }
+    expect(await widthOf(picture)).toBeLessThan(await widthOf(panel()))
+    await panel().getByRole('button', { name: 'Open at full size' }).click()
+  })
+
+  test('with reduced motion, an animation stands still until it is opened', async () => {
+    await page.evaluate('location.hash = "#/manual/faults"')
+    const animation = page.locator('article .animation')
+    await animation.locator('img').waitFor({ state: 'attached' })
+    await animation.evaluate((button) => button.scrollIntoView())
+    await animation.locator('img').waitFor()
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const still = animation.locator('canvas')
+    await still.waitFor()
+    expect(await animation.locator('img').isVisible()).toBe(false)
+    const alpha = await still.evaluate(
+      (canvas: HTMLCanvasElement) => canvas.getContext('2d')!.getImageData(0, 0, 1, 1).data[3],
+    )
+    expect(alpha).toBe(255)
+    await animation.click()
+    await page.getByRole('dialog').locator('img[src$=".gif"]').click()
+    await page.getByRole('dialog').waitFor({ state: 'detached' })
   })
 
   test('diagnostics contain versions and the log, and no credentials', async () => {
