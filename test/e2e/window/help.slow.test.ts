@@ -65,17 +65,17 @@ describe('Help in the browser', () => {
       .poll(() => page.evaluate('document.querySelector("article img")?.naturalWidth > 0'), { timeout: 30_000 })
       .toBe(true)
     await expectAccessible(page)
-    await page.getByRole('article').getByRole('link', { name: 'Objects and problems' }).click()
-    await heading('Objects and problems').waitFor()
+    await page.getByRole('article').getByRole('link', { name: 'Inspect and edit' }).click()
+    await heading('Inspect and edit').waitFor()
     await page.getByRole('button', { name: 'Back', exact: true }).click()
     await heading('Run your first application').waitFor()
   })
 
   test('a search result opens its section', async () => {
-    await page.getByRole('searchbox', { name: 'Search the manual' }).fill('connection states')
-    await page.getByRole('link', { name: 'Real clusters › Connection states' }).click()
+    await page.getByRole('searchbox', { name: 'Search the manual' }).fill('read-only mode')
+    await page.getByRole('link', { name: 'Real clusters › Read-only mode' }).click()
     const top = async (): Promise<number> =>
-      (await heading('Connection states').boundingBox())!.y - (await page.locator('main').boundingBox())!.y
+      (await heading('Read-only mode').boundingBox())!.y - (await page.locator('main').boundingBox())!.y
     await expect.poll(async () => Math.abs(await top())).toBeLessThan(40)
   })
 
@@ -109,7 +109,7 @@ describe('Help in the browser', () => {
     const picture = panel().getByRole('button', { name: /^A new lab/ })
     const enlarged = page.getByRole('dialog').getByRole('img', { name: /^A new lab/ })
     const widthOf = async (part: Locator): Promise<number> => (await part.boundingBox())!.width
-    for (const open of [() => picture.click(), () => page.keyboard.press('Enter')]) {
+    for (const open of [() => picture.press('Enter'), () => picture.click()]) {
       await open()
       await expect.poll(() => widthOf(enlarged)).toBeGreaterThan(2 * (await widthOf(page.locator('article'))))
       await expectAccessible(page, '[role=dialog]')
