@@ -11,7 +11,7 @@ import { closeStory, expectOffered, storyLine, storyPanel } from '../window/walk
 import { picture } from './camera.ts'
 import { openWindow } from './scene.ts'
 
-export type Stage = Awaited<ReturnType<typeof openWindow>> & { readonly lab: LabProcess; readonly page: Page }
+type Stage = Awaited<ReturnType<typeof openWindow>> & { readonly lab: LabProcess; readonly page: Page }
 
 /** Runs a command, and waits for its answer and the next prompt. */
 async function enter(page: Page, command: string, answer: string): Promise<void> {
@@ -31,13 +31,13 @@ async function apply({ lab, kubectl }: Stage, ...items: object[]): Promise<void>
   await kubectl('apply', '-f', file)
 }
 
-export async function deployWeb({ kubectl, skip }: Stage): Promise<void> {
+async function deployWeb({ kubectl, skip }: Stage): Promise<void> {
   await kubectl('create', 'deployment', 'web', '--image=nginx:1.27', '--replicas=3', '--port=80')
   await kubectl('expose', 'deployment', 'web')
   await skip(60_000)
 }
 
-export async function terminal({ page }: Stage): Promise<void> {
+async function terminal({ page }: Stage): Promise<void> {
   await page.setViewportSize({ width: 800, height: 600 })
   await chooseFromMenu(page, 'Terminal menu', 'Maximise the terminal')
   await page.setViewportSize({ width: 840, height: 330 })
@@ -57,7 +57,7 @@ export async function terminal({ page }: Stage): Promise<void> {
   await button(region(page, 'Terminal'), /^Restore/).click()
 }
 
-export async function consent({ page, click }: Stage): Promise<void> {
+async function consent({ page, click }: Stage): Promise<void> {
   await page.setViewportSize({ width: 800, height: 600 })
   await page.locator('.xterm:visible textarea').focus()
   await page.keyboard.insertText('clear; kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml')
@@ -67,7 +67,7 @@ export async function consent({ page, click }: Stage): Promise<void> {
   await click('Deny')
 }
 
-export async function notSimulated(stage: Stage): Promise<void> {
+async function notSimulated(stage: Stage): Promise<void> {
   const { page, click, kubectl, skip } = stage
   await page.setViewportSize({ width: 800, height: 600 })
   await enter(page, 'clear; strace ls', 'orrery:')
@@ -83,7 +83,7 @@ export async function notSimulated(stage: Stage): Promise<void> {
   await page.keyboard.press('Escape')
 }
 
-export async function call(stage: Stage): Promise<void> {
+async function call(stage: Stage): Promise<void> {
   const { page, go, kubectl, skip } = stage
   const metadata = { name: 'proxy', labels: { app: 'proxy' } }
   const configuration = 'server {\n  listen 80;\n  location / {\n    proxy_pass http://web;\n  }\n}\n'
@@ -112,7 +112,7 @@ export async function call(stage: Stage): Promise<void> {
   await closeStory(page)
 }
 
-export async function inspector({ page, click }: Stage): Promise<void> {
+async function inspector({ page, click }: Stage): Promise<void> {
   await page.setViewportSize({ width: 1100, height: 600 })
   await inspect(page, 'deployments.apps', 'web')
   await page.getByLabel('Search in this table').clear()
@@ -120,7 +120,7 @@ export async function inspector({ page, click }: Stage): Promise<void> {
   await click('Close the inspector')
 }
 
-export async function usage(stage: Stage): Promise<void> {
+async function usage(stage: Stage): Promise<void> {
   const { page, click, kubectl, skip } = stage
   const leak = 'while true; do stress --vm 1 --vm-bytes 4M --vm-hang 0 & sleep 15; done'
   const resources = { requests: { cpu: '50m', memory: '48Mi' }, limits: { memory: '96Mi' } }
@@ -136,7 +136,7 @@ export async function usage(stage: Stage): Promise<void> {
   await kubectl('delete', 'pod', 'cache', '--now')
 }
 
-export async function missingImage({ page, go, kubectl, skip }: Stage): Promise<void> {
+async function missingImage({ page, go, kubectl, skip }: Stage): Promise<void> {
   await kubectl('create', 'deployment', 'shop', '--image=myapp:v1', '--port=8080')
   await skip(30_000)
   await page.setViewportSize({ width: 860, height: 760 })
@@ -149,7 +149,7 @@ export async function missingImage({ page, go, kubectl, skip }: Stage): Promise<
   await kubectl('delete', 'deployment', 'shop')
 }
 
-export async function addons({ page, go, click, skip }: Stage): Promise<void> {
+async function addons({ page, go, click, skip }: Stage): Promise<void> {
   await page.setViewportSize({ width: 860, height: 900 })
   await go('settings')
   await click('Enable Ingress')
@@ -162,7 +162,7 @@ export async function addons({ page, go, click, skip }: Stage): Promise<void> {
 }
 
 /** Needs the Ingress add-on. */
-export async function routeTest({ page, click, kubectl, skip }: Stage): Promise<void> {
+async function routeTest({ page, click, kubectl, skip }: Stage): Promise<void> {
   await kubectl('create', 'ingress', 'shop', '--rule=shop.test/api*=proxy:80', '--rule=shop.test/*=web:80')
   await skip(60_000)
   await page.setViewportSize({ width: 900, height: 640 })
@@ -174,7 +174,7 @@ export async function routeTest({ page, click, kubectl, skip }: Stage): Promise<
   await picture(page, 'route-test', page.getByRole('main'))
 }
 
-export async function diagnostics({ page, go }: Stage): Promise<void> {
+async function diagnostics({ page, go }: Stage): Promise<void> {
   await page.setViewportSize({ width: 760, height: 380 })
   await go('problems')
   // By key, because the pointer closes a submenu when it leaves.
@@ -185,7 +185,7 @@ export async function diagnostics({ page, go }: Stage): Promise<void> {
   await page.keyboard.press('Escape')
 }
 
-export async function assistant({ lab, page, go, click }: Stage): Promise<void> {
+async function assistant({ lab, page, go, click }: Stage): Promise<void> {
   await page.setViewportSize({ width: 1000, height: 700 })
   await go('settings')
   await page.getByRole('radio', { name: 'Read, and try commands on a copy' }).check()
@@ -204,7 +204,7 @@ export async function assistant({ lab, page, go, click }: Stage): Promise<void> 
   }
 }
 
-export async function checkpoints({ page, click, skip }: Stage): Promise<void> {
+async function checkpoints({ page, click, skip }: Stage): Promise<void> {
   await page.setViewportSize({ width: 1000, height: 700 })
   await click('Lab standard')
   for (const name of ['working', 'before-upgrade']) {
@@ -217,7 +217,7 @@ export async function checkpoints({ page, click, skip }: Stage): Promise<void> {
   await page.keyboard.press('Escape')
 }
 
-export async function exercise({ page, go, click, kubectl, skip }: Stage): Promise<void> {
+async function exercise({ page, go, click, kubectl, skip }: Stage): Promise<void> {
   await page.setViewportSize({ width: 1100, height: 640 })
   await go('map')
   await click('Terminal')
