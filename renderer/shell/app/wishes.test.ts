@@ -22,7 +22,6 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { withLab } from '../../testing/mount.ts'
 import { addDeployment, addService } from '../../testing/scenarios.ts'
-import { listedPages } from '../help/pages.ts'
 import { commandEntries } from './command-entries.ts'
 import { usePaletteMatches } from './palette-entries.ts'
 import type { Matches } from './palette-matches.ts'
@@ -172,7 +171,6 @@ test('each command, view, tab, action, answer and symptom has a dozen phrasings,
     'placeholders',
   ])
   expect([...ids].filter((id) => new Set(phrasings.get(id)).size < phrasingsMin)).toEqual([])
-  for (const { name } of listedPages) ids.add(`manual/${name}`)
   for (const { kind } of builtInKinds) ids.add(`kind.${kind}`)
   for (const { id } of listLessons({ lessons: {} }, expect.unreachable)) ids.add(`lesson/${id}`)
   for (const { id } of cardSummaries()) ids.add(`card/${id}`)

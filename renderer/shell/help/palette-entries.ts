@@ -1,7 +1,6 @@
 import { BookOpen } from '@lucide/vue'
 import { computed, shallowRef, type ComputedRef } from 'vue'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
-import { phrased } from '../../shared/search/phrasings.ts'
 import { placeOf, useNavigation } from '../../shared/stores/navigation.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import type { ManualPage } from './pages.ts'
@@ -24,7 +23,7 @@ export function useHelpEntries(): Record<'pages' | 'sections', ComputedRef<reado
         ...common,
         id: `manual ${name}`,
         title: `Manual: ${title}`,
-        document: phrased(`manual/${name}`, title),
+        document: { id: `manual/${name}`, name: title, phrasings: [] },
         run: () => navigation.go('manual', name),
       })),
     ),

@@ -3,7 +3,9 @@ import { lazy } from '../../../main/explain/diagnosis/lazy.ts'
 import { bestFirst, windowIndex, type Match, type SearchDocument } from '../../../main/explain/search/search.ts'
 import { isDropped } from '../../../main/explain/search/terms.ts'
 import { parseWish } from '../../../main/explain/search/wish.ts'
+import { parsePhrasings } from '../../shared/search/phrasings.ts'
 import { listedPages, type ManualPage } from './pages.ts'
+import phrasingsSource from './phrasings.yaml?raw'
 import { anchorMaker, manualLink, plainText } from './render.ts'
 
 const resultsMax = 40
@@ -22,6 +24,9 @@ export interface SearchResult {
   /** Odd-indexed parts are the matches. */
   readonly excerpt: readonly string[]
 }
+
+/** What users might type for a page, by its name, or for a section, by `PAGE/HEADING`. */
+export const manualPhrasings = parsePhrasings(phrasingsSource)
 
 const sectionsByPage = listedPages.map((page) =>
   lazy(() => {
@@ -72,7 +77,9 @@ function sectionsOf({ name, title, markdown }: ManualPage): Section[] {
     const text = plainText(token).replace(/\s+/g, ' ').trim()
     if (token.type === 'heading') {
       const whole = text === title ? title : `${title} › ${text}`
-      found.push({ id: manualLink(name, anchorOf(text)), title: whole, name: text, phrasings: [whole], text: '' })
+      const anchor = anchorOf(text)
+      const phrasings = [whole, ...(manualPhrasings.get(found.length === 0 ? name : `${name}/${anchor}`) ?? [])]
+      found.push({ id: manualLink(name, anchor), title: whole, name: text, phrasings, text: '' })
     } else if (text && found.length > 0) found.at(-1)!.text += `${text} `
   }
   return found

@@ -251,16 +251,7 @@ list: them, list them, show all, get all, which do I have, how many are there, t
   browse them, list across all namespaces, what is running, find all, which exist, overview of all, count them,
   show them, view the list, recent ones, the latest, what are there, display them, the running ones
 
-# What a page of the manual or the guide explains, where its headings lack the words.
-manual/your-own-tools: use my own kubectl, connect k9s, connect lens, real kubectl, kubeconfig for my tools,
-  use helm from my laptop, access from outside, export the kubeconfig, use my own editor,
-  point a client library at the lab, local tools, reach the lab from my computer, download the kubeconfig,
-  get the kubeconfig
-manual/testing: use this in ci, integration tests, automated tests, test my operator, run headless, github actions,
-  replace kind in a pipeline, start a lab from code, unit test against a cluster, test library, scripted cluster,
-  continuous integration
-manual/downloads: is my data sent anywhere, telemetry, privacy, does it need the internet, work offline,
-  what leaves my computer, network access, tracking, allow downloads, does it phone home, air gapped, proxy settings
+# What the guide explains.
 guide: what is kubernetes, how does kubernetes work, introduction, the basics, I am a beginner, give me a tour,
   I am new here, explain the architecture, kubernetes from zero, kubernetes 101, show me around, first steps,
   explain it like I am five, what are the components, new to this, total beginner, never used it before,
