@@ -16,7 +16,7 @@ weak: after again all already app application back best certain check cluster cu
   easy easily simple nice proper properly actual entire exact typical usual normally handy cool awesome stupid damn weird strange
   boring heavy huge massive tons bunch plenty extra brand morning afternoon evening week sometimes often soon immediately instantly
   automatically manually directly figure think wonder curious guess hope love prefer trying attempt around along across within
-  ours kind sort third fourth fifth
+  orrery ours kind sort third fourth fifth
 
 # The first word of each line stands for the others.
 synonyms:
@@ -96,6 +96,7 @@ synonyms:
   - visualize visualise
   - maximize maximise
   - terminal console
+  - computer laptop pc macbook
   - documentation doc
   - information info
   - production prod

@@ -1,5 +1,5 @@
 # Model-written: what users might ask the manual, each with the pages that answer it.
-# The phrasings are tuned on the first set only, so that the second shows how well they generalise.
+# Tune the phrasings on the first set. The second is a check on them, so replace it once you have read its misses.
 tuning:
   what is the blue half circle next to my pod: window problems-reference
   why is a pod drawn with dashes: window
@@ -81,6 +81,46 @@ tuning:
   how do I uninstall: installers
   does it run on Windows: installers
   update to the newest orrery: upgrade-orrery
+  what are the purple triangles: window
+  a pod has a grey box on it: window
+  how can I cut the power to worker-2: window faults
+  node is off how do I get it running again: window faults
+  can I see again what that command did: stories stories-reference
+  animation too quick to follow: stories stories-reference time
+  what is a suspect in problems: problems-reference
+  pod stuck in pending how to find out why: problems problems-reference objects
+  terminal doesn't know htop: terminal node-shell
+  will deleting files in the terminal delete them on my mac: terminal
+  how do I bring my project folder in: terminal your-own-tools objects
+  can k9s talk to this: your-own-tools labs terminal
+  is it ok to point orrery at our staging cluster: real-clusters
+  does kafka image exist here: images catalogue
+  my spring boot image starts but does nothing: images
+  is my lab saved when I shut the laptop: saved-data labs
+  make a restore point: saved-data your-labs
+  email my cluster to my teacher: saved-data your-labs
+  never used kubernetes which lesson first: lessons learning installing
+  CKA exam in three weeks what should I do: exams lessons learning
+  do half finished tasks count in the exam: exams learning
+  stop exam timer for lunch: exams learning
+  start lessons from zero again: lessons
+  orrery crashed what do I send the developers: troubleshooting
+  how do I see the yaml of a service: objects first-application
+  get a shell in my nginx pod: first-application terminal objects
+  why can't I curl a service name from the node: node-shell first-application
+  clock says paused and kubectl apply hangs: time troubleshooting
+  what is the difference between a checkpoint and a branch: time saved-data
+  how many requests fail when I deploy: application faults rehearse
+  are network policies enforced: addons differences application
+  delete an old lab I don't need: labs your-labs
+  get a 5 node cluster: labs your-labs
+  open nodeport in chrome: objects terminal routing
+  change terminal font size: window
+  what does the gold highlight mean in scheduler view: dashboards
+  can chatgpt see my cluster: assistant
+  does orrery upload anything: downloads
+  install prometheus with helm: addons images your-own-tools
+  how do I exit the lesson and get my cluster back: lessons learning
 unseen:
   meaning of the little icons on nodes: window
   crash a node to see pods move: window faults

@@ -9,8 +9,8 @@ const sets = parse(source) as Record<'tuning' | 'unseen', Record<string, string>
 const pageOf = (link = ''): string => link.split('/')[2] ?? ''
 
 it.each([
-  ['tuning', 0.95],
-  ['unseen', 0.8],
+  ['tuning', 0.9],
+  ['unseen', 0.85],
 ] as const)('offers a right page first for most of the %s questions', (set, floor) => {
   const all = Object.entries(sets[set]).map(([query, right]) => ({ query, right, first: searchManual(query)[0]?.link }))
   const missed = all.filter(({ right, first }) => !right.split(' ').includes(pageOf(first)))

@@ -14,7 +14,8 @@ file.restoreProgress: import my progress, load my progress, upload my progress, 
 file.openResults: see my students' results, grade the class, who got stuck, class report, marks of my pupils,
   student progress table, collect homework, teacher dashboard, results as csv, review submissions, how did my class do,
   gradebook
-file.savePicture: screenshot, take a screenshot, export the diagram, save as png, save the map as an image,
+file.savePicture: picture for a presentation,
+  screenshot, take a screenshot, export the diagram, save as png, save the map as an image,
   download this picture, capture the screen, image for my slides, export an image, photo of this view,
   print the diagram, save this view
 file.copyPicture: copy the diagram, screenshot to clipboard, copy as image, paste this into slides,
