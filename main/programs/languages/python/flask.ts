@@ -8,7 +8,7 @@ import { load } from './execute.ts'
 import { noteStub } from './limits.ts'
 import type { Machine } from './machine.ts'
 import { Run, startInterpreter, versionOf } from './run.ts'
-import { Instance, Raised, type Module, type Steps } from './values.ts'
+import { Raised, type Instance, type Module, type Steps } from './values.ts'
 
 const noApplication =
   "Could not locate a Flask application. Use the 'flask --app' option, 'FLASK_APP' environment variable, or a " +

@@ -83,6 +83,8 @@ async function runCommand(config: Config): Promise<void> {
     case 'get':
     case 'set':
       return configure(config, [command!, ...words])
+    case undefined:
+      break
   }
   if (otherNpmCommands.includes(word)) throw unsimulated(word, `these commands work: ${commandNames.join(', ')}`)
   await context.stdout.write(
