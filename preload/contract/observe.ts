@@ -50,7 +50,7 @@ export interface MessageFlow {
   readonly transitMs: number
   /** The span that sent it; 0 for none. */
   readonly spanId: number
-  /** True if the root of its trace is an external request, such as a user's command. */
+  /** True if the root of its trace is an external request, such as a user's command. An application's own calls are not. */
   readonly user: boolean
 }
 

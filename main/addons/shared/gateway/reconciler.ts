@@ -84,7 +84,7 @@ export class GatewayReconciler {
   }
 
   #poll(): void {
-    this.#host.clock.after(discoveryIntervalMs, () => {
+    this.#host.clock.afterUncaused(discoveryIntervalMs, () => {
       if (!this.#isRunning) void this.#run(0)
       this.#poll()
     })

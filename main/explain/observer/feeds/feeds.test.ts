@@ -90,6 +90,28 @@ describe('the message feed', () => {
     feed.close()
   })
 
+  test.each([
+    ['kubectl apply', 'traffic', false],
+    ['kubectl apply', 'dns', false],
+    ['kubectl apply', 'write', true],
+    ['kubectl exec', 'traffic', true],
+    ['kubectl run', 'dns', true],
+  ] as const)('after %s, marks %s as the user’s: %s', async (command, kind, user) => {
+    const kernel = kernelOf()
+    const network = new Network(kernel)
+    const [a, b] = ['a', 'b'].map(
+      (name, index) => new Machine(network, name, `10.0.0.${index + 1}`, new SimulatedDisk(kernel, name)),
+    )
+    b!.stack.listen(80, () => {})
+    const connection = await kernel.settle(a!.stack.dial({ address: '10.0.0.2', port: 80 }, 'tcp'))
+    const feed = new MessageFeed(kernel, network)
+    onTestFinished(() => feed.close())
+    const batch = new Promise<MessageBatch>((resolve) => feed.listen(resolve))
+    kernel.trace.end(kernel.trace.start('kubectl@a', 'kubectl: POST', { user: true, method: 'POST', command }))
+    connection.send({ kind, label: 'GET /', bytes: 10, body: null })
+    expect((await batch).flows).toMatchObject([{ kind, user }])
+  })
+
   test('counts the flows that it drops beyond its limit', async () => {
     const kernel = kernelOf()
     const network = new Network(kernel)

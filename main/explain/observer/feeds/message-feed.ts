@@ -2,6 +2,8 @@ import type { TrafficKind } from '../../../kernel/traffic-kind.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Delivery, Network } from '../../../kernel/network/network.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
+import type { Span } from '../../../kernel/trace.ts'
+import { sessionCommand } from '../recording/traffic-owners.ts'
 import type { MessageBatch, MessageFlow, MessageQuery, PathEnd } from '../../../../preload/contract/observe.ts'
 import { isEventful, liveMsAfter } from '../../../../preload/contract/eventful.ts'
 import { hasNoPodObject } from '../../../node/network/policy/node-policies.ts'
@@ -107,7 +109,7 @@ export class MessageFeed {
       sentAt: delivery.sentAt,
       transitMs: delivery.arrivesAt === undefined ? -1 : delivery.arrivesAt - delivery.sentAt,
       spanId: delivery.cause,
-      user: root?.attributes.user === true,
+      user: root?.attributes.user === true && !isApplications(delivery, root),
     })
   }
 
@@ -131,6 +133,12 @@ export class MessageFeed {
     this.#dropped = 0
     for (const listener of this.#listeners) listener(batch)
   }
+}
+
+/** A pod's own calls descend from the request that created it, but are the user's only if the command named a program. */
+function isApplications({ message: { kind } }: Delivery, { end, attributes: { method, command } }: Span): boolean {
+  if ((kind !== 'traffic' && kind !== 'dns') || end === undefined) return false
+  return method !== undefined && command !== undefined && !sessionCommand.test(String(command))
 }
 
 function endOf(stack: NetworkStack, port: number, dialer: string): PathEnd {

@@ -9,7 +9,7 @@ const networkTool = /(?:^|\/)(curl|wget|nc|nslookup|dig|host)( |$)/
 /** The runtime starts no span for these, so their first call begins their story. */
 const databaseClient = /^(psql|pg_isready|mysql|mariadb|mysqladmin|redis-cli|valkey-cli|mongosh|mongo|telnet)$/
 /** These run a program that the user names. */
-const sessionCommand = /^kubectl (exec|attach|run|debug)\b/
+export const sessionCommand = /^kubectl (exec|attach|run|debug)\b/
 /** How long a command counts as running, where its end is not known. */
 const activeMs = 60_000
 /** An application's outcome that comes and goes is recorded again only after this long. */
