@@ -39,6 +39,7 @@ spec:
           image: registry:3.0.0
           env: [{ name: REGISTRY_STORAGE_DELETE_ENABLED, value: 'true' }]
           ports: [{ name: http, containerPort: 5000 }]
+          startupProbe: { tcpSocket: { port: http }, periodSeconds: 1, failureThreshold: 30 }
           readinessProbe: { tcpSocket: { port: http } }
           volumeMounts: [{ name: images, mountPath: /var/lib/registry }]
       volumes: [{ name: images, persistentVolumeClaim: { claimName: registry } }]
@@ -71,6 +72,10 @@ spec:
         - name: proxy
           image: nginx:alpine
           env: [{ name: PORT, value: '5000' }]
-          readinessProbe: { exec: { command: [sh, -c, 'wget -qO /dev/null http://127.0.0.1:$PORT/'] } }
+          # Ready once the registry has answered through it. A readiness probe would call the registry for ever.
+          startupProbe:
+            exec: { command: [sh, -c, 'wget -qO /dev/null http://127.0.0.1:$PORT/'] }
+            periodSeconds: 2
+            failureThreshold: 900
           volumeMounts: [{ name: templates, mountPath: /etc/nginx/templates }]
       volumes: [{ name: templates, configMap: { name: registry-proxy } }]

@@ -20,6 +20,7 @@ spec:
           resources:
             requests: { cpu: 10m, memory: 32Mi }
             limits: { memory: 64Mi }
+          startupProbe: { tcpSocket: { port: valkey }, periodSeconds: 1, failureThreshold: 30 }
           readinessProbe: { tcpSocket: { port: valkey } }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
 ---

@@ -25,6 +25,7 @@ spec:
           resources:
             requests: { cpu: 50m, memory: 64Mi }
             limits: { memory: 128Mi }
+          startupProbe: { tcpSocket: { port: valkey }, periodSeconds: 1, failureThreshold: 30 }
           readinessProbe: { tcpSocket: { port: valkey } }
           volumeMounts: [{ name: data, mountPath: /data }]
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
