@@ -135,9 +135,7 @@ it('redirects no heading that exists', () => {
 
 it('finds headings first, and flags and variables inside tables', () => {
   expect(searchManual('read-only MODE')[0]).toMatchObject({ link: '#/manual/real-clusters/read-only-mode' })
-  expect(searchManual('--window-port').map(({ link }) => link)).toContain(
-    '#/manual/real-clusters/connect-to-a-cluster',
-  )
+  expect(searchManual('--window-port').map(({ link }) => link)).toContain('#/manual/real-clusters/connect-to-a-cluster')
   expect(searchManual('tls-server-name')[0]!.excerpt.filter((_, index) => index % 2)).toContain('tls-server-name')
   for (const { link } of searchManual('the')) expect(targets).toContain(link)
 })

@@ -56,8 +56,9 @@ function fieldsOf({ object }: Sight): string[] {
   return leaves({ ...object, status: {}, metadata: { labels: object.metadata.labels ?? {} } }, '')
 }
 
+/** A field that is a list has each of its items. */
 const hasField = (sight: Sight, name: string, value: string): boolean =>
-  fieldsOf(sight).some((field) => field.endsWith(`.${name}=${value === '""' ? '' : value}`))
+  fieldsOf(sight).some((field) => field.replace(/\.\d+=/, '=').endsWith(`.${name}=${value === '""' ? '' : value}`))
 const resourceField = (name: string, bound: string): string => `${bound}s.${name === 'CPU' ? 'cpu' : name}`
 
 /** The first pattern that matches a clause decides. */
