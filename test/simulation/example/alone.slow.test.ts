@@ -16,6 +16,9 @@ function usedMiB(): number {
 
 test('alone for six hours, the shop has no finding, fails no request, and its memory levels off', async () => {
   const memory: number[] = []
+  // The lab starts on the hour, so its first hour would end in the middle of a rush.
+  await shop.ok('sleep 180')
+  expect(await shop.failedVisits('4m')).toEqual([])
   for (let hour = 1; hour <= 6; hour++) {
     const replicas = new Set<number>()
     const before = await shop.orders()
@@ -37,5 +40,6 @@ test('alone for six hours, the shop has no finding, fails no request, and its me
     expect(await shop.ok('kubectl -n shop logs -l app=backup --tail=1')).toMatch(/jsonl: [1-9]\d+$/)
   }
   expect(await shop.ok('kubectl -n shop get pods -o jsonpath={..restartCount}')).toMatch(/^0( 0)+$/)
+  // The stories' records reach their limit in the fifth hour. etcd's log grows to 8 MiB and is emptied about hourly.
   expect(memory[5]! / memory[3]!, memory.join(', ')).toBeLessThan(1.05)
 }, 1_800_000)
