@@ -11,6 +11,8 @@ const call = (perSecond?: number, failedShare = 0, more: Partial<Call> = {}): Ca
 
 test.each([
   ['configured', call(), undefined, false, false],
+  ['for every path', call(12, 0, { routes: ['/'] }), '12/s', false, false],
+  ['for two paths', call(12, 0, { routes: ['/', '/api'] }), '/, /api · 12/s', false, false],
   ['busy', call(12), '12/s', false, false],
   ['slow', call(1 / 30), '2/min', false, false],
   ['only open', call(0), '', false, false],

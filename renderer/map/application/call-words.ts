@@ -40,7 +40,8 @@ export function labelForms(call: Call, isWidest = false): LabelForm[] {
   }
   if (seen?.failedShare) return [[rate, `${isWidest ? '00\u00a0%' : shareOf(seen)} failed`], [rate]]
   const more = routes.length > routesMax ? ` +${routes.length - routesMax}` : ''
-  const route = routes.slice(0, routesMax).join(', ') + more
+  // A lone slash looks like a stray mark, and the line already says that every request goes there.
+  const route = routes.join() === '/' ? '' : routes.slice(0, routesMax).join(', ') + more
   if (!route) return seen ? [[rate]] : []
   return seen ? [[`${route} · ${rate}`], [route, rate], [rate]] : [[route], halves(route), route.split(' ')]
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { Chapter } from '../../../preload/contract/story.ts'
 import { suggestions, type Action } from '../../../renderer/learning/example/suggestions.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { lastCommand, storyOf } from '../support/history.ts'
@@ -20,6 +21,9 @@ async function perform({ command, power }: Action): Promise<string> {
   return names
 }
 const lastStory = (): string => JSON.stringify(storyOf(shop.stored.lab, lastCommand(shop.stored.lab)))
+const lastChapters = (): readonly Chapter[] => storyOf(shop.stored.lab, lastCommand(shop.stored.lab)).chapters
+/** Only a call that is typed has a story. */
+const type = (line: string): Promise<string> => new TestTerminal(shop.stored.lab, { machine: '' }).type(`${line}\r`)
 
 async function expectHealthy(): Promise<void> {
   for (let waits = 0; waits < 12 && shop.flaws().length > 0; waits++) await ok('sleep 15')
@@ -37,16 +41,24 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
     await fails(`${curl}/orders -d product=comet`)
   },
   async order({ command }) {
-    // Only a call that is typed has a story.
-    const terminal = new TestTerminal(shop.stored.lab, { machine: '' })
-    const placed = /{.*}/.exec(await terminal.type(`${command}\r`))![0]
-    const story = lastStory()
-    for (const party of ['storefront', 'orders', 'catalogue', 'database']) expect(story).toContain(party)
+    const placed = /{.*}/.exec(await type(command!))![0]
+    const answers = lastChapters()
+      .filter(({ type }) => type === 'answer')
+      .flatMap(({ about }) => about)
+      .join()
+    for (const party of ['storefront', 'orders', 'catalogue', 'cache', 'database']) expect(answers).toContain(party)
     expect(await ok('kubectl -n shop exec database-0 -- valkey-cli LRANGE orders 0 5')).toContain(placed)
   },
   async rush(suggestion) {
     await perform(suggestion)
+    const { lab } = shop.stored
+    const rush = lastCommand(lab)
     await ok('sleep 70')
+    const { outcome, chapters } = storyOf(lab, rush)
+    expect(outcome.sentence).toMatch(/^[^.]*controlplane/)
+    expect(chapters.filter(({ failed }) => failed)).toEqual([])
+    const scaling = lab.cluster.observer.history.commands.list().find(({ title }) => title.startsWith('Autoscaling'))!
+    expect(storyOf(lab, { type: 'command', id: scaling.id }).outcome.title).not.toContain('works')
     expect(await shop.replicas('storefront')).toBeGreaterThan(2)
     await ok('sleep 260')
     expect(await shop.replicas('storefront')).toBe(2)
@@ -54,7 +66,9 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
   },
   async cache(suggestion) {
     await perform(suggestion)
-    await ok(`sleep 30; ${order}`)
+    await ok('sleep 30')
+    expect(await type(order)).toContain('"number"')
+    expect(lastChapters().filter(({ failed }) => failed)).toMatchObject([{ about: ['Service/shop/cache'] }])
     expect(await ok('kubectl -n shop logs -l app=catalogue')).toContain('without the cache')
     expect(await shop.failedVisits('1m')).toEqual([])
   },
@@ -85,7 +99,14 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
   async 'bad-release'(suggestion) {
     await perform(suggestion)
     await ok(`sleep 60; ${order}`)
-    expect(JSON.stringify(shop.flaws())).toContain('PAYMENT_HOST')
+    expect(shop.flaws()).toMatchObject([
+      {
+        cause: expect.stringMatching(/PAYMENT_HOST.*orders:bad/),
+        culprit: { field: 'spec.template.spec.containers[0].env' },
+        change: { fields: [{ path: 'spec.template.spec.containers[0].image' }] },
+        fix: { type: 'undo' },
+      },
+    ])
     expect(await shop.replicas('orders')).toBe(2)
     expect(await shop.failedVisits('1m')).toEqual([])
   },

@@ -9,6 +9,7 @@ import { editStep } from '../wording.ts'
 import { changeOf } from './change.ts'
 import type { Edit } from './edits.ts'
 import { KnownGood, roundingMs, takesEffectMs } from './known-good.ts'
+import { newImageOf, withNewImage } from './new-image.ts'
 import { createdAt, observationOf, type WorkingRecord } from './observation.ts'
 import { changesOnPath, withSuspectedChange, withSuspectedSetting } from './path-suspects.ts'
 import { failureText, isAbout, isInert, isNamedIn } from './proof.ts'
@@ -151,6 +152,12 @@ export function pastOf(
       withPathSuspect(diagnosis, past, allRevisions(), known, snapshot)
     if (!blamed || !mayBeCleared(diagnosis) || !isUnchanged(blamed, diagnosis, known, snapshot))
       return orSuspected({ history })
+    const release = diagnosis.isSymptom && !call ? newImageOf(blamed, onPath) : undefined
+    if (release) {
+      const change = changeOf(release.revision, undoOf(release.revision, snapshot))
+      const until = Math.min(workedAt ?? change.time, change.time)
+      return { ...withNewImage(diagnosis, release), history: { worked: true, until, change } }
+    }
     const stoppedAt =
       call?.since ?? observation.failedAt ?? (workedAt === undefined ? Infinity : Math.max(workedAt, createdAt(origin)))
     const since = allRevisions()

@@ -1,5 +1,6 @@
 /** What stays unhealthy is listed, even if no rule knows why. */
 import { code, condition, conditionEvidence, evidence, kubectl, type Finding } from '../diagnosis.ts'
+import { fieldAt } from '../../objects/field-path.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -63,10 +64,14 @@ function lastProgress(workload: ApiObject, snapshot: Snapshot): number {
     ...conditionsOf(each).map(({ lastTransitionTime }) => lastTransitionTime),
   ])
   const written = snapshot.sources.writes().findLast(({ object }) => sameReference(object, referenceTo(owner)))
-  // A scale leaves no time on the object. Until the controller has seen it, only the lab's record can date it.
+  // A scale leaves no time on the object. Until the controller has seen it, only the lab's record can date it, and that
+  // lacks an autoscaler's writes.
   const { observedGeneration = 0 } = (workload.status ?? {}) as { observedGeneration?: number }
   const isScaled = managedFields.some(({ subresource }) => subresource === 'scale')
-  if (isScaled && !written && observedGeneration < (workload.metadata.generation ?? 0)) return snapshot.now()
+  const { generation = 0 } = workload.metadata
+  const isDated =
+    written?.verb === 'changed' && (fieldAt(written.after, ['metadata', 'generation']) ?? generation) === generation
+  if (isScaled && !isDated && observedGeneration < generation) return snapshot.now()
   const stamps = [...times, ...managedFields.map(({ time }) => time)].map((time) => Date.parse(time ?? '') || 0)
   return stamps.reduce((latest, time) => Math.max(latest, time), written?.time ?? 0)
 }

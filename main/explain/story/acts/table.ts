@@ -170,10 +170,16 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
       ...trouble(event),
       variant: event.act.reason,
       ...(/^(NodeNotReady|Rebooted)$/.test(event.act.reason) && minor),
+      // Every `kubectl create job --from` causes this one.
+      ...(event.act.reason === 'UnexpectedJob' && { ...minor, failed: false }),
     }),
     words: ({ shown: { act, actor } }) => ({
       title: `Warning: ${act.reason}`,
-      sentence: `${who(actor)} reports a warning. ${messageSentence(act.message)}`,
+      sentence:
+        `${who(actor)} reports a warning. ${messageSentence(act.message)}` +
+        (act.reason === 'UnexpectedJob'
+          ? ' This is usual for a Job that was created by hand, and does not stop it.'
+          : ''),
       forms: [
         `${who(actor)} reports a warning. ${messageSentence(act.message, warningMax)}`,
         `${who(actor)} reports the warning ${code(act.reason)}.`,

@@ -77,7 +77,11 @@ export function pictureOf(
 ): { picture: CallPicture; groups: DecisionGroup[] } {
   const kept = [deciding, ...(difference ? [difference.decision] : [])]
   const { all, shown } = shownParties(sequence, kept)
-  const groups = groupsOf(sequence, (each) => kept.includes(each) || (!each.isMinor && shown.includes(each.party)))
+  // A folded column's answer or failure keeps its box, which stands in the column that the call came from.
+  const isTold = ({ party, words }: HopDecision): boolean =>
+    shown.includes(party) || words.type === 'answer' || words.failed === true
+  const groups = groupsOf(sequence, (each) => kept.includes(each) || (!each.isMinor && isTold(each)))
+  const callers = new Map<CallParty, number>()
   const rows: (CallArrow | CallBox)[] = []
   let [at, chapter]: [number, string | undefined] = [0, undefined]
   /** The arrow past folded columns keeps the address that its sender dialed. */
@@ -90,15 +94,15 @@ export function pictureOf(
       const { key, all: folded } = groups[number - 1]!
       const differs = item === difference?.decision
       const source = folded.filter(({ words, party }) => words.type === 'masquerade' && party === item.party)
+      const isFolded = !shown.includes(item.party)
       const lines = [
-        title,
-        detail,
+        ...(isFolded ? [item.party.title, title] : [title, detail]),
         ...source.map(({ words }) => words.title),
         ...(differs ? [`worked with: ${difference.was}`] : []),
       ]
       rows.push({
         type: 'box',
-        party: shown.indexOf(item.party),
+        party: isFolded ? (callers.get(item.party) ?? at) : shown.indexOf(item.party),
         chapter: (chapter = key),
         number,
         lines,
@@ -110,6 +114,7 @@ export function pictureOf(
     const to = shown.indexOf(item.to)
     const { text, failed } = item.type === 'request' ? (skipped ?? item) : item
     skipped = to < 0 && item.type === 'request' ? (skipped ?? item) : undefined
+    if (skipped) callers.set(item.to, at)
     if (to < 0) continue
     if (to !== at && text)
       rows.push({ type: item.type, from: at, to, text, failed, chapter: item.type === 'request' ? chapter : undefined })

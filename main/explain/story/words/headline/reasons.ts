@@ -2,12 +2,12 @@
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { objectKeyOf } from '../../../../api/machinery/component-record.ts'
+import { code } from '../../../../text/marked-text.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
 import { isOf, objectOf, type ActOf, type StoryEvent } from '../../acts/event.ts'
 import { messageText } from '../../acts/phrases.ts'
 import { refusalText } from '../../acts/requests.ts'
 import { isDiagnosis, wordsOf, wordsOfOne } from '../../acts/table.ts'
-import { placementText } from '../../acts/writes.ts'
 import type { Entry } from '../../outcome/entries.ts'
 import { isPodDeletion, isReplacement } from '../../outcome/explanation.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
@@ -104,7 +104,11 @@ function groupWords(
 /** Describes an event with its reason. It also counts the events in `among` that have the same reason. */
 export function eventReasons(event: StoryEvent | undefined, among: readonly StoryEvent[] = []): Reason[] {
   if (!event) return []
-  if (event.act.type === 'bound') return [{ text: placementText({ events: [event] }), event }]
+  if (event.act.type === 'bound') {
+    // Without the chosen node, the nodes that were ruled out read as if the pod had none.
+    const placed = `Pod ${code(event.subject)} was placed on ${code(event.act.node)}.`
+    return [{ text: event.rules ? `${placed} It ${event.rules}.` : '', event }]
+  }
   const source = { event, isDiagnosis: isDiagnosis(event) }
   if (isOf('rejected')(event)) return [{ ...source, text: refusalSentences(event) }]
   const { full, shortest } = groupWords(event, groupOf(event, among))

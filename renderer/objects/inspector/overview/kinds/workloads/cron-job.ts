@@ -10,7 +10,11 @@ export const overview = defineOverview<CronJob>('CronJob.batch', (cronJob, conte
     Schedule: 'spec.schedule',
     'Time zone': 'spec.timeZone',
     Suspended: 'spec.suspend',
-    'Last scheduled': ['status.lastScheduleTime', time(cronJob.status?.lastScheduleTime) ?? words('Never')],
+    'Last scheduled': [
+      'status.lastScheduleTime',
+      time(cronJob.status?.lastScheduleTime) ??
+        words(cronJob.status?.lastSuccessfulTime ? 'Never. It has only been run by hand.' : 'Never'),
+    ],
     'Last succeeded': 'status.lastSuccessfulTime',
     'Active Jobs': ['status.active', cronJob.status?.active?.length ?? 0],
     Concurrency: 'spec.concurrencyPolicy',
