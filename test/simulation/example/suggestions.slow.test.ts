@@ -102,7 +102,8 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
     expect(shop.flaws()).toMatchObject([
       {
         cause: expect.stringMatching(/PAYMENT_HOST.*orders:bad/),
-        culprit: { field: 'spec.template.spec.containers[0].env' },
+        culprit: { field: 'spec.template.spec.containers[0].image' },
+        otherEnds: [{ field: 'spec.template.spec.containers[0].env' }],
         change: { fields: [{ path: 'spec.template.spec.containers[0].image' }] },
         fix: { type: 'undo' },
       },

@@ -24,7 +24,7 @@ export function newImageOf({ target, field = '' }: Suspect, revisions: readonly 
   return undefined
 }
 
-/** Keeps the rule's suspect and advice, since either the setting or the image can be corrected. */
+/** Blames the image. The rule's suspect stays as the other end, since correcting either one ends the failure. */
 export function withNewImage(
   { cause, suspects = [], checked = [] }: Diagnosis,
   { revision: { current }, edit }: NewImage,
@@ -32,7 +32,7 @@ export function withNewImage(
   return {
     cause: `${cause} The failure began when the container's image was changed to ${code(String(edit.after))}.`,
     symptom: cause,
-    suspects: current ? [...suspects, fieldOf(current, edit.path)] : suspects,
+    suspects: current ? [fieldOf(current, edit.path), ...suspects] : suspects,
     checked: ['the container worked with this setting and an earlier image', ...checked],
   }
 }
