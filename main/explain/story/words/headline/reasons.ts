@@ -8,6 +8,7 @@ import { isOf, objectOf, type ActOf, type StoryEvent } from '../../acts/event.ts
 import { messageText } from '../../acts/phrases.ts'
 import { refusalText } from '../../acts/requests.ts'
 import { isDiagnosis, wordsOf, wordsOfOne } from '../../acts/table.ts'
+import { placementText } from '../../acts/writes.ts'
 import type { Entry } from '../../outcome/entries.ts'
 import { isPodDeletion, isReplacement } from '../../outcome/explanation.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
@@ -105,9 +106,9 @@ function groupWords(
 export function eventReasons(event: StoryEvent | undefined, among: readonly StoryEvent[] = []): Reason[] {
   if (!event) return []
   if (event.act.type === 'bound') {
-    // Without the chosen node, the nodes that were ruled out read as if the pod had none.
-    const placed = `Pod ${code(event.subject)} was placed on ${code(event.act.node)}.`
-    return [{ text: event.rules ? `${placed} It ${event.rules}.` : '', event }]
+    // A workload's heading does not say that this pod has a node, so the nodes that were ruled out would read as a fault.
+    const placed = `Pod ${code(event.subject)} was placed on ${code(event.act.node)}. It ${event.rules}.`
+    return [{ text: event.rules && event.write?.owner ? placed : placementText({ events: [event] }), event }]
   }
   const source = { event, isDiagnosis: isDiagnosis(event) }
   if (isOf('rejected')(event)) return [{ ...source, text: refusalSentences(event) }]
