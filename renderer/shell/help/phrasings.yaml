@@ -65,7 +65,8 @@ upgrade-orrery: update orrery, newest release of the app, keep my labs after an 
 # Watch and debug
 window: parts of the screen, user interface, layout, what is in the sidebar, top bar, tooltips
 window/find-ask-or-do-anything: search box, command palette, ctrl k, ask in plain english
-window/use-the-keyboard: work without a mouse, shortcuts type into the terminal, leave the terminal focus
+window/use-the-keyboard: work without a mouse, shortcuts type into the terminal, keys or shortcuts not working,
+  leave the terminal focus
 window/the-cluster-map: legend, what do the colours mean, red diamond, green dot, half filled blue circle,
   purple triangle, grey square or tick, what do the icons and symbols mean, state marks, status shapes on pods,
   why is a pod red, dashed or dotted pod, dashed line, 3 system on a node, system pods are hidden,
@@ -253,11 +254,12 @@ lessons/where-to-start: CKA where to start, studying for the CKA or CKAD, unders
   which lesson first, what is foundations, difference between understand and practise, recommended next
 lessons/take-a-lesson: stuck on a lesson step, get a hint, show the solution, do hints count against me,
   wrong prediction, are lessons locked, skip a lesson, is there a penalty for a hint in a lesson,
-  how lessons are checked, what does explain do
+  continue is greyed out or disabled, skip a step, how lessons are checked, what does explain do
 lessons/kinds-of-lesson: tour task repair and drill, what is a drill
 lessons/why-a-check-fails: my answer is right but the check fails, step does not pass, check stays red
 lessons/going-back: undo a mistake in a lesson
-lessons/continuing-a-lesson: resume an unfinished lesson, leave a lesson and finish later, restart a lesson,
+lessons/continuing-a-lesson: back to my lab from the lesson's own cluster,
+  resume an unfinished lesson, leave a lesson and finish later, restart a lesson,
   exit a lesson and get my own cluster back, quit in the middle of a lesson, is my lesson saved
 lessons/command-cards: flashcards, memorise kubectl commands, spaced repetition, get faster at kubectl, what is due,
   five minutes of cards
