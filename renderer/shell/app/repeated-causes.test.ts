@@ -29,7 +29,7 @@ const failing = (observed: string, id: string) => ({
   passed: false,
   found: `${observed} Cause ${id}.`,
   observed,
-  finding: { id },
+  finding: { id, sentence: `Cause ${id}.` },
 })
 
 test('a failed check always says what it found, and gives the cause only where nothing else does', async () => {

@@ -75,7 +75,7 @@ describe.runIf(hasDesktop)('keys and menus in the desktop app', () => {
     await terminal.shows('root@controlplane')
     expect(app.page.url()).not.toContain('#/manual')
     await app.press('F1')
-    await app.page.getByRole('heading', { name: 'Guide', exact: true }).waitFor()
+    await app.page.getByRole('heading', { name: 'Manual', level: 1 }).waitFor()
   })
 
   test('in the palette, Down moves by one, and Enter runs one entry', async () => {

@@ -65,7 +65,7 @@ describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, 
   })
 
   test('a link opens in a new tab', async () => {
-    await page.evaluate(() => (location.hash = '#/manual/lessons'))
+    await page.evaluate(() => (location.hash = '#/manual/window'))
     await shows('main', 'The manual describes the desktop app.')
     const link = page.locator('main a[rel=external]').first()
     const url = new URL('other.html', page.url()).href
