@@ -36,8 +36,9 @@ test("each highlight and each explained part names a part of its page's picture"
   const everything = sourceOf('.')
   // The map lights its own shapes.
   const faults = pages.flatMap((page) => {
-    const { id, inspect, highlight, parts } = page
-    const source = inspect ? (pictureOf(inspect)?.source ?? '') : everything
+    const { id, inspect, ask, highlight, parts } = page
+    const picture = inspect ? (pictureOf(inspect)?.source ?? '') : everything
+    const source = ask === 'usage' ? sourceOf('objects/answers/usage') : picture
     const names = [isOnMap(page) ? [] : (highlight?.split(' ') ?? []), parts?.split(' ') ?? []].flat()
     return names.filter((name) => !hasPart(source, name)).map((name) => `${id}: ${name}`)
   })

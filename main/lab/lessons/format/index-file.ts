@@ -44,7 +44,7 @@ const view = v.pipe(
 )
 const partNames = v.pipe(
   string,
-  v.regex(/^[a-z][a-z-]*( [a-z][a-z-]*)*$/, 'must be the name of a part, such as caption'),
+  v.regex(/^[a-z][a-zA-Z-]*( [a-z][a-zA-Z-]*)*$/, 'must be the name of a part, such as caption'),
 )
 const page = v.object({
   title: optionalString,

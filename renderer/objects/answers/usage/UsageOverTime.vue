@@ -15,7 +15,7 @@ import { polledPodsMax, useWatchedUsage } from '../../../shared/stores/watched-u
 import DiagnosisGate from '../../diagnosis/DiagnosisGate.vue'
 import PartialNotice from '../../parts/PartialNotice.vue'
 import { useUsageChart } from '../../parts/use-usage.ts'
-import { buildTimeAxis, type Resource } from './plot.ts'
+import { buildTimeAxis } from './plot.ts'
 import { buildQuery, buildTopCommand, describeSample, describeState } from './usage-text.ts'
 import UsagePlot from './UsagePlot.vue'
 
@@ -43,14 +43,13 @@ const answer = useUsageChart(
 const chart = computed(() => (answer.value instanceof Error ? undefined : answer.value))
 
 const plots = computed(() => {
-  const all: Resource[] = ['memory', 'cpu']
-  const explained = all.filter((resource) => parts.shown?.split(' ').includes(resource))
   const marks = chart.value?.marks ?? []
-  if (explained.length === 1) return [{ resource: explained[0]!, marks }]
-  return all.map((resource) => ({
-    resource,
-    marks: marks.filter(({ kind }) => (kind === 'scaled') === (resource === 'cpu')),
-  }))
+  const both = [
+    { part: 'memory', marks: marks.filter(({ kind }) => kind !== 'scaled') },
+    { part: 'cpu', marks: marks.filter(({ kind }) => kind === 'scaled') },
+  ] as const
+  const explained = both.filter(({ part }) => parts.shown?.split(' ').includes(part))
+  return explained.length === 1 ? [{ part: explained[0]!.part, marks }] : both
 })
 const status = computed(() => {
   const failure = watched?.failures.get(props.object.kind === 'Node' ? 'NodeMetrics' : 'PodMetrics')
@@ -130,8 +129,9 @@ function move(event: KeyboardEvent): void {
         >
           <UsagePlot
             v-for="plot in plots"
-            :key="plot.resource"
-            v-bind="plot"
+            :key="plot.part"
+            :resource="plot.part"
+            :marks="plot.marks"
             :chart="chart"
             :kind="object.kind"
             :cursor="cursor"

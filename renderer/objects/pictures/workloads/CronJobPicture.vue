@@ -48,10 +48,10 @@ const settings = computed(() => {
     startingDeadlineSeconds === undefined ? 'no starting deadline' : `may start up to ${startingDeadlineSeconds} s late`
   const isZoneSet = timeZone !== undefined || schedule.includes('TZ=')
   return [
-    { name: 'timeZone', value: zoneOf(cronJob.value), effect: isZoneSet ? '' : 'assumed, as timeZone is not set' },
-    { name: 'concurrencyPolicy', value: concurrencyPolicy, effect: policies[concurrencyPolicy] },
-    { name: 'startingDeadlineSeconds', value: deadline, effect: '' },
-    ...(suspend ? [{ name: 'suspend', value: 'suspended', effect: '' }] : []),
+    { part: 'timeZone', value: zoneOf(cronJob.value), effect: isZoneSet ? '' : 'assumed, as timeZone is not set' },
+    { part: 'concurrencyPolicy', value: concurrencyPolicy, effect: policies[concurrencyPolicy] },
+    { part: 'startingDeadlineSeconds', value: deadline, effect: '' },
+    ...(suspend ? [{ part: 'suspend', value: 'suspended', effect: '' }] : []),
   ]
 })
 const marks: Readonly<Record<string, HealthMark>> = { Complete: 'completed', Failed: 'failed', Active: 'running' }
@@ -80,11 +80,11 @@ function barOf({ time, job, endedAt }: Run): Record<string, string> {
     <div class="inline">
       <b class="tile fact" data-part="schedule" v-bind="field(['spec', 'schedule'])">{{ cronJob.spec.schedule }}</b>
       <span
-        v-for="{ name, value, effect } in settings"
-        :key="name"
+        v-for="{ part, value, effect } in settings"
+        :key="part"
         class="tile"
-        :data-part="name"
-        v-bind="field(['spec', name])"
+        :data-part="part"
+        v-bind="field(['spec', part])"
       >
         {{ value }}<span v-if="effect" class="second wide-only">: {{ effect }}</span>
       </span>

@@ -64,14 +64,14 @@ const gauges = computed(() => {
   const failed = counted(failures, countsRestarts ? 'restart' : 'failed pod')
   return [
     {
-      name: 'completions',
+      part: 'completions',
       value: completions ?? 'unset',
       total: completions ?? 1,
       counts: { completed: view.succeeded },
       text: `${view.succeeded} succeeded`,
     },
     {
-      name: 'parallelism',
+      part: 'parallelism',
       value: parallelism,
       total: parallelism,
       counts: { running: view.ready, pending: view.active.length - view.ready },
@@ -79,14 +79,14 @@ const gauges = computed(() => {
     },
     failuresMax === undefined
       ? {
-          name: 'backoffLimitPerIndex',
+          part: 'backoffLimitPerIndex',
           value: backoffLimitPerIndex ?? 'unset',
           total: failures,
           counts: { failed: failures },
           text: failed,
         }
       : {
-          name: 'backoffLimit',
+          part: 'backoffLimit',
           value: backoffLimit,
           total: failuresMax,
           counts: { failed: failures },
@@ -110,13 +110,13 @@ const gauges = computed(() => {
     <template #tools><HistoryButton /></template>
     <div class="gauges">
       <div
-        v-for="{ name, value, total, counts, text } in gauges"
-        :key="name"
+        v-for="{ part, value, total, counts, text } in gauges"
+        :key="part"
         class="tile inline"
-        :data-part="name"
-        v-bind="field(['spec', name])"
+        :data-part="part"
+        v-bind="field(['spec', part])"
       >
-        <span class="heading">{{ name }} {{ value }}</span>
+        <span class="heading">{{ part }} {{ value }}</span>
         <SlotRow :label="text" :total="total" :counts="counts" />
         <span>{{ text }}</span>
       </div>
