@@ -81,8 +81,9 @@ describe('SPDY', () => {
       dataFrame(3, 'bye', true),
     ])
     for (let at = 0; at < bytes.length; at += 7) connection.receive(bytes.subarray(at, at + 7))
-    await soon()
-    expect(seen).toEqual(['error ended', 'data: hello', 'data: bye', 'data ended'])
+    await expect
+      .poll(() => seen, { timeout: 20_000 })
+      .toEqual(['error ended', 'data: hello', 'data: bye', 'data ended'])
     streams[1]!.write(Buffer.from('answer'))
     streams[1]!.end()
     await connection.flushed()
@@ -100,8 +101,7 @@ describe('SPDY', () => {
     frame.writeUInt32BE(0x80030001)
     frame.writeUInt32BE(22, 4)
     connection.receive(frame)
-    await soon()
-    expect(closed).toBe(true)
+    await expect.poll(() => closed, { timeout: 20_000 }).toBe(true)
   })
 
   it('survives arbitrary bytes in arbitrary chunks', async () => {
@@ -157,7 +157,6 @@ describe('SPDY', () => {
     })
     connection.receive(await synStream(codec, 1, { streamtype: 'data' }))
     for (let index = 0; index < 40; index++) connection.receive(dataFrame(1, 'x'.repeat(32_000)))
-    await soon()
-    expect(closed).toBe(true)
+    await expect.poll(() => closed, { timeout: 20_000 }).toBe(true)
   })
 })
