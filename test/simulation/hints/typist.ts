@@ -28,7 +28,9 @@ export class Typist {
     for (const text of linesOf(script)) {
       const { exitCode, output, hint } = await shell.run(text)
       if (exitCode === undefined) throw new Error(`${text} did not end\n${output}`)
-      if (exitCode === 0 && hint && isShownInLessons(hint)) this.falseHints.push(`${text}: ${hint.text}`)
+      // A pipe or a loop hides the exit code of a call that failed.
+      const hasWorked = exitCode === 0 && !/^curl: \(\d+\) /m.test(output)
+      if (hasWorked && hint && isShownInLessons(hint)) this.falseHints.push(`${text}: ${hint.text}`)
       result.exitCode = exitCode
       result.output += output
     }

@@ -1,4 +1,2 @@
-# This call fails, because the node has no rule yet.
-ssh controlplane curl -sSI -m 2 10.96.0.80
-ssh node01 curl -sSI -m 2 10.96.0.80
+for node in controlplane node01; do echo $node; ssh $node curl -sSI -m 2 10.96.0.80 | head -n 1; done
 orrery-debug step kube-proxy/controlplane
