@@ -247,7 +247,7 @@ test('is_applied overlooks only harmless additions', () =>
       `kubectl get deployment app -o json | jq '${filter}' | kubectl replace -f -`
     const after = (script: string) =>
       foundAfter(runner, script, '. /opt/orrery/lesson.sh; guard a is_applied -f app.yaml')
-    const difference = 'kubectl diff -f app.yaml fails, or shows a difference.'
+    const difference = 'The cluster does not match the manifests. kubectl diff -f app.yaml shows why.'
     expect(await after('kubectl create deployment app --image=nginx --dry-run=client -o yaml > app.yaml')).toBe(
       difference,
     )

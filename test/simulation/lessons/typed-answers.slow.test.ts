@@ -40,7 +40,8 @@ test.each([
     const next = continuationOf({ ...saved, session: snapshot! }, lesson)
     const session = new LessonSession(next.lesson, runner, listener, next.saved.session)
     await session.resume(restoreCluster(cluster, noOutages))
-    expect(session.state).toMatchObject({ phase: 'ready', page: { label: 'Step 1 of 4', hintsShown: 1 } })
+    // The step with buttons has no hint to show. The attempt still counts the opened one, as the last line checks.
+    expect(session.state).toMatchObject({ phase: 'ready', page: { label: 'Step 1 of 4', hintsShown: choice ? 0 : 1 } })
     expect(session.state.page.text.includes('~/answer')).toBe(choice === undefined)
 
     if (choice) session.predict(choice)
