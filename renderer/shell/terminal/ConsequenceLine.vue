@@ -42,6 +42,7 @@ watch(
 <template>
   <HintLine
     v-if="problem && !hints.current && !isRepeat && !isMissingImage"
+    class="consequence"
     :text="consequenceText(command, problem)"
     @dismiss="isGone = true"
   >

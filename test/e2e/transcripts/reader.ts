@@ -122,6 +122,7 @@ export class Reader {
       // A look is costly, and would slow the page that it waits for.
       await sleep(steadyMs.known)
       await prepare?.()
+      await this.#dismissConsequence()
       const next = `== ${title}\n${await screenText(this.#page)}\n`
       if (next !== section) [section, since] = [next, performance.now()]
       const isKnown = this.#stored.includes(screensOf(this.#text + section).at(-1)!)
@@ -130,6 +131,16 @@ export class Reader {
     await until(() => `the screen settles:\n${section}`, limitMs, hasSettled, 1)
     this.#text += section
     await this.#sheet?.add(this.#page, `${this.#name}: ${title}`)
+  }
+
+  /**
+   * The line on a command's consequence goes with the first command after it has appeared. The window looks for problems
+   * in real time, so that may be the reader's next command or a later one.
+   */
+  #dismissConsequence(): Promise<void> {
+    return this.#page.evaluate(() =>
+      document.querySelector<HTMLElement>('.consequence [aria-label="Dismiss the hint"]')?.click(),
+    )
   }
 
   async compare(): Promise<void> {
