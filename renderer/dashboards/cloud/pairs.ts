@@ -1,6 +1,7 @@
 import type { NodeSpec, ServiceSpec, ServiceStatus } from '../../../main/api/generated/types.ts'
 import type { CloudAction, CloudPairKind, CloudView } from '../../../preload/contract/topics/cloud.ts'
 import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
+import { zoneOf } from '../../shared/api/node-zone.ts'
 
 export interface Half {
   readonly name: string
@@ -44,8 +45,8 @@ export function pairsOf(
     }
   }
   for (const node of nodes) {
-    const { name, labels } = node.metadata
-    const zone = labels?.['topology.kubernetes.io/zone']
+    const { name } = node.metadata
+    const zone = zoneOf(node)
     const reference = referenceTo(node)
     pair('node', name).object = { name, detail: zone ? `zone ${zone}` : 'no zone', reference }
     for (const range of (node.spec as NodeSpec | undefined)?.podCIDRs ?? [])

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
 import { computed, ref, shallowRef } from 'vue'
+import CauseText from '../../objects/diagnosis/CauseText.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
@@ -11,6 +12,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { perform } from './perform.ts'
+import { useShopState } from './shop-state.ts'
 import { suggestions, type Action, type Suggestion } from './suggestions.ts'
 
 /** The example shop's suggestions, of which one at a time shows what it does. */
@@ -22,16 +24,13 @@ const shown = suggestions.map((each): Suggestion =>
   each.withoutPorts && !hostHas('hostPorts') ? { id: each.id, title: each.title, ...each.withoutPorts } : each,
 )
 const openId = ref<string>()
-/** The suggestions whose fault the user has not ended here yet. */
-const inForce = ref(new Set<string>())
+const shop = useShopState()
 const isReady = computed(() => ['ready', 'degraded'].includes(lab.state?.phase ?? '') && isAvailable('api.request'))
-const actionOf = (each: Suggestion): Action => (inForce.value.has(each.id) && each.undo) || each
+const actionOf = (each: Suggestion): Action => (each.undo?.isDue(shop) ? each.undo : each)
 
 function press(each: Suggestion): void {
-  const action = actionOf(each)
   openId.value = each.id
-  if (!inForce.value.delete(each.id) && each.undo) inForce.value.add(each.id)
-  perform(action).catch(reportFailure('That did not work'))
+  perform(actionOf(each)).catch(reportFailure('That did not work'))
 }
 
 /** Set while the user is asked to confirm. */
@@ -39,7 +38,6 @@ const editedFiles = shallowRef<readonly string[]>()
 const notPutBack = reportFailure('The shop was not put back')
 const ask = (): void => void call('example.editedFiles', null).then((files) => (editedFiles.value = files), notPutBack)
 function putBack(): void {
-  inForce.value.clear()
   call('example.restoreFiles', null)
     .then(() => call('lab.reset', null))
     .catch(notPutBack)
@@ -67,7 +65,7 @@ function putBack(): void {
         </button>
         <button
           class="button"
-          :class="{ primary: inForce.has(each.id) }"
+          :class="{ primary: actionOf(each) === each.undo }"
           :aria-label="`${actionOf(each).label}: ${each.title}`"
           :title="actionOf(each).command"
           :disabled="!isReady"
@@ -76,11 +74,7 @@ function putBack(): void {
           {{ actionOf(each).label }}
         </button>
         <div v-if="openId === each.id" class="detail">
-          <p class="second">
-            <component :is="at % 2 ? 'code' : 'span'" v-for="(part, at) in each.watch.split('`')" :key="at">{{
-              part
-            }}</component>
-          </p>
+          <p class="second"><CauseText :text="each.watch" /></p>
           <CommandHint v-if="actionOf(each).command" :command="actionOf(each).command!" wrap />
         </div>
       </li>

@@ -1,4 +1,5 @@
 import { until } from '@vueuse/core'
+import { zoneOf } from '../../shared/api/node-zone.ts'
 import { bridge, call } from '../../shared/bridge/bridge.ts'
 import { openLink } from '../../shared/bridge/open-link.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -39,9 +40,7 @@ export async function perform({ command, power, page, view, usageOf, tellsCall }
   const earlier = new Set(commands.all.map(({ id }) => id))
   if (command) await useTerminals().run(command, 'typed')
   if (power) {
-    const nodes = useCluster().nodes.filter(
-      ({ metadata }) => metadata.labels?.['topology.kubernetes.io/zone'] === power.zone,
-    )
+    const nodes = useCluster().nodes.filter((node) => zoneOf(node) === power.zone)
     if (nodes.length === 0) throw new Error(`The zone ${power.zone} has no node.`)
     for (const { metadata } of nodes)
       await call(power.isOn ? 'faults.powerOn' : 'faults.powerOff', { machine: metadata.name })

@@ -1,4 +1,5 @@
 /** What the example shop suggests. This is data without imports from the window, so that tests can run it on a cluster. */
+import type { Deployment } from '../../../main/api/generated/types.ts'
 
 /** What a button does, in the order of these fields. */
 export interface Action {
@@ -17,13 +18,19 @@ export interface Action {
   readonly tellsCall?: true
 }
 
+/** What tells whether a suggestion's fault is in force. */
+export interface ShopState {
+  deployment(name: string): Deployment | undefined
+  isPoweredOff(zone: string): boolean
+}
+
 export interface Suggestion extends Action {
   readonly id: string
   readonly title: string
   /** What to watch for. Names stand between backticks. */
   readonly watch: string
-  /** Ends the fault that the suggestion made. */
-  readonly undo?: Action
+  /** Ends the suggestion's fault. It takes the place of the suggestion's own action while it `isDue`. */
+  readonly undo?: Action & { isDue(shop: ShopState): boolean }
   /** For a host that cannot open a port on the user's computer. */
   readonly withoutPorts?: Action & Pick<Suggestion, 'watch'>
 }
@@ -72,7 +79,11 @@ export const suggestions: readonly Suggestion[] = [
     command: 'kubectl -n shop scale deployment cache --replicas=0',
     view: application,
     watch: 'The calls to `cache` fail. Orders still succeed, because `catalogue` then asks the database.',
-    undo: { label: 'Bring it back', command: 'kubectl apply -f ~/workspace/shop/manifests/cache.yaml' },
+    undo: {
+      label: 'Bring it back',
+      command: 'kubectl apply -f ~/workspace/shop/manifests/cache.yaml',
+      isDue: (shop) => shop.deployment('cache')?.spec?.replicas === 0,
+    },
   },
   {
     id: 'database',
@@ -105,7 +116,7 @@ export const suggestions: readonly Suggestion[] = [
     power: { zone, isOn: false },
     view: 'map/cluster',
     watch: `Some visits fail for about 50 seconds, until the node of \`${zone}\` is NotReady. Then the other zones serve them all.`,
-    undo: { label: 'Power on', power: { zone, isOn: true } },
+    undo: { label: 'Power on', power: { zone, isOn: true }, isDue: (shop) => shop.isPoweredOff(zone) },
   },
   {
     id: 'bad-release',
@@ -114,7 +125,11 @@ export const suggestions: readonly Suggestion[] = [
     command: 'sh ~/workspace/shop/bad-release.sh',
     view: application,
     watch: 'The new `orders` pod crashes, so the rollout stops and the old pods keep serving. Problems shows why.',
-    undo: { label: 'Roll back', command: 'kubectl apply -f ~/workspace/shop/manifests/orders.yaml' },
+    undo: {
+      label: 'Roll back',
+      command: 'kubectl apply -f ~/workspace/shop/manifests/orders.yaml',
+      isDue: (shop) => shop.deployment('orders')?.spec?.template.spec?.containers[0]?.image?.endsWith(':bad') === true,
+    },
   },
   {
     id: 'change',

@@ -7,7 +7,8 @@ import ObjectLink from '../../shared/components/ObjectLink.vue'
 import PopoverButton from '../../shared/design/PopoverButton.vue'
 import { isCordoned } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { ownLabelsOf, taintsOf, taintText, zoneOf } from './node-tags.ts'
+import { zoneOf } from '../../shared/api/node-zone.ts'
+import { ownLabelsOf, taintsOf, taintText } from './node-tags.ts'
 import { characterWidth } from './pod-layout.ts'
 
 /** Where a node is, what keeps pods off it, and what ties them to it. It stands on the node's lower edge. */

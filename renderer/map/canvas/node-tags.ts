@@ -15,9 +15,6 @@ export const taintText = ({ key, value, effect }: Taint): string => `${key}${val
 export const ownLabelsOf = (node: ApiObject | undefined): string[] =>
   Object.entries(node?.metadata.labels ?? {}).flatMap(([key, value]) => (key.includes('/') ? [] : `${key}=${value}`))
 
-export const zoneOf = (node: ApiObject | undefined): string =>
-  node?.metadata.labels?.['topology.kubernetes.io/zone'] ?? ''
-
 const claim = (namespace = '', name = ''): ObjectReference => ({
   group: '',
   kind: 'PersistentVolumeClaim',

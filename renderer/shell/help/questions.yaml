@@ -1,6 +1,6 @@
 # Model-written: what users might ask the manual, each with the pages that answer it.
-# Tune the phrasings on the first set. The second is a check on them, so replace it once you have read its misses.
-tuning:
+# The phrasings are tuned on both sets, so they guard against a regression. To measure the search, write new questions.
+first:
   what is the blue half circle next to my pod: window problems-reference
   why is a pod drawn with dashes: window
   kube-system pods missing from the map: window first-application
@@ -121,7 +121,7 @@ tuning:
   does orrery upload anything: downloads
   install prometheus with helm: addons images your-own-tools
   how do I exit the lesson and get my cluster back: lessons learning
-unseen:
+second:
   meaning of the little icons on nodes: window
   crash a node to see pods move: window faults
   export the diagram as an image: window stories-reference

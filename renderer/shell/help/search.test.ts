@@ -5,13 +5,13 @@ import source from './questions.yaml?raw'
 import { manualLink } from './render.ts'
 import { indexManual, manualPhrasings, searchManual } from './search.ts'
 
-const sets = parse(source) as Record<'tuning' | 'unseen', Record<string, string>>
+const sets = parse(source) as Record<'first' | 'second', Record<string, string>>
 const pageOf = (link = ''): string => link.split('/')[2] ?? ''
 
 it.each([
-  ['tuning', 0.9],
-  ['unseen', 0.85],
-] as const)('offers a right page first for most of the %s questions', (set, floor) => {
+  ['first', 0.9],
+  ['second', 0.85],
+] as const)('offers a right page first for most of the %s set of questions', (set, floor) => {
   const all = Object.entries(sets[set]).map(([query, right]) => ({ query, right, first: searchManual(query)[0]?.link }))
   const missed = all.filter(({ right, first }) => !right.split(' ').includes(pageOf(first)))
   const lines = missed.map(({ query, first }) => `${set}: ${query} => ${first}`)

@@ -20,6 +20,15 @@ export async function walkExample(page: Page, bridge: Bridge): Promise<void> {
   await button('Open the example shop').click()
   await order()
 
+  // A button follows the cluster, whoever ends its fault.
+  await button('Stop: Take the cache away').click()
+  await button('Bring it back: Take the cache away').click()
+  await button('Stop: Take the cache away').waitFor()
+  await button('Power off: Power off a zone').click()
+  await button('Power on: Power off a zone').waitFor()
+  await bridge.call('faults.powerOn', { machine: 'worker-3' })
+  await button('Power off: Power off a zone').waitFor()
+
   const base = await source()
   await bridge.call('workspace.write', { path, base, text: '// mine' })
   await button('Put the shop back…').click()

@@ -25,6 +25,16 @@ const lastChapters = (): readonly Chapter[] => storyOf(shop.stored.lab, lastComm
 /** Only a call that is typed has a story. */
 const type = (line: string): Promise<string> => new TestTerminal(shop.stored.lab, { machine: '' }).type(`${line}\r`)
 
+async function dueUndos(): Promise<string[]> {
+  const { items } = JSON.parse(await ok('kubectl -n shop get deployments -o json'))
+  const notReady = await ok('kubectl get nodes -L topology.kubernetes.io/zone | grep NotReady || true')
+  const state = {
+    deployment: (name) => items.find(({ metadata }) => metadata.name === name),
+    isPoweredOff: (zone) => notReady.includes(zone),
+  }
+  return suggestions.filter(({ undo }) => undo?.isDue(state)).map(({ id }) => id)
+}
+
 async function expectHealthy(): Promise<void> {
   for (let waits = 0; waits < 12 && shop.flaws().length > 0; waits++) await ok('sleep 15')
   expect(shop.flaws()).toEqual([])
@@ -130,8 +140,10 @@ test.each(suggestions)(
   '$id does what it says, and leads back to health',
   async (suggestion) => {
     await checks[suggestion.id]!(suggestion)
+    expect(await dueUndos()).toEqual(suggestion.undo ? [suggestion.id] : [])
     if (suggestion.undo) await perform(suggestion.undo)
     await expectHealthy()
+    expect(await dueUndos()).toEqual([])
   },
   limitMs,
 )

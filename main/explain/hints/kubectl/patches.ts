@@ -3,17 +3,17 @@ import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import type { RejectedWrite } from '../../../control-plane/apiserver/registry/rejected-write.ts'
+import { containersOf } from '../../objects/relations/pod-template.ts'
 import { code, listOf, only, plain, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
-import { containersOf } from '../base/containers.ts'
 import { examine, type Document } from '../manifest/document.ts'
 import { misspelling, schemaProblem, unspacedKeys } from '../manifest/fields.ts'
 import { withoutRepairs, type SyntaxRepairs } from '../syntax/diagnosis.ts'
 import type { KubectlRun } from './run.ts'
 
-/** Offers another patch, if a trial of it works. */
-function withPatch(run: KubectlRun, advice: Advice, patch: string): SyntaxRepairs {
-  return { repairs: [[{ ...advice, argv: withFlag(run, 'patch', patch) }]], otherwise: advice }
+/** Offers the command with another value for a flag, if a trial of it works. */
+function offering(run: KubectlRun, advice: Advice, flag: 'patch' | 'type', value: string): SyntaxRepairs {
+  return { repairs: [[{ ...advice, argv: withFlag(run, flag, value) }]], otherwise: advice }
 }
 
 /** Explains a patch that does not parse. kubectl reads it as JSON if it starts with a brace, and otherwise as YAML. */
@@ -30,14 +30,14 @@ function unparsed(run: KubectlRun, text: string): SyntaxRepairs | undefined {
   const open = text.split('{').length - text.split('}').length
   if (open > 0) {
     const lacking = `The patch is missing ${open === 1 ? 'a closing brace' : `${open} closing braces`}. Add ${code('}'.repeat(open))} at the end`
-    return withPatch(run, syntax(lacking), text + '}'.repeat(open))
+    return offering(run, syntax(lacking), 'patch', text + '}'.repeat(open))
   }
   if (isJson) return withoutRepairs(syntax('The patch is not valid JSON. Check its quotes, commas and brackets'))
   const lacksComma = /(?<=\{.*: +[^\s,:{[]+)(?= +([\w./-]+): )/g
   const [, key] = [...text.matchAll(lacksComma)][0] ?? []
   if (key) {
     const advice = syntax(`Between braces, YAML needs a comma between two fields. Put one before ${code(key)}`)
-    return withPatch(run, advice, text.replace(lacksComma, ','))
+    return offering(run, advice, 'patch', text.replace(lacksComma, ','))
   }
   const lines = text.split('\n')
   if (lines.filter((each) => /^\w+:/.test(each)).length > 1 && !/^ +\S/m.test(text))
@@ -88,15 +88,13 @@ export function wrongPatch(run: KubectlRun, resource: DiscoveredResource): Synta
   }
   const spacing = 'YAML needs a space after each colon'
   if (typeof patch === 'string' && /:\S/.test(patch))
-    return withPatch(
+    return offering(
       run,
       syntax(`${spacing}. Add the spaces to the patch`),
+      'patch',
       text.replace(/(?<=(?:^|[{,] *)[\w./-]+):(?=\S)/g, ': '),
     )
-  const retyped = (sentence: string, to: string): SyntaxRepairs => ({
-    repairs: [[syntax(sentence, withFlag(run, 'type', to))]],
-    otherwise: syntax(sentence),
-  })
+  const retyped = (sentence: string, to: string): SyntaxRepairs => offering(run, syntax(sentence), 'type', to)
   if (Array.isArray(patch))
     return type === 'json'
       ? undefined
@@ -112,9 +110,10 @@ export function wrongPatch(run: KubectlRun, resource: DiscoveredResource): Synta
   const document = examine(run.cluster, [JSON.stringify({ apiVersion, kind: resource.kind, ...(patch as object) })])
   const unspaced = unspacedKeys(document).filter(({ key }) => !text.includes(`"${key}"`))
   if (unspaced[0])
-    return withPatch(
+    return offering(
       run,
       syntax(`In the patch, ${unspaced[0].text}`),
+      'patch',
       unspaced.reduce((result, { key }) => result.replace(key, () => key.replace(':', ': ')), text),
     )
   const problem = document.problems.find(({ key }) => !key.startsWith('$'))
@@ -142,9 +141,10 @@ export function unknownContainer(
   )
   const meant = only(names)
   if (!meant) return withoutRepairs(advice)
-  return withPatch(
+  return offering(
     run,
     advice,
+    'patch',
     text.replace(/(?<=\bname"?: *"?)[\w-]+/g, (name) => (name === added.name ? meant : name)),
   )
 }

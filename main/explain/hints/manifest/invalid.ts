@@ -161,7 +161,7 @@ export function invalidField(
     const change = errors.find((each) => !asNew.some((other) => other.field === each.field && other.type === each.type))
     if (change) return immutable(cluster, resource, object, old, change)
   }
-  const related = mismatch(object as Workload, error) ?? celMistake(field, badValue)
+  const related = mismatch(object as Workload, error) ?? celMistake(field, badValue, detail)
   if (related) return { field, text: related }
   const shape = stepsOf(field).reduce(shapeAt, resource.shape())
   const values = shape.is === 'scalar' ? shape.values : undefined

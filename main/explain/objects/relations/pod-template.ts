@@ -1,4 +1,4 @@
-import type { Pod, PodTemplateSpec } from '../../../api/generated/types.ts'
+import type { Container, Pod, PodTemplateSpec } from '../../../api/generated/types.ts'
 import type { ApiObject } from '../object.ts'
 import { typeOf, type TypeName } from './object-reader.ts'
 import { valueAt } from '../field-path.ts'
@@ -25,6 +25,10 @@ export function podOf(object: ApiObject): (ApiObject & Pod) | undefined {
   const metadata = { name: '', namespace: object.metadata.namespace, labels: template.metadata?.labels }
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: template.spec }
 }
+
+/** The containers of a pod or a workload, without its init containers. */
+export const containersOf = (object: ApiObject | undefined): readonly Container[] =>
+  (object && podOf(object)?.spec?.containers) ?? []
 
 /** The images of a pod or a workload, which need not be valid. */
 export function imagesOf(object: ApiObject): string[] {

@@ -71,7 +71,7 @@ export async function pullImage(invocation: Invocation, name: string): Promise<I
   else {
     const auth = credentialsFor(invocation, reference.host)
     try {
-      image = await (registries.pull?.(reference, auth, name) ?? registries.resolve(reference, auth))
+      image = await (registries.pull?.(reference, auth, name, 'docker') ?? registries.resolve(reference, auth))
     } catch (error) {
       if (!(error instanceof PullRefusal)) throw error
       throw daemonError(engine, `failed to resolve reference "${error.image}": ${error.resolving}`)

@@ -48,13 +48,13 @@ export interface Registries {
   resolve(reference: ImageReference, auth?: RegistryAuth): ImageManifest
   /**
    * Like `resolve`, but also looks beyond the catalogue. `asked` is the name as the client wrote it. Registries in the
-   * lab are dialled from `caller`. Docker dials those itself, and passes no caller.
+   * lab are dialled from `caller`. Docker dials those itself.
    */
   pull?(
     reference: ImageReference,
     auth: RegistryAuth | undefined,
     requested: string,
-    caller?: RegistryCaller,
+    caller: RegistryCaller | 'docker',
   ): Promise<ImageManifest>
   /** Whether this image came from the catalogue under a tag that is not known to exist. */
   assumesTag(requested: string, image: ImageManifest): boolean

@@ -74,7 +74,7 @@ export class LabRegistries implements Registries {
     reference: ImageReference,
     auth: RegistryAuth | undefined,
     requested: string,
-    caller?: RegistryCaller,
+    caller: RegistryCaller | 'docker',
   ): Promise<ImageManifest> {
     const { catalogue, policy } = this.#options
     try {
@@ -83,11 +83,11 @@ export class LabRegistries implements Registries {
       const { credentials, layers } = catalogue.declaration(repositoryOf(reference)) ?? {}
       // Images that the lab's spec defines exist in no other registry.
       if (!(error instanceof PullRefusal) || credentials || layers) throw error
-      const inLab = caller && isLabRegistry(reference.host)
+      const inLab = caller !== 'docker' && isLabRegistry(reference.host)
       if (!inLab && policy === 'fail') throw error
       const image = inLab
         ? await this.#pullFromLab(reference, auth, requested, caller)
-        : await this.#pullUnknown(reference, auth, requested, error, caller === undefined)
+        : await this.#pullUnknown(reference, auth, requested, error, caller === 'docker')
       this.#missing.delete(requested)
       return image
     }
