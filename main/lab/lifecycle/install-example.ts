@@ -8,7 +8,9 @@ const marker = '/var/lib/shop-installed'
 export async function installExample(run: RunCommand, workspace: string, product: string): Promise<void> {
   if ((await run({ machine: '', argv: ['test', '-e', marker], fast: false })).exitCode === 0) return
   await addExampleFiles(workspace, product)
-  const argv = ['bash', '-c', `sh /root/workspace/shop/install.sh && touch ${marker}`]
+  // Otherwise the window would tell of the script's commands as the user's own.
+  const untraced = ['env', 'ORRERY_UNTRACED=1']
+  const argv = [...untraced, 'bash', '-c', `sh /root/workspace/shop/install.sh && touch ${marker}`]
   const { exitCode, output } = await run({ machine: '', argv, fast: true })
   if (exitCode !== 0) throw new Error(output.trim().split('\n').at(-1))
 }

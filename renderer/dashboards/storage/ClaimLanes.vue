@@ -5,6 +5,7 @@ import { nameKey, referenceTo } from '../../../main/explain/objects/object.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../../main/text/number.ts'
+import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import LanePicture from '../picture/LanePicture.vue'
 import PodChip from '../picture/PodChip.vue'
@@ -14,6 +15,7 @@ import { volumeLocation, type ClaimRow, type ClaimUser } from './claims.ts'
 
 /** Each claim, between the pods that mount it and the volume that holds its data. */
 const props = defineProps<{ rows: readonly ClaimRow[]; chosen: string | undefined }>()
+const cluster = useCluster()
 const navigation = useNavigation()
 const usersMax = 3
 const stages = [
@@ -57,7 +59,7 @@ function wiresOf(row: ClaimRow): Wire[] {
     <template #default="{ lane }">
       <div class="tile" :class="{ missing: lane.users.length === 0 }" :data-anchor="`pods ${keyOf(lane)}`">
         <span v-for="user in lane.users.slice(0, usersMax)" :key="`${user.pod} ${user.container}`" class="line user">
-          <PodChip :pod="user.pod" :mark="user.running ? 'running' : 'pending'" />
+          <PodChip :pod="user.pod" :mark="cluster.health(user.object).mark" />
           <span class="second clip" :title="mountText(user)">{{ mountText(user) }}</span>
         </span>
         <MoreItems

@@ -29,10 +29,10 @@ export interface Attachment {
 export interface ClaimUser {
   /** `namespace/name` */
   readonly pod: string
+  readonly object: ApiObject
   readonly container: string
   readonly path: string
   readonly node: string
-  readonly running: boolean
 }
 
 export interface StorageObjects {
@@ -155,7 +155,7 @@ function claimUsers(pods: readonly ApiObject[]): Map<string, ClaimUser[]> {
       const user = {
         pod: `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`,
         node: spec.nodeName ?? '',
-        running: (pod.status as { phase?: string } | undefined)?.phase === 'Running',
+        object: pod,
       }
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
         const path =

@@ -52,7 +52,15 @@ describe('claims', () => {
       provisioner: 'disk.example.com',
       problem: '',
       attachments: [{ node: 'worker-1', attached: true, error: '' }],
-      users: [{ pod: 'default/db-0', container: 'db', path: '/data', node: 'worker-1', running: true }],
+      users: [
+        {
+          pod: 'default/db-0',
+          container: 'db',
+          path: '/data',
+          node: 'worker-1',
+          object: { metadata: { name: 'db-0' } },
+        },
+      ],
     })
     expect(volumeLocation(row!.volume!)).toBe('disk.example.com vol-1')
   })

@@ -7,6 +7,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import DocumentPane from './DocumentPane.vue'
 import { draftKey, drafts, shortName, type DraftSource } from './drafts.ts'
 import { openNewManifest } from './new-manifest.ts'
@@ -70,7 +71,7 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
           :aria-current="draftKey(each) === openKey"
           @click="open(each)"
         >
-          {{ shortName(each) }}
+          <BreakableText :text="shortName(each)" />
           <span v-if="each.lab && each.lab !== lab.state?.name" class="third">in lab {{ each.lab }}</span>
         </button>
       </section>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { inject, ref } from 'vue'
-import BreakableText from './BreakableText.vue'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import { fieldHelpKey } from './context.ts'
 import type { Label } from './section.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { counted } from '../../../main/text/number.ts'
-import BreakableText from './BreakableText.vue'
+import BreakableText from '../../shared/design/BreakableText.vue'
 
 /** Shows the start of a long text, and more of it on request. */
 const props = defineProps<{ text: string }>()

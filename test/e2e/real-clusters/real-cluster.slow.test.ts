@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
@@ -199,32 +200,31 @@ test('an administrator sees every view and copies a namespace, and the audit log
 
 /** Does the kubelets' part until the Deployment has rolled out: it reports bound pods as Ready, and ends deleted ones. */
 async function finishRollout(path: string, pods: string): Promise<void> {
-  await vi.waitFor(
-    async () => {
-      const { items } = await real.call<{ items: Pod[] }>('GET', pods)
-      for (const { metadata, spec, status } of items) {
-        const now = new Date().toISOString().replace(/\.\d+/, '')
-        const container = { name: 'api', image: spec!.containers[0]!.image, imageID: '', ready: true, restartCount: 0 }
-        if (metadata.deletionTimestamp) await real.call('DELETE', `${pods}/${metadata.name}?gracePeriodSeconds=0`)
-        else if (spec?.nodeName && status?.phase === 'Pending')
-          await real.call('PATCH', `${pods}/${metadata.name}/status`, {
-            status: {
-              phase: 'Running',
-              conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: now }],
-              containerStatuses: [{ ...container, state: { running: { startedAt: now } } }],
-            },
-          })
-      }
-      const { metadata, status } = await real.call<Deployment>('GET', path)
-      expect(status).toMatchObject({
-        observedGeneration: metadata.generation,
-        updatedReplicas: 2,
-        availableReplicas: 2,
-      })
-      expect(items).toHaveLength(2)
-    },
-    { ...soon, interval: 1_000 },
-  )
+  await vi.waitFor(async () => {
+    // Events have whole seconds, so of two sizes in one second only the last can be drawn.
+    await sleep(1_100)
+    const { items } = await real.call<{ items: Pod[] }>('GET', pods)
+    for (const { metadata, spec, status } of items) {
+      const now = new Date().toISOString().replace(/\.\d+/, '')
+      const container = { name: 'api', image: spec!.containers[0]!.image, imageID: '', ready: true, restartCount: 0 }
+      if (metadata.deletionTimestamp) await real.call('DELETE', `${pods}/${metadata.name}?gracePeriodSeconds=0`)
+      else if (spec?.nodeName && status?.phase === 'Pending')
+        await real.call('PATCH', `${pods}/${metadata.name}/status`, {
+          status: {
+            phase: 'Running',
+            conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: now }],
+            containerStatuses: [{ ...container, state: { running: { startedAt: now } } }],
+          },
+        })
+    }
+    const { metadata, status } = await real.call<Deployment>('GET', path)
+    expect(status).toMatchObject({
+      observedGeneration: metadata.generation,
+      updatedReplicas: 2,
+      availableReplicas: 2,
+    })
+    expect(items).toHaveLength(2)
+  }, soon)
 }
 
 test('a rollout gets its picture, with the one before it from Events and revisions, and the audit log has only reads', async () => {
@@ -296,7 +296,7 @@ test('answers say what a namespace-only user cannot know', async () => {
     ['Who can read or change this?', /could not be read.*rolebindings.*another authorizer may apply/s],
     ['Who can reach this pod?', /only the namespace shop.*network plugin/s],
     ['How full are the nodes?', /could not be read/],
-    ['Why is it Pending?', /nodes are available.*a real scheduler/s],
+    ['Why is it Pending?', /uploads is not bound.*a real scheduler/s],
     ['Who is evicted first?', /a real kubelet.*priority 0/s, 'web-'],
   ] as const) {
     await inspect(page, 'pods', pod)

@@ -132,6 +132,9 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
 test('there are ten suggestions, and the new shop is healthy', async () => {
   expect(suggestions.map(({ id }) => id)).toEqual(Object.keys(checks))
   expect(suggestions).toHaveLength(10)
+  // The user has typed nothing yet.
+  const { commands } = shop.stored.lab.cluster.observer.history
+  expect(commands.list().filter(({ origin }) => origin !== 'cluster')).toEqual([])
   await ok('sleep 30')
   expect(shop.flaws()).toEqual([])
 })
