@@ -26,10 +26,11 @@ const lastChapters = (): readonly Chapter[] => storyOf(shop.stored.lab, lastComm
 const type = (line: string): Promise<string> => new TestTerminal(shop.stored.lab, { machine: '' }).type(`${line}\r`)
 
 async function dueUndos(): Promise<string[]> {
-  const { items } = JSON.parse(await ok('kubectl -n shop get deployments -o json'))
+  const read = async (name: string) => JSON.parse(await ok(`kubectl -n shop get deployment ${name} -o json`))
+  const deployments = { cache: await read('cache'), orders: await read('orders') }
   const notReady = await ok('kubectl get nodes -L topology.kubernetes.io/zone | grep NotReady || true')
   const state = {
-    deployment: (name) => items.find(({ metadata }) => metadata.name === name),
+    deployment: (name) => deployments[name],
     isPoweredOff: (zone) => notReady.includes(zone),
   }
   return suggestions.filter(({ undo }) => undo?.isDue(state)).map(({ id }) => id)
