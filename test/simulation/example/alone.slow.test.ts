@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
@@ -6,12 +7,22 @@ import { useShop } from './shop-lab.ts'
 setFlagsFromString('--expose-gc')
 const collect = runInNewContext('gc') as () => void
 const shop = useShop()
+/** A longer run shows the slowest of the lab's records fill up. */
+const hours = Number(process.env.HOURS ?? 6)
 
-/** The host's memory, with that of the services' engines. */
-function usedMiB(): number {
+/** The host's memory, with that of the services' engines, less etcd's log, which grows to 8 MiB and is then emptied. */
+async function usedMiB(): Promise<number> {
+  const { disk } = shop.stored.lab.cluster.nodes.get('controlplane')!.machine
+  const logFiles = disk.list('').filter((path) => path.endsWith('.wal'))
+  const logBytes = logFiles.reduce((sum, path) => sum + disk.read(path)!.length, 0)
+  expect(logBytes).toBeGreaterThan(0)
+  expect(logBytes).toBeLessThan(10 * 2 ** 20)
+  // Buffers are freed after the collection that finds them.
+  collect()
+  await sleep(50)
   collect()
   const { heapUsed, external } = process.memoryUsage()
-  return Math.round((heapUsed + external) / 2 ** 20)
+  return (heapUsed + external - logBytes) / 2 ** 20
 }
 
 test('alone for six hours, the shop has no finding, fails no request, and its memory levels off', async () => {
@@ -19,7 +30,7 @@ test('alone for six hours, the shop has no finding, fails no request, and its me
   // The lab starts on the hour, so its first hour would end in the middle of a rush.
   await shop.ok('sleep 180')
   expect(await shop.failedVisits('4m')).toEqual([])
-  for (let hour = 1; hour <= 6; hour++) {
+  for (let hour = 1; hour <= hours; hour++) {
     const replicas = new Set<number>()
     const before = await shop.orders()
     let least = Infinity
@@ -30,10 +41,10 @@ test('alone for six hours, the shop has no finding, fails no request, and its me
       const count = await shop.replicas('storefront')
       replicas.add(count)
       // A rush's extra pods have engines of their own.
-      if (minute > 44 && count === 2) least = Math.min(least, usedMiB())
+      if (minute > 52 && count === 2) least = Math.min(least, await usedMiB())
     }
     memory.push(least)
-    console.log(`Hour ${hour}: ${least} MiB, ${await shop.orders()} orders, replicas ${[...replicas].join()}`)
+    console.log(`Hour ${hour}: ${least.toFixed(1)} MiB, ${await shop.orders()} orders, replicas ${[...replicas].join()}`)
     expect(Math.min(...replicas)).toBe(2)
     expect(Math.max(...replicas)).toBeGreaterThan(2)
     expect((await shop.orders()) - before).toBeGreaterThan(150)
@@ -42,4 +53,4 @@ test('alone for six hours, the shop has no finding, fails no request, and its me
   expect(await shop.ok('kubectl -n shop get pods -o jsonpath={..restartCount}')).toMatch(/^0( 0)+$/)
   // The stories' records reach their limit in the fifth hour. etcd's log grows to 8 MiB and is emptied about hourly.
   expect(memory[5]! / memory[3]!, memory.join(', ')).toBeLessThan(1.05)
-}, 1_800_000)
+}, hours * 300_000)
