@@ -225,7 +225,7 @@ test('a real cluster ends a trial, and refuses everything', async () => {
 })
 
 test('a lesson keeps its solution, hints and diagnosis, and its grading sees no read', async () => {
-  await bridge.call('lesson.open', { id: 'tasks/pending-pod' })
+  await bridge.call('lesson.open', { id: 'repairs/released-volume' })
   await until('the lesson', 90_000, async () => (await now('lesson.state'))?.phase === 'ready')
   await bridge.call('lesson.check', { live: false })
   const { page } = (await now('lesson.state'))!
@@ -241,9 +241,17 @@ test('a lesson keeps its solution, hints and diagnosis, and its grading sees no 
 
   const graded = async () => /[\da-f]{32}/.exec(await type('cat /opt/orrery/history | md5sum'))![0]
   const before = await graded()
-  expect(await mcp.kubectl('describe nodes')).toContain('node01')
+  expect(await mcp.kubectl('describe nodes')).toContain('controlplane')
   await mcp.kubectl('auth can-i get pods')
   expect(await graded()).toBe(before)
+  await bridge.call('lesson.close', null)
+})
+
+test('a lesson that teaches shows its diagnosis, and still allows no trial', async () => {
+  await bridge.call('lesson.open', { id: 'tasks/pending-pod' })
+  await until('the lesson', 90_000, async () => (await now('lesson.state'))?.phase === 'ready')
+  expect(await mcp.call('story', sampleCalls.story)).toContain('coredns')
+  await expect(mcp.call('try_commands', sampleCalls.try_commands)).rejects.toThrow('exercise')
   await bridge.call('lesson.close', null)
 })
 
