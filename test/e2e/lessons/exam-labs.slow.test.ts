@@ -119,8 +119,9 @@ test('once the exam has ended, a full score loses a point if it does not outlast
   await work(exam, 3, blocksNewPods)
   await exam.finish()
   const found = 'With new pods, “web serves a page” fails. Service web has no endpoints, so no pod gets its requests.'
+  const marked = found.replace('Service web', 'Service `web`')
   expect(lost()).toEqual([
-    [{ text: 'The answer holds once its pods are replaced', passed: false, guard: true, found }],
+    [{ text: 'The answer holds once its pods are replaced', passed: false, guard: true, found, marked }],
     [],
     [],
   ])

@@ -25,32 +25,39 @@ async function usedMiB(): Promise<number> {
   return (heapUsed + external - logBytes) / 2 ** 20
 }
 
-test('alone for six hours, the shop has no finding, fails no request, and its memory levels off', async () => {
-  const memory: number[] = []
-  // The lab starts on the hour, so its first hour would end in the middle of a rush.
-  await shop.ok('sleep 180')
-  expect(await shop.failedVisits('4m')).toEqual([])
-  for (let hour = 1; hour <= hours; hour++) {
-    const replicas = new Set<number>()
-    const before = await shop.orders()
-    let least = Infinity
-    for (let minute = 2; minute <= 60; minute += 2) {
-      await shop.ok('sleep 120')
-      expect(shop.flaws(), `hour ${hour}, minute ${minute}`).toEqual([])
-      expect(await shop.failedVisits('3m')).toEqual([])
-      const count = await shop.replicas('storefront')
-      replicas.add(count)
-      // A rush's extra pods have engines of their own.
-      if (minute > 52 && count === 2) least = Math.min(least, await usedMiB())
+test(
+  'alone for six hours, the shop has no finding, fails no request, and its memory levels off',
+  async () => {
+    const memory: number[] = []
+    // The lab starts on the hour, so its first hour would end in the middle of a rush.
+    await shop.ok('sleep 180')
+    expect(await shop.failedVisits('4m')).toEqual([])
+    for (let hour = 1; hour <= hours; hour++) {
+      const replicas = new Set<number>()
+      const before = await shop.orders()
+      let least = Infinity
+      for (let minute = 2; minute <= 60; minute += 2) {
+        await shop.ok('sleep 120')
+        expect(shop.flaws(), `hour ${hour}, minute ${minute}`).toEqual([])
+        expect(await shop.failedVisits('3m')).toEqual([])
+        const count = await shop.replicas('storefront')
+        replicas.add(count)
+        // A rush's extra pods have engines of their own.
+        if (minute > 52 && count === 2) least = Math.min(least, await usedMiB())
+      }
+      memory.push(least)
+      console.log(
+        `Hour ${hour}: ${least.toFixed(1)} MiB, ${await shop.orders()} orders, replicas ${[...replicas].join()}`,
+      )
+      expect(Math.min(...replicas)).toBe(2)
+      expect(Math.max(...replicas)).toBeGreaterThan(2)
+      expect((await shop.orders()) - before).toBeGreaterThan(150)
+      expect(await shop.ok('kubectl -n shop logs -l app=backup --tail=1')).toMatch(/jsonl: [1-9]\d+$/)
     }
-    memory.push(least)
-    console.log(`Hour ${hour}: ${least.toFixed(1)} MiB, ${await shop.orders()} orders, replicas ${[...replicas].join()}`)
-    expect(Math.min(...replicas)).toBe(2)
-    expect(Math.max(...replicas)).toBeGreaterThan(2)
-    expect((await shop.orders()) - before).toBeGreaterThan(150)
-    expect(await shop.ok('kubectl -n shop logs -l app=backup --tail=1')).toMatch(/jsonl: [1-9]\d+$/)
-  }
-  expect(await shop.ok('kubectl -n shop get pods -o jsonpath={..restartCount}')).toMatch(/^0( 0)+$/)
-  // The stories' records reach their limit in the fifth hour. etcd's log grows to 8 MiB and is emptied about hourly.
-  expect(memory[5]! / memory[3]!, memory.join(', ')).toBeLessThan(1.05)
-}, hours * 300_000)
+    expect(await shop.ok('kubectl -n shop get pods -o jsonpath={..restartCount}')).toMatch(/^0( 0)+$/)
+    // The stories' records reach their limit in the fifth hour. Until then, memory grows by 3 % an hour.
+    const growthPerHour = (memory.at(-1)! / memory[4]! - 1) / (hours - 5)
+    expect(growthPerHour, memory.join(', ')).toBeLessThan(0.01)
+  },
+  hours * 300_000,
+)
