@@ -8,6 +8,7 @@ import { sampleLessons } from '../../lessons/sample.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
+import { solveStep } from './solve-step.ts'
 
 /** What a lesson's picture says that answers its first prediction. Model-labelled. */
 const spoilers: Readonly<Record<string, RegExp>> = {
@@ -35,6 +36,9 @@ const spoilers: Readonly<Record<string, RegExp>> = {
   'questions/stuck-terminating': /until that finalizer is removed/,
   'questions/volume-or-claim': /bound to one claim/,
 }
+
+/** The map stays until the step's command has made the object that the step inspects. */
+const inspectsLater = ['tasks/namespace-quota']
 
 const partCount = 3
 const waiting = { timeout: 30_000 }
@@ -74,16 +78,20 @@ export function testPredictionPages(part: number): void {
   }
 
   test.each(ids)('%s explains nothing before a prediction', async (id) => {
-    const { intro, steps } = builtInLesson(id)
+    const { intro, steps, kind } = builtInLesson(id)
     await bridge.call('lesson.open', { id })
     await expect.poll(() => state?.id === id && state.phase, { timeout: 90_000 }).toBe('ready')
     const last = steps.findLastIndex(({ prediction }) => prediction)
     for (const [index, { prediction, view, parts, ask }] of steps.slice(0, last + 1).entries()) {
-      if (index > 0) await bridge.call('lesson.goTo', { pageIndex: index + (intro ? 1 : 0) })
+      // A task's page shows what the steps before it have made.
+      if (index > 0 && kind === 'task') await solveStep(bridge, steps[index - 1]!, () => state)
+      const pageIndex = index + (intro ? 1 : 0)
+      if (pageIndex > 0) await bridge.call('lesson.goTo', { pageIndex })
+      await expect.poll(() => state?.pageIndex === pageIndex && state.phase, { timeout: 90_000 }).toBe('ready')
       if (!prediction) continue
       const choice = panel().getByRole('button', { name: prediction.answer, exact: true })
       await choice.waitFor()
-      const hasPicture = !view?.startsWith('map')
+      const hasPicture = !view?.startsWith('map') && !inspectsLater.includes(id)
       if (ask && ask !== 'files') {
         await page.locator('.answer-frame').getByText('hidden until you have made your prediction').waitFor()
       } else if (hasPicture) {

@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { stripVTControlCharacters } from 'node:util'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { builtInIds, builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
@@ -13,6 +12,7 @@ import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
 import { settled } from '../support/settled.ts'
 import { hiddenPx } from './hidden-pixels.ts'
+import { solveStep } from './solve-step.ts'
 
 // Takes each task lesson on a laptop's screen. CI takes a few. The pictures go to test-results/task-steps.
 const all = builtInIds().filter((id) => id.startsWith('tasks/'))
@@ -45,39 +45,6 @@ async function whenReady(id: string, pageIndex?: number): Promise<LessonState> {
     return state?.id === id && state.phase === 'ready' && state.pageIndex === (pageIndex ?? state.pageIndex)
   })
   return state!
-}
-
-/** Runs a script in a terminal that the window does not show, and skips the time that the script waits. */
-async function runScript(script: string): Promise<void> {
-  const { id } = await bridge.call('terminal.open', { target: { kind: 'node', machine: '' }, columns: 200, rows: 50 })
-  let output = ''
-  const stop = bridge.listen('terminal.output', { id }, (event) => {
-    if (event.type === 'data') output += stripVTControlCharacters(event.data)
-  })
-  await until('a prompt', limitMs, () => output.includes('# '))
-  const encoded = Buffer.from(script).toString('base64')
-  const data = `echo ${encoded} | base64 -d >/tmp/answer.sh; bash /tmp/answer.sh </dev/null; echo ENDED$?\r`
-  await bridge.call('terminal.write', { id, data })
-  await until('the solution', limitMs, async () => {
-    await bridge.call('lesson.skipTime', { seconds: 3 })
-    return /ENDED\d/.test(output)
-  })
-  stop()
-  await bridge.call('terminal.close', { id })
-}
-
-async function solve(step: Step): Promise<void> {
-  await runScript(step.solution ?? '')
-  await until(
-    () => `"${step.title}" passes: ${JSON.stringify(state?.page.result)}`,
-    limitMs,
-    async () => {
-      await bridge.call('lesson.check', { live: false })
-      if (state?.page.result?.passed) return true
-      await bridge.call('lesson.skipTime', { seconds: 10 })
-      return false
-    },
-  )
 }
 
 /** Ages, countdowns, times of day and rates. */
@@ -124,7 +91,7 @@ async function takeStep(step: Step, name: string): Promise<void> {
   expect.soft(await hiddenPx(page, text), `${where}: hidden pixels of the text`).toBe(0)
   expect.soft(await hiddenPx(page, firstFailing), `${where}: hidden pixels of the first failing check`).toBe(0)
 
-  await solve(step)
+  await solveStep(bridge, step, () => state)
   const hasPicture = step.inspect !== undefined || !['map', 'map/story', 'map/explain'].includes(step.view ?? 'map')
   // A picture that stays the same is reported below, so that the later steps are still taken.
   if (hasPicture) await until('a change', 10_000, async () => (await pictureText(step)) !== before).catch(() => {})
