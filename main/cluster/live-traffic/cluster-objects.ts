@@ -62,9 +62,11 @@ export class ClusterObjects implements ServedObjects {
     const { phase, podIP } = pod.status ?? {}
     const ended = type === 'DELETED' || pod.metadata.deletionTimestamp || phase === 'Failed' || phase === 'Succeeded'
     if (!ended && podIP === before.status?.podIP) return
+    // The managed fields are most of a pod's size.
+    const former = { ...pod, metadata: { ...pod.metadata, managedFields: [] } }
     for (const { ip } of addresses) {
       this.#formerPods.delete(ip)
-      this.#formerPods.set(ip, pod)
+      this.#formerPods.set(ip, former)
       if (this.#formerPods.size > formerPodsMax) this.#formerPods.delete(this.#formerPods.keys().next().value!)
     }
   }

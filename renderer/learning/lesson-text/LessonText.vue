@@ -152,6 +152,10 @@ async function onClick(event: MouseEvent): Promise<void> {
   width: 100%;
   padding-block: 5px;
 }
+/* A line of YAML that wraps seems to have no indentation. This keeps an affinity's longest key on its line. */
+.text :deep(pre > code) {
+  letter-spacing: -0.02em;
+}
 .text :deep(button[data-action]) {
   position: relative;
   padding-right: 22px;

@@ -38,7 +38,7 @@ const spoilers: Readonly<Record<string, RegExp>> = {
 }
 
 /** The map stays until the step's command has made the object that the step inspects. */
-const inspectsLater = ['tasks/namespace-quota']
+const inspectsLater = ['tasks/namespace-quota', 'tasks/job-failures']
 
 const partCount = 3
 const waiting = { timeout: 30_000 }
@@ -98,7 +98,7 @@ export function testPredictionPages(part: number): void {
         await picture().locator('figcaption').getByText('The explanation follows your prediction.').waitFor()
         await page.locator('figure.picture[aria-busy=true]').waitFor({ state: 'detached' })
       }
-      if (parts) await picture().locator('[data-shown] [data-part]:visible').first().waitFor()
+      if (parts && hasPicture) await picture().locator('[data-shown] [data-part]:visible').first().waitFor()
       await review(`${id}-${index + 1}-open`)
       expect(
         await page.locator(':is([data-part=explanation], [data-part=reason]):visible, [data-part=following]').count(),

@@ -44,4 +44,4 @@ keeps_apart() {
     why_no_term cache podAntiAffinity || return
   selects_cache "$selector"
 }
-pods_on() { saying 'The pods of cache are on \(split(" ") | words)' prints "$1" field pods '.items[*].spec.nodeName' -l app=cache; }
+pods_on() { saying 'The pods of cache are on \(split(" ") | unique | words)' prints "$1" field pods '.items[*].spec.nodeName' -l app=cache; }
