@@ -170,8 +170,9 @@ const judgeRequests: RowJudge = (text, { from, until }, { key }, { cluster }) =>
     run.seconds.reduce((sum, { time, failed }) => (time >= begin && time + 1_000 <= end ? sum + failed : sum), 0)
   if (text === 'all succeed' || text === 'no failure counted')
     return failedIn(from, until - 1_000) === 0 ? '' : `${failedIn(from, until - 1_000)} failed`
-  const failed = failedIn(from - 2_000, until + 1_000)
   const claimed = /^(\d+) of/.exec(text)?.[1]
+  // A count starts with the second in which its state begins, even if requests already failed before the story.
+  const failed = failedIn(from - (claimed ? 1_000 : 2_000), until + 1_000)
   return (claimed ? failed === Number(claimed) : failed > 0) ? '' : `${failed} failed`
 }
 
