@@ -63,7 +63,7 @@ test('only a built-in lesson fails for a line that does not say what it found', 
   const own = { ...lesson, kind: 'repair', steps: [{ ...step, verify, wrong: [{ file: 'a.sh', script: 'true' }] }] }
   const transcript = []
   await testLesson(own, { only: 'wrong', log: (text) => transcript.push(text) })
-  expect(transcript.join()).toContain('not ok - first\n    The file done does not exist.\nnot ok - second')
+  expect(transcript.join()).toContain('not ok - first\n    The file done does not exist yet.\nnot ok - second')
   await expect(
     testLesson({ ...own, folder: join(builtInFolder(), 'repairs', 'a') }, { only: 'wrong' }),
   ).rejects.toThrow('does not say what it found after the wrong answer a.sh: second')

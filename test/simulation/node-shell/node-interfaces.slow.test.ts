@@ -87,7 +87,7 @@ test.each([
   ['python3 -m venv a', 'python -m venv'],
   ["perl -pe 's/a/b/'", 'perl -p'],
   ['perl -e \'print "$x"\'', 'the Perl statement "print "$x""'],
-  ['docker run --rm node:22-slim node -e "require(\'zlib\')"', 'the Node module zlib'],
+  ['docker run --rm node:22-slim node -e "require(\'zlib\').brotliCompress()"', "Node's zlib.brotliCompress"],
   ['docker run --rm node:22-slim node -e "fs.watch(1)"', "Node's fs.watch"],
   ['docker run --rm node:22-slim node --watch a', 'node --watch'],
 ])('`%s` is refused with a note', async (script, feature) => {
