@@ -1,5 +1,6 @@
 import type { NodeTrial, PodTrial } from '../../../preload/contract/topics/scheduler.ts'
 import type { Node, Pod } from '../../api/generated/types.ts'
+import { cordonTaint } from '../../api/machinery/node-fit.ts'
 import { TrialView } from './cache/trial-view.ts'
 import { Rotation, selectNode, type Selection } from './cycle.ts'
 import { explainNodes } from './explain.ts'
@@ -44,7 +45,11 @@ function lift(view: TrialView, { metadata, spec }: Pod): void {
   view.change(spec?.nodeName ?? '', (node) => node.removePod(metadata.uid ?? ''))
 }
 
-const cordoned = (node: Node): Node => ({ ...node, spec: { ...node.spec, unschedulable: true } })
+/** The node lifecycle controller taints a cordoned node, and a topology spread that honours taints then leaves it out. */
+function cordoned(node: Node): Node {
+  const others = node.spec?.taints?.filter(({ key }) => key !== cordonTaint.key) ?? []
+  return { ...node, spec: { ...node.spec, unschedulable: true, taints: [...others, cordonTaint] } }
+}
 
 function unbound(pod: Pod): Pod {
   if (!pod.spec?.nodeName) return pod

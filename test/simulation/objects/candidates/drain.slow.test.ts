@@ -133,6 +133,34 @@ test(
   },
 )
 
+test.for([
+  ['Honor', 'replaced'],
+  ['Ignore', 'homeless'],
+] as const)('with nodeTaintsPolicy %s, a spread pod is %s, as after the drain', async ([nodeTaintsPolicy, fate]) => {
+  const lab = await CandidatesLab.boot()
+  const labels = { app: 'web' }
+  const selector = { matchLabels: labels }
+  const spread = { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' }
+  const spec = podSpec({
+    tolerations: [{ key: 'node-role.kubernetes.io/control-plane' }],
+    topologySpreadConstraints: [{ ...spread, nodeTaintsPolicy, labelSelector: selector }],
+  })
+  await lab.create({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
+    spec: { selector, replicas: 4, template: { metadata: { labels }, spec } },
+  })
+  await lab.wait(20_000)
+
+  const forecasts = forecast(lab).candidates.filter(({ reference }) => reference.namespace === 'default')
+  expect(forecasts.map((each) => each.fate)).toEqual([fate])
+  await lab.kubectl(`drain ${node} --ignore-daemonsets --delete-emptydir-data`)
+  await lab.wait(10_000)
+  const pods = lab.read().listOf('Pod', 'default') as readonly Pod[]
+  expect(pods.filter((pod) => !pod.spec?.nodeName)).toHaveLength(fate === 'homeless' ? 1 : 0)
+})
+
 test('a forecast changes nothing in the run', async () => {
   async function digestOf(looks: boolean): Promise<string> {
     const lab = await CandidatesLab.boot({ digest: true })
