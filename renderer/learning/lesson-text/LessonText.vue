@@ -4,6 +4,7 @@ import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { openLink } from '../../shared/bridge/open-link.ts'
+import { markIndentedLines } from './indented-lines.ts'
 import { renderMarkdown, trafficTarget } from './markdown.ts'
 import TrafficSelector from './TrafficSelector.vue'
 import { attachPunctuation, markUnbrokenWords } from './unbroken-words.ts'
@@ -16,6 +17,7 @@ const choosingPort = ref(false)
 watchPostEffect(() => {
   const text = renderMarkdown(props.markdown)
   for (const picture of text.querySelectorAll('img')) void showPicture(picture)
+  markIndentedLines(text)
   markUnbrokenWords(text)
   attachPunctuation(text)
   root.value?.replaceChildren(text)
@@ -152,9 +154,16 @@ async function onClick(event: MouseEvent): Promise<void> {
   width: 100%;
   padding-block: 5px;
 }
-/* A line of YAML that wraps seems to have no indentation. This keeps an affinity's longest key on its line. */
-.text :deep(pre > code) {
-  letter-spacing: -0.02em;
+.text :deep(.indented) {
+  display: inline-block;
+  width: calc(100% - var(--columns) * 1ch - 1px);
+  /* An odd number of columns, so that the rest of a line does not look like the next key. */
+  padding-left: 3ch;
+  text-indent: -3ch;
+  vertical-align: top;
+}
+.text :deep(.word) {
+  text-indent: 0;
 }
 .text :deep(button[data-action]) {
   position: relative;

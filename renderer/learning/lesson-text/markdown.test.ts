@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { markIndentedLines } from './indented-lines.ts'
 import { markdownToHtml, trafficTarget } from './markdown.ts'
 import { markUnbrokenWords } from './unbroken-words.ts'
 
@@ -101,4 +102,19 @@ test('a long path breaks only after a slash', () => {
     'manifests/',
     'kube-apiserver.yaml',
   ])
+})
+
+test('an indented line of a block keeps its text and its unbroken words, and knows its depth', () => {
+  const yaml = 'spec:\n  ports:\n\n    - name: my-port\n   \nend'
+  const root = document.createElement('div')
+  root.innerHTML = markdownToHtml(`\`\`\`\n${yaml}\n\`\`\`{{copy}}`)
+  markIndentedLines(root)
+  markUnbrokenWords(root)
+  expect(root.querySelector('button')!.textContent).toBe(yaml)
+  const lines = [...root.querySelectorAll<HTMLElement>('.indented')]
+  expect(lines.map((line) => [line.style.getPropertyValue('--columns'), line.textContent])).toEqual([
+    ['2', 'ports:'],
+    ['4', '- name: my-port'],
+  ])
+  expect([...root.querySelectorAll('.word')].map((word) => word.textContent)).toEqual(['-', 'my-port'])
 })

@@ -10,13 +10,17 @@ const unbroken = (text: string): HTMLElement =>
  */
 export function markUnbrokenWords(text: ParentNode): void {
   for (const code of text.querySelectorAll('code')) {
-    if (code.children.length > 0 || !/\s/.test(code.textContent)) continue
-    code.replaceChildren(
-      ...code.textContent.split(/(\s+)/).flatMap((part): (string | HTMLElement)[] => {
-        if (part.length > pathLengthMax && part.includes('/')) return part.split(/(?<=\w\/)/).map(unbroken)
-        return [part.includes('-') ? unbroken(part) : part]
-      }),
-    )
+    if (!/\s/.test(code.textContent)) continue
+    const nodes = [code, ...code.querySelectorAll('.indented')].flatMap((parent) => [...parent.childNodes])
+    for (const node of nodes) {
+      if (!(node instanceof Text)) continue
+      node.replaceWith(
+        ...node.data.split(/(\s+)/).flatMap((part): (string | HTMLElement)[] => {
+          if (part.length > pathLengthMax && part.includes('/')) return part.split(/(?<=\w\/)/).map(unbroken)
+          return [part.includes('-') ? unbroken(part) : part]
+        }),
+      )
+    }
   }
 }
 

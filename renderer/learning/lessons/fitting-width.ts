@@ -8,16 +8,20 @@ const widths = [400, 440, widestPx]
 /** Room for two checks and their advice. A step's checks report only after its width has been chosen. */
 const checksPx = 150
 
+const wraps = (line: HTMLElement): boolean => line.offsetHeight > 1.5 * parseFloat(getComputedStyle(line).lineHeight)
+
 function narrowestFit(panel: HTMLElement, least: number): number {
   const { width, paddingBottom } = panel.style
   const columns = [...panel.querySelectorAll('.body')]
+  // A command reads well over several lines, but YAML does not.
+  const codeLines = [...panel.querySelectorAll<HTMLElement>('pre > code .indented')]
   const checks = panel.querySelector<HTMLElement>('.checks')
   panel.style.paddingBottom = `${Math.max(0, checksPx - (checks?.offsetHeight ?? 0))}px`
   // The checks give up their room only if no width is enough.
   checks?.style.setProperty('flex-shrink', '0')
   const fit = [least, ...widths.filter((each) => each > least)].find((each) => {
     panel.style.width = `${each}px`
-    return columns.every(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight)
+    return columns.every(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight) && !codeLines.some(wraps)
   })
   checks?.style.removeProperty('flex-shrink')
   Object.assign(panel.style, { width, paddingBottom })
