@@ -9,6 +9,8 @@ const collect = runInNewContext('gc') as () => void
 const shop = useShop()
 /** A longer run shows the slowest of the lab's records fill up. */
 const hours = Number(process.env.HOURS ?? 6)
+if (!Number.isInteger(hours) || hours < 6)
+  throw new Error('HOURS must be a whole number of 6 or more, because growth is measured from the fifth hour on.')
 
 /** The host's memory, with that of the services' engines, less etcd's log, which grows to 8 MiB and is then emptied. */
 async function usedMiB(): Promise<number> {
