@@ -4,11 +4,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { builtInIds, builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
+import { parseInspected } from '../../../renderer/learning/lessons/inspected-name.ts'
 import { sampleLessons } from '../../lessons/sample.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
-import { solveStep } from './solve-step.ts'
+import { runScript, solveStep } from './solve-step.ts'
 
 /** What a lesson's picture says that answers its first prediction. Model-labelled. */
 const spoilers: Readonly<Record<string, RegExp>> = {
@@ -36,9 +37,6 @@ const spoilers: Readonly<Record<string, RegExp>> = {
   'questions/stuck-terminating': /until that finalizer is removed/,
   'questions/volume-or-claim': /bound to one claim/,
 }
-
-/** The map stays until the step's command has made the object that the step inspects. */
-const inspectsLater = ['tasks/namespace-quota', 'tasks/job-failures']
 
 const partCount = 3
 const waiting = { timeout: 30_000 }
@@ -77,21 +75,34 @@ export function testPredictionPages(part: number): void {
     if (folder) await page.screenshot({ path: join(folder, `${name.replace('/', '-')}.png`) })
   }
 
+  /** Whether the cluster has the object that a page inspects. One that a setup is still making gets ten seconds. */
+  async function exists(inspect: string): Promise<boolean> {
+    const { kind, group, namespace, name } = parseInspected(inspect)
+    const list = `kubectl get ${group ? `${kind}.${group}` : kind} -n ${namespace || 'default'} -o name`
+    const matches = `${list} | grep -q '/${name.replace('*', '.*')}$'`
+    return (await runScript(bridge, `${matches} || { sleep 10; ${matches}; }`)) === 0
+  }
+
   test.each(ids)('%s explains nothing before a prediction', async (id) => {
     const { intro, steps, kind } = builtInLesson(id)
     await bridge.call('lesson.open', { id })
     await expect.poll(() => state?.id === id && state.phase, { timeout: 90_000 }).toBe('ready')
     const last = steps.findLastIndex(({ prediction }) => prediction)
-    for (const [index, { prediction, view, parts, ask }] of steps.slice(0, last + 1).entries()) {
+    let isSolved = false
+    for (const [index, step] of steps.slice(0, last + 1).entries()) {
+      const { prediction, view, parts, ask, inspect } = step
       // A task's page shows what the steps before it have made.
-      if (index > 0 && kind === 'task') await solveStep(bridge, steps[index - 1]!, () => state)
+      if (index > 0 && kind === 'task' && !isSolved) await solveStep(bridge, steps[index - 1]!, () => state)
+      isSolved = false
       const pageIndex = index + (intro ? 1 : 0)
       if (pageIndex > 0) await bridge.call('lesson.goTo', { pageIndex })
       await expect.poll(() => state?.pageIndex === pageIndex && state.phase, { timeout: 90_000 }).toBe('ready')
       if (!prediction) continue
       const choice = panel().getByRole('button', { name: prediction.answer, exact: true })
       await choice.waitFor()
-      const hasPicture = !view?.startsWith('map') && !inspectsLater.includes(id)
+      // The map stays until the step's command has made the object that the step inspects.
+      const inspectsLater = kind === 'task' && inspect !== undefined && !(await exists(inspect))
+      const hasPicture = !view?.startsWith('map') && !inspectsLater
       if (ask && ask !== 'files') {
         await page.locator('.answer-frame').getByText('hidden until you have made your prediction').waitFor()
       } else if (hasPicture) {
@@ -109,6 +120,11 @@ export function testPredictionPages(part: number): void {
       await choice.click()
       await page.getByText('The explanation follows your prediction.').waitFor({ state: 'detached' })
       if (spoiler) await expect.poll(besidePanel, waiting).toMatch(spoiler)
+      if (inspectsLater) {
+        await solveStep(bridge, step, () => state)
+        isSolved = true
+        await picture().getByText(parseInspected(inspect).name.replace('*', '')).first().waitFor()
+      }
     }
   })
 }

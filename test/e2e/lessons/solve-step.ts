@@ -6,8 +6,8 @@ import { until } from '../../support/until.ts'
 
 const limitMs = 240_000
 
-/** Runs a script in a terminal that the window does not show, and skips the time that the script waits. */
-async function runScript(bridge: Bridge, script: string): Promise<void> {
+/** Runs a script in a terminal that the window does not show, skips the time that it waits, and returns its status. */
+export async function runScript(bridge: Bridge, script: string): Promise<number> {
   const { id } = await bridge.call('terminal.open', { target: { kind: 'node', machine: '' }, columns: 200, rows: 50 })
   let output = ''
   const stop = bridge.listen('terminal.output', { id }, (event) => {
@@ -23,6 +23,7 @@ async function runScript(bridge: Bridge, script: string): Promise<void> {
   })
   stop()
   await bridge.call('terminal.close', { id })
+  return Number(/ENDED(\d+)/.exec(output)![1])
 }
 
 /** Runs the open step's solution, and waits until its check passes. */
