@@ -106,7 +106,7 @@ export const changeCases: readonly ParityCase[] = [
       'wait --for=condition=Ready pod/web --timeout=20s',
       'wait --for=delete pod/none --timeout=20s',
       "wait --for=jsonpath='{.status.phase}'=Running pod/web --timeout=20s",
-      "wait --for=jsonpath='{.status.phase}'=Bogus pod/web --timeout=1s",
+      "wait --for=jsonpath='{.status.phase}'=Bogus pod/web --timeout=2s",
       'wait --for=create pod/web',
       'wait --for=condition=Ready pod/none',
       'wait pod/web',

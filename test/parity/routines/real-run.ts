@@ -62,6 +62,11 @@ export class RealRun {
     this.#mirror.push()
     for (const path of this.#own.flatMap((word) => /\/dev\/(?:fd\/\d+|stdin)$/.exec(word) ?? []))
       this.#mirror.write(path, Buffer.from(await localFiles(context).readFile(path)).toString('latin1'))
+    // kubectl refuses a second restart within one second of the wall clock, however much virtual time has passed.
+    if (this.#own.includes('rollout') && this.#own.includes('restart')) {
+      this.#kernel.hold(new Promise<void>((resolve) => setTimeout(resolve, 1_000)))
+      await context.sleep(0)
+    }
     const child = this.#spawn(executable)
     let isOver = false
     child.once('close', () => {
