@@ -1,10 +1,10 @@
 import type { Node, Taint } from '../../../api/generated/types.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
+import { cordonTaint } from '../../../api/machinery/node-fit.ts'
 import { code } from '../../../text/marked-text.ts'
 
 const notReadyKey = 'node.kubernetes.io/not-ready'
 const unreachableKey = 'node.kubernetes.io/unreachable'
-const unschedulableKey = 'node.kubernetes.io/unschedulable'
 
 const conditionTaints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Ready: { False: notReadyKey, Unknown: unreachableKey },
@@ -15,7 +15,7 @@ const conditionTaints: Readonly<Record<string, Readonly<Record<string, string>>>
 }
 
 const kept = new Set([
-  unschedulableKey,
+  cordonTaint.key,
   ...Object.values(conditionTaints).flatMap((byStatus) => Object.values(byStatus)),
 ])
 
@@ -26,7 +26,7 @@ export function schedulingTaints(node: Node, timestamp: string): readonly Taint[
     const key = conditionTaints[type]?.[status]
     if (key) wanted.add(key)
   }
-  if (node.spec?.unschedulable) wanted.add(unschedulableKey)
+  if (node.spec?.unschedulable) wanted.add(cordonTaint.key)
   const present = node.spec?.taints ?? []
   const stays = present.filter(
     (taint) => taint.effect !== 'NoSchedule' || !kept.has(taint.key) || wanted.delete(taint.key),

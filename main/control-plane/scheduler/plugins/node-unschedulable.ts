@@ -1,10 +1,8 @@
 import type { Node } from '../../../api/generated/types.ts'
-import { toleratesTaint } from '../../../api/machinery/taints.ts'
+import { isCordonedFor } from '../../../api/machinery/node-fit.ts'
 import type { Plugin } from '../framework/plugin.ts'
 import type { PodInfo } from '../framework/pod-info.ts'
 import { unresolvable } from '../framework/status.ts'
-
-const cordon = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
 /** Filters out cordoned nodes, unless the pod tolerates the unschedulable taint. */
 export const nodeUnschedulable: Plugin = {
@@ -25,8 +23,5 @@ export const nodeUnschedulable: Plugin = {
 }
 
 function accepts({ pod }: PodInfo, node: Node): boolean {
-  return (
-    !node.spec?.unschedulable ||
-    Boolean(pod.spec?.tolerations?.some((toleration) => toleratesTaint(toleration, cordon)))
-  )
+  return !isCordonedFor(pod, node)
 }
