@@ -39,6 +39,7 @@ const spoilers: Readonly<Record<string, RegExp>> = {
 }
 
 const partCount = 3
+const explanations = ':is([data-part=explanation], [data-part=reason]):visible, [data-part=following]'
 const waiting = { timeout: 30_000 }
 
 /** Opens each built-in page that has a prediction, in parts that can run side by side. CI opens a few lessons. */
@@ -88,12 +89,14 @@ export function testPredictionPages(part: number): void {
     await bridge.call('lesson.open', { id })
     await expect.poll(() => state?.id === id && state.phase, { timeout: 90_000 }).toBe('ready')
     const last = steps.findLastIndex(({ prediction }) => prediction)
-    let isSolved = false
+    let hasRun = false
     for (const [index, step] of steps.slice(0, last + 1).entries()) {
       const { prediction, view, parts, ask, inspect } = step
       // A task's page shows what the steps before it have made.
-      if (index > 0 && kind === 'task' && !isSolved) await solveStep(bridge, steps[index - 1]!, () => state)
-      isSolved = false
+      const previous = steps[index - 1]
+      if (previous && kind === 'task')
+        await solveStep(bridge, hasRun ? { ...previous, solution: '' } : previous, () => state)
+      hasRun = false
       const pageIndex = index + (intro ? 1 : 0)
       if (pageIndex > 0) await bridge.call('lesson.goTo', { pageIndex })
       await expect.poll(() => state?.pageIndex === pageIndex && state.phase, { timeout: 90_000 }).toBe('ready')
@@ -102,7 +105,14 @@ export function testPredictionPages(part: number): void {
       await choice.waitFor()
       // The map stays until the step's command has made the object that the step inspects.
       const inspectsLater = kind === 'task' && inspect !== undefined && !(await exists(inspect))
-      const hasPicture = !view?.startsWith('map') && !inspectsLater
+      if (inspectsLater) {
+        expect(await page.locator(explanations).count()).toBe(0)
+        // A learner can run that command before predicting.
+        await runScript(bridge, step.solution ?? '')
+        hasRun = true
+        await picture().getByText(parseInspected(inspect).name.replace('*', '')).first().waitFor()
+      }
+      const hasPicture = inspectsLater || !view?.startsWith('map')
       if (ask && ask !== 'files') {
         await page.locator('.answer-frame').getByText('hidden until you have made your prediction').waitFor()
       } else if (hasPicture) {
@@ -111,20 +121,13 @@ export function testPredictionPages(part: number): void {
       }
       if (parts && hasPicture) await picture().locator('[data-shown] [data-part]:visible').first().waitFor()
       await review(`${id}-${index + 1}-open`)
-      expect(
-        await page.locator(':is([data-part=explanation], [data-part=reason]):visible, [data-part=following]').count(),
-      ).toBe(0)
+      expect(await page.locator(explanations).count()).toBe(0)
       const spoiler = spoilers[id]
       if (spoiler) expect(await besidePanel()).not.toMatch(spoiler)
 
       await choice.click()
       await page.getByText('The explanation follows your prediction.').waitFor({ state: 'detached' })
       if (spoiler) await expect.poll(besidePanel, waiting).toMatch(spoiler)
-      if (inspectsLater) {
-        await solveStep(bridge, step, () => state)
-        isSolved = true
-        await picture().getByText(parseInspected(inspect).name.replace('*', '')).first().waitFor()
-      }
     }
   })
 }
