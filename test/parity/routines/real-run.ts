@@ -16,6 +16,7 @@ const readsInput = /^(-|-f=?-|--filename=-|-[qt]*i[qt]*|--stdin.*|--interactive)
 /** An argument that is a path, after any `--flag=` or `--from-file=key=`. */
 const pathArgument =
   /^(--(?:from|set)-file=[\w.-]+=|--[\w-]+=|)(\/(?:root|tmp|etc|opt|home|srv|dev\/fd|dev\/stdin)(?:\/.*)?)$/
+const retryNotice = /will retry after (\d+)s/
 const passedVariable = /^(KUBE|HELM_|EDITOR$|TERM$|NO_COLOR$)/
 /** Stands in for a program that the tool starts, and asks on descriptor 3 for it to be run on the node. */
 const relay = `#!/bin/sh\nprintf '%s\\0' "$#" "$0" "$@" >&3\nread -r code <&3\nexit "$code"\n`
@@ -35,6 +36,8 @@ export class RealRun {
   readonly #pending: (() => Promise<void>)[] = []
   #terminal: HostTerminal | undefined
   #releaseKeyboard = (): void => {}
+  /** When the tool's next retry is due, by each clock. */
+  #retry = { virtual: 0, wall: 0 }
   #isActive = false
   #wake = (): void => {}
   readonly #activity = (): void => {
@@ -193,7 +196,15 @@ export class RealRun {
   }
 
   #print(descriptor: number, bytes: Buffer): Promise<void> {
-    return this.#context.write(descriptor, Buffer.from(this.#mirror.nodeText(bytes.toString('latin1')), 'latin1'))
+    const text = bytes.toString('latin1')
+    const delayMs = Number(retryNotice.exec(text)?.[1]) * 1_000
+    if (delayMs) this.#retry = { virtual: this.#kernel.now() + delayMs, wall: performance.now() + delayMs }
+    return this.#context.write(descriptor, Buffer.from(this.#mirror.nodeText(text), 'latin1'))
+  }
+
+  /** A drain retries by the wall clock. A cluster that ran ahead would use up the timeout before the second attempt. */
+  get #awaitsRetry(): boolean {
+    return this.#kernel.now() >= this.#retry.virtual && performance.now() < this.#retry.wall
   }
 
   async #pace(child: ChildProcess, isOver: () => boolean): Promise<void> {
@@ -215,7 +226,7 @@ export class RealRun {
       if (wasOver) return
       isBusy = isRunnable(child.pid!)
       if (this.#isActive) step = stepMs.first
-      else if (!isBusy && (step < stepMs.max || this.#kernel.now() < deadline)) {
+      else if (!isBusy && (step < stepMs.max || (this.#kernel.now() < deadline && !this.#awaitsRetry))) {
         await context.sleep(step)
         step = this.#isActive ? stepMs.first : Math.min(step * 2, stepMs.max)
       }
