@@ -1,6 +1,7 @@
 import { copyFile, mkdir, open, readdir, readlink, symlink } from 'node:fs/promises'
-import type { Dirent } from 'node:fs'
+import { cpSync, lstatSync, readdirSync, type Dirent } from 'node:fs'
 import { join } from 'node:path'
+import { removePathSync, renamePathSync } from '../../kernel/busy-files.node.ts'
 
 export const privateFolders = { recursive: true, mode: 0o700 }
 
@@ -29,5 +30,26 @@ export async function flushTree(root: string): Promise<void> {
     // Windows flushes only through a writable handle, which a read-only file does not give.
     const file = entry.isFile() && (await open(join(root, path), 'r+').catch(() => undefined))
     if (file) await file.datasync().finally(() => file.close())
+  }
+}
+
+/** Adds up the sizes of a file, or of the files below a folder. Follows no links. */
+export function bytesIn(path: string): number {
+  const stats = lstatSync(path)
+  if (!stats.isDirectory()) return stats.isFile() ? stats.size : 0
+  return readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0)
+}
+
+/** Renames a file or a folder. Across disks it copies first, so `to` still appears whole or not at all. */
+export function movePathSync(from: string, to: string): void {
+  try {
+    renamePathSync(from, to)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EXDEV') throw error
+    const copy = `${to}.copying`
+    removePathSync(copy)
+    cpSync(from, copy, { recursive: true, verbatimSymlinks: true, preserveTimestamps: true })
+    renamePathSync(copy, to)
+    removePathSync(from)
   }
 }

@@ -5,7 +5,7 @@ export const { accessSync, chmodSync, closeSync, constants, copyFileSync, exists
 export const { fdatasync, fdatasyncSync, fstatSync, fsync, fsyncSync, ftruncateSync, lstatSync, lutimesSync } = files.fs
 export const { mkdirSync, mkdtempSync, openSync, promises, readFileSync, readSync, readdirSync } = files.fs
 export const { readlinkSync, realpathSync, renameSync, rmSync, rmdirSync, statSync, truncateSync } = files.fs
-export const { writeFileSync, writeSync } = files.fs
+export const { cpSync, writeFileSync, writeSync } = files.fs
 
 /** A run's recording stops before it fills the disk, which here is memory. */
 const capacityBytes = 512 * 2 ** 20

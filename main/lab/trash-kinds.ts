@@ -1,0 +1,17 @@
+import type { BroughtBack } from '../../preload/contract/trash.ts'
+import { LabUsageError } from './errors/usage-error.ts'
+import type { Returning, WayBack } from './lifecycle/way-back.ts'
+import { Trash } from './store/trash.ts'
+
+/** The way back for each kind of entry in Recently deleted. Each loads its code when it is used. */
+const waysBack: Readonly<Record<string, () => Promise<WayBack>>> = {}
+
+/** Brings an entry back, for the window and for `orrery lab`. */
+export function bringBack(home: string, id: string, current?: Returning['current']): Promise<BroughtBack> {
+  return new Trash(home).takeBack(id, async (content, entry) => {
+    if (!Object.hasOwn(waysBack, entry.kind))
+      throw new LabUsageError(`a newer Orrery stored entry ${id}; upgrade Orrery to bring it back`)
+    const wayBack = await waysBack[entry.kind]!()
+    return wayBack({ home, content, details: entry.details ?? {}, current })
+  })
+}
