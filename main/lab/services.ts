@@ -39,6 +39,7 @@ import type { RehearsalServices } from './rehearsal/services.ts'
 import type { SimulationServices } from './remote/services.ts'
 import type { SettingsFile } from './store/settings-file.ts'
 import type { Terminals } from './terminals/terminals.ts'
+import { trashCalls } from './trash-calls.ts'
 import { workspaceCalls } from './workspace-calls.ts'
 import { noHints } from '../../preload/contract/hints.ts'
 
@@ -171,6 +172,7 @@ export function labServices(
       'terminal.close': ({ id }) => (terminals().close(id), null),
       ...addonCalls(() => current.lab),
       ...checkpointCalls(current, shell.chooseSavePath),
+      ...trashCalls(current),
       'forward.start': (target) => (forwards().start(thread(), target), null),
       'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),

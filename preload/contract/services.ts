@@ -34,6 +34,7 @@ import type { TerminalCalls, TerminalStreams } from './terminal.ts'
 import type { ComponentHealthCalls } from './component-health.ts'
 import type { TimeCalls, TimeStreams } from './time.ts'
 import type { TrafficCalls, TrafficStreams } from './traffic.ts'
+import type { TrashCalls } from './trash.ts'
 import type { ExampleCalls } from './example.ts'
 import type { WorkspaceCalls } from './workspace.ts'
 
@@ -60,6 +61,7 @@ export interface Calls
     TerminalCalls,
     LabCalls,
     CheckpointCalls,
+    TrashCalls,
     LessonCalls,
     SettingsCalls,
     FaultCalls,
