@@ -15,6 +15,10 @@ const data = `FLUSHALL; GET none; SET a é; MGET a none; HSET h f 1 g 2; HGETALL
   CONFIG GET appendonly; MULTI; HGETALL h; GET none; EXEC; LPOP none; CLIENT GETNAME; CLIENT SETNAME web; CLIENT GETNAME`
 const connection = `CLIENT SETINFO LIB-NAME test; CLIENT MAINT_NOTIFICATIONS ON; INFO none; %1 a; UNSUBSCRIBE; SUBSCRIBE a b; PING
   UNSUBSCRIBE a; UNSUBSCRIBE; PING`
+const databases = `FLUSHALL; SET a 0; SELECT 1; GET a; SET a 1; SET b 1 EX 1000; DBSIZE; KEYS b; MOVE a 0; MOVE b 2; MOVE none 2
+  MOVE a 1; MOVE a 16; MOVE a x; MOVE a; SELECT 2; TTL b; SWAPDB 2 0; GET a; TTL b; SWAPDB 3 3; SWAPDB x 0; SWAPDB 0 x
+  SWAPDB 0 16; SWAPDB 0; SELECT 16; SELECT -1; SELECT x; SELECT 01; SELECT 3000000000; SELECT; GET a; FLUSHDB now; FLUSHDB; DBSIZE
+  SELECT 0; DBSIZE; MULTI; SELECT 1; GET a; EXEC; GET a; FLUSHALL ASYNC; SELECT 0; DBSIZE; CONFIG GET databases`
 const refusals = `HELLO 3; HELLO 4; HELLO x; HELLO 3 AUTH default;
   CLIENT SETINFO LIB-NAME test; CLIENT MAINT_NOTIFICATIONS ON; GET a; AUTH secret; GET none; HELLO; HELLO 3 SETNAME web
   CLIENT GETNAME; HELLO; HELLO 2; GET none`
@@ -50,6 +54,7 @@ describe.skipIf(!hasRedis)('Redis', () => {
   test.each([
     ['version 2', `AUTH secret; ${data}; ${connection}`],
     ['version 3', `HELLO 3 AUTH default secret; ${data}; ${connection}`],
+    ['databases', `AUTH secret; ${databases}`],
     // The real one drops this error if it has other replies to send, so it comes first.
     ['a wrong password', 'HELLO 3 AUTH default wrong; GET a'],
     ['a refused or repeated HELLO', refusals],
@@ -58,6 +63,17 @@ describe.skipIf(!hasRedis)('Redis', () => {
     const real = connect(socket)
     real.write(input)
     expect(masked(await simulated(input, 'nc 127.0.0.1 6379'))).toBe(masked(await text(real)))
+  })
+
+  test.each(['3', '16', 'x'])('redis-cli -n %s', async (database) => {
+    const words = `-n ${database} -a secret --no-auth-warning`
+    const input = lines('FLUSHALL; SET a 1; SELECT 0; GET a; SELECT 3; GET a')
+    const real = execFileSync('redis-cli', ['-s', socket, ...words.split(' ')], {
+      input,
+      encoding: 'utf8',
+      stdio: 'pipe',
+    })
+    expect(await simulated(input, `redis-cli ${words}`)).toBe(real)
   })
 
   test.each(['-2 --raw', '-2 --no-raw', '-3 --raw', '-3 --no-raw'])('redis-cli %s', async (flags) => {

@@ -28,6 +28,7 @@ export function readConfiguration(
     ['bind', '* -::*'],
     ['port', '6379'],
     ['dir', context.cwd],
+    ['databases', '16'],
     ['dbfilename', 'dump.rdb'],
     ['appendonly', 'no'],
     ['maxmemory', '0'],
@@ -108,9 +109,12 @@ export function problemOf(context: ProcessContext, name: string, value: string):
     return `argument(s) must be one of the following: ${policies}`
   if (name === 'rename-command' && !isListed(redisCommands, value.toUpperCase().split(' ')[0]!))
     return 'No such command in rename-command'
-  if (name === 'port' && !/^-?\d+$/.test(value)) return "argument couldn't be parsed into an integer"
+  if ((name === 'port' || name === 'databases') && !/^-?\d+$/.test(value))
+    return "argument couldn't be parsed into an integer"
   if (name === 'port' && (Number(value) < 0 || Number(value) > 65_535))
     return 'argument must be between 0 and 65535 inclusive'
+  if (name === 'databases' && (Number(value) < 1 || Number(value) >= 2 ** 31))
+    return 'argument must be between 1 and 2147483647 inclusive'
   if (name !== 'dir') return undefined
   const kind = context.files.findNeeded(absolutePath(context.cwd, value))?.kind
   return kind === 'directory' ? undefined : kind ? 'Not a directory' : 'No such file or directory'

@@ -5,7 +5,7 @@ export const redisDirectives: DirectiveTable = {
   kind: 'the Redis directive',
   simulated: `
     bind port dir dbfilename appendonly protected-mode save requirepass masterauth primaryauth replicaof slaveof
-    include rename-command maxmemory maxmemory-policy stop-writes-on-bgsave-error`,
+    databases include rename-command maxmemory maxmemory-policy stop-writes-on-bgsave-error`,
   noted: `
     logfile=|/dev/stdout loadmodule unixsocket= pidfile= syslog-enabled=no timeout=0 notify-keyspace-events=
     appenddirname=appendonlydir appendfilename=appendonly.aof maxclients=10000`,
@@ -30,7 +30,7 @@ export const redisDirectives: DirectiveTable = {
     cluster-replica-no-failover=no cluster-replica-validity-factor=10 cluster-require-full-coverage=yes
     cluster-slave-no-failover=no cluster-slave-validity-factor=10 cluster-slot-migration-handoff-max-lag-bytes=1048576
     cluster-slot-migration-write-pause-timeout=10000 cluster-slot-stats-enabled=no crash-log-enabled=yes
-    crash-memcheck-enabled=yes databases=16 disable-thp=yes dynamic-hz=yes enable-debug-command=no
+    crash-memcheck-enabled=yes disable-thp=yes dynamic-hz=yes enable-debug-command=no
     enable-module-command=no enable-protected-configs=no hash-max-listpack-entries=512 hash-max-listpack-value=64
     hash-max-ziplist-entries=512 hash-max-ziplist-value=64 hide-user-data-from-log=no hll-sparse-max-bytes=3000 hz=10
     ignore-warnings= io-threads=1 jemalloc-bg-thread=yes key-memory-histograms=no latency-monitor-threshold=0

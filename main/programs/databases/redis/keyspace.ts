@@ -20,9 +20,14 @@ function sizeOf(value: Value): number {
 }
 
 const wrongType = error('WRONGTYPE Operation against a key holding the wrong kind of value')
-const notInteger = error('ERR value is not an integer or out of range')
+export const notInteger = error('ERR value is not an integer or out of range')
+export const wrongArity = (name: string): Reply =>
+  error(`ERR wrong number of arguments for '${name.toLowerCase()}' command`)
 
-/** The keys of one Redis server and the commands on them. The clock is passed in, so expiry needs no timers. */
+/** A key as a snapshot holds it. */
+export type StoredKey = [key: string, kind: string, data: unknown, expires: number | null]
+
+/** The keys of one Redis database and the commands on them. The clock is passed in, so expiry needs no timers. */
 export class Keyspace {
   readonly #values = new Map<string, Value>()
   readonly #expires = new Map<string, number>()
@@ -50,8 +55,7 @@ export class Keyspace {
     const command = commands[words[0]!.toUpperCase()]
     if (!command) return undefined
     const given = words.length - 1
-    if (given < command.least || given > (command.most ?? Infinity))
-      return error(`ERR wrong number of arguments for '${words[0]!.toLowerCase()}' command`)
+    if (given < command.least || given > (command.most ?? Infinity)) return wrongArity(words[0]!)
     return command.run(this, words.slice(1))
   }
 
@@ -70,9 +74,14 @@ export class Keyspace {
     return this.#values.delete(key)
   }
 
-  clear(): void {
-    this.#values.clear()
-    this.#expires.clear()
+  /** Moves a key with its expiry. Returns false if it is missing here, or `target` already has it. */
+  moveTo(target: Keyspace, key: string, now: number): boolean {
+    this.#now = target.#now = now
+    const value = this.get(key)
+    if (value === undefined || target.get(key) !== undefined) return false
+    target.set(key, value)
+    target.expire(key, this.timeLeft(key))
+    return this.delete(key)
   }
 
   keys(): string[] {
@@ -90,9 +99,8 @@ export class Keyspace {
     return at === undefined ? undefined : at - this.#now
   }
 
-  /** Serializes the keyspace as text, for a snapshot on disk. */
-  dump(): string {
-    const entries = this.keys().map((key) => {
+  dump(): StoredKey[] {
+    return this.keys().map((key) => {
       const value = this.get(key)!
       const kind =
         typeof value === 'string'
@@ -112,21 +120,18 @@ export class Keyspace {
             : [...value]
       return [key, kind, data, this.#expires.get(key) ?? null]
     })
-    return JSON.stringify(entries)
   }
 
-  load(text: string): void {
-    for (const [key, kind, data, expires] of JSON.parse(text) as [string, string, never, number | null][]) {
-      if (kind === 's' || kind === 'l') this.set(key, data)
-      else if (kind === 'S') this.set(key, new Set(data))
-      else if (kind === 'h') this.set(key, new Map(data))
-      else {
-        const set = new SortedSet()
-        for (const [member, score] of data as [string, number][]) set.scores.set(member, score)
-        this.set(key, set)
-      }
-      if (expires !== null) this.#expires.set(key, expires)
+  load([key, kind, data, expires]: StoredKey): void {
+    if (kind === 's' || kind === 'l') this.set(key, data as string | string[])
+    else if (kind === 'S') this.set(key, new Set(data as string[]))
+    else if (kind === 'h') this.set(key, new Map(data as [string, string][]))
+    else {
+      const set = new SortedSet()
+      for (const [member, score] of data as [string, number][]) set.scores.set(member, score)
+      this.set(key, set)
     }
+    if (expires !== null) this.#expires.set(key, expires)
   }
 }
 
@@ -379,8 +384,6 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
     },
   },
   DBSIZE: { least: 0, most: 0, run: (keys) => keys.keys().length },
-  FLUSHALL: { least: 0, run: (keys) => (keys.clear(), status('OK')) },
-  FLUSHDB: { least: 0, run: (keys) => (keys.clear(), status('OK')) },
   LPUSH: { least: 2, run: (keys, words) => push(keys, words, false) },
   RPUSH: { least: 2, run: (keys, words) => push(keys, words, true) },
   LPUSHX: { least: 2, run: (keys, words) => push(keys, words, false, true) },
@@ -732,7 +735,7 @@ const commands: Readonly<Record<string, CommandDeclaration>> = {
 
 /** Names of the commands that change data. */
 export const writingCommands: ReadonlySet<string> = new Set(
-  'SET SETNX SETEX GETSET MSET APPEND INCR DECR INCRBY DECRBY DEL UNLINK EXPIRE PEXPIRE PERSIST RENAME FLUSHALL FLUSHDB LPUSH RPUSH LPUSHX RPUSHX LPOP RPOP LTRIM SADD SREM HSET HMSET HDEL HINCRBY ZADD ZREM ZINCRBY'.split(
+  'SET SETNX SETEX GETSET MSET APPEND INCR DECR INCRBY DECRBY DEL UNLINK EXPIRE PEXPIRE PERSIST RENAME FLUSHALL FLUSHDB MOVE SWAPDB LPUSH RPUSH LPUSHX RPUSHX LPOP RPOP LTRIM SADD SREM HSET HMSET HDEL HINCRBY ZADD ZREM ZINCRBY'.split(
     ' ',
   ),
 )

@@ -3,7 +3,7 @@ import { ifReadable } from '../../../node/runtime/files/config-file.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { failedStartWrite, startWrites } from '../../lib/start-writes.ts'
 import type { Configuration } from './configuration.ts'
-import { Keyspace } from './keyspace.ts'
+import { Databases, onDatabase, TooFewDatabases, type Selection } from './databases.ts'
 import { productOf, type Product } from './product.ts'
 import { encodeCommand, RespParser } from './resp.ts'
 
@@ -23,7 +23,7 @@ const snapshotRefusal = ({ title }: Product): string =>
 
 interface Server {
   readonly configuration: Configuration
-  readonly keys: () => Keyspace
+  readonly keys: () => Databases
   /** `level` is `*` for a notice and `#` for a warning. */
   readonly log: (level: '*' | '#', text: string) => void
 }
@@ -39,6 +39,8 @@ export class Persistence {
   #nextSave: { readonly at: number; readonly timer: { cancel(): void } } | undefined
   #appendError: FileError | undefined
   #appendedBytes = 0
+  /** The database on which the incremental file ends. */
+  readonly #appended: Selection = { database: 0 }
   /** The append-only files lack a write, so only a new base file can bring them up to date. */
   #isStale = true
   #isRewriteDue = false
@@ -93,23 +95,25 @@ export class Persistence {
     return this.#path(`appendonlydir/${name}`)
   }
 
-  /** Reads the append-only files or the snapshot. `source` is their name in the log. */
-  load(): { readonly keys: Keyspace; readonly source: string } | undefined {
+  /** Reads the append-only files or the snapshot. `source` is their name in the log. Throws TooFewDatabases. */
+  load(): { readonly keys: Databases; readonly source: string } | undefined {
     const { files } = this.#context
     const isAppended = this.#appends && ifReadable(() => files.exists(this.#appendPath(baseFile)))
-    const keys = new Keyspace()
+    const keys = new Databases(Number(this.#server.configuration.get('databases')))
     try {
       const snapshot = this.#path(this.#server.configuration.get('dbfilename')!)
       keys.load(files.readText(isAppended ? this.#appendPath(baseFile) : snapshot))
-    } catch {
+    } catch (failure) {
+      if (failure instanceof TooFewDatabases) throw failure
       // The file is missing or not in this simulator's format, so the server starts empty.
       return undefined
     }
     if (!isAppended) return { keys, source: 'disk' }
-    this.#baseHasExpiry = keys.expiring > 0
+    this.#baseHasExpiry = keys.hasExpiry
     const commands = ifReadable(() => files.read(this.#appendPath(incrementalFile))) ?? new Uint8Array()
     for (const command of new RespParser().push(commands))
-      if (Array.isArray(command) && command.length > 0) keys.run(command.map(String), this.#context.clock.now())
+      if (Array.isArray(command) && command.length > 0)
+        keys.replay(this.#appended, command.map(String), this.#context.clock.now())
     this.#appendedBytes = commands.length
     this.#isStale = false
     return { keys, source: 'append only file' }
@@ -132,12 +136,12 @@ export class Persistence {
   }
 
   /** Records a write. Without `words`, all the data has been replaced. */
-  changed(words?: readonly string[]): void {
+  changed(words?: readonly string[], database = 0): void {
     this.#changes++
     // A command with a relative time to live cannot be run again later, so such keys go into the base file.
-    const hasExpiry = this.#baseHasExpiry || this.#server.keys().expiring > 0
+    const hasExpiry = this.#baseHasExpiry || this.#server.keys().hasExpiry
     if (!words || !this.#appends || hasExpiry || this.#appendedBytes > incrementalBytesMax) this.#isStale = true
-    if (words && !this.#isStale) this.#append(words)
+    if (words && !this.#isStale) this.#append(words, database)
     this.schedule()
   }
 
@@ -171,8 +175,10 @@ export class Persistence {
     if (this.#appends && this.#isStale) this.#appendError = attempt(() => this.#writeBase())
   }
 
-  #append(words: readonly string[]): void {
-    const commands = this.#appendedBytes === 0 ? [['SELECT', '0'], words] : [words]
+  #append(words: readonly string[], database: number): void {
+    // A file starts with SELECT, even for database 0.
+    if (this.#appendedBytes === 0) this.#appended.database = -1
+    const commands = onDatabase(this.#appended, database, words)
     this.#appendError = attempt(() => {
       for (const bytes of commands.map(encodeCommand)) {
         this.#context.files.write(this.#appendPath(incrementalFile), bytes, { append: true })
@@ -189,7 +195,7 @@ export class Persistence {
     files.write(this.#appendPath(baseFile), keys.dump())
     files.write(this.#appendPath(incrementalFile), '')
     files.write(this.#appendPath(manifestFile), manifestOf(productOf(this.#context)))
-    this.#baseHasExpiry = keys.expiring > 0
+    this.#baseHasExpiry = keys.hasExpiry
     this.#appendedBytes = 0
     this.#isStale = false
   }

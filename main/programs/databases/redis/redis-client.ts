@@ -31,7 +31,6 @@ export const redisCli: Program = async (context) => {
     await context.stderr.write('Invalid server port.\n')
     return 1
   }
-  if (Number(parts?.[5] ?? options.values.get('n') ?? 0) !== 0) throw refusal(context, 'with a database other than 0')
   if (options.flags.has('v')) {
     await context.stdout.write(`${product.name}-cli ${product.version}\n`)
     return 0
@@ -42,9 +41,12 @@ export const redisCli: Program = async (context) => {
     return 1
   }
   const parser = new RespParser()
+  let database = 0
   const ask = async (words: readonly string[]): Promise<Reply | undefined> => {
     stream.write(encodeCommand(words))
-    return answer(stream, parser)
+    const reply = await answer(stream, parser)
+    if (/^select$/i.test(words[0]!) && !isError(reply)) database = Number(words[1])
+    return reply
   }
   const user = parts?.[1] || options.values.get('user')
   const password =
@@ -56,6 +58,11 @@ export const redisCli: Program = async (context) => {
       )
     const reply = await ask(['AUTH', ...(user ? [user] : []), password])
     if (isError(reply)) await context.stderr.write(`AUTH failed: ${reply.text}\n`)
+  }
+  const wanted = parseInt(parts?.[5] || (options.values.get('n') ?? '0'), 10) || 0
+  if (wanted !== 0) {
+    const reply = await ask(['SELECT', String(wanted)])
+    if (isError(reply)) await context.stderr.write(`SELECT ${wanted} failed: ${reply.text}\n`)
   }
   if (options.flags.has('3')) {
     const reply = await ask(['HELLO', '3'])
@@ -94,7 +101,7 @@ export const redisCli: Program = async (context) => {
   if (terminal && context.descriptors[0]?.terminal) {
     const editor = new LineEditor(context, terminal)
     for (;;) {
-      const line = await editor.readLine(`${host}:${port}> `)
+      const line = await editor.readLine(`${host}:${port}${database === 0 ? '' : `[${database}]`}> `)
       if (line === lineCancelled || line === endOfInput) return 0
       const words = splitWords(line)
       if (words.length === 0) continue

@@ -6,7 +6,8 @@ import { lookUp } from '../../network/name-lookup.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
 import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
 import { monthNames } from '../../lib/date-text.ts'
-import { Keyspace, writingCommands } from './keyspace.ts'
+import { Databases, onDatabase, TooFewDatabases, type Selection } from './databases.ts'
+import { writingCommands } from './keyspace.ts'
 import {
   aggregate,
   encodeCommand,
@@ -92,7 +93,8 @@ function unknownCommand([name, ...rest]: readonly string[]): Reply {
   return error(`ERR unknown command '${name}', with args beginning with: ${shown.join('')}`)
 }
 
-interface Client {
+/** For a replica, the selection is that of the writes which it is sent. */
+interface Client extends Selection {
   readonly id: number
   readonly stream: ByteStream
   protocol: Protocol
@@ -117,7 +119,7 @@ class RedisServer {
   readonly #product: Product
   readonly #configuration: Configuration
   readonly #renamed: RenamedCommands
-  #keys: Keyspace | undefined
+  #keys: Databases | undefined
   readonly #clients = new Set<Client>()
   #leader: { readonly host: string; readonly port: number } | undefined
   #leaderUp = false
@@ -140,9 +142,18 @@ class RedisServer {
     })
   }
 
-  /** The keyspace, created on first use. */
-  get #data(): Keyspace {
-    return (this.#keys ??= new Keyspace())
+  /** The databases, created on first use. */
+  get #data(): Databases {
+    return (this.#keys ??= this.#emptyDatabases())
+  }
+
+  #emptyDatabases(): Databases {
+    return new Databases(Number(this.#configuration.get('databases')))
+  }
+
+  get #tooFewDatabasesText(): string {
+    const server = `a ${this.#product.title} server configured to handle more than ${this.#configuration.get('databases')} databases`
+    return `FATAL: Data file was created with ${server}. Exiting`
   }
 
   /** What a replica's log calls the server that it follows. */
@@ -164,7 +175,14 @@ class RedisServer {
       )
     else await context.stdout.write(`${context.pid}:C ${this.#time()} * Configuration loaded\n`)
     const port = Number(this.#configuration.get('port'))
-    const loaded = this.#persistence.load()
+    let loaded: ReturnType<Persistence['load']>
+    try {
+      loaded = this.#persistence.load()
+    } catch (failure) {
+      if (!(failure instanceof TooFewDatabases)) throw failure
+      await this.#log('#', this.#tooFewDatabasesText)
+      return 1
+    }
     this.#keys = loaded?.keys
     const problem = this.#listen(port) ?? this.#persistence.open()
     if (problem) {
@@ -255,6 +273,7 @@ class RedisServer {
       id: ++this.#connections,
       stream,
       protocol: 2,
+      database: 0,
       authenticated: !this.#configuration.has('requirepass'),
       queue: undefined,
       channels: new Set(),
@@ -372,9 +391,8 @@ class RedisServer {
       case 'ECHO':
         return words[1] ?? error("ERR wrong number of arguments for 'echo' command")
       case 'SELECT':
-        if (words[1] !== '0')
-          this.#context.notSimulated('a Redis database other than 0', 'all numbers share its keys', serversManual)
-        return status('OK')
+        // Selecting is no use of the data, which a shutdown would then save.
+        return (this.#keys ?? this.#emptyDatabases()).select(client, words)
       case 'CLIENT':
         return this.#clientCommand(client, words.slice(1))
       case 'READONLY':
@@ -413,6 +431,7 @@ class RedisServer {
         return status('OK')
       case 'PSYNC':
         client.isReplica = true
+        client.database = 0
         return this.#data.dump()
       case 'MULTI':
         if (client.queue) return error('ERR MULTI calls can not be nested')
@@ -454,20 +473,22 @@ class RedisServer {
       }
     }
     if (this.#leader && writingCommands.has(name)) return error("READONLY You can't write against a read only replica.")
-    const reply = this.#data.run(words, this.#context.clock.now())
+    const reply = this.#data.run(client, words, this.#context.clock.now())
     if (reply === undefined)
       return isListed(redisCommands, name) || moduleCommand.test(name) ? this.#missing(name) : unknownCommand(words)
-    if (writingCommands.has(name) && !isError(reply)) this.#changed(words)
+    if (writingCommands.has(name) && !isError(reply)) this.#changed(words, client.database)
     return reply
   }
 
-  #changed(words: readonly string[]): void {
-    for (const client of this.#clients) if (client.isReplica) client.stream.write(encodeCommand(words))
+  #changed(words: readonly string[], database: number): void {
+    for (const client of this.#clients)
+      if (client.isReplica)
+        for (const command of onDatabase(client, database, words)) client.stream.write(encodeCommand(command))
     this.#meter.wrote(words.reduce((sum, word) => sum + word.length, 0))
     const limit = Number(this.#configuration.get('maxmemory'))
     if (limit > 0 && this.#context.memoryBytes - baseBytes > limit)
       this.#context.notSimulated("Redis's maxmemory limit", 'no key is evicted and no write is refused', serversManual)
-    this.#persistence.changed(words)
+    this.#persistence.changed(words, database)
   }
 
   /** Replicates the leader: does a full sync, then applies its writes. Retries while the leader is unreachable. */
@@ -491,6 +512,10 @@ class RedisServer {
           await log(`${this.#leaderWord} <-> REPLICA sync started`)
           await this.#apply(stream, password !== undefined, log)
         } catch (failure) {
+          if (failure instanceof TooFewDatabases) {
+            await this.#log('#', this.#tooFewDatabasesText)
+            return context.kill('KILL')
+          }
           if (!(failure instanceof DialError)) throw failure
           await context.stdout.write(
             `${context.pid}:S ${this.#time()} # Error condition on socket for SYNC: Connection refused\n`,
@@ -506,13 +531,14 @@ class RedisServer {
     const parser = new RespParser()
     let skip = authenticates ? 1 : 0
     let synced = false
+    const selection: Selection = { database: 0 }
     for (;;) {
       const bytes = await stream.read()
       if (!bytes) return
       for (const value of parser.push(bytes)) {
         if (skip-- > 0) continue
         if (!synced && typeof value === 'string') {
-          this.#keys = new Keyspace()
+          this.#keys = this.#emptyDatabases()
           this.#data.load(value)
           this.#persistence.changed()
           this.#meter.measure()
@@ -521,9 +547,8 @@ class RedisServer {
           await log(`${this.#leaderWord} <-> REPLICA sync: Finished with success`)
         } else if (Array.isArray(value)) {
           const words = value.map(String)
-          this.#data.run(words, this.#context.clock.now())
-          this.#persistence.changed(words)
-          this.#meter.wrote(words.join('').length)
+          this.#data.replay(selection, words, this.#context.clock.now())
+          if (writingCommands.has(words[0]!.toUpperCase())) this.#changed(words, selection.database)
         }
       }
     }
@@ -573,9 +598,9 @@ class RedisServer {
       `connected_slaves:${replicas}`,
       '',
       '# Keyspace',
-      ...(this.#keys && this.#keys.size > 0
-        ? [`db0:keys=${this.#keys.size},expires=${this.#keys.expiring},avg_ttl=0`]
-        : []),
+      ...(this.#keys?.used ?? []).map(
+        ([index, keys]) => `db${index}:keys=${keys.size},expires=${keys.expiring},avg_ttl=0`,
+      ),
       '',
     ]
       .join('\r\n')

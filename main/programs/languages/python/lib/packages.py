@@ -456,6 +456,11 @@ StrictRedis = Redis
 def from_url(url, **about):
     from urllib.parse import urlparse
     where = urlparse(url)
+    if where.path.strip('/').isdigit():
+        about['db'] = int(where.path.strip('/'))
+    for pair in where.query.split('&'):
+        if pair.startswith('db='):
+            about['db'] = int(pair[3:])
     return Redis(where.hostname, where.port or 6379, **about)
 
 
