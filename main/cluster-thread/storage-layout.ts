@@ -2,6 +2,8 @@
 
 /** While this file exists, the API server calls nothing outside the lab. */
 export const untrustedFile = 'untrusted'
+/** The keys of the lab's ports and of its kubeconfig. No checkpoint, export or copy may hold them. */
+export const portKeysFile = 'port-keys.json'
 /** The lowest etcd revision that the lab may serve. Each restore raises it. */
 export const revisionFloorFile = 'revision-floor'
 /** The running lab's recording. It is removed when the lab stops. */

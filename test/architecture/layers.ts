@@ -534,6 +534,7 @@ export const layers: readonly Layer[] = [
       ...diagnosis,
       'main/cluster-thread/thread.ts',
       'main/cluster-thread/storage-layout.ts',
+      'main/cluster-thread/key-provenance.node.ts',
       'main/cluster-thread/port-access-file.node.ts',
       'main/cluster-thread/stored-settings.node.ts',
       'main/cluster/console/console-services.ts',
