@@ -16,6 +16,7 @@ const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   debugger: null,
   desktop: 'nativeWindow',
   downloads: 'downloads',
+  drafts: null,
   etcd: null,
   exam: null,
   example: null,

@@ -5,6 +5,7 @@ import type { LabServices } from '../../preload/contract/services.ts'
 import { assistantServices } from './assistant/services.ts'
 import { BranchController } from './branches/controller.ts'
 import { serveControl } from './checkpoints/control.ts'
+import { draftServices } from './drafts/services.ts'
 import { exerciseServices } from './exercises/services.ts'
 import { afterGuide } from './first-launch.ts'
 import { fileServices } from './files/services.ts'
@@ -106,6 +107,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     },
     lessons: simulation.calls,
   })
+  const drafts = draftServices(options.home, () => remotes.connection() !== undefined)
   let isWelcomed = false
   const welcome = async (): Promise<void> => {
     if (isWelcomed || settings.get().welcomed || current.lab !== current.own) return
@@ -143,9 +145,10 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
         ...help,
         ...files.calls,
         ...assistant.calls,
+        ...drafts.calls,
         'lesson.reopen': ({ namesView }) => reopenLesson(!namesView),
       }),
-      streams: { ...remotes.services.streams, ...files.streams, ...assistant.streams },
+      streams: { ...remotes.services.streams, ...files.streams, ...assistant.streams, ...drafts.streams },
       onFailure: (name, error) => log.write(`${name} failed: ${stackText(error)}`),
     },
     async hostPrograms() {

@@ -56,6 +56,9 @@ export function hasCapability(remote: RemoteState | undefined, capability: Capab
 /** Services that touch no cluster, so the lab still answers them while a real cluster is shown. */
 export const clusterlessServices: readonly string[] = ['settings.set', 'settings.state', 'lab.list', 'lab.openExternal']
 
+/** Starts the name that a real cluster has in a lab's place. No lab can have such a name. */
+export const realClusterPrefix = 'context/'
+
 /** The streams that a real cluster answers in the lab's place. */
 export const realClusterStreams = ['api.watch', 'api.stream', 'time.state', 'cards.state', 'lesson.state'] as const
 
@@ -63,7 +66,7 @@ const served: ReadonlySet<string> = new Set([...clusterlessServices, ...realClus
 
 /** Any other service needs a simulated lab. The pattern matches the services that the app itself answers. */
 export function isServedOnRealCluster(service: string): boolean {
-  return served.has(service) || /^(assistant|desktop|files|help|remote)\./.test(service)
+  return served.has(service) || /^(assistant|desktop|drafts|files|help|remote)\./.test(service)
 }
 
 export interface CopyNote {

@@ -8,6 +8,7 @@ import type { CheckpointCalls } from './checkpoints.ts'
 import type { DebuggerCalls, DebuggerStreams } from './debugger.ts'
 import type { DesktopCalls, DesktopStreams } from './desktop.ts'
 import type { DownloadCalls, DownloadStreams } from './downloads.ts'
+import type { DraftCalls, DraftStreams } from './drafts.ts'
 import type { EtcdCalls } from './etcd.ts'
 import type { ExamCalls, ExamStreams } from './exam.ts'
 import type { ExerciseCalls, ExerciseStreams } from './exercise.ts'
@@ -50,6 +51,7 @@ export interface Calls
     DebuggerCalls,
     DesktopCalls,
     DownloadCalls,
+    DraftCalls,
     EtcdCalls,
     ExamCalls,
     ExerciseCalls,
@@ -90,6 +92,7 @@ export interface Streams
     DebuggerStreams,
     DesktopStreams,
     DownloadStreams,
+    DraftStreams,
     ExamStreams,
     ExerciseStreams,
     FileStreams,

@@ -1,5 +1,5 @@
 import type { WindowFrame } from '../../preload/contract/frames.ts'
-import { drafts, memoryOnly } from '../objects/editor/drafts.ts'
+import { drafts, unstored } from '../objects/editor/drafts.ts'
 import { changesCluster } from '../shared/bridge/bridge.ts'
 import type { LabWorker } from './lab-worker.ts'
 
@@ -13,7 +13,7 @@ function isWork(frame: WindowFrame): boolean {
   return practiceCalls.test(frame.name) || changesCluster(frame.name, frame.argument)
 }
 
-export const hasUnstoredDrafts = (): boolean => [...memoryOnly.value].some((key) => drafts.has(key))
+export const hasUnstoredDrafts = (): boolean => [...unstored.keys()].some((key) => drafts.has(key))
 
 /** Saves whenever the page may close. After any work it also asks, since terminals and the timeline end with the page. */
 export function guardLeaving(lab: LabWorker): void {

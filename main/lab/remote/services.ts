@@ -1,10 +1,11 @@
 import type { AssistantCalls, AssistantStreams } from '../../../preload/contract/assistant.ts'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { DraftCalls, DraftStreams } from '../../../preload/contract/drafts.ts'
 import type { FileCalls, FileStreams } from '../../../preload/contract/files.ts'
 import type { HelpCalls } from '../../../preload/contract/help.ts'
 import type { ReopenCalls } from '../../../preload/contract/lessons.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
-import { clusterlessServices, type RemoteCalls } from '../../../preload/contract/remote.ts'
+import { clusterlessServices, realClusterPrefix, type RemoteCalls } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import { loginEnvironment } from '../host/login-environment.ts'
@@ -17,9 +18,9 @@ import type { RemoteCluster } from './client/remote-cluster.ts'
 export interface SimulationServices {
   readonly calls: Omit<
     LabServices['calls'],
-    keyof RemoteCalls | keyof HelpCalls | keyof FileCalls | keyof AssistantCalls | keyof ReopenCalls
+    keyof RemoteCalls | keyof HelpCalls | keyof FileCalls | keyof AssistantCalls | keyof ReopenCalls | keyof DraftCalls
   >
-  readonly streams: Omit<LabServices['streams'], keyof FileStreams | keyof AssistantStreams>
+  readonly streams: Omit<LabServices['streams'], keyof FileStreams | keyof AssistantStreams | keyof DraftStreams>
 }
 
 interface RemoteClusters {
@@ -66,8 +67,7 @@ export function withRemoteClusters(
     if (!remote) return { ...current.state, generation }
     const { context, server, version: kubernetesVersion, kubeconfig: kubeconfigPath = '' } = remote.connection.state
     return {
-      // Drafts are stored by this name, which no lab can have.
-      name: `context/${context}`,
+      name: realClusterPrefix + context,
       phase: 'ready',
       remote: remote.connection.state,
       version,

@@ -12,7 +12,7 @@ import { counted } from '../../../main/text/number.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import { apply, dryRun, type Change } from './apply.ts'
 import ChangeList from './ChangeList.vue'
-import { draftKey, drafts, memoryOnly, setDraft, useDraftText, type DraftSource } from './drafts.ts'
+import { draftKey, drafts, setDraft, unstored, useDraftText, type DraftSource } from './drafts.ts'
 import YamlEditor from './YamlEditor.vue'
 
 /** The edit, dry-run and apply workflow. Use the source as the Vue `key`. */
@@ -45,7 +45,9 @@ const base = computed(() => (editsObject.value ? drafts.get(key)?.base : undefin
 const canApply = computed(() => !props.plain && !props.saveOnly)
 const canReview = computed(() => canApply.value && (drafts.has(key) || props.source.type.endsWith('file')))
 const status = computed(() => {
-  if (memoryOnly.value.has(key)) return 'This draft could not be stored. Apply or save it before closing the window.'
+  if (unstored.get(key) === 'failed') return 'This draft is not stored yet. Keep the window open, or copy the text.'
+  if (unstored.get(key) === 'secret')
+    return 'This draft may hold a secret of a real cluster, so it is not written to disk. It lasts until Orrery quits.'
   if (offline.value && drafts.has(key)) return 'The lab is not running. Your draft is kept.'
   if (busy.value && time.paused) return 'The clock is paused. The request waits until you resume.'
   return props.notice

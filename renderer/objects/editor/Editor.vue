@@ -9,7 +9,7 @@ import { call } from '../../shared/bridge/bridge.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import BreakableText from '../../shared/design/BreakableText.vue'
 import DocumentPane from './DocumentPane.vue'
-import { draftKey, drafts, shortName, type DraftSource } from './drafts.ts'
+import { draftKey, drafts, reloadDrafts, shortName, type DraftSource } from './drafts.ts'
 import { openNewManifest } from './new-manifest.ts'
 
 const lab = useLab()
@@ -54,6 +54,7 @@ async function list(): Promise<void> {
     error.value = (cause as Error).message
   }
 }
+reloadDrafts()
 watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate: true })
 </script>
 

@@ -6,6 +6,7 @@ import { createPinia, disposePinia } from 'pinia'
 import { createApp, watch } from 'vue'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { FramePort } from '../../../preload/contract/frames.ts'
+import { reloadDrafts, syncDrafts } from '../../objects/editor/drafts.ts'
 import { kindsLoading, loadKinds } from '../../shared/api/kinds.ts'
 import { useBridge } from '../../shared/bridge/bridge.ts'
 import App from './App.vue'
@@ -33,6 +34,7 @@ export function startWindowOn(bridge: Bridge, selector: string): void {
   kindsLoading.value = true
   // The terminal measures its characters once, when it opens.
   const faces = ['Inter Variable', 'JetBrains Mono Variable'].map((face) => document.fonts.load(`1em '${face}'`))
+  syncDrafts(bridge)
   whenConnected(bridge, () => void Promise.allSettled(faces).then(() => mount(bridge, selector)))
   // If it fails, the panel still offers the lesson.
   bridge.call('lesson.reopen', { namesView }).catch(() => {})
@@ -95,6 +97,7 @@ function mount(bridge: Bridge, selector: string): void {
       stopRecording()
       isMounted = false
       overlay.value = undefined
+      reloadDrafts()
       queueMicrotask(() => {
         app.unmount()
         disposePinia(stores)

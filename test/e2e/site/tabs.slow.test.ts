@@ -76,10 +76,12 @@ describe.runIf(chromiumPath)('tabs and storage', { timeout: 240_000 }, () => {
 
   test('a tab keeps running if its draft could not be stored', async () => {
     const [first, second, url] = await twoTabs()
-    await first.addInitScript('Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError") }')
     await first.goto(url)
     await run(first, 'kubectl get nodes', 'Ready')
     await writeDraft(first)
+    await first.keyboard.insertText(`\n# ${'x'.repeat(4_000_000)}`)
+    await first.keyboard.press('Control+Home')
+    await sees(first, 'This draft is not stored yet')
     await continueIn(second, url)
     await sees(second, 'The other tab has work that is not stored')
     expect(await first.getByText('# my draft').isVisible()).toBe(true)
