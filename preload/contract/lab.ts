@@ -46,6 +46,8 @@ export interface LabState {
   readonly seed: number
   /** True when nothing is kept on disk. */
   readonly ephemeral: boolean
+  /** The user's lab is ephemeral, so opening another discards it. A lesson or a branch in front of it does not count. */
+  readonly ownIsEphemeral?: boolean
   /** Changes when the window switches to another lab; its cached cluster state is then stale. */
   readonly generation?: number
   /** Set while the window shows a real cluster instead of the lab. */

@@ -68,7 +68,11 @@ export class CurrentLab<T extends Switchable> {
   }
 
   get state(): LabState {
-    return { ...this.lab.state, generation: this.#generation }
+    return {
+      ...this.lab.state,
+      generation: this.#generation,
+      ...(this.#lab.state.ephemeral && { ownIsEphemeral: true }),
+    }
   }
 
   onChange(listener: (state: LabState) => void): () => void {

@@ -80,6 +80,7 @@ export function withRemoteClusters(
       nodes: [],
       seed: 0,
       ephemeral: current.own.state.ephemeral,
+      ownIsEphemeral: current.state.ownIsEphemeral,
     }
   }
   const routed = <T extends Handlers>(table: T, remoteTable: (cluster: RemoteCluster) => Partial<T>): T =>

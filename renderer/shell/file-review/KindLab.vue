@@ -29,7 +29,7 @@ const copiesWorkspace = ref(true)
 
 const effect = computed(() => {
   if (replaces) return 'It erases your lab’s cluster, because this browser keeps one lab.'
-  return `Opening it ${lab.remote ? 'disconnects from the real cluster, and ' : ''}${lab.state?.ephemeral ? 'discards' : 'saves and stops'} the present lab.`
+  return `Opening it ${lab.remote ? 'disconnects from the real cluster, and ' : ''}${lab.state?.ownIsEphemeral ? 'discards' : 'saves and stops'} the present lab.`
 })
 
 async function create(): Promise<void> {

@@ -29,9 +29,7 @@ const name = computed({
 })
 
 const effect = computed(() => {
-  const present = lab.state?.ephemeral
-    ? 'discards the present lab if it is ephemeral'
-    : 'saves and stops the present lab'
+  const present = lab.state?.ownIsEphemeral ? 'discards the present lab' : 'saves and stops the present lab'
   return `Opening it ${lab.remote ? 'disconnects from the real cluster, ' : ''}${present}, and closes its “This computer” tabs.`
 })
 

@@ -105,7 +105,7 @@ useIntervalFn(() => void refresh(), refreshMs)
         <DialogDescription v-else-if="branches.branch && !branches.inLesson" class="second">
           The lab “{{ branches.branch.original }}” has a branch. Keep or discard it before you open another lab.
         </DialogDescription>
-        <DialogDescription v-else-if="lab.state?.ephemeral" class="problem">
+        <DialogDescription v-else-if="lab.state?.ownIsEphemeral" class="problem">
           The current lab is ephemeral. Opening another lab discards it and its workspace.
         </DialogDescription>
         <DialogDescription v-else class="second">

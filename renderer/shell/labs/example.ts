@@ -25,6 +25,6 @@ export async function openExample(): Promise<void> {
 /** Like `openExample`, but leaves an ephemeral lab only through the dialog, which warns that it is discarded. */
 export function openExampleOrWarn(): void {
   const { state } = useLab()
-  if (state?.ephemeral && !state.example) showLabs()
+  if (state?.ownIsEphemeral && !state.example) showLabs()
   else openExample().catch(reportFailure('The example did not open'))
 }
