@@ -10,7 +10,7 @@ import { isHeld, matches, matching, packagesIn, savePackages, statusPath } from 
 import { installDebs } from './install-deb.ts'
 import { installExtra, isExtra } from './extra-packages.ts'
 import { readAptCommand, refused } from '../../programs/packages/apt-options.ts'
-import { missingPackage, noteOtherVersion } from '../../programs/packages/notes.ts'
+import { missingPackage, missingVersion } from '../../programs/packages/notes.ts'
 import type { Package } from '../../programs/packages/dpkg-status.ts'
 
 class AptError extends Error {}
@@ -138,10 +138,7 @@ async function install(
     if (!found) throw missingPackage(name, insteadOf(name), 100)
     if (found.name !== name) await print(`Note, selecting '${found.name}' instead of '${name}'`)
     const version = versionsOf(context, found).find((each) => matches(pattern, each))
-    if (!version && !/^kube(?:adm|ctl|let)$/.test(name)) {
-      noteOtherVersion(context, request, found.version)
-      continue
-    }
+    if (!version && !/^kube(?:adm|ctl|let)$/.test(name)) throw missingVersion(request, found.version, 100)
     if (!version) throw new AptError(`Version '${pattern}' for '${name}' was not found`)
     if (version !== found.version) targets.set(found, version)
     else {

@@ -5,7 +5,7 @@ import { runtimeIdentities } from '../../node/runtime/identity.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { labVersion } from '../../node/runtime/processes/release-binary.ts'
 import { declaredSource } from '../../node/systemd/daemon.ts'
-import { noteOtherVersion } from '../../programs/packages/notes.ts'
+import { missingVersion } from '../../programs/packages/notes.ts'
 import { availableVersions } from './apt-repository.ts'
 import { matches, packagesIn, savePackages } from './package-database.ts'
 
@@ -35,7 +35,7 @@ export async function installClusterPackage(context: ProcessContext, name: strin
   const { files, stack } = context
   const offered = [...availableVersions(files, name).keys()].find((each) => matches(pin, each))
   const { version = offered ?? `${labVersion(stack.network).slice(1)}-1.1`, programs } = packages[name]!
-  if (!matches(pin, version)) noteOtherVersion(context, `${name}=${pin}`, version)
+  if (!matches(pin, version)) throw missingVersion(`${name}=${pin}`, version, 100)
   for (const [path, program] of Object.entries(programs)) {
     files.makeDirectory(path.slice(0, path.lastIndexOf('/')), { parents: true })
     files.place(path, new FileInode('', { program }))

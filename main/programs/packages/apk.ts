@@ -7,7 +7,7 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import type { OptionTable } from '../lib/option-table.ts'
 import { readOptions } from '../lib/options.ts'
 import { installOptional, isOptional, optionalPaths } from './installed.ts'
-import { manual, missingPackage, noteOtherVersion } from './notes.ts'
+import { manual, missingPackage, missingVersion } from './notes.ts'
 
 const fetchMs = 400
 const packageMs = 100
@@ -98,12 +98,13 @@ async function add(
   const names = requests.map((request) => request.split(/[=<>~@]/)[0]!)
   const unknown = names.find((name) => !executables(name) && !isOptional(name))
   if (unknown !== undefined) throw missingPackage(unknown, 'only packages with simulated programs are available', 1)
+  const pinned = requests.find((request, index) => /[=<>~]/.test(request) && !isOptional(names[index]!))
+  if (pinned !== undefined) throw missingVersion(pinned, undefined, 1)
   for (const [index, name] of names.entries()) {
     await context.sleep(packageMs)
     await print(`(${index + 1}/${names.length}) Installing ${name}\n`)
     record(context.files, virtual ?? name, [...optionalPaths(name), ...(executables(name) ?? []).map(([path]) => path)])
     if (isOptional(name)) installOptional(context, name)
-    else if (/[=<>~]/.test(requests[index]!)) noteOtherVersion(context, requests[index]!)
     for (const [path, file] of executables(name) ?? []) context.files.place(path, file)
   }
   await print('OK\n')

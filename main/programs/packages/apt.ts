@@ -14,7 +14,7 @@ import {
   unpackPackage,
   versionOf,
 } from './installed.ts'
-import { missingPackage, noteOtherVersion } from './notes.ts'
+import { missingPackage, missingVersion } from './notes.ts'
 import { isAtLeast, releaseOf } from './release.ts'
 
 const lists = '/var/lib/apt/lists'
@@ -133,8 +133,8 @@ async function resolve({ context, names: requests }: Apt): Promise<string[]> {
     names.push(name)
   }
   for (const [at, request] of requests.entries()) {
-    const [pin, version] = [request.split(/[=/]/)[1], versionOf(names[at]!)]
-    if (pin && version && !matchesWildcard(version, pin)) noteOtherVersion(context, request, version)
+    const [pin, version] = [request.split('=')[1], versionOf(names[at]!)]
+    if (pin && version && !matchesWildcard(version, pin)) throw missingVersion(request, version, 100)
   }
   return names
 }

@@ -1,5 +1,4 @@
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
-import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 
 export const manual = 'differences.md#packages'
 
@@ -9,7 +8,7 @@ export function missingPackage(name: string, instead: string, exitCode: number):
 }
 
 /** `request` is the package with its version constraint, as the user wrote it. */
-export function noteOtherVersion(context: ProcessContext, request: string, version?: string): void {
-  const other = version === undefined ? 'the built-in version' : `version ${version}`
-  context.notSimulated(`the package version ${request}`, `${other} stands in`, { manual })
+export function missingVersion(request: string, version: string | undefined, exitCode: number): NotSimulatedError {
+  const advice = version === undefined ? 'ask for it without a version' : `ask for version ${version}, or for no version`
+  return new NotSimulatedError(`the package version ${request}`, `it is not installed; ${advice}`, { manual, exitCode })
 }

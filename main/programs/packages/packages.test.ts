@@ -59,7 +59,7 @@ describe('apk', () => {
 test.each([
   ['apt-get install -y ffmpeg', 100, 'the package ffmpeg'],
   ['apt-get install -y gcc && apt-get purge -y gcc && ! which gcc', 0, 'the package gcc'],
-  ['apt-get install -y curl=7.1', 0, 'the package version curl=7.1'],
+  ['apt-get install -y curl=7.1', 100, 'the package version curl=7.1'],
   ['apt-get install -y strace', 0, 'the package strace'],
   ['apt-get install -y ./a.deb', 100, 'installing a .deb file'],
   ['apt-get build-dep curl', 100, 'apt-get build-dep'],
@@ -115,7 +115,8 @@ describe('pip', () => {
   })
 
   test.each([
-    ['pip install flask==2.3.3', 0, ['the package version flask==2.3.3']],
+    ['pip install redis flask==2.3.3 || pip freeze | grep .', 1, ['the package version flask==2.3.3']],
+    ['pip install flask==3.1.2', 0, []],
     ['pip install flask numpy || pip freeze | grep .', 1, ['the package numpy']],
     ['pip install -e .', 2, ['pip install -e']],
     ['pip install --invented flask', 2, []],

@@ -5,7 +5,7 @@ import { ProgramExit, type ProcessContext, type Program } from '../../node/runti
 import { builtInPackages, locationOf, userPrefix } from '../languages/python/site-packages.ts'
 import { readOptions, type ParsedOptions } from '../lib/options.ts'
 import { FileInode } from '../../node/runtime/files/inode.ts'
-import { manual, missingPackage, noteOtherVersion } from './notes.ts'
+import { manual, missingPackage, missingVersion } from './notes.ts'
 import { otherPipCommands, pipCommandOptions, pipOptions } from './pip-options.ts'
 import { isAtLeast, releaseOf } from './release.ts'
 import { absolutePath } from '../../node/runtime/files/path.ts'
@@ -121,7 +121,9 @@ async function install(context: ProcessContext, options: ParsedOptions, quiet: b
   const requests = requirements.map(({ requirement, place }) => {
     const [, given, constraint = ''] = /^(\w[\w.-]*)(?:\[[^\]]*\])?\s*([<>=!~][^;]*)?(?:;.*)?$/.exec(requirement) ?? []
     const name = given?.toLowerCase().replaceAll('_', '-') ?? requirement
-    if (name === 'pip' || builtInPackages.has(name) || unneeded.includes(name)) return { requirement, name, constraint }
+    const offered = name === 'pip' ? version : builtInPackages.get(name)?.version
+    if (offered && !satisfies(offered, constraint)) throw missingVersion(requirement, offered, 1)
+    if (offered || unneeded.includes(name)) return { requirement, name }
     const available = `pip has only ${[...builtInPackages.keys()].join(', ')}`
     throw missingPackage(name, place ? `it is on ${place}, and ${available}` : available, 1)
   })
@@ -133,13 +135,12 @@ async function install(context: ProcessContext, options: ParsedOptions, quiet: b
       : absolutePath(context.cwd, values.get('prefix') ?? '/usr/local')
   const site = flags.has('t') ? absolutePath(context.cwd, values.get('t')!) : siteOf(context, prefix)
   const done: string[] = []
-  for (const { requirement, name, constraint } of requests) {
+  for (const { requirement, name } of requests) {
     if (unneeded.includes(name)) {
       context.notSimulated(`the package ${name}`, 'it is skipped; the simulated packages do not need it', { manual })
       continue
     }
     const { version: available, source } = builtInPackages.get(name) ?? { version, source: undefined }
-    if (!satisfies(available, constraint)) noteOtherVersion(context, requirement, available)
     const location = hasOwnTarget ? undefined : locationOf(context, name)
     if (location || source === undefined) {
       await print(`Requirement already satisfied: ${requirement} in ${location ?? site} (${available})\n`)

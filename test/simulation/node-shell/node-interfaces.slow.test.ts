@@ -24,11 +24,11 @@ describe('installing tools', () => {
     expect(await fails(`${binary('other')}; ./other`)).toMatch(/Exec format error|not simulated/)
   })
 
-  test('apt installs clients, and says where another version stands in', async () => {
+  test('apt installs clients, and refuses a version that it lacks', async () => {
     expect(await ok('apt-get install -y redis-tools colordiff helm; dpkg -l redis-tools; redis-cli --version')).toMatch(
       /ii {2}redis-tools[^]*redis-cli 7/,
     )
-    expect(await ok('apt-get install -y mongodb-mongosh=1.0; mongosh --version')).toMatch(/version 2\S+ stands in/)
+    expect(await fails('apt-get install -y mongodb-mongosh=1.0')).toMatch(/ask for version 2\S+, or/)
     expect(await fails('apt-get install -y ffmpeg')).not.toContain('Unable to locate')
   })
 
