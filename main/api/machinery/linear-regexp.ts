@@ -25,7 +25,8 @@ export class LinearRegExp extends RegExp {
   }
 }
 
-/** For tools that take Perl's syntax: RE2, or bounded backtracking for lookaround and backreferences. */
+/** For tools that take Perl's syntax: RE2, or bounded backtracking for lookaround and backreferences.
+ *  A match may then throw MatchLimit, which must reach the user as an error. */
 export function perlPattern(source: string, flags: '' | 'i' = ''): RegExp {
   try {
     return new LinearRegExp(source, flags)

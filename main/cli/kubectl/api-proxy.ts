@@ -9,6 +9,7 @@ export interface ApiProxyOptions {
   readonly apiPrefix: string
   /** Patterns for the allowed values of the Host header. */
   readonly acceptHosts: readonly RegExp[]
+  readonly acceptPaths: readonly RegExp[]
   readonly rejectPaths: readonly RegExp[]
   readonly rejectMethods?: readonly RegExp[]
   readonly transport: HttpTransport
@@ -26,12 +27,13 @@ export function proxyRejection(
   method: string,
   hostHeader: string,
   target: string,
-  { acceptHosts, rejectPaths, rejectMethods = [], apiPrefix }: ApiProxyOptions,
+  { acceptHosts, acceptPaths, rejectPaths, rejectMethods = [], apiPrefix }: ApiProxyOptions,
 ): { readonly status: number; readonly text: string } | undefined {
   const host = hostHeader.replace(/:\d+$/, '')
   const path = decodedPath(target)
   const matches = (patterns: readonly RegExp[], text: string): boolean => patterns.some((each) => each.test(text))
-  if (!matches(acceptHosts, host) || matches(rejectPaths, path) || matches(rejectMethods, method)) {
+  const isAccepted = matches(acceptHosts, host) && matches(acceptPaths, path)
+  if (!isAccepted || matches(rejectPaths, path) || matches(rejectMethods, method)) {
     return { status: 403, text: 'Forbidden' }
   }
   return target.startsWith(apiPrefix) ? undefined : { status: 404, text: '404 page not found' }

@@ -1,5 +1,5 @@
 import { perlPattern } from '../../api/machinery/linear-regexp.ts'
-import { BoundedRegExp } from '../../api/machinery/regexp/bounded-regexp.ts'
+import { MatchLimit } from '../../api/machinery/regexp/bounded-regexp.ts'
 import { sha256 } from '../../api/machinery/sha256.ts'
 import type { LogLine } from '../../kernel/journal.ts'
 import type { Machine } from '../../kernel/machine.ts'
@@ -7,7 +7,7 @@ import { entryOf, longTime, outputFormats, timeOfEntry, type Entry } from './jou
 import { CommandError, namesUnit, readArguments, systemdVersion, type Arguments } from './options.ts'
 import type { CommandResult } from './systemctl.ts'
 import type { Systemd } from './systemd.ts'
-import { NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { noteText, NotSimulatedError } from '../../kernel/not-simulated.ts'
 
 const help = `journalctl [OPTIONS...] [FIELD=VALUE...]
 
@@ -115,14 +115,18 @@ function query(machine: Machine, systemd: Systemd, given: Arguments): Pick<Journ
   const from = count === 'all' || options.has('no-tail') ? 0 : Math.max(0, entries.length - Number(count || 10))
   const shown = entries.slice(from).map(print)
   if (options.has('reverse')) shown.reverse()
-  if (pattern instanceof BoundedRegExp && pattern.limitReached)
-    shown.push('-- Entries may be missing: the pattern reached its match limit --')
   if (!options.has('follow')) return lines(shown.length > 0 || options.has('quiet') ? shown : ['-- No entries --'])
   const follow = (write: (text: string) => void): (() => void) => {
     const stops = units.map((unit) =>
       systemd.status(unit).journal.onLine((line) => {
         const added = entriesOf(unit, [line])[0]!
-        if (isWanted(added)) write(`${print(added)}\n`)
+        try {
+          if (isWanted(added)) write(`${print(added)}\n`)
+        } catch (error) {
+          // This runs in the unit that logs, which must not get the error.
+          if (!(error instanceof MatchLimit)) throw error
+          write(`${noteText(error)}\n`)
+        }
       }),
     )
     return () => stops.forEach((stop) => stop())

@@ -13,7 +13,7 @@ import type { Answer, Attempt, Call, ErrorPage } from './dialect.ts'
 import type { Upstream, UpstreamSource } from './endpoints.ts'
 import { Filters, mirrorsOf, type FilterHost } from './filters.ts'
 import { selectListener } from './matching.ts'
-import { noBackend, resolveBackend, ruleProblem, serviceOf, startCall } from './router.ts'
+import { noBackend, resolveBackend, ruleProblem, serviceOf, startCall, undecided } from './router.ts'
 import { UpstreamClient, type UpstreamHost } from './upstream-client.ts'
 import { decisionOf } from './decision.ts'
 
@@ -48,7 +48,7 @@ export class DataPlane {
     const call = startCall(dialect, listeners, exchange.request, exchange.source.address, clock.now(), false)
     call.omitted = omitted
     Object.assign(call.upstream.headers, dialect.forwardedHeaders(call))
-    const problem = call.scheme === 'https' ? this.#tlsProblem(exchange, call, listeners) : undefined
+    const problem = (call.scheme === 'https' ? this.#tlsProblem(exchange, call, listeners) : undefined) ?? call.answer
     if (problem) {
       call.filters = []
       return this.#answer(exchange, call, problem)
@@ -85,7 +85,12 @@ export class DataPlane {
     const problem = ruleProblem(dialect, call.rule)
     if (problem) return this.#answer(exchange, call, problem)
     const rule = call.rule!
-    const chosen = forcedBackend(call, rule, upstreams) ?? this.#balancer.nextBackend(rule.backends)
+    let chosen: RouteBackend | undefined
+    try {
+      chosen = forcedBackend(call, rule, upstreams) ?? this.#balancer.nextBackend(rule.backends)
+    } catch (error) {
+      return this.#answer(exchange, call, undecided(error))
+    }
     if (!chosen) return this.#answer(exchange, call, noBackend(dialect, rule))
     const { backend, upstream, answer } = resolveBackend(dialect, upstreams, chosen, false)
     call.backend = backend

@@ -1,10 +1,11 @@
 /** What a proxy records of a request. The data plane and the route test share it. */
 import type { RouteListener, RouteRule } from '../../../../preload/contract/topics/routing.ts'
 import { editDistance } from '../../../api/machinery/edit-distance.ts'
+import { MatchLimit } from '../../../api/machinery/regexp/bounded-regexp.ts'
 import type { NamedRoute, ProxyDecision } from '../../../kernel/network/hop.ts'
 import { hostMismatch, matchText, mismatchText } from './describe.ts'
 import type { Answer, Call, Dialect } from './dialect.ts'
-import { hostMatches, mismatchOf, selectHosts } from './matching.ts'
+import { hostMatches, mismatchOf, selectHosts, type Mismatch } from './matching.ts'
 import { serviceOf, sourceText } from './router.ts'
 
 type Miss = NonNullable<ProxyDecision['nearest']> & { readonly score: number }
@@ -30,7 +31,13 @@ function missOf(call: Call, listener: RouteListener, hostname: string, { source,
   const host = match.hostname || hostname || listener.hostname
   if (host && !hostMatches(host, call.host, listener.wildcards))
     return { source, part: 'host', why: hostMismatch(host, call.host), score: likeness(host, call.host) }
-  const mismatch = mismatchOf(match, call, listener.wildcards)
+  let mismatch: Mismatch | undefined
+  try {
+    mismatch = mismatchOf(match, call, listener.wildcards)
+  } catch (error) {
+    // The request was not routed by this rule, which is only left out of the hint.
+    if (!(error instanceof MatchLimit)) throw error
+  }
   if (!mismatch) return undefined
   const { part } = mismatch
   // A header's value may be a credential.

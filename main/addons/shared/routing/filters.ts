@@ -10,7 +10,7 @@ import { checkBodySize, checkCredentials, checkSource, RateLimits } from './acce
 import { corsHeaders, isPreflight } from './cors.ts'
 import type { Answer, Call, Dialect, ErrorPage } from './dialect.ts'
 import { patternOf, splitTarget } from './matching.ts'
-import { applies } from './router.ts'
+import { applies, undecided } from './router.ts'
 
 export interface FilterHost {
   readonly dialect: Dialect
@@ -32,7 +32,12 @@ export class Filters {
   request(call: Call, filters: readonly RouteFilter[], from = 0): Result {
     for (let index = from; index < filters.length; index++) {
       const filter = filters[index]!
-      const result = applies(filter, call) ? this.#run(filter, call) : undefined
+      let result: Result
+      try {
+        result = applies(filter, call) ? this.#run(filter, call) : undefined
+      } catch (error) {
+        return undecided(error)
+      }
       if (result instanceof Promise) return result.then((answer) => answer ?? this.request(call, filters, index + 1))
       if (result) return result
     }

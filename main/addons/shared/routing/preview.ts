@@ -4,7 +4,7 @@ import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { pinnedEndpoint } from './affinity.ts'
 import { endpointsOf, forcedBackend } from './balancer.ts'
 import type { Answer, Call } from './dialect.ts'
-import { applies, noBackend, resolveBackend, ruleProblem, startCall } from './router.ts'
+import { applies, noBackend, resolveBackend, ruleProblem, startCall, undecided } from './router.ts'
 import type { RunningProxy } from './running-proxies.ts'
 
 export interface PreviewedBackend {
@@ -38,7 +38,7 @@ export function previewRequest(
   // Only a password check is asynchronous, and a preview makes none.
   const run = (target: Call, filters: readonly RouteFilter[]) =>
     proxy.filters.request(target, filters) as Answer | undefined
-  let answer: Answer | undefined
+  let answer = call.answer
   const filters = call.filters.map((filter): Preview['filters'][number] => {
     const changesResponse = filter.type === 'response-headers' || filter.type === 'cors'
     if (!applies(filter, call)) return { filter, result: 'skipped' }
@@ -49,7 +49,12 @@ export function previewRequest(
   answer ??= ruleProblem(dialect, call.rule)
   if (answer) return { call, filters, answer, isForced: false, backends: [] }
   const rule = call.rule!
-  const forced = forcedBackend(call, rule, upstreams)
+  let forced: RouteBackend | undefined
+  try {
+    forced = forcedBackend(call, rule, upstreams)
+  } catch (error) {
+    return { call, filters, answer: undecided(error), isForced: false, backends: [] }
+  }
   const total = rule.backends.reduce((sum, { weight }) => sum + weight, 0)
   if (!forced && total <= 0) return { call, filters, answer: noBackend(dialect, rule), isForced: false, backends: [] }
   const backends = rule.backends.map((given): PreviewedBackend => {

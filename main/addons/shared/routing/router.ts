@@ -6,7 +6,9 @@ import type {
   RouteRule,
   RouteSource,
 } from '../../../../preload/contract/topics/routing.ts'
+import { MatchLimit } from '../../../api/machinery/regexp/bounded-regexp.ts'
 import type { HttpRequest } from '../../../kernel/http.ts'
+import { noteText } from '../../../kernel/not-simulated.ts'
 import { endpointsOf } from './balancer.ts'
 import type { Answer, Call, Dialect } from './dialect.ts'
 import type { Upstream, UpstreamSource } from './endpoints.ts'
@@ -19,7 +21,13 @@ export const serviceOf = ({ service }: RouteBackend): string => `${service.names
 
 export const applies = ({ when }: RouteFilter, call: Call): boolean => !when || !mismatchOf(when, call)
 
-/** Chooses the listener and rule. `listeners` are those of one port. */
+/** Answers a request for which a regular expression gave up, as nginx does. Throws any other error again. */
+export function undecided(error: unknown): Answer {
+  if (!(error instanceof MatchLimit)) throw error
+  return { outcome: 'not-simulated', status: 500, text: error.message, body: `${noteText(error)}\n` }
+}
+
+/** Chooses the listener and rule, or else sets the call's `answer`. `listeners` are those of one port. */
 export function startCall(
   dialect: Dialect,
   listeners: readonly RouteListener[],
@@ -59,10 +67,14 @@ export function startCall(
     requestId: undefined,
   }
   if (!listener) return call
+  try {
   const { host: virtualHost, rule } = selectRule(listener, call)
   const own = (!rule?.refusal && rule?.filters) || call.filters
   call.rule = rule
   call.filters = virtualHost?.filters ? [...virtualHost.filters, ...own] : own
+} catch (error) {
+call.answer = undecided(error)
+}
   return call
 }
 

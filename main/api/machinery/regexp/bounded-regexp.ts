@@ -1,3 +1,4 @@
+import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { Matcher } from './matcher.ts'
 import { parsePattern } from './syntax.ts'
 
@@ -5,12 +6,15 @@ import { parsePattern } from './syntax.ts'
 const burstMs = 100
 const characterMs = 0.002
 
-class MatchLimit extends Error {}
+/** A match was abandoned, so nobody knows whether the text matches. */
+export class MatchLimit extends NotSimulatedError {
+  constructor() {
+    super('a regular expression that backtracks this much', 'the match ends with an error')
+  }
+}
 
-/** A backtracking `RegExp` whose total work is linear in all the text it has seen. Past that, a match fails. */
+/** A backtracking `RegExp` whose total work is linear in all the text it has seen. Past that, it throws MatchLimit. */
 export class BoundedRegExp extends RegExp {
-  /** Whether any match was abandoned. */
-  limitReached = false
   readonly #matcher: Matcher
   #leftMs = burstMs
 
@@ -28,12 +32,6 @@ export class BoundedRegExp extends RegExp {
 
   override exec(text: string): RegExpExecArray | null {
     this.#leftMs = Math.min(burstMs, this.#leftMs + (text.length + 1) * characterMs)
-    try {
-      return this.#matcher.exec(text, 0)
-    } catch (error) {
-      if (!(error instanceof MatchLimit)) throw error
-      this.limitReached = true
-      return null
-    }
+    return this.#matcher.exec(text, 0)
   }
 }

@@ -51,19 +51,24 @@ export const proxyCommand: Command = {
   async run({ flags, factory, streams }) {
     const serveApiProxy =
       factory.connector.machine.serveApiProxy ?? (await import('../api-proxy.node.ts')).serveApiProxy
-    const { perlPattern } = await import('../../../api/machinery/linear-regexp.ts')
+    const { LinearRegExp } = await import('../../../api/machinery/linear-regexp.ts')
     const patterns = (name: string): RegExp[] =>
       flags
         .text(name)
         .split(',')
         .filter(Boolean)
-        .map((text) => perlPattern(text))
+        .map((text) => {
+          try {
+            return new LinearRegExp(text)
+          } catch (error) {
+            throw new CliError(`--${name}: ${(error as Error).message}`)
+          }
+        })
     const open = flags.bool('disable-filter')
     const address = flags.text('address')
     const unixSocket = flags.text('unix-socket') || undefined
     if (unixSocket !== undefined && flags.int('port') !== 8001)
       throw new CliError('cannot set --unix-socket and --port at the same time')
-    const accepted = patterns('accept-paths')
     const proxy = await serveApiProxy({
       address,
       port: flags.int('port'),
@@ -71,14 +76,8 @@ export const proxyCommand: Command = {
       ...(unixSocket === undefined ? {} : { unixSocket }),
       acceptHosts: open ? [/^/] : patterns('accept-hosts'),
       rejectMethods: open ? [] : patterns('reject-methods'),
-      rejectPaths: open
-        ? []
-        : [
-            ...patterns('reject-paths'),
-            ...(flags.changed('accept-paths')
-              ? [perlPattern(`^(?!${accepted.map((pattern) => `(?:${pattern.source.replace(/^\^/, '')})`).join('|')})`)]
-              : []),
-          ],
+      acceptPaths: open ? [/^/] : patterns('accept-paths'),
+      rejectPaths: open ? [] : patterns('reject-paths'),
       transport: factory.transport(),
     }).catch((error: NodeJS.ErrnoException) => {
       if (error instanceof NotSimulatedError) throw error

@@ -1,8 +1,8 @@
 import type { RouteTestResult } from '../../../../preload/contract/routing.ts'
 import type { RouteListener, RouteRule, VirtualHost } from '../../../../preload/contract/topics/routing.ts'
 import type { Call } from '../../../addons/shared/routing/dialect.ts'
-import { hostMatches, mismatchOf, selectHosts } from '../../../addons/shared/routing/matching.ts'
-import { sourceText } from '../../../addons/shared/routing/router.ts'
+import { hostMatches, mismatchOf, selectHosts, type Mismatch } from '../../../addons/shared/routing/matching.ts'
+import { sourceText, undecided } from '../../../addons/shared/routing/router.ts'
 import { hostMismatch, matchText, mismatchText } from '../../../addons/shared/routing/describe.ts'
 import type { ObjectCache } from '../../../api/kinds/object-cache.ts'
 import type { Entry } from './entries.ts'
@@ -75,7 +75,12 @@ function whyNot(call: Call, listener: RouteListener, host: VirtualHost, tried: V
   if (!hostMatches(host.hostname, call.host, listener.wildcards)) return [4, hostMismatch(host.hostname, call.host)]
   if (!hostMatches(listener.hostname, call.host))
     return [4, `its listener ${listener.name} takes only ${listener.hostname}`]
-  const mismatch = mismatchOf(rule.match, call, listener.wildcards)
+  let mismatch: Mismatch | undefined
+  try {
+    mismatch = mismatchOf(rule.match, call, listener.wildcards)
+  } catch (error) {
+    return [0, undecided(error).text]
+  }
   if (mismatch)
     return [mismatch.part === 'host' ? 4 : mismatch.part === 'path' ? 2 : 1, mismatchText(mismatch, rule.match, call)]
   if (listener !== call.listener)

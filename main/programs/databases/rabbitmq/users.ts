@@ -1,7 +1,8 @@
 import { perlPattern } from '../../../api/machinery/linear-regexp.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
-import { AmqpError } from './amqp-error.ts'
+import { MatchLimit } from '../../../api/machinery/regexp/bounded-regexp.ts'
+import { AmqpError, MissingFeature } from './amqp-error.ts'
 
 export const permissionKinds = ['configure', 'write', 'read'] as const
 export type PermissionKind = (typeof permissionKinds)[number]
@@ -45,7 +46,11 @@ function permits(pattern: string, name: string): boolean {
     if (patterns.size >= patternsMax) patterns.clear()
     patterns.set(pattern, (compiled = perlPattern(pattern)))
   }
-  return compiled.test(name)
+  try {
+    return compiled.test(name)
+  } catch (error) {
+    throw error instanceof MatchLimit ? new MissingFeature(error.feature) : error
+  }
 }
 
 /** Throws ACCESS_REFUSED if the user lacks the permission. The default exchange is checked as `amq.default`. */
