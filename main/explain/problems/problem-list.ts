@@ -63,7 +63,7 @@ export interface ProblemList {
   readonly placeholders: number
   /** What could not be read. It may be broken. */
   readonly unchecked: readonly { readonly resource: string; readonly message: string }[]
-  /** Set if a read failed, so that the absence of errors proves nothing. A forbidden kind does not count. */
+  /** Set if a read failed or a namespace is hidden, so that no errors proves nothing. A forbidden kind does not count. */
   readonly incomplete?: true | undefined
 }
 

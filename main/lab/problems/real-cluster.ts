@@ -21,6 +21,13 @@ function currentContext(kubeconfig: string | undefined): string {
   return name
 }
 
+/** The user asked about all namespaces, so an answer about one is incomplete. */
+const otherNamespaces = (namespace: string) => ({
+  plural: 'other namespaces',
+  message: `you may not list their pods; pass -n ${namespace} to check only this namespace`,
+  isFailure: true,
+})
+
 /** Reads a real cluster once. Its connection refuses every request but a GET, and drops the values of Secrets. */
 export async function realClusterProblems(
   { kubeconfig, context = currentContext(kubeconfig) }: ClusterChoice,
@@ -45,7 +52,8 @@ export async function realClusterProblems(
       throw new Error(`nothing could be listed on ${server}: ${gaps[0]?.message}`)
     if (namespace && snapshot.knows('Namespace') && !snapshot.get('Namespace', namespace))
       throw new LabUsageError(`${server} has no namespace "${namespace}"`)
-    return problemList(reportOf(snapshot, outage), { ...options, namespace }, gaps)
+    const unseen = namespace && !options.namespace ? [otherNamespaces(namespace)] : []
+    return problemList(reportOf(snapshot, outage), { ...options, namespace }, [...gaps, ...unseen])
   } finally {
     cluster.connection.close()
   }

@@ -168,7 +168,11 @@ test('what a user may not list is unchecked, and neither healthy nor missing', a
         config.contexts[0].context.namespace = 'team'
       }),
     )
-  const { code, stdout } = await problems(['--kubeconfig', ann])
+  expect(await problems(['--kubeconfig', ann])).toMatchObject({
+    code: 3,
+    stdout: expect.stringContaining('Not checked: other namespaces (you may not list their pods; pass -n team '),
+  })
+  const { code, stdout } = await problems(['--kubeconfig', ann, '-n', 'team'])
   expect(code).toBe(0)
   expect(stdout).toMatch(
     /^No problems in what could be read of namespace team\.\nNot checked: .*nodes.*secrets.*\(forbidden\)\n$/,
