@@ -150,7 +150,7 @@ Commands on a node refuse larger input than this:
 If a \`List\` is too large, split it into several YAML documents, or write it as JSON. In a
 ["This computer" tab](terminal.md#this-computer), kubectl reads manifests of any size.
 
-If an object contains an integer of 2^53 or more, Orrery rounds the integer and prints a note.
+Orrery refuses an object that contains an integer of 2^53 or more, except as a bound in a schema.
 
 ### Opened files
 

@@ -194,13 +194,13 @@ test('journalctl distinguishes boots', async () => {
   expect([await starts(''), await starts('-b'), await starts('-b -1')]).toEqual(['2', '1', '1'])
 })
 
-test('kubectl escapes table cells, and the API server notes a rounded integer', async () => {
+test('kubectl escapes table cells, and the API server refuses an integer that it would round', async () => {
   const event = { involvedObject: { namespace: 'default' }, message: 'a\u001b[2Jb\rc', metadata: { name: 'odd' } }
   await ok(`printf %s '${JSON.stringify({ apiVersion: 'v1', kind: 'Event', ...event })}' | kubectl create -f -`)
   expect(await ok('kubectl get event odd')).toMatch(/a\^\[\[2Jb\.\.\.$/)
   expect(await ok('kubectl events')).toContain('a^[[2Jb\\rc')
   const patch = `-p '{"spec":{"activeDeadlineSeconds":9223372036854775807}}'`
-  await ok(`kubectl create job long --image=busybox -- true; kubectl patch job long ${patch}`)
-  expect(lab.cluster.kernel.notes.list().entries.at(-1)?.instead).toBe('it is rounded to 9223372036854775000')
-  expect(await ok('kubectl get job long -o json')).toContain('"activeDeadlineSeconds": 9223372036854775000')
+  await ok('kubectl create job long --image=busybox -- true')
+  expect(await fails(`kubectl patch job long ${patch}`)).toContain('spec.activeDeadlineSeconds: Forbidden: orrery: ')
+  expect(lab.cluster.kernel.notes.list().entries.at(-1)?.feature).toBe('an integer of 2^53 or more')
 })

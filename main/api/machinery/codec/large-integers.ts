@@ -1,36 +1,46 @@
+/** Objects hold numbers as doubles, where Kubernetes has 64-bit integers. These find the ones that may have lost digits. */
 import type { Note } from '../../../kernel/not-simulated.ts'
 
-/** Objects hold numbers as doubles, where Kubernetes has 64-bit integers. Returns a note if one may have lost digits. */
-export function largeIntegerNote(value: unknown): Note | undefined {
-  const rounded = findLargeInteger(value)
-  if (rounded === undefined) return undefined
-  return {
-    feature: 'an integer of 2^53 or more',
-    instead: `it is rounded to ${rounded}`,
-    manual: 'limits.md#input-limits',
-  }
+export const largeIntegerNote: Note = {
+  feature: 'an integer of 2^53 or more',
+  instead: 'the object is refused; use a smaller number or a string',
+  manual: 'limits.md#input-limits',
 }
 
-function findLargeInteger(value: unknown): number | undefined {
-  // Past 2^64, Kubernetes has a double too.
-  if (typeof value === 'number') return Math.abs(value) >= 2 ** 53 && Math.abs(value) <= 2 ** 64 ? value : undefined
-  if (typeof value !== 'object' || value === null) return undefined
+/** Past 2^63, Kubernetes has a double too. */
+export const isLargeInteger = (value: unknown): value is number =>
+  typeof value === 'number' && Math.abs(value) >= 2 ** 53 && Math.abs(value) <= 2 ** 63
+
+/** The fields of each kind that lose nothing as doubles. */
+const doubles: ReadonlyMap<string | undefined, readonly string[]> = new Map([
+  // A schema's bounds are doubles in Kubernetes too.
+  ['CustomResourceDefinition', ['maximum', 'minimum', 'multipleOf']],
+  // This time in nanoseconds comes from the lab's clock, which has no more digits.
+  ['VolumeSnapshotContent', ['creationTime']],
+])
+
+/** Returns the path of a large integer in `object`. One that `stored` has too is accepted, so that it can be updated. */
+export function largeIntegerPath(kind: string | undefined, object: unknown, stored?: unknown): string | undefined {
+  const exempt = doubles.get(kind) ?? []
+  const isNew = (value: number): boolean => find(stored, exempt, (each) => each === value) === undefined
+  return find(object, exempt, isNew)?.replace(/^\./, '')
+}
+
+function find(value: unknown, exempt: readonly string[], isWanted: (value: number) => boolean): string | undefined {
+  if (typeof value !== 'object' || value === null) return isLargeInteger(value) && isWanted(value) ? '' : undefined
   if (Array.isArray(value)) {
-    for (const item of value) {
-      const found = findLargeInteger(item)
-      if (found !== undefined) return found
+    for (let index = 0; index < value.length; index++) {
+      const rest = find(value[index], exempt, isWanted)
+      if (rest !== undefined) return `[${index}]${rest}`
     }
     return undefined
   }
   for (const key in value) {
     const item = (value as Record<string, unknown>)[key]
-    if (typeof item === 'string') continue
-    // A schema's bounds are doubles in Kubernetes too, and managed fields have no numbers.
-    if (key === 'managedFields' || ((key === 'maximum' || key === 'minimum') && 'type' in value)) continue
-    // A CSI snapshot's time in nanoseconds comes from the lab's clock, so it had no more digits to lose.
-    if (key === 'creationTime' && 'snapshotHandle' in value) continue
-    const found = findLargeInteger(item)
-    if (found !== undefined) return found
+    // Managed fields are large, and have no numbers.
+    if (typeof item === 'string' || key === 'fieldsV1') continue
+    const rest = find(item, exempt, isWanted)
+    if (rest !== undefined && !(rest === '' && exempt.includes(key))) return `.${key}${rest}`
   }
   return undefined
 }

@@ -4,6 +4,8 @@
  * times are canonicalized. Type mismatches fail with encoding/json's messages. The input is never mutated, and
  * canonical parts are shared.
  */
+import { noteText } from '../../../kernel/not-simulated.ts'
+import { isLargeInteger, largeIntegerNote } from './large-integers.ts'
 import { extensibleCopy, isObject, setOwn } from '../json-value.ts'
 import type { JsonObject } from '../json-value.ts'
 import { canonicalQuantity, quantityError } from '../quantity.ts'
@@ -388,6 +390,7 @@ const quantityCountMax = 5000
 const quantityLengthMax = 64
 
 function quantity(value: unknown): string {
+  if (isLargeInteger(value)) throw new DecodeError(noteText(largeIntegerNote))
   const text = typeof value === 'string' ? value : JSON.stringify(value)
   let canonical = quantities.get(text)
   if (canonical !== undefined) return canonical

@@ -3,7 +3,7 @@ import { pathsOf } from '../../host-paths.ts'
 import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { isRemote, parseRemote } from '../kustomize/remote.ts'
-import { noteLargeInteger } from '../printing/large-integers.ts'
+import { refuseLargeInteger } from '../printing/large-integers.ts'
 
 /** `kubectl kustomize`. The -k flag of other commands uses this file too. */
 export const kustomizeCommand: Command = {
@@ -86,7 +86,7 @@ export async function kustomizeText(
       path,
       folder,
       (line) => streams.err(line),
-      (object) => noteLargeInteger(streams, object),
+      refuseLargeInteger,
     )
   const local = paths.resolve(environment.workingFolder, folder)
   return !isRemote(folder) || connector.kindOfPath(local) ? build(local) : remote(folder, build)

@@ -9,7 +9,7 @@ import { customColumns, customColumnsOfFile } from './custom-columns.ts'
 import { goTemplatePrinter } from './go-template.ts'
 import { inheritStructOrder, printJson } from './go-json.ts'
 import { printYaml } from './go-yaml.ts'
-import { noteLargeInteger } from './large-integers.ts'
+import { refuseLargeInteger } from './large-integers.ts'
 import { printKyaml } from './kyaml.ts'
 import { compileJsonPath, printJsonPath, type JsonPathTemplate } from './json-path.ts'
 import { fileLines, fileText } from '../../common/file-text.ts'
@@ -78,7 +78,7 @@ export function objectPrinter(
   const print = formatPrinter(context, known)
   if (!print || context.flags.text('output') === 'name') return print
   return (object) => {
-    noteLargeInteger(context.streams, object)
+    refuseLargeInteger(object)
     return print(object)
   }
 }

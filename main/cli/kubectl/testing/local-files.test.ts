@@ -137,10 +137,10 @@ it('labels an object without metadata', async () => {
   expect(out).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    a: b\n')
 })
 
-it.each(['label --local -f m.yaml a=b -o json', 'kustomize .'])('%s notes a rounded integer', async (line) => {
+it.each(['label --local -f m.yaml a=b -o json', 'kustomize .'])('%s refuses an integer that it would round', async (line) => {
   const errorFor = async (value: string) =>
     (await run(line, { 'm.yaml': manifest(value), 'kustomization.yaml': 'resources: [m.yaml]' })).err
-  expect(await errorFor('9007199254740993')).toContain('is not simulated: it is rounded to 9007199254740992')
+  expect(await errorFor('9007199254740993')).toContain('is not simulated: the object is refused')
   expect(await errorFor('[9007199254740991, "9007199254740993", 1e30]')).toBe('')
 })
 

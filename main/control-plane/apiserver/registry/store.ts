@@ -41,7 +41,7 @@ import type { StoreHooks } from './store-hooks.ts'
 import type { View } from './view.ts'
 import type { Leases } from './leases.ts'
 import { exceededLimit } from '../storage/object-limit.ts'
-import { largeIntegerNote } from '../../../api/machinery/codec/large-integers.ts'
+import { largeIntegerErrors } from './large-integers.ts'
 import { noteText, type Note } from '../../../kernel/not-simulated.ts'
 import { withPrivilegedPolicy } from '../../../api/kinds/core/container/privileged-policy.ts'
 import { newErrors, roundAmounts, type Precedent } from './ratcheting.ts'
@@ -231,6 +231,7 @@ export class Store {
       const errors = strategy.anyMetadata ? [] : validateMetadata(metadata, this.kind.namespaced, strategy, object)
       if (strategy.validate)
         errors.push(...this.#validate(context, object, undefined, () => strategy.validate!(object)))
+      errors.push(...largeIntegerErrors(context, this.kind, object))
       this.#throwInvalid(context, metadata.name ?? '', errors, object)
       if (strategy.anyMetadata || strategy.anyGenerateName)
         this.#throwInvalid(context, metadata.name ?? '', validateMetadata(metadata, this.kind.namespaced, commonRules))
@@ -376,9 +377,9 @@ export class Store {
       const errors = validateMetadataUpdate(object.metadata, old.metadata, this.kind.namespaced, strategy, object)
       if (endpoint.validateUpdate)
         errors.push(...this.#validate(context, object, old, () => endpoint.validateUpdate!(object, old)))
+      errors.push(...largeIntegerErrors(context, this.kind, object, old))
       this.#throwInvalid(context, name, errors, object, old)
       if (plan.subresource === '') this.#warn(context, object, old)
-      else this.#note(context, largeIntegerNote((object as { status?: unknown }).status))
       strategy.canonicalize?.(object)
       if (plan.reviewed !== 'done') await this.#parts.admission.validate(attributes)
       if (isUnchanged(object, old) && !this.#isStale(current)) return { object: this.#shown(old), created: false }
@@ -498,11 +499,9 @@ export class Store {
   #warn(context: RequestContext, object: KubeObject, old: KubeObject | undefined): void {
     for (const warning of this.#strategy.warnings?.(object, old) ?? []) context.warnings.add(warning)
     for (const note of this.#strategy.notSimulated?.(object, old) ?? []) this.#note(context, note)
-    this.#note(context, largeIntegerNote(object))
   }
 
-  #note(context: RequestContext, note: Note | undefined): void {
-    if (!note) return
+  #note(context: RequestContext, note: Note): void {
     this.#parts.process.notSimulated(note.feature, note.instead, { manual: note.manual, silent: true })
     context.warnings.add(noteText(note))
   }
