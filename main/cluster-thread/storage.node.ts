@@ -10,25 +10,8 @@ import { appliedFolder } from './disk-storage/applied-position.node.ts'
 import { redoLogFolder } from './disk-storage/redo-log.node.ts'
 import { isDiskName } from './disk-storage/redo-records.node.ts'
 import type { StoredDisks } from './disk-storage/stored-disks.node.ts'
-import { revisionFloorFile, untrustedFile } from './storage-layout.ts'
-import type { FromThread, ThreadOptions } from './thread.ts'
-
-/** Wraps the transport to external webhooks, so that an untrusted lab's calls are refused. */
-export function guardedTransport(
-  { folder, disks, untrustedLesson, isReplay }: ThreadOptions,
-  perform: OutboundTransport,
-): OutboundTransport {
-  const refuse = (problem: string): ReturnType<OutboundTransport> => Promise.resolve({ problem })
-  if (isReplay) return () => refuse('a replay makes no outside calls; run the webhook as a Service in the lab')
-  if (untrustedLesson)
-    return () => refuse('a lesson from a folder makes no outside calls; run the webhook as a Service in the lab')
-  const problem =
-    disks === undefined
-      ? 'a branch of an imported lab makes no outside calls; allow them for that lab under Labs, and branch again'
-      : 'an imported lab makes no outside calls until you allow them, under Labs or with ' +
-        `"orrery lab trust ${basename(folder)}"`
-  return (call) => (existsSync(join(folder, untrustedFile)) ? refuse(problem) : perform(call))
-}
+import { revisionFloorFile } from './storage-layout.ts'
+import type { FromThread } from './thread.ts'
 
 /** The disks in a stored lab's folder. */
 export function storedDisks(disks: string, { backingOf }: StoredDisks): DiskStore {

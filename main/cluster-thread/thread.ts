@@ -8,6 +8,7 @@ import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-regis
 import type { ReplayPlan, ReplayRefusal } from '../experiments/replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
 import type { HostAccess } from './listeners/host-sockets.node.ts'
+import type { CallPermit } from './outside-calls.node.ts'
 
 export interface RehearsalStart {
   readonly run: RehearsalRun
@@ -34,8 +35,10 @@ export interface ThreadOptions {
   /** Start with workloads stopped. */
   readonly safe: boolean
   readonly unknownImages: UnknownImagePolicy
-  /** The lab runs a lesson from a folder, so it may not call external webhooks. */
+  /** The lab runs a lesson from a folder. */
   readonly untrustedLesson?: boolean
+  /** The API server calls servers on this computer without consent. */
+  readonly isLoopbackOpen?: boolean
   /** The lab is a rehearsal's replay or a branch of one: it is untrusted too, and its cluster's keys are not secret. */
   readonly isReplay?: boolean
   /** The user's settings, for the port's policy. If absent, the port accepts only the lab's own credentials. */
@@ -75,9 +78,16 @@ export type DownloadReply =
   | { readonly type: 'download-prompt'; readonly id: number }
   | { readonly type: 'download-result'; readonly id: number; readonly result: DownloadResult }
 
+export interface CallReply {
+  readonly type: 'call-permit'
+  readonly id: number
+  readonly permit: CallPermit
+}
+
 export type ToThread =
   | { readonly type: 'frame'; readonly frame: WindowFrame }
   | DownloadReply
+  | CallReply
   | { readonly type: 'download-granted'; readonly origin: string }
   /** `containersLimitMs` is the real time that a stored lab's containers get. */
   | { readonly type: 'stop'; readonly containersLimitMs: number }
@@ -110,6 +120,8 @@ export type FromThread =
   | { readonly type: 'progress'; readonly progress: string; readonly cause?: string; readonly causeProcessId?: string }
   | { readonly type: 'download'; readonly id: number; readonly request: DownloadRequest }
   | { readonly type: 'download-cancel'; readonly id: number }
+  /** The API server wants to call a real server. */
+  | { readonly type: 'call'; readonly id: number; readonly url: string }
   | { readonly type: 'replaying'; readonly progress: BranchProgress }
   /** The branch or replay is live. */
   | { readonly type: 'branched'; readonly moment: ExactMoment }

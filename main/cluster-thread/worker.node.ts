@@ -28,12 +28,12 @@ import { withProblemsCall } from './problems-service.node.ts'
 import { threadDownloads } from './downloads.node.ts'
 import { GatedFrames } from './gated-frames.node.ts'
 import { limitHeapGrowth } from './heap-growth.node.ts'
+import { outsideCalls } from './outside-calls.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
 import {
   damageFailure,
   gatedTransport,
-  guardedTransport,
   readRevisionFloor,
   storedDisks,
   withStorageCalls,
@@ -110,7 +110,7 @@ async function run(): Promise<void> {
   const downloads = threadDownloads(post)
   const publish: PublishPort = (machine, to) =>
     branch?.isSealed ? { port: Promise.resolve(withheldPort), close: () => {} } : publishPort(cluster, machine, to)
-  const outbound = guardedTransport(options, gatedTransport(outside.perform, stored))
+  const outbound = outsideCalls(post, gatedTransport(outside.perform, stored), options.isLoopbackOpen === true)
   const { folder, settingsPath } = options
   const portPolicy = settingsPath === undefined ? undefined : new StoredPortPolicy(folder, settingsPath, warn)
   const cluster: Cluster = new Cluster({
@@ -130,8 +130,7 @@ async function run(): Promise<void> {
     unknownImages: options.unknownImages,
     publishPort: branch?.deferring(publish) ?? publish,
     download: downloads.download,
-    performOutbound: (call) =>
-      branch?.isSealed ? Promise.resolve({ problem: 'a trial makes no outside calls' }) : outbound(call),
+    performOutbound: outbound.perform,
     outputGate: stored?.gate,
     commandGate: stored?.commandGate,
     revisionFloor,
@@ -162,6 +161,7 @@ async function run(): Promise<void> {
     return port.close()
   }
   if (branch?.isSealed) downloads.close('a trial makes no downloads')
+  if (branch?.isSealed) outbound.close('a trial makes no outside calls')
   if (reached && stored) {
     clock?.save(cluster.kernel.now())
     await stored.settle()
@@ -195,9 +195,11 @@ async function run(): Promise<void> {
       frames.note(message.frame)
       window.receive(message.frame)
     } else if (message.type === 'download-granted') cluster.network.downloads.granted(message.origin)
+    else if (message.type === 'call-permit') outbound.receive(message)
     else if (message.type !== 'stop') downloads.receive(message)
     else {
       downloads.close()
+      outbound.close()
       recording.close()
       void Promise.resolve(sockets?.close())
         .then(() => stop(cluster, message.containersLimitMs, options.stoppedFlag))

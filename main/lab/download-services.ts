@@ -13,15 +13,15 @@ interface DownloadServices {
 
 /** The window's view of the gate of whichever lab it shows. */
 export function downloadServices(current: CurrentLab<Lab>): DownloadServices {
-  const change = (work: (consent: Consent) => void): Promise<null> =>
-    Promise.resolve(current.lab.gate.consent)
+  const change = (isCall: boolean | undefined, work: (consent: Consent) => void): Promise<null> =>
+    Promise.resolve(isCall ? current.lab.gate.callConsent : current.lab.gate.consent)
       .then(work)
       .then(() => null, rethrow)
   return {
     calls: {
-      'downloads.answer': ({ origin, answer }) => change((consent) => consent.answer(origin, answer)),
-      'downloads.allow': ({ origins, scope }) => change((consent) => consent.allow(origins, scope)),
-      'downloads.revoke': ({ origin }) => change((consent) => consent.revoke(origin)),
+      'downloads.answer': ({ origin, answer, isCall }) => change(isCall, (consent) => consent.answer(origin, answer)),
+      'downloads.allow': ({ origins, scope, isCall }) => change(isCall, (consent) => consent.allow(origins, scope)),
+      'downloads.revoke': ({ origin, isCall }) => change(isCall, (consent) => consent.revoke(origin)),
       'downloads.cacheUsage': async () => ({
         bytes: (await current.lab.gate.cache?.usage()) ?? 0,
         bytesMax: cacheBytesMax,
@@ -31,12 +31,12 @@ export function downloadServices(current: CurrentLab<Lab>): DownloadServices {
     streams: {
       'downloads.state': (_, emit) => {
         let { lab } = current
-        let detach = lab.gate.consent.listen(emit)
+        let detach = lab.gate.listen(emit)
         const unsubscribe = current.onChange(() => {
           if (current.lab === lab) return
           detach()
           lab = current.lab
-          detach = lab.gate.consent.listen(emit)
+          detach = lab.gate.listen(emit)
         })
         return () => {
           unsubscribe()

@@ -210,7 +210,7 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     unknownImages: flags.unknownImages,
     port: flags.port,
     speed: flags.speed,
-    downloads: { ...flags.downloads, temporaryCache: flags.ephemeral },
+    downloads: { ...flags.downloads, temporaryCache: flags.ephemeral, opensLoopback: flags.headless },
     host,
     launchedAt,
     ...(flags.kubeconfig === undefined ? {} : { kubeconfigPath: flags.kubeconfig }),

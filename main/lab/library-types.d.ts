@@ -10,6 +10,8 @@ export interface StartLabOptions {
   readonly cloud?: boolean
   /** Origins that the lab may download from, such as `'https://k8s.io'`. */
   readonly allowDownloads?: readonly string[]
+  /** Origins beyond this computer that webhooks, OIDC and aggregated APIs may send data to. */
+  readonly allowCalls?: readonly string[]
   /** `--mirror`: base URLs by the origin that they serve. */
   readonly mirrors?: Readonly<Record<string, string>>
   /** `'placeholder'` runs images that are neither built in nor downloaded as placeholders. */

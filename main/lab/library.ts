@@ -19,6 +19,7 @@ const optionNames = [
   'cloud',
   'kubernetesVersion',
   'allowDownloads',
+  'allowCalls',
   'mirrors',
   'unknownImages',
   'addons',
@@ -31,6 +32,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<TestLab> 
     if (!optionNames.includes(name)) throw new TypeError(`unknown option "${name}"; use ${optionNames.join(', ')}`)
     if (value === undefined || value === false || name === 'addons') return []
     if (name === 'allowDownloads') return [value].flat().map((origin) => `--allow-downloads=${origin}`)
+    if (name === 'allowCalls') return [value].flat().map((origin) => `--allow-calls=${origin}`)
     if (name === 'kubernetesVersion') return `--kubernetes-version=${value}`
     if (name === 'unknownImages') return `--unknown-images=${value}`
     if (name === 'mirrors') return Object.entries(value as object).map(([origin, url]) => `--mirror=${origin}=${url}`)

@@ -95,7 +95,8 @@ async function send(name: string, request: AddonRequest): Promise<AddonState[]> 
   const holder = lockHolder(homeFolder(), name)
   if (holder !== undefined) return (await askHolder(folder, name, holder, request)).addons ?? []
   const flags = (await parseServeFlags([`--lab=${name}`, '--headless'])) as ServeFlags
-  const lab = new Lab(labOptionsOf(flags, 'server', Date.now()))
+  // The user did not ask for a headless lab, so its webhooks get no access to this computer.
+  const lab = new Lab({ ...labOptionsOf(flags, 'server', Date.now()), downloads: {} })
   try {
     await lab.start()
     return await performAddonRequest(lab, request)

@@ -17,6 +17,8 @@ export interface Settings {
   readonly welcomed?: boolean
   /** Origins that labs may always download from. */
   readonly allowedDownloads?: readonly string[]
+  /** Origins that the API servers of labs may always send data to. */
+  readonly allowedCalls?: readonly string[]
   /** Every lab's port refuses tokens and certificates that the lab's own keys did not sign. */
   readonly labCredentialsOnly?: boolean
   /** What the user's AI assistant may do. Read it with `assistantAccess`. */
@@ -27,7 +29,7 @@ export interface Settings {
   readonly layout?: Readonly<Record<string, number | boolean | string>>
 }
 
-type ListName = 'allowedDownloads' | 'expectedDenials'
+type ListName = 'allowedDownloads' | 'allowedCalls' | 'expectedDenials'
 
 /**
  * Null removes a key. `layout` and the lists change by entry, so that windows keep each other's entries: null removes
@@ -39,7 +41,7 @@ export type SettingsChange = { readonly [K in Exclude<keyof Settings, ListName |
 
 export const expectedDenialEntry = (lab: string, denial: string): string => `${lab}: ${denial}`
 
-export const isListName = (key: string): key is ListName => key === 'allowedDownloads' || key === 'expectedDenials'
+export const isListName = (key: string): key is ListName => key === 'allowedDownloads' || key === 'allowedCalls' || key === 'expectedDenials'
 
 /** Any value but false closes it, so that a mistake leaves the port closed. */
 export const closesPort = (settings: Settings): boolean => (settings.labCredentialsOnly ?? false) !== false

@@ -40,7 +40,7 @@ export function labLike(original: Lab, { name, lesson, headless }: BranchIdentit
 export function inheritPermissions(branch: Lab, original: Lab): void {
   if (existsSync(join(original.folder, untrustedFile))) writePrivate(join(branch.folder, untrustedFile), '')
   copyPortAccess(original.folder, branch.folder)
-  branch.gate.consent.inherit(original.gate.consent)
+  branch.gate.inherit(original.gate)
 }
 
 /** Stops a lab that never became a branch, and removes its files. */

@@ -15,6 +15,11 @@ export function isPublicAddress(text: string): boolean {
   return address.range() === 'unicast' && address.match(globalUnicast)
 }
 
+/** No webhook runs at such an address, but a cloud's metadata service does. */
+export function isUnreachableByCalls(text: string): boolean {
+  return ['linkLocal', 'multicast', 'broadcast'].includes(ipaddr.process(text).range())
+}
+
 /** VPN clients in fake-IP mode, such as Clash, sing-box and Surge, answer every name from this range. */
 export function isFakeIp(text: string): boolean {
   return isIP(text) === 4 && ipaddr.parse(text).match(fakeIpRange)

@@ -4,14 +4,30 @@ import type {
   DownloadRule,
   DownloadsState,
 } from '../../../preload/contract/downloads.ts'
-import type { Settings } from '../../../preload/contract/settings.ts'
 import type { DownloadRequest } from '../../kernel/downloads.ts'
 import type { SettingsFile } from '../store/settings-file.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { coversRedirect, parseOrigin, redirectHostsOf, webUrl } from './origins.ts'
 import { Refusal } from './refusal.ts'
 
+/** Consent to download from an origin never covers calls to it, which send the lab's data. */
+const purposes = {
+  download: {
+    setting: 'allowedDownloads',
+    where: 'allow them in Settings > Downloads',
+    flag: '--allow-downloads',
+    what: (origin: string): string => `downloads from ${origin}`,
+  },
+  call: {
+    setting: 'allowedCalls',
+    where: "allow them when the lab's window asks",
+    flag: '--allow-calls',
+    what: (origin: string): string => `calls that send data to ${origin}`,
+  },
+} as const
+
 export interface ConsentOptions {
+  readonly purpose: keyof typeof purposes
   readonly allow: readonly string[]
   readonly mirrors: ReadonlyMap<string, string>
   /** The settings file that keeps "always" rules. */
@@ -72,7 +88,7 @@ export class Consent {
     }
   }
 
-  /** Resolves when `url` may be downloaded, or throws a Refusal. `from` is the origin that redirected to it. */
+  /** Resolves when `url` may be requested, or throws a Refusal. `from` is the origin that led to it. */
   async require(
     url: URL,
     from: string | undefined,
@@ -80,19 +96,22 @@ export class Consent {
     { signal, onPrompt }: { readonly signal: AbortSignal; readonly onPrompt: () => void },
   ): Promise<void> {
     const { origin } = url
-    if (!this.#denied.has(origin) && this.#allows(origin, from, request.command)) return
+    const { what, where, flag } = purposes[this.#options.purpose]
+    const followsRedirects = this.#options.purpose === 'download'
+    if (!this.#denied.has(origin) && this.#allows(origin, followsRedirects ? from : undefined, request.command)) return
     let answer: DownloadAnswer | undefined = this.#denied.has(origin) ? 'deny' : undefined
     if (!answer && request.prompt !== false && this.#windows.size > 0) {
       onPrompt()
       const redirect = from === undefined || from === origin ? {} : { redirectedFrom: from }
-      const about = { origin, url: url.href, requester: request.requester, redirectHosts: redirectHostsOf(origin) }
+      const redirectHosts = followsRedirects ? redirectHostsOf(origin) : []
+      const about = { origin, url: url.href, requester: request.requester, redirectHosts }
       answer = await this.#ask({ ...about, ...redirect }, signal)
     }
     if (answer === 'deny')
-      throw new Refusal('denied', origin, `you denied downloads from ${origin}; change that in Settings > Downloads`)
+      throw new Refusal('denied', origin, `you denied ${what(origin)}; change that in Settings > Downloads`)
     if (answer === undefined) {
-      const remedy = `allow them in Settings > Downloads, or start Orrery with --allow-downloads ${origin}`
-      throw new Refusal('no-consent', origin, `downloads from ${origin} are not allowed; ${remedy}`)
+      const remedy = `${where}, or start Orrery with ${flag} ${origin}`
+      throw new Refusal('no-consent', origin, `${what(origin)} are not allowed; ${remedy}`)
     }
     if (answer === 'once' && request.command !== undefined) this.#allowCommand(request.command, origin)
   }
@@ -124,7 +143,6 @@ export class Consent {
     this.#changed()
   }
 
-  /** A branch starts with the answers that its original got for this session. */
   inherit(original: Consent): void {
     for (const origin of original.#session) this.#session.add(origin)
     for (const origin of original.#denied) this.#denied.add(origin)
@@ -155,16 +173,21 @@ export class Consent {
     const { origin } = prompt
     signal.throwIfAborted()
     if (!this.#prompts.has(origin) && this.#prompts.size >= promptsMax)
-      throw new Refusal('busy', origin, `${promptsMax} downloads are waiting for consent; answer them in the window`)
+      throw new Refusal('busy', origin, `${promptsMax} ${this.#options.purpose}s are waiting for consent; answer them in the window`)
     const open = this.#prompts.get(origin) ?? { prompt, waiting: new Set() }
     this.#prompts.set(origin, open)
     return new Promise((resolve) => {
-      open.waiting.add(resolve)
-      signal.addEventListener('abort', () => {
-        resolve(undefined)
-        open.waiting.delete(resolve)
+      const finish = (answer: DownloadAnswer | undefined): void => {
+        signal.removeEventListener('abort', cancel)
+        resolve(answer)
+      }
+      const cancel = (): void => {
+        finish(undefined)
+        open.waiting.delete(finish)
         if (open.waiting.size === 0 && this.#prompts.get(origin) === open) this.#settle(origin, undefined)
-      })
+      }
+      open.waiting.add(finish)
+      signal.addEventListener('abort', cancel)
       this.#changed()
     })
   }
@@ -177,11 +200,12 @@ export class Consent {
 
   /** Read each time: the processes of other labs share the file. */
   #saved(): string[] {
-    return originsIn(this.#options.settings?.get() ?? {})
+    return originsIn(this.#options.settings?.get()[purposes[this.#options.purpose].setting])
   }
 
   #save(change: (saved: readonly string[]) => string[]): void {
-    this.#options.settings?.update((saved) => ({ allowedDownloads: change(originsIn(saved)) }))
+    const { setting } = purposes[this.#options.purpose]
+    this.#options.settings?.update((saved) => ({ [setting]: change(originsIn(saved[setting])) }))
   }
 
   #changed(): void {
@@ -191,7 +215,7 @@ export class Consent {
   }
 }
 
-function originsIn({ allowedDownloads }: Settings): string[] {
+function originsIn(saved: unknown): string[] {
   const isOrigin = (each: unknown): each is string => typeof each === 'string' && webUrl(each)?.origin === each
-  return Array.isArray(allowedDownloads) ? allowedDownloads.filter(isOrigin) : []
+  return Array.isArray(saved) ? saved.filter(isOrigin) : []
 }

@@ -5,11 +5,14 @@ import { parseMirrorUrl, parseOrigin } from './origins.ts'
 /** For `parseArgs`. */
 export const downloadFlagOptions = {
   'allow-downloads': { type: 'string', multiple: true },
+  'allow-calls': { type: 'string', multiple: true },
   mirror: { type: 'string', multiple: true },
 } as const
 
 export const downloadFlagsUsage = `  --allow-downloads ORIGIN,...
                        download from these origins without asking, such as https://k8s.io,docker.io
+  --allow-calls ORIGIN,...
+                       let webhooks and the like send the lab's data to these origins without asking
   --mirror ORIGIN=URL  serve an origin from another server, which also allows it (repeatable)`
 
 /** Throws LabUsageError, naming the flag. */
@@ -23,6 +26,7 @@ export function parseDownloadFlags(values: Readonly<Record<string, unknown>>): D
   }
   return {
     allow: each('allow-downloads', (list) => list.split(',').map(parseOrigin)).flat(),
+    allowCalls: each('allow-calls', (list) => list.split(',').map(parseOrigin)).flat(),
     mirrors: Object.fromEntries(each('mirror', parseMirror)),
   }
 }

@@ -412,6 +412,7 @@ describe('flags', () => {
     const values = { 'allow-downloads': ['K8s.io, http://a.org:80/', 'docker.io'], mirror: ['k8s.io=http://m:1/a=b/'] }
     expect(parseDownloadFlags(values)).toEqual({
       allow: ['https://k8s.io', 'http://a.org', 'https://registry-1.docker.io'],
+      allowCalls: [],
       mirrors: { 'https://k8s.io': 'http://m:1/a=b' },
     })
   })

@@ -1,8 +1,8 @@
 import { lookup } from 'node:dns/promises'
 import { request as httpRequest, type Agent, type IncomingMessage } from 'node:http'
 import { request as httpsRequest, type RequestOptions } from 'node:https'
-import { isIP, type LookupFunction } from 'node:net'
 import { createSecureContext, type SecureContext } from 'node:tls'
+import { pinnedLookup } from '../../kernel/pinned-lookup.node.ts'
 import { loginEnvironment } from '../host/login-environment.ts'
 import { bypassesProxy, proxyFor } from '../host/proxy.ts'
 import { systemCertificates } from '../host/system-certificates.ts'
@@ -60,7 +60,7 @@ export function hostTransport(environment: () => Promise<NodeJS.ProcessEnv> = lo
         signal,
         ...tls,
         agent: proxy === undefined ? false : await proxyAgent(proxy, isSecure, tls),
-        ...(addresses && proxy === undefined && { lookup: pinned(addresses) }),
+        ...(addresses && proxy === undefined && { lookup: pinnedLookup(addresses) }),
       }
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         const sent = (isSecure ? httpsRequest : httpRequest)(url, options, resolve)
@@ -74,11 +74,6 @@ export function hostTransport(environment: () => Promise<NodeJS.ProcessEnv> = lo
       return { status: response.statusCode ?? 0, headers: response.headers, body: response }
     },
   }
-}
-
-function pinned(addresses: readonly string[]): LookupFunction {
-  const all = addresses.map((address) => ({ address, family: isIP(address) }))
-  return (_, options, done) => (options.all ? done(null, all) : done(null, all[0]!.address, all[0]!.family))
 }
 
 async function proxyAgent(proxy: string, isSecure: boolean, tls: { secureContext?: SecureContext }): Promise<Agent> {

@@ -290,6 +290,7 @@ export class Lab {
       safe: this.safe,
       unknownImages: this.options.unknownImages ?? 'ask',
       untrustedLesson: this.options.untrustedLesson,
+      isLoopbackOpen: this.gate.isLoopbackOpen(),
       exam: this.options.exam,
       headless: this.options.headless,
       settingsPath: this.#settingsPath,

@@ -1,21 +1,22 @@
 <script setup lang="ts">
-import { Download } from '@lucide/vue'
+import { Download, Upload } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { DownloadAnswer } from '../../../preload/contract/downloads.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useDownloads } from './downloads.ts'
 
-/** Asks for consent to a download. It takes no focus, so that typing in the terminal cannot answer it. */
+/** Asks for consent to a download, or to calls that send data. It takes no focus, so that typing in the terminal cannot answer it. */
 const downloads = useDownloads()
 const toasts = useToasts()
 const prompt = computed(() => downloads.prompts[0])
+const isForThisLab = computed(() => downloads.untrusted || prompt.value?.isCall === true)
 
 /** A double click must not answer the next prompt too. */
 const armMs = 400
 const armed = ref(false)
 watch(
-  () => prompt.value?.origin,
+  () => `${prompt.value?.isCall} ${prompt.value?.origin}`,
   (_, __, onCleanup) => {
     armed.value = false
     const timer = setTimeout(() => (armed.value = true), armMs)
@@ -26,7 +27,8 @@ watch(
 
 function answer(choice: DownloadAnswer): void {
   if (!prompt.value) return
-  call('downloads.answer', { origin: prompt.value.origin, answer: choice }).catch((error: unknown) =>
+  const { origin, isCall } = prompt.value
+  call('downloads.answer', { origin, isCall, answer: choice }).catch((error: unknown) =>
     toasts.failure('The answer was not saved', error),
   )
   document.querySelector<HTMLElement>('[data-session] .xterm textarea')?.focus()
@@ -34,17 +36,23 @@ function answer(choice: DownloadAnswer): void {
 </script>
 
 <template>
-  <section v-if="prompt" class="download-prompt" aria-label="Download request">
-    <Download :size="18" class="icon" aria-hidden="true" />
+  <section v-if="prompt" class="download-prompt" :aria-label="prompt.isCall ? 'Request to send data' : 'Download request'">
+    <component :is="prompt.isCall ? Upload : Download" :size="18" class="icon" aria-hidden="true" />
     <div role="alert" class="words">
       <p class="title">
-        Allow downloads from <span class="fact">{{ prompt.origin }}</span>?
+        {{ prompt.isCall ? 'Let this lab send data to' : 'Allow downloads from' }} <span class="fact">{{ prompt.origin }}</span>?
         <span v-if="downloads.prompts.length > 1" class="second more">1 of {{ downloads.prompts.length }}</span>
       </p>
       <p class="second request" :title="prompt.url">
-        {{ prompt.requester }} is waiting for <span class="fact selectable">{{ prompt.url }}</span>
+        {{ prompt.requester }} {{ prompt.isCall ? 'wants to call' : 'is waiting for' }} <span class="fact selectable">{{ prompt.url }}</span>
       </p>
-      <p v-if="prompt.redirectedFrom" class="second note">Redirected from {{ prompt.redirectedFrom }}.</p>
+      <p v-if="prompt.isCall" class="second note">
+        The server would get the lab’s objects, which can include Secrets and tokens. Branches, Try the fix and Find the
+        change would call it too.
+      </p>
+      <p v-if="prompt.redirectedFrom" class="second note">
+        {{ prompt.isCall ? 'This private address is that of' : 'Redirected from' }} {{ prompt.redirectedFrom }}.
+      </p>
       <p v-if="prompt.redirectHosts.length > 0" class="second note">
         Includes its redirects to {{ prompt.redirectHosts.join(', ') }}.
       </p>
@@ -54,17 +62,26 @@ function answer(choice: DownloadAnswer): void {
     </div>
     <div class="buttons">
       <button class="button" :disabled="!armed" title="Until this lab is closed" @click="answer('deny')">Deny</button>
-      <button class="button" :disabled="!armed" title="For this command only" @click="answer('once')">
+      <button v-if="!prompt.isCall" class="button" :disabled="!armed" title="For this command only" @click="answer('once')">
         Allow once
+      </button>
+      <button
+        v-else-if="!downloads.untrusted"
+        class="button"
+        :disabled="!armed"
+        title="In all your labs. You can revoke this in Settings"
+        @click="answer('always')"
+      >
+        Always allow
       </button>
       <button
         class="button"
         :class="{ primary: armed }"
         :disabled="!armed"
         title="You can revoke this in Settings"
-        @click="answer(downloads.untrusted ? 'session' : 'always')"
+        @click="answer(isForThisLab ? 'session' : 'always')"
       >
-        {{ downloads.untrusted ? 'Allow in this lab' : 'Always allow' }}
+        {{ isForThisLab ? 'Allow in this lab' : 'Always allow' }}
       </button>
     </div>
   </section>

@@ -13,12 +13,12 @@ const typed = ref('')
 const problem = ref('')
 const cache = ref<{ readonly bytes: number; readonly bytesMax: number }>()
 
-function statusOf({ kind, mirror }: DownloadRule): string {
+function statusOf({ kind, mirror, isCall }: DownloadRule): string {
   return {
     always: downloads.untrusted ? 'Allowed in your own labs' : 'Always allowed',
     session: 'Allowed until this lab closes',
     denied: 'Denied until this lab closes',
-    flag: 'Allowed by --allow-downloads',
+    flag: `Allowed by ${isCall ? '--allow-calls' : '--allow-downloads'}`,
     mirror: `Served by --mirror ${mirror}`,
   }[kind]
 }
@@ -32,8 +32,8 @@ async function allow(): Promise<void> {
   }
 }
 
-function revoke(origin: string): void {
-  call('downloads.revoke', { origin }).catch((error: unknown) => toasts.failure('The rule was not removed', error))
+function revoke({ origin, isCall }: DownloadRule): void {
+  call('downloads.revoke', { origin, isCall }).catch((error: unknown) => toasts.failure('The rule was not removed', error))
 }
 
 async function readCache(clear: boolean): Promise<void> {
@@ -49,18 +49,18 @@ onMounted(() => readCache(false))
 
 <template>
   <Panel title="Downloads">
-    <p class="second intro">A lab asks before it downloads from an origin that is not listed here.</p>
+    <p class="second intro">A lab asks before it downloads from an origin, or sends data to one, unless it is listed here.</p>
     <ul v-if="downloads.rules.length > 0">
-      <li v-for="rule in downloads.rules" :key="`${rule.kind} ${rule.origin}`" class="row">
+      <li v-for="rule in downloads.rules" :key="`${rule.isCall} ${rule.kind} ${rule.origin}`" class="row">
         <span class="rule">
           <span class="fact selectable">{{ rule.origin }}</span>
-          <span class="second">{{ statusOf(rule) }}</span>
+          <span class="second">{{ rule.isCall ? 'Sending data · ' : '' }}{{ statusOf(rule) }}</span>
         </span>
         <button
           v-if="rule.kind !== 'flag' && rule.kind !== 'mirror'"
           class="button"
-          :aria-label="`${rule.kind === 'denied' ? 'Ask again for' : 'Revoke'} ${rule.origin}`"
-          @click="revoke(rule.origin)"
+          :aria-label="`${rule.kind === 'denied' ? 'Ask again for' : 'Revoke'} ${rule.isCall ? 'sending data to ' : ''}${rule.origin}`"
+          @click="revoke(rule)"
         >
           {{ rule.kind === 'denied' ? 'Ask again' : 'Revoke' }}
         </button>

@@ -9,6 +9,8 @@ import type { Enter } from '../listener/input.ts'
 /** One request, with a JSON body or none. */
 export interface OutboundCall {
   readonly url: string
+  /** The addresses that the lab's gate has checked. The URL's host is then not resolved again. */
+  readonly addresses?: readonly string[]
   /** Default POST. */
   readonly method?: string
   /** CA certificates in PEM. Defaults to the host's trust store. */

@@ -2,6 +2,7 @@
 import { request as requestPlain } from 'node:http'
 import { Agent, request } from 'node:https'
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http'
+import { pinnedLookup } from '../../../kernel/pinned-lookup.node.ts'
 import type { OutboundResponse, OutboundCall, OutboundTransport } from './egress.ts'
 
 /** A response contains a patch or a few converted objects, so this allows for twice the largest request. */
@@ -56,6 +57,7 @@ function attempt(call: OutboundCall, agent: Agent, mayRepeat: boolean): Promise<
       const requestOptions = {
         method: call.method ?? 'POST',
         headers: { ...(call.headers as OutgoingHttpHeaders), 'content-length': Buffer.byteLength(call.body) },
+        ...(call.addresses && { lookup: pinnedLookup(call.addresses) }),
       }
       sent = call.url.startsWith('http:')
         ? requestPlain(call.url, requestOptions)
@@ -131,7 +133,6 @@ function read(
 type Failure = NodeJS.ErrnoException & {
   readonly address?: string
   readonly port?: number
-  readonly hostname?: string
   readonly reason?: string
   readonly cert?: { readonly subjectaltname?: string }
 }
@@ -156,9 +157,6 @@ function problemText(error: unknown, call: OutboundCall): string {
   if (code === 'EHOSTUNREACH') return `${at}: connect: no route to host`
   if (code === 'ENETUNREACH') return `${at}: connect: network is unreachable`
   if (code === 'ETIMEDOUT') return `${at}: i/o timeout`
-  if (code === 'ENOTFOUND') return `dial tcp: lookup ${failed.hostname ?? hostname}: no such host`
-  if (code === 'EAI_AGAIN')
-    return `dial tcp: lookup ${failed.hostname ?? hostname}: Temporary failure in name resolution`
   if (code === 'ECONNRESET' || code === 'EPIPE') return 'EOF'
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
     return 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid'
