@@ -31,13 +31,7 @@ import { limitHeapGrowth } from './heap-growth.node.ts'
 import { outsideCalls } from './outside-calls.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
-import {
-  damageFailure,
-  gatedTransport,
-  readRevisionFloor,
-  storedDisks,
-  withStorageCalls,
-} from './storage.node.ts'
+import { damageFailure, gatedTransport, readRevisionFloor, storedDisks, withStorageCalls } from './storage.node.ts'
 import { StoredClock } from './stored-clock.node.ts'
 import { threadServices } from './thread-services.node.ts'
 

@@ -41,7 +41,8 @@ export type SettingsChange = { readonly [K in Exclude<keyof Settings, ListName |
 
 export const expectedDenialEntry = (lab: string, denial: string): string => `${lab}: ${denial}`
 
-export const isListName = (key: string): key is ListName => key === 'allowedDownloads' || key === 'allowedCalls' || key === 'expectedDenials'
+export const isListName = (key: string): key is ListName =>
+  key === 'allowedDownloads' || key === 'allowedCalls' || key === 'expectedDenials'
 
 /** Any value but false closes it, so that a mistake leaves the port closed. */
 export const closesPort = (settings: Settings): boolean => (settings.labCredentialsOnly ?? false) !== false

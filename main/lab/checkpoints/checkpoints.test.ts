@@ -6,7 +6,6 @@ import { dirname, join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { StoredDisks } from '../../cluster-thread/disk-storage/stored-disks.node.ts'
-import { guardedTransport } from '../../cluster-thread/storage.node.ts'
 import { headerBlocks, writeTar } from '../../kernel/tar/writer.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
 import { LabStore } from '../store/lab-store.ts'
@@ -104,7 +103,7 @@ test.each(['', '..', '../b', 'First', 'first', 'before-restore'])('saving as %j 
   expect(await checkpoints.list()).toMatchObject([{ name: 'first' }])
 })
 
-test('an import equals the export, and makes outside calls only once trusted', async () => {
+test('an import equals the export, and is untrusted until the user trusts it', async () => {
   const large = randomBytes(300_000).toString('hex')
   fill(large)
   write('a/workspace/empty', '')
@@ -113,14 +112,11 @@ test('an import equals the export, and makes outside calls only once trusted', a
   await importLab(store, file, 'b')
   await store.duplicate('b', 'c')
   expect([contents('c'), read('c/workspace/empty')]).toEqual([large, ''])
-  const perform = vi.fn()
-  const performOutbound = guardedTransport({ folder: path('c'), disks: path('c/disks') } as never, perform)
   const disks = new StoredDisks(path('c/disks'), { warn: () => {} })
   expect(() => disks.backingOf('../x')).toThrow('invalid machine name')
-  expect(await performOutbound({} as never)).toEqual({ problem: expect.stringContaining('orrery lab trust c') })
+  expect(fs.existsSync(path('c/untrusted'))).toBe(true)
   await store.trust('c')
-  await performOutbound({} as never)
-  expect(perform).toHaveBeenCalledTimes(1)
+  expect(fs.existsSync(path('c/untrusted'))).toBe(false)
 })
 
 test('an archive in the format of release 0.3.0 unpacks whole', async () => {

@@ -20,7 +20,11 @@ const refused = (text: string) => ({ problem: expect.stringContaining(text) })
 
 function setUp(options: GateOptions = {}) {
   const internet = mockInternet({})
-  const gate = new DownloadGate({ transport: internet.transport, settingsPath: join(home, 'settings.json'), ...options })
+  const gate = new DownloadGate({
+    transport: internet.transport,
+    settingsPath: join(home, 'settings.json'),
+    ...options,
+  })
   const thread = new AbortController()
   const openWindow = () => {
     let state!: DownloadsState
@@ -121,12 +125,15 @@ test('a public name needs a second consent for its private address, and a local 
   expect(await waiting).toEqual({ addresses: ['10.0.0.5'] })
 })
 
-test.each(['169.254.7.7', '::ffff:169.254.7.7', 'fe80::1', '224.0.0.1'])('%s is refused despite consent', async (ip) => {
-  const literal = `http://${ip.includes(':') ? `[${ip}]` : ip}`
-  const { permit, addresses } = setUp({ allowCalls: [hook, literal] })
-  addresses.set('hook.example.org', [ip])
-  expect([await permit(hook), await permit(literal)]).toEqual([refused('never calls'), refused('never calls')])
-})
+test.each(['169.254.7.7', '::ffff:169.254.7.7', 'fe80::1', '224.0.0.1'])(
+  '%s is refused despite consent',
+  async (ip) => {
+    const literal = `http://${ip.includes(':') ? `[${ip}]` : ip}`
+    const { permit, addresses } = setUp({ allowCalls: [hook, literal] })
+    addresses.set('hook.example.org', [ip])
+    expect([await permit(hook), await permit(literal)]).toEqual([refused('never calls'), refused('never calls')])
+  },
+)
 
 test("an unknown name fails in Go's words", async () => {
   const { permit, addresses } = setUp({ allowCalls: [hook] })

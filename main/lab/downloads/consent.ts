@@ -173,7 +173,11 @@ export class Consent {
     const { origin } = prompt
     signal.throwIfAborted()
     if (!this.#prompts.has(origin) && this.#prompts.size >= promptsMax)
-      throw new Refusal('busy', origin, `${promptsMax} ${this.#options.purpose}s are waiting for consent; answer them in the window`)
+      throw new Refusal(
+        'busy',
+        origin,
+        `${promptsMax} ${this.#options.purpose}s are waiting for consent; answer them in the window`,
+      )
     const open = this.#prompts.get(origin) ?? { prompt, waiting: new Set() }
     this.#prompts.set(origin, open)
     return new Promise((resolve) => {

@@ -11,7 +11,9 @@ export function serveDownloads(worker: Worker, gate: DownloadGate): void {
   gate.consent.onGrant = (origin) => send({ type: 'download-granted', origin })
   worker.on('message', (message: FromThread) => {
     if (message.type === 'call')
-      void gate.permitCall(message.url, exited.signal).then((permit) => send({ type: 'call-permit', id: message.id, permit }))
+      void gate
+        .permitCall(message.url, exited.signal)
+        .then((permit) => send({ type: 'call-permit', id: message.id, permit }))
     if (message.type === 'download-cancel') pending.get(message.id)?.()
     if (message.type !== 'download') return
     const { id, request } = message

@@ -52,7 +52,10 @@ export class SettingsFile {
       const { settings, problem } = parseSettings(this.#path, bytes)
       // The damage may come from an edit that took a permission back.
       const saved = problem
-        ? { ...changedSettings(this.#lastSound, { allowedDownloads: null, allowedCalls: null, assistant: null }), ...settings }
+        ? {
+            ...changedSettings(this.#lastSound, { allowedDownloads: null, allowedCalls: null, assistant: null }),
+            ...settings,
+          }
         : settings
       result = changedSettings(saved, changesTo(saved))
       const text = `${JSON.stringify(result, null, 2)}\n`

@@ -36,15 +36,21 @@ function answer(choice: DownloadAnswer): void {
 </script>
 
 <template>
-  <section v-if="prompt" class="download-prompt" :aria-label="prompt.isCall ? 'Request to send data' : 'Download request'">
+  <section
+    v-if="prompt"
+    class="download-prompt"
+    :aria-label="prompt.isCall ? 'Request to send data' : 'Download request'"
+  >
     <component :is="prompt.isCall ? Upload : Download" :size="18" class="icon" aria-hidden="true" />
     <div role="alert" class="words">
       <p class="title">
-        {{ prompt.isCall ? 'Let this lab send data to' : 'Allow downloads from' }} <span class="fact">{{ prompt.origin }}</span>?
+        {{ prompt.isCall ? 'Let this lab send data to' : 'Allow downloads from' }}
+        <span class="fact">{{ prompt.origin }}</span>?
         <span v-if="downloads.prompts.length > 1" class="second more">1 of {{ downloads.prompts.length }}</span>
       </p>
       <p class="second request" :title="prompt.url">
-        {{ prompt.requester }} {{ prompt.isCall ? 'wants to call' : 'is waiting for' }} <span class="fact selectable">{{ prompt.url }}</span>
+        {{ prompt.requester }} {{ prompt.isCall ? 'wants to call' : 'is waiting for' }}
+        <span class="fact selectable">{{ prompt.url }}</span>
       </p>
       <p v-if="prompt.isCall" class="second note">
         The server would get the lab’s objects, which can include Secrets and tokens. Branches, Try the fix and Find the
@@ -62,7 +68,13 @@ function answer(choice: DownloadAnswer): void {
     </div>
     <div class="buttons">
       <button class="button" :disabled="!armed" title="Until this lab is closed" @click="answer('deny')">Deny</button>
-      <button v-if="!prompt.isCall" class="button" :disabled="!armed" title="For this command only" @click="answer('once')">
+      <button
+        v-if="!prompt.isCall"
+        class="button"
+        :disabled="!armed"
+        title="For this command only"
+        @click="answer('once')"
+      >
         Allow once
       </button>
       <button

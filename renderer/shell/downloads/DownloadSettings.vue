@@ -33,7 +33,9 @@ async function allow(): Promise<void> {
 }
 
 function revoke({ origin, isCall }: DownloadRule): void {
-  call('downloads.revoke', { origin, isCall }).catch((error: unknown) => toasts.failure('The rule was not removed', error))
+  call('downloads.revoke', { origin, isCall }).catch((error: unknown) =>
+    toasts.failure('The rule was not removed', error),
+  )
 }
 
 async function readCache(clear: boolean): Promise<void> {
@@ -49,7 +51,9 @@ onMounted(() => readCache(false))
 
 <template>
   <Panel title="Downloads">
-    <p class="second intro">A lab asks before it downloads from an origin, or sends data to one, unless it is listed here.</p>
+    <p class="second intro">
+      A lab asks before it downloads from an origin, or sends data to one, unless it is listed here.
+    </p>
     <ul v-if="downloads.rules.length > 0">
       <li v-for="rule in downloads.rules" :key="`${rule.isCall} ${rule.kind} ${rule.origin}`" class="row">
         <span class="rule">

@@ -181,6 +181,7 @@ test('a trial makes no download and calls no webhook, although the lab may', asy
   const hook = `{name: a.b.test, sideEffects: None, admissionReviewVersions: [v1], rules: ${rules}, clientConfig: {url: "https://${outsideHost()}"}}`
   const manifest = `apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingWebhookConfiguration\nmetadata: {name: a}\nwebhooks: [${hook}]`
   writeFileSync(join(folder, 'workspace/hook.yaml'), manifest)
+  await bridge.call('downloads.allow', { origins: [outsideHost()], scope: 'session', isCall: true })
   const commands = ['curl -sS https://k8s.io/a', 'kubectl apply -f hook.yaml; sleep 1; kubectl create quota q']
   expect(await trial(...commands)).toMatch(/no downloads.*no outside calls/s)
   expect(connections).toBe(0)

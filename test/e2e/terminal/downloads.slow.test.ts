@@ -124,14 +124,22 @@ test('a command waits for consent, and Settings lists and revokes it', async () 
   expect(JSON.parse(readFileSync(join(home, 'settings.json'), 'utf8'))).toMatchObject({ allowedDownloads: [origin] })
 }, 180_000)
 
-test("a lesson from a folder prompts again, and cannot call the webhook that the user's lab can", async () => {
+test('a lesson from a folder prompts again, also for the webhook that the user always allows', async () => {
   const webhook = `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration,
     metadata: {name: w}, webhooks: [{name: w.example.org, sideEffects: None, admissionReviewVersions: [v1],
     clientConfig: {url: "${serverUrl.replace('http', 'https')}"},
     rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [secrets]}]}]}`.replace(/\n/g, '')
   const callWebhook = `printf -- '---\\n%s' '${webhook}' | kubectl apply -f -; sleep 1; kubectl create secret generic s`
   await openView(page, 'map')
+  const sending = page.getByRole('region', { name: 'Request to send data' })
+  let connections = 0
+  server.on('connection', () => connections++)
   await type(callWebhook)
+  await button('Always allow').click({ trial: true })
+  expect(await sending.innerText()).toMatch(/send data to https:\/\/127\.0\.0\.1.*Secrets/s)
+  await review('call', '.download-prompt')
+  expect(connections).toBe(0)
+  await button('Always allow').dblclick()
   await terminalShows(/server\s+gave\s+HTTP\s+response/)
 
   const details = { intro: { text: 'intro.md', background: 'setup.sh' }, steps: [{ text: 'intro.md' }] }
@@ -145,7 +153,8 @@ test("a lesson from a folder prompts again, and cannot call the webhook that the
   expect(requests).toEqual([])
   await button('Allow in this lab').click()
   await type(`kubectl get configmap downloaded -o name; ${callWebhook}`)
-  await terminalShows(/configmap\/downloaded.*a\s+lesson\s+from\s+a\s+folder\s+makes\s+no/s)
+  await sending.getByRole('button', { name: 'Deny' }).click()
+  await terminalShows(/configmap\/downloaded.*you\s+denied\s+calls/s)
   expect(requests).toEqual([`GET ${origin}/lesson.yaml`])
 }, 180_000)
 

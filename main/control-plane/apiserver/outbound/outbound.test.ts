@@ -157,6 +157,11 @@ describe('real HTTPS calls', () => {
   const real = (more: Partial<OutboundCall> = {}): Promise<OutboundResponse> =>
     transport.perform({ ...call, url: `${server.url}/`, authorities: atob(server.caBundle), ...more })
 
+  it('connect to the addresses of their permit, and do not resolve the name', async () => {
+    const url = `https://hook.invalid:${server.port}/`
+    expect(await real({ url, insecure: true, addresses: ['127.0.0.1'] })).toMatchObject({ status: 200 })
+  })
+
   it('reuse their connection, and reconnect when it closes', async () => {
     expect(await real()).toMatchObject({ status: 200, body: '{"ok":true}' })
     expect(await real()).toMatchObject({ status: 200 })
@@ -177,11 +182,6 @@ describe('real HTTPS calls', () => {
       'an unknown CA',
       { authorities: '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n' },
       /tls|PEM|certificate/i,
-    ],
-    [
-      'an unknown host',
-      { url: 'https://nothing.invalid/' },
-      /^dial tcp: lookup nothing\.invalid: (no such host|Temporary failure in name resolution)$/,
     ],
   ])('fail for %s', async (_what, more, problem) => {
     const response = await real(more)
