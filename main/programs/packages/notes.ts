@@ -9,6 +9,7 @@ export function missingPackage(name: string, instead: string, exitCode: number):
 
 /** `request` is the package with its version constraint, as the user wrote it. */
 export function missingVersion(request: string, version: string | undefined, exitCode: number): NotSimulatedError {
-  const advice = version === undefined ? 'ask for it without a version' : `ask for version ${version}, or for no version`
+  const advice =
+    version === undefined ? 'ask for it without a version' : `ask for version ${version}, or for no version`
   return new NotSimulatedError(`the package version ${request}`, `it is not installed; ${advice}`, { manual, exitCode })
 }

@@ -161,13 +161,16 @@ test.each([
   ['a path', { match: path('regex', costly) }],
   ['a canary', { overrides: [{ match: { headers: [{ type: 'regex', name: 'x-a', value: costly }] }, backend: 0 }] }],
   ['a rewrite', filtered({ type: 'rewrite', path: { type: 'regex', pattern: costly, value: '/' } })],
-])('the pattern of %s that reaches its limit gives an error, and no other rule takes the request', async (_, options) => {
-  const { send, preview, seen } = proxyFor([rule(options), rule({ backends: [to('b')] })])
-  const request = [`/${hard}!`, { headers: { 'x-a': `${hard}!` } }] as const
-  expect(await send(...request)).toMatchObject({ status: 500, text: expect.stringContaining('regular expression') })
-  expect(preview(...request).answer).toMatchObject({ outcome: 'not-simulated' })
-  expect(seen).toEqual([])
-})
+])(
+  'the pattern of %s that reaches its limit gives an error, and no other rule takes the request',
+  async (_, options) => {
+    const { send, preview, seen } = proxyFor([rule(options), rule({ backends: [to('b')] })])
+    const request = [`/${hard}!`, { headers: { 'x-a': `${hard}!` } }] as const
+    expect(await send(...request)).toMatchObject({ status: 500, text: expect.stringContaining('regular expression') })
+    expect(preview(...request).answer).toMatchObject({ outcome: 'not-simulated' })
+    expect(seen).toEqual([])
+  },
+)
 
 test('a wrong password is refused', async () => {
   expect(await proxyFor([rule(filtered(auth))]).send('/', login('ann:guess'))).toMatchObject({

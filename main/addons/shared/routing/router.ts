@@ -68,13 +68,13 @@ export function startCall(
   }
   if (!listener) return call
   try {
-  const { host: virtualHost, rule } = selectRule(listener, call)
-  const own = (!rule?.refusal && rule?.filters) || call.filters
-  call.rule = rule
-  call.filters = virtualHost?.filters ? [...virtualHost.filters, ...own] : own
-} catch (error) {
-call.answer = undecided(error)
-}
+    const { host: virtualHost, rule } = selectRule(listener, call)
+    const own = (!rule?.refusal && rule?.filters) || call.filters
+    call.rule = rule
+    call.filters = virtualHost?.filters ? [...virtualHost.filters, ...own] : own
+  } catch (error) {
+    call.answer = undecided(error)
+  }
   return call
 }
 

@@ -137,12 +137,15 @@ it('labels an object without metadata', async () => {
   expect(out).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    a: b\n')
 })
 
-it.each(['label --local -f m.yaml a=b -o json', 'kustomize .'])('%s refuses an integer that it would round', async (line) => {
-  const errorFor = async (value: string) =>
-    (await run(line, { 'm.yaml': manifest(value), 'kustomization.yaml': 'resources: [m.yaml]' })).err
-  expect(await errorFor('9007199254740993')).toContain('is not simulated: the object is refused')
-  expect(await errorFor('[9007199254740991, "9007199254740993", 1e30]')).toBe('')
-})
+it.each(['label --local -f m.yaml a=b -o json', 'kustomize .'])(
+  '%s refuses an integer that it would round',
+  async (line) => {
+    const errorFor = async (value: string) =>
+      (await run(line, { 'm.yaml': manifest(value), 'kustomization.yaml': 'resources: [m.yaml]' })).err
+    expect(await errorFor('9007199254740993')).toContain('is not simulated: the object is refused')
+    expect(await errorFor('[9007199254740991, "9007199254740993", 1e30]')).toBe('')
+  },
+)
 
 it.each([
   ['set image a=b', 'kind: Pod', 'unable to find container named "a"'],
