@@ -1,6 +1,7 @@
 import type { ShownFinding } from '../../../../preload/contract/finding.ts'
 import type { RehearsalObject, TargetId } from '../../../../preload/contract/rehearsal.ts'
 import type { Service, ServicePort } from '../../../api/generated/types.ts'
+import type { CompiledPolicy } from '../../../api/kinds/networking/policy-rules.ts'
 import { selectorFromSet } from '../../../api/machinery/labels.ts'
 import { labelMisses, missDistance } from '../../../api/machinery/selector-misses.ts'
 import { hooksOf, idOf, keyOfId, listOf, replicasOf, templateOf } from './objects.ts'
@@ -8,9 +9,10 @@ import { selectsPodsOf } from '../../../explain/objects/relations/future-pods.ts
 import { backendsOf, isHttpRoute, isIngress, isRoute } from '../../../explain/objects/relations/routes.ts'
 import { httpRank, isForMonitoring, isForPeers } from '../../../explain/objects/relations/service-ports.ts'
 import type { Snapshot } from '../../../explain/diagnosis/snapshot.ts'
+import { closingPolicies, policiesIn } from './policies.ts'
 import { whyDetached } from './routes.ts'
 import { snapshotOfInput } from './snapshot.ts'
-import { resolves, targetsOf, type Target } from './targets.ts'
+import { resolves, targetPortOf, targetsOf, type Target } from './targets.ts'
 import { workloadsOf, type Workload } from './workloads.ts'
 
 /** Why a target is not measured. Only `dead-end` and `unknown` keep a rehearsal from passing. */
@@ -45,6 +47,7 @@ interface Release {
   readonly workloads: readonly Workload[]
   readonly targets: readonly Target[]
   readonly unchosen: readonly RehearsalObject[]
+  readonly policies: readonly CompiledPolicy[]
 }
 
 /** Accounts for every Service port and route. `unchosen` are the release's workloads that are not installed. */
@@ -61,6 +64,7 @@ export function coverageOf(
     namespace,
     workloads,
     unchosen,
+    policies: policiesIn(objects, namespace),
     targets: targetsOf(objects, namespace, workloads),
   }
   const ports = objects
@@ -101,6 +105,8 @@ function serviceCoverage(object: RehearsalObject, release: Release): Coverage[] 
     const keys = serving.map(({ key }) => key)
     if (serving.every((each) => replicasOf(each.object, objects, namespace) === 0))
       return { ...base, workloads: keys, gap: { type: 'no-replicas', reason: 'Its workload has no replicas.' } }
+    const closed = whyClosed(serving, port, release)
+    if (closed) return { ...base, workloads: keys, gap: closed }
     const hasRequests = httpRank(port) > 0 && targets.some((each) => each.workloads.includes(keys[0]!))
     return { ...base, workloads: keys, requests, needsEndpoints: !requests && !base.isAuxiliary && !hasRequests }
   })
@@ -108,6 +114,22 @@ function serviceCoverage(object: RehearsalObject, release: Release): Coverage[] 
 
 const deadEnd = (reason: string): Gap => ({ type: 'dead-end', reason })
 const outOfScope = (reason: string): Gap => ({ type: 'out-of-scope', reason })
+
+function whyClosed(
+  serving: readonly Workload[],
+  port: ServicePort,
+  { objects, namespace, policies }: Release,
+): Gap | undefined {
+  const running = serving.filter(({ object }) => replicasOf(object, objects, namespace) > 0)
+  const closing = running.map((workload) => closingPolicies(policies, workload, port))
+  const index = closing.findIndex((names) => names.length > 0)
+  if (index < 0) return undefined
+  const { kind, name } = running[index]!.id
+  const reason =
+    `The pods of ${kind} ${name} are isolated by NetworkPolicy ${closing[index]!.join(' and ')}, ` +
+    `and no ingress rule allows their port ${targetPortOf(port)}.`
+  return { type: closing.every((names) => names.length > 0) ? 'dead-end' : 'unknown', reason }
+}
 
 function selectsPodOf(service: RehearsalObject, owner: RehearsalObject, { objects, namespace }: Release): boolean {
   const { name, kind, namespace: place } = idOf(owner, namespace)

@@ -27,7 +27,7 @@ const releaseHook = /^(?:pre|post)-(?:install|upgrade)$/
 
 /** Kinds that are not installed, and the assumption that this stands for. */
 const leftOut: Readonly<Record<string, string>> = {
-  NetworkPolicy: 'NetworkPolicies are not installed: they are assumed to allow the clients.',
+  NetworkPolicy: 'NetworkPolicies are not installed: a rule that opens a port is assumed to allow its clients.',
   ValidatingWebhookConfiguration: 'Admission webhooks are not installed: they are assumed to allow every request.',
   MutatingWebhookConfiguration: 'Admission webhooks are not installed: they are assumed to allow every request.',
   APIService: 'APIServices are not installed, because a placeholder cannot serve an API.',
