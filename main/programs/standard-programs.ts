@@ -35,6 +35,7 @@ import { grep } from './coreutils/text/grep.ts'
 import { gzip } from './coreutils/archives/gzip-command.ts'
 import * as ends from './coreutils/text/head-tail.ts'
 import * as identity from './coreutils/system/identity-tools.ts'
+import { flock } from './coreutils/processes/flock.ts'
 import * as launch from './coreutils/processes/launch-tools.ts'
 import { watch } from './coreutils/processes/watch.ts'
 import * as lines from './coreutils/text/line-tools.ts'
@@ -384,7 +385,7 @@ export const standardPrograms: ProgramTable = new Map<string, Program>([
   ['dos2unix', lines.lineEnds(false)],
   ['expand', lines.expand],
   ['factor', factor],
-  ['flock', launch.flock],
+  ['flock', flock],
   ['fuser', fuser],
   ['getopt', getopt],
   ['hostid', hostid],

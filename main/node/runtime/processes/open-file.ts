@@ -49,10 +49,14 @@ export interface OpenFile {
   unread?(count: number): void
   /** Set for regular files. */
   readonly inode?: FileInode
+  /** The path that a regular file was opened with. */
+  readonly path?: string
   /** The CPU time of one write, including the kernel's and the consumer's. */
   readonly writeCostMs?: number
   /** The additional CPU time per byte. */
   readonly byteCostMs?: number
+  /** Set for files that can hold a lock. */
+  readonly references?: References
   /** Increments the reference count. */
   retain(): void
   /** Decrements the reference count. */
@@ -72,4 +76,22 @@ export const nullFile: OpenFile = {
   write: () => {},
   retain: () => {},
   release: () => {},
+}
+
+/** Counts the descriptors of an open file description, which closes with the last one. */
+export class References {
+  #count = 0
+  #listeners: (() => void)[] | undefined
+
+  retain(): void {
+    this.#count++
+  }
+
+  release(): void {
+    if (--this.#count === 0) for (const listener of this.#listeners?.splice(0) ?? []) listener()
+  }
+
+  onClose(listener: () => void): void {
+    ;(this.#listeners ??= []).push(listener)
+  }
 }

@@ -3,7 +3,7 @@ import type { FileInode } from '../files/inode.ts'
 import { absolutePath } from '../files/path.ts'
 import { isSameFile, SharedFile } from '../files/shared-folder.ts'
 import type { ProcessContext } from './program.ts'
-import { nullFile, type OpenFile } from './open-file.ts'
+import { nullFile, References, type OpenFile } from './open-file.ts'
 import { ifReadable } from '../files/config-file.ts'
 
 export type OpenMode = 'read' | 'write' | 'append' | 'read-write' | 'exclusive'
@@ -76,9 +76,11 @@ function fileHandle(context: ProcessContext, inode: FileInode, path: string, app
   let position = 0
   let written = false
   let { rotations } = inode
+  const references = new References()
   return {
     seekable: true,
     inode,
+    path,
     unread: (count) => void (position = Math.max(0, position - count)),
     read: (limit = chunkBytes, reader) => {
       // A program that reads its own output would never reach EOF.
@@ -102,10 +104,12 @@ function fileHandle(context: ProcessContext, inode: FileInode, path: string, app
       written = true
       inode.mtime = context.files.now()
     },
-    retain: () => {},
+    references,
+    retain: () => references.retain(),
     release: () => {
       if (written) context.files.onChange?.()
       written = false
+      references.release()
     },
   }
 }

@@ -1,5 +1,4 @@
 import { parseSignal, type Signal } from '../../../node/runtime/processes/signals.ts'
-import { FileError } from '../../../node/file-error.ts'
 import { readOptions } from '../../lib/options.ts'
 import {
   ExecError,
@@ -14,7 +13,6 @@ import { checkOption } from '../../lib/option-scan.ts'
 import {
   chrtOptions,
   envOptions,
-  flockOptions,
   ioniceOptions,
   killOptions,
   niceOptions,
@@ -26,11 +24,9 @@ import {
   timeOptions,
   timeoutOptions,
 } from './options.ts'
-import { lockOf } from '../../../node/runtime/processes/file-lock.ts'
-import type { Inode } from '../../../node/runtime/files/inode.ts'
 
 /**
- * Programs that launch another program: env, nice, nohup, setsid, timeout, time, taskset, chrt, ionice, flock and
+ * Programs that launch another program: env, nice, nohup, setsid, timeout, time, taskset, chrt, ionice and
  * run-parts.
  */
 
@@ -265,50 +261,6 @@ export const scheduling: Program = async (context) => {
         : `pid ${pid}'s current affinity mask: ${(2 ** cpus - 1).toString(16)}\n`,
     )
   return 0
-}
-
-/** flock: runs a command while holding a file lock. The lock is on the inode, so all paths to the file share it. */
-export const flock: Program = async (context) => {
-  const options = await readOptions(context, flockOptions, { stop: true })
-  const [path, ...command] = options.operands
-  if (path === undefined) return usageError(context, 'requires file descriptor, file or directory')
-  if (command[0] === '-c') command.splice(0, 2, 'sh', '-c', command[1] ?? '')
-  const shell = options.values.get('c')
-  if (command.length === 0 && shell === undefined) {
-    if (!/^\d+$/.test(path)) return usageError(context, 'requires file descriptor, file or directory')
-    context.notSimulated('flock on a file descriptor', 'it succeeds at once, and holds no lock')
-    return 0
-  }
-  let inode: Inode
-  try {
-    const absolute = context.path(path)
-    inode =
-      context.files.find(absolute)?.kind === 'directory'
-        ? context.files.get(absolute)
-        : context.files.fileForWriting(absolute, { create: true })
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error
-    return fail(
-      context,
-      `cannot open lock file ${path}: ${error.message}`,
-      `can't open '${path}': ${error.message}`,
-      66,
-    )
-  }
-  const waitMs = options.flags.has('n') ? 0 : Number(options.values.get('w') ?? Infinity) * 1000
-  if (!(await lockOf(inode).acquire(context, context.path(path), waitMs))) return Number(options.values.get('E') ?? 1)
-  try {
-    return await context.spawn(shell === undefined ? command : ['sh', '-c', shell]).wait()
-  } catch (error) {
-    if (!(error instanceof ExecError)) throw error
-    await printError(
-      context,
-      isBusybox(context)
-        ? `can't execute '${command[0]}': ${error.systemText}`
-        : `failed to execute ${command[0]}: ${error.systemText}`,
-    )
-    return 69
-  }
 }
 
 /** run-parts: runs the executables in a directory, in order. */

@@ -43,12 +43,13 @@ export const envOptions: OptionTable = {
 }
 
 export const flockOptions: OptionTable = {
-  simulated: '-c,--command= -E,--conflict-exit-code= -n,--nonblock,--nonblocking,--nb -w,--timeout,--wait=',
-  noEffect: '-e -F,--no-fork -o,--close -x,--exclusive',
-  notSimulated: '-s,--shared -u,--unlock -? --verbose',
+  simulated: `-c,--command= -E,--conflict-exit-code= -n,--nonblock,--nonblocking,--nb -w,--timeout,--wait= -o,--close
+    -s,--shared -u,--unlock -x,-e,--exclusive`,
+  noEffect: '-F,--no-fork',
+  notSimulated: '-? --verbose',
   help: '-h,--help',
   version: utilLinux,
-  busybox: { simulated: '-n,--nonblock', noEffect: '-x,--exclusive', notSimulated: '-s,--shared -u,--unlock' },
+  busybox: { simulated: '-n,--nonblock -s,--shared -u,--unlock -x,--exclusive' },
 }
 
 export const fuserOptions: OptionTable = {
