@@ -28,6 +28,10 @@ export function machineSystemd(
       return inode.kind === 'file' && inode.program !== undefined && files.permits(inode, 1)
     },
     wasDeleted: (path) => kept.system.knows(path.slice(1)) && !ifReadable(() => files.find(path)),
+    wasEdited(path) {
+      const inode = ifReadable(() => files.find(path))
+      return inode !== undefined && !kept.system.isAsInstalled(path.slice(1), inode)
+    },
     controlGroup: (unit, journal) => controlGroup(host(), unit, journal),
   })
 }

@@ -173,7 +173,7 @@ function reportMissing({ systemd, options, output, note }: Invocation, verb: str
 function inspect(invocation: Invocation, verb: string, service: Service): boolean {
   const { machine, systemd, options, output } = invocation
   const status = systemd.status(service.name)
-  if (verb === 'status' || verb === 'cat') warnIfStale(invocation, verb, service)
+  if (verb === 'status' || verb === 'cat') warnIfStale(invocation, service)
   const section = (text: string): void => void (output.stdout += (output.stdout && '\n') + text)
   const answer = (word: string, holds: boolean, failure: number): void => {
     if (!options.has('quiet')) output.stdout += `${word}\n`

@@ -24,6 +24,8 @@ export interface SystemdHost {
   /** Whether a preinstalled unit's executable is still its package's. */
   isAsInstalled(executable: string): boolean
   wasDeleted?(path: string): boolean
+  /** Whether a file exists, and is not the one that its package installed. */
+  wasEdited?(path: string): boolean
   controlGroup(unit: string, journal: Journal): ControlGroup
 }
 
@@ -200,10 +202,20 @@ export class Systemd {
   }
 
   needsReload(service: Service): boolean {
-    const { preinstalled, loaded } = service
-    // A package's file that has replaced its stand-in is no change by the user.
-    const from = preinstalled && loaded.sources[0]?.text === declaredSource(preinstalled).text ? 1 : 0
-    return !haveSameSources(loaded.sources.slice(from), this.sourcesOnDisk(service).slice(from))
+    const onDisk = this.sourcesOnDisk(service)
+    const from = this.#hasStandInFor(service, onDisk[0]?.path) ? 1 : 0
+    return !haveSameSources(service.loaded.sources.slice(from), onDisk.slice(from))
+  }
+
+  /** Whether the unit was loaded before the first login installed its package's file, which is still unchanged. */
+  #hasStandInFor({ preinstalled, loaded }: Service, path: string | undefined): boolean {
+    if (!preinstalled || path !== preinstalled.path) return false
+    return loaded.sources[0]?.text === declaredSource(preinstalled).text && !this.#host?.wasEdited?.(path)
+  }
+
+  /** Replaces a stand-in with its package's file, unless that would also load an edit. */
+  #loadPackageFile(service: Service): void {
+    if (service.preinstalled && !this.needsReload(service)) this.#refresh(service)
   }
 
   /** Creates or removes the links of a unit's [Install] section, and returns their paths. */
@@ -226,15 +238,15 @@ export class Systemd {
   /** Starts a unit without waiting. A failure is only logged. */
   start(name: string): void {
     const service = this.load(name)
-    if (service?.preinstalled) this.#refresh(service)
-    if (service) this.#startAll([service])
+    if (!service) return
+    this.#loadPackageFile(service)
+    this.#startAll([service])
   }
 
   /** Resolves when the job is done. Throws CommandError if the unit, or a unit that it requires, cannot be loaded. */
   async startUnit(name: string, restart = false): Promise<JobResult> {
     const service = this.#require(name)
-    // Lessons that were written for earlier releases edit these units without a daemon-reload.
-    if (service.preinstalled) this.#refresh(service)
+    this.#loadPackageFile(service)
     const stopped = restart ? this.#withDependents(service) : []
     let transaction = this.#plan(service, stopped)
     if (restart) {

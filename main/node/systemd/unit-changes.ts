@@ -21,13 +21,9 @@ export function noteIgnored({ note }: Invocation, { settings }: Service): void {
   for (const feature of settings.ignored) note(feature, 'it is ignored', { manual })
 }
 
-export function warnIfStale({ systemd, output, note }: Invocation, verb: string, service: Service): void {
-  if (!systemd.needsReload(service)) return
-  const unit = `${service.name}.service`
-  if (service.preinstalled && verb.endsWith('start'))
-    note(`the need for daemon-reload after an edit of ${unit}`, 'the edit applies now', { manual })
-  else
-    output.stderr += `Warning: The unit file, source configuration file or drop-ins of ${unit} changed on disk. Run 'systemctl daemon-reload' to reload units.\n`
+export function warnIfStale({ systemd, output }: Invocation, service: Service): void {
+  if (systemd.needsReload(service))
+    output.stderr += `Warning: The unit file, source configuration file or drop-ins of ${service.name}.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n`
 }
 
 /** Reports a failure in the output, so that the other units of the command are still changed. */
@@ -87,7 +83,7 @@ async function runJob(invocation: Invocation, verb: string, service: Service): P
   }
   if (service.name.endsWith('@')) throw new CommandError(`Unit name ${unit} is missing the instance name.`)
   if (verb === 'try-restart' && service.isDown) return
-  warnIfStale(invocation, verb, service)
+  warnIfStale(invocation, service)
   const canReload = service.settings.ExecReload.length > 0 && !service.preinstalled
   if (verb === 'reload' && !canReload) throw new CommandError(`Job type reload is not applicable for unit ${unit}.`, 3)
   if (verb === 'reload' && service.state !== 'active') throw new CommandError(`${unit} is not active, cannot reload.`)

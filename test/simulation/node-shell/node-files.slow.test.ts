@@ -78,11 +78,11 @@ describe('the kubelet and its files', () => {
     await run(
       'mkdir -p /tmp/kept; cp /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf /tmp/kept',
     )
-    await run(`${breaking}; systemctl restart kubelet; sleep 1`)
+    await run(`${breaking}; systemctl daemon-reload; systemctl restart kubelet; sleep 1`)
     expect(await run('journalctl -u kubelet -n 20')).toContain(message)
     expect(await run('systemctl is-active kubelet')).toBe('activating\n')
     await run(
-      'cd /tmp/kept; cp config.yaml kubeadm-flags.env /var/lib/kubelet; cp 10-kubeadm.conf /usr/lib/systemd/system/kubelet.service.d; systemctl restart kubelet; sleep 1',
+      'cd /tmp/kept; cp config.yaml kubeadm-flags.env /var/lib/kubelet; cp 10-kubeadm.conf /usr/lib/systemd/system/kubelet.service.d; systemctl daemon-reload; systemctl restart kubelet; sleep 1',
     )
     expect(await run('systemctl is-active kubelet')).toBe('active\n')
   })

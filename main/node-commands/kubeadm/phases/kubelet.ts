@@ -53,6 +53,8 @@ export async function startKubelet(run: Run, configuration: string): Promise<voi
     `[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`,
     '[kubelet-start] Starting the kubelet',
   )
+  // kubeadm runs `systemctl daemon-reload` before it starts a service.
+  systemd.reload()
   systemd.start('kubelet')
 }
 

@@ -6,7 +6,7 @@ import { readFile } from '../facts/files.ts'
 import { isPlaced, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { isNodeFile, sourcesOf } from '../facts/sources.ts'
 import { failureSince } from './exit-causes.ts'
-import { code, repair, subjectOf, withCause, type HealthContext, type Fault } from './fault.ts'
+import { code, subjectOf, withCause, type HealthContext, type Fault } from './fault.ts'
 import { titleOf, workloadOf } from './places.ts'
 import { commandText } from '../../../../text/shell-command.ts'
 
@@ -86,18 +86,31 @@ export function needsReload({ node: { systemd } }: PlacedInstance, unit: string)
   return settings(service.loaded.sources) !== settings(systemd.sourcesOnDisk(service))
 }
 
+/** Whether a fault may come from the unit as systemd has loaded it, which is no longer the one on disk. */
+function blamesOldUnit(instance: PlacedInstance, unit: string, { suspects, checked, code: kind }: Fault): boolean {
+  if (!needsReload(instance, unit)) return false
+  if (!suspects?.length) return checked !== undefined || kind === 'exits'
+  const { systemd } = instance.node
+  const service = systemd.services().find(({ name }) => name === unit)!
+  const onDisk = systemd.sourcesOnDisk(service)
+  const isDropped = (text: string): boolean =>
+    service.loaded.sources.some((each) => each.text.includes(text)) && !onDisk.some((each) => each.text.includes(text))
+  return suspects.some(({ target, value }) => isNodeFile(target) && (isDropped(target.path) || isDropped(value ?? '')))
+}
+
 /** For a fault whose file has been edited since: the next step is a restart, not another edit. */
 export function withRestart(context: HealthContext, instance: PlacedInstance, fault: Fault): Fault {
   if (fault.dependency || fault.reread) return fault
-  const { node, unit } = instance
+  const { unit } = instance
   const subject = subjectOf(instance)
-  if (unit && !fault.suspects?.length && fault.checked && needsReload(instance, unit))
+  if (unit && blamesOldUnit(instance, unit, fault))
     return {
       ...withCause(
         fault,
         `The unit files of ${subject} have changed, but systemd uses the old ones until you run ${code('systemctl daemon-reload')}.`,
       ),
-      next: repair('Reload the unit files', onNode(node, 'systemctl', 'daemon-reload')),
+      next: restartStep(context, instance, instance.node.systemd.status(unit).declaration.path) ?? fault.next,
+      suspects: undefined,
     }
   const readAt = runningProcess(instance)?.startedAt ?? failureSince(instance, 0)?.time
   const isOwn = (each: Suspect): boolean => !isNodeFile(each.target) || readerOf(context, instance, each) === instance
